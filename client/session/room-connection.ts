@@ -1,4 +1,5 @@
 import type { ActAnswer, Admission } from '#src/room/control-plane.ts';
+import { shownName } from '#src/room/hidden.ts';
 import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { Cancel } from '#src/runtime/host.ts';
@@ -120,6 +121,7 @@ export class RoomConnection implements SignalingListener {
       teacherMessage: (what) => this.#onTeacherMessage(what as unknown as TeacherMessage),
     });
     this.mesh.relayMemory = relayMemory;
+    this.mesh.shownName = (id, name) => shownName(this.roomState.choices.hidden, id, name);
   }
 
   get self(): Member {

@@ -4,6 +4,7 @@ import { canonicalRules, type LinkRule, MAX_RULES, partition, effectiveFields } 
 import { MAX_ROOM_STATE_CHARACTERS, type NetworkChange, type RoomState } from './room-state.ts';
 import type { NodeCondition } from '../network/node-condition.ts';
 import { withChoices, type RoomChoices } from './choices.ts';
+import { shownName } from './hidden.ts';
 import { mayPull, type Pull } from './plugs/pulled-plugs.ts';
 import { titleOfChange } from './titles/titles.ts';
 
@@ -59,7 +60,7 @@ export function applyChange(
   const isHealing = change.do === 'heal';
   if (isSame && !isHealing) return { ok: true, roomState: before };
 
-  const title = titleOfChange(change, before, (id) => nodes.get(id) ?? id);
+  const title = titleOfChange(change, before, (id) => shownName(before.choices.hidden, id, nodes.get(id) ?? id));
   // A round on the board begins with a new one, and so may the board's scene.
   const isOfLesson =
     change.do === 'choose' && /^(boardEdition,)?(lesson|boardScene)$/.test(Object.keys(change.choices).sort().join());

@@ -39,14 +39,19 @@ export const MAX_HIDDEN_LENGTH = 200;
 export const NOTHING_HIDDEN: Hidden = { authors: [], names: [], words: [] };
 
 const hiddenList = <Item extends v.GenericSchema>(item: Item) =>
-  v.pipe(v.array(item), v.maxLength(MAX_HIDDEN, `a room hides ${MAX_HIDDEN} phrases or students at most`));
+  v.pipe(
+    v.array(item),
+    v.maxLength(MAX_HIDDEN, `a room hides ${MAX_HIDDEN} phrases at most: hide all of their author’s`),
+  );
+
+const phrasesSchema = hiddenList(
+  v.strictObject({ by: nodeIdSchema, text: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_HIDDEN_LENGTH)) }),
+);
 
 const hiddenSchema: v.GenericSchema<Hidden> = v.strictObject({
   authors: hiddenList(nodeIdSchema),
-  names: hiddenList(nodeIdSchema),
-  words: hiddenList(
-    v.strictObject({ by: nodeIdSchema, text: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_HIDDEN_LENGTH)) }),
-  ),
+  names: phrasesSchema,
+  words: phrasesSchema,
 });
 
 /** What a class can watch and play with, without a lab. */

@@ -1,16 +1,22 @@
 import type { NodeId } from '../vocabulary.ts';
+import { isAnimal } from './identity/animals.ts';
+
+export interface Phrase {
+  readonly by: NodeId;
+  readonly text: string;
+}
 
 /**
  * What the teacher has hidden of the students' words. It only changes what pages draw: every protocol still carries
- * and merges the words themselves. README.md has the rules.
+ * and merges the words themselves. README.md has HIDE-1 to HIDE-8.
  */
 export interface Hidden {
   /** All that these students write is hidden, also later. */
   readonly authors: readonly NodeId[];
-  /** Only the names of these students are hidden. */
-  readonly names: readonly NodeId[];
+  /** These students' names are hidden, also if they take another. `text` is the name that they had. */
+  readonly names: readonly Phrase[];
   /** Hidden wherever their author has written them. */
-  readonly words: readonly { readonly by: NodeId; readonly text: string }[];
+  readonly words: readonly Phrase[];
 }
 
 /** Stands in the place of something hidden. */
@@ -23,4 +29,11 @@ export function isHidden({ authors, words }: Hidden, by: NodeId, text: string): 
 
 export function shownWords(hidden: Hidden, by: NodeId, text: string): string {
   return isHidden(hidden, by, text) ? PLACEHOLDER : text;
+}
+
+/** An animal's name was given, and not written, so a hidden author keeps it. */
+export function shownName({ authors, names }: Hidden, id: NodeId, name: string): string {
+  const isReplaced = names.some(({ by }) => by === id) || (authors.includes(id) && !isAnimal(name));
+  // Three digits, because the letters of an id can spell a word.
+  return isReplaced ? `Student ${100 + (parseInt(id, 36) % 900)}` : name;
 }

@@ -8,6 +8,7 @@ import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
 import type { RaftRole } from '#src/services/raft/roles.ts';
 import { NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
 import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
+import { NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { ANIMALS, idOf, LONG_NAME, ROOM } from './names.ts';
 
 const NOON = Date.UTC(2026, 2, 2, 10, 42, 7, 310);
@@ -102,6 +103,7 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
     watching: null,
     exercise: null,
     scene: null,
+    hidden: NOTHING_HIDDEN,
     rumour: null,
     peers: others,
     partial: false,

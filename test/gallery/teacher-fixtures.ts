@@ -156,6 +156,7 @@ export const teacherActions: TeacherActions = {
   setRoom: ({ capacity }) => (capacity === undefined ? agreed() : Promise.resolve(REFUSED)),
   classmates: () => new Promise(() => {}),
   remove: agreed,
+  hide: agreed,
   end: agreed,
   exportRecording: agreed,
   fieldReport: () => 'A report.',

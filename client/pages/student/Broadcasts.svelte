@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { shownWords } from '#src/room/hidden.ts';
   import type { StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../ui/Button.svelte';
   import { payloadText } from '../../views/words/sentences.ts';
@@ -48,7 +49,7 @@
   {:else}
     <ol>
       {#each shown as delivery (delivery.id)}
-        {@const text = payloadText(delivery.payload)}
+        {@const text = shownWords(snapshot.hidden, delivery.from, payloadText(delivery.payload))}
         <li>
           <span class="from">
             <b class="clip" title={delivery.fromName}>

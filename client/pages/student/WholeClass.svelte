@@ -5,6 +5,7 @@
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import Button from '../../ui/Button.svelte';
+  import { setHidden } from '../../views/hidden-words.ts';
 
   interface Props {
     code: RoomCode;
@@ -15,6 +16,7 @@
   const view = untrack(() => new GodView(props.code, props.name));
   const pageState = new StageState();
   const { phase } = $derived(view.snapshot);
+  setHidden(() => view.snapshot.hidden);
 
   onMount(() => {
     view.start();

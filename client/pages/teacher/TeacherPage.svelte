@@ -3,7 +3,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { LABS } from '#src/course/contents.ts';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
   import Boundary from '../../ui/Boundary.svelte';
@@ -15,6 +15,8 @@
   import PhaseNotice from '../../views/notices/PhaseNotice.svelte';
   import RoomNotices from '../../views/notices/RoomNotices.svelte';
   import { SPACE_TIME_KEYS } from '../../views/spacetime/keys.ts';
+  import { setHidden } from '../../views/hidden-words.ts';
+  import WordsMenu from './hiding/WordsMenu.svelte';
   import ClassPanel from './room/ClassPanel.svelte';
   import EmptyRoom from './room/EmptyRoom.svelte';
   import LabList from './lab/LabList.svelte';
@@ -46,6 +48,10 @@
     () => props.snapshot,
   );
   const { lesson, plan } = $derived(snapshot);
+  const { hidden } = $derived(snapshot.network.choices);
+  setHidden(() => hidden);
+  const nameOf = (id: NodeId) =>
+    snapshot.nodes.find((node) => node.id === id)?.name ?? classSnapshot.formerNameOf?.(id);
   /** The exercise on the projector. A lab or another view hides it here, but it stays on the phones. */
   const exercise = $derived(lesson || pageState.view ? null : snapshot.network.choices.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
@@ -108,6 +114,7 @@
       key: key.toUpperCase(),
       does: `${title}, or the picture`,
     })),
+    { key: 'A', does: 'who wrote these words, and hide them; ← and → go to other words' },
     { key: 'V', does: 'select: nodes, links; drag a node and it stays there' },
     { key: 'W', does: 'wall: draw a line, or choose a side with Space and split with Enter' },
     { key: 'L', does: 'lasso: draw around some nodes' },
@@ -261,7 +268,7 @@
             />
             {#if pageState.panel === 'class'}
               <Boundary what="the list of students">
-                <ClassPanel {snapshot} {actions} {pageState} {offline} now={classSnapshot.scene.at} />
+                <ClassPanel {snapshot} {actions} {pageState} {offline} {nameOf} now={classSnapshot.scene.at} />
               </Boundary>
             {:else if pageState.panel === 'plan'}
               <LazyComponent what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
@@ -305,6 +312,15 @@
       </Boundary>{/if}
   </div>
   <p class="unseen" aria-live="polite">{pageState.announcer.sentence}</p>
+  <Boundary what="who wrote this">
+    <WordsMenu
+      {hidden}
+      {nameOf}
+      {actions}
+      firstWriterOf={(by, words) => pageState.firstWriterOf?.(by, words)}
+      takesClicks={pageState.networkTools.tool === 'select'}
+    />
+  </Boundary>
   {#if pageState.qrOpen}
     <Boundary what="the QR code">
       <QrDialog

@@ -30,6 +30,8 @@ export class TeacherPageState extends StageState {
   helpOpen = $state(false);
   #chosenUrl = $state<string | null>(null);
   problem = $state<string | null>(null);
+  /** Set while the board is shown: who wrote words that another node has only restored. */
+  firstWriterOf: ((by: NodeId, words: string) => NodeId | undefined) | null = null;
   readonly announcer = new Announcer();
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;

@@ -88,6 +88,9 @@ export class Mesh implements Transport, Links, LinkOwner {
     lost: {} as { [reason in LostReason]?: number },
   };
 
+  /** What this tab calls a member. Only `members` and `nameOf` use it, so other tabs are told the real names. */
+  shownName = (_id: NodeId, name: string): string => name;
+
   #options: MeshOptions;
   #self: Member;
   #members = new Map<NodeId, Member>();
@@ -243,7 +246,10 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   members(): readonly Member[] {
-    return [...this.#members.values()];
+    return Array.from(this.#members.values(), (member) => {
+      const name = this.shownName(member.id, member.name);
+      return name === member.name ? member : { ...member, name };
+    });
   }
 
   classSize(): number {
@@ -261,7 +267,8 @@ export class Mesh implements Transport, Links, LinkOwner {
   /** The name of this tab, of a member, or of a node that has left. */
   nameOf(id: NodeId): string | undefined {
     const member = id === this.self ? this.#self : this.#members.get(id);
-    return member?.name ?? this.#formerNames.get(id);
+    const name = member?.name ?? this.#formerNames.get(id);
+    return name && this.shownName(id, name);
   }
 
   link(id: NodeId): Link | undefined {
@@ -415,7 +422,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.updateMember(this.#sanitiseMember(hello));
     if (!link.open) return;
     if (!this.#options.signaling.connected) {
-      const members = [this.#self, ...this.members()].slice(0, MAX_MEMBERS);
+      const members = [this.#self, ...this.#members.values()].slice(0, MAX_MEMBERS);
       link.sendManagement({ type: 'roster', members });
     }
     if (this.#isNode(link.id)) this.#node?.up(link.id);
@@ -545,7 +552,7 @@ export class Mesh implements Transport, Links, LinkOwner {
    */
   #sanitiseMember(claimed: Member): Member {
     const known = this.#members.get(claimed.id);
-    const names = [this.#self, ...this.members()].filter(({ id }) => id !== claimed.id).map(({ name }) => name);
+    const names = [this.#self, ...this.#members.values()].filter(({ id }) => id !== claimed.id).map(({ name }) => name);
     const name = known && this.#options.signaling.connected ? known.name : freeName(claimed.name, names);
     const { role, present, teaches = false, ticket } = known ?? { ...claimed, teaches: false };
     return { ...claimed, role, present, teaches, name, ...(ticket !== undefined && { ticket }) };

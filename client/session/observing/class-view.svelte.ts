@@ -1,3 +1,4 @@
+import type { Hidden } from '#src/room/hidden.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
@@ -37,6 +38,7 @@ export function classSnapshotOf(observer: Observer, observed: Observed): ClassSn
 export interface GodViewSnapshot extends ClassSnapshot {
   readonly phase: JoinPhase;
   readonly server: ServerView;
+  readonly hidden: Hidden;
 }
 
 /** Lets a student watch the whole class, through an observer in this tab that has its own links to all nodes. */
@@ -68,7 +70,8 @@ export class GodView {
   }
 
   #takeSnapshot(): GodViewSnapshot {
-    const { phase, server } = this.#observer.roomConnection;
-    return { phase, server, ...classSnapshotOf(this.#observer, this.#observer.observed()) };
+    const { phase, server, roomState } = this.#observer.roomConnection;
+    const { hidden } = roomState.choices;
+    return { phase, server, hidden, ...classSnapshotOf(this.#observer, this.#observer.observed()) };
   }
 }

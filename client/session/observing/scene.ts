@@ -10,6 +10,7 @@ import type { RunState } from '#src/trace/milestones.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { LinkState, NodeState } from '#src/wire/link-messages.ts';
+import { shownName } from '#src/room/hidden.ts';
 import { byName } from '../by-name.ts';
 import { memoized } from './memoized.ts';
 import { isRunning, type ObservedLink, type ObservedNode } from './observed.ts';
@@ -85,11 +86,11 @@ export function liveScene(
   };
 }
 
-function liveCondition(node: ObservedNode, { conditions, pulls }: RoomState): AppliedFaults {
+function liveCondition(node: ObservedNode, { conditions, pulls, choices }: RoomState): AppliedFaults {
   const condition = faultsOf(conditions.find(({ id }) => id === node.id));
   // If the server has died, the pull stays in the state after the plug has gone back in.
   const pull = node.plugged ? undefined : pulls.find(({ id }) => id === node.id);
-  return pull ? { ...condition, unpluggedBy: pull.byName } : condition;
+  return pull ? { ...condition, unpluggedBy: shownName(choices.hidden, pull.by, pull.byName) } : condition;
 }
 
 /** The teacher's link rules, without those of the open lab. */

@@ -11,6 +11,7 @@ import type { NodeServices } from '#src/lab-kit/services.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { roundWithShownNames } from '#src/room/hidden-text.ts';
 import { ownCode } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
@@ -138,7 +139,7 @@ export class TabLesson {
     const isRecorded = !team || recorded?.groups.flat().includes(self);
     // A student who watches teams reads the typical one's result, and isn't told which team that is.
     const players = team ?? (lab?.groups ? lesson.groups.flat() : (lesson.groups[0] ?? []));
-    return {
+    return roundWithShownNames(this.#tab.roomConnection.roomState.choices.hidden, {
       ...lesson.question,
       self,
       name: lesson.lab,
@@ -171,7 +172,7 @@ export class TabLesson {
       concept: phase === 'result' ? (lab?.concept?.(settings) ?? null) : null,
       why: phase === 'result' ? (lab?.explanation ?? null) : null,
       ownCode: this.#ownCode,
-    };
+    });
   }
 
   /** For the console. */

@@ -9,6 +9,7 @@ import {
   nodeConditionSchema,
 } from '#src/network/node-condition.ts';
 import type { SomeChoices } from '#src/room/choices.ts';
+import { hideAuthor, showAuthor } from '#src/room/hiding.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import { assertChanges } from '#src/simulator/what-if/changes.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';
@@ -55,6 +56,8 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
         versionOrThrow(commands.changeNetwork({ do: 'partition', groups: groups as NodeId[][], style })),
       heal: () => versionOrThrow(commands.changeNetwork({ do: 'heal' })),
       choose: (choices: SomeChoices) => versionOrThrow(commands.changeNetwork({ do: 'choose', choices })),
+      hide: (id: NodeId) => versionOrThrow(commands.hide(hideAuthor(id, observer.formerNameOf(id)))),
+      unhide: (id: NodeId) => versionOrThrow(commands.hide(showAuthor(id))),
       node: async (id: NodeId, fields: NodeFields) => {
         const orders = nodeOrders(id, fields);
         if ('code' in orders) return versionOrThrow(Promise.resolve(orders));

@@ -122,8 +122,11 @@ export class Observer {
   }
 
   /** The name of a node that may have left. The mesh only remembers recent ones, but the recording has all of them. */
-  readonly formerNameOf = (id: NodeId): string | undefined =>
-    this.roomConnection.mesh.nameOf(id) ?? this.recording?.nameOf(id);
+  readonly formerNameOf = (id: NodeId): string | undefined => {
+    const { mesh } = this.roomConnection;
+    const recorded = this.recording?.nameOf(id);
+    return mesh.nameOf(id) ?? (recorded && mesh.shownName(id, recorded));
+  };
 
   observed(): Observed {
     const nodes = this.nodes();

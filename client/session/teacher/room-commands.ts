@@ -1,4 +1,8 @@
+import * as v from 'valibot';
 import type { NodeOrder } from '#src/network/node-condition.ts';
+import { refusalOf } from '#src/room/bad-change.ts';
+import { someChoicesSchema, type RoomChoices } from '#src/room/choices.ts';
+import type { Hiding } from '#src/room/hiding.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import { type NetworkChange, type RoomState, seenBy, UNTOUCHED } from '#src/room/room-state.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -37,6 +41,7 @@ export class RoomCommands {
   #roomStates = { newest: UNTOUCHED, beforeEdit: UNTOUCHED };
   /** The state that this page had when the server last refused its lesson. Null if no resync is due. */
   #stateAtRefusal: RoomState | null = null;
+  #lastHiding: Promise<unknown> = Promise.resolve();
 
   constructor(observer: Observer) {
     this.#observer = observer;
@@ -93,15 +98,29 @@ export class RoomCommands {
    * @param boardEdition begins a new board. Without the server, the round adds to the old one
    */
   async advanceLesson(lesson: Lesson, boardEdition?: number): Promise<Refusal | null> {
-    const roomConnection = this.#connection;
-    const network = roomConnection.roomState;
-    if (!roomConnection.signaling.connected) {
-      const choices = { ...network.choices, lesson };
-      roomConnection.network({ ...network, version: network.version + 1, choices, at: trueTime() });
-      for (const id of this.#observer.linkedNodes()) this.sendStateDirectly(id);
-      return null;
-    }
+    if (!this.#connection.signaling.connected) return this.#chooseWithoutServer({ lesson });
     return this.#sendLesson({ do: 'choose', choices: { lesson, ...(boardEdition && { boardEdition }) } });
+  }
+
+  /** Each change replaces all that is hidden, so it waits for the one before. It also works while the server is away. */
+  hide(hiding: Hiding): Promise<Refusal | null> {
+    const done = this.#lastHiding.then(() => {
+      const choices = { hidden: hiding(this.#connection.roomState.choices.hidden) };
+      const { issues } = v.safeParse(someChoicesSchema, choices);
+      if (issues) return refusalOf(issues[0]);
+      const { connected } = this.#connection.signaling;
+      return connected ? this.changeNetwork({ do: 'choose', choices }) : this.#chooseWithoutServer(choices);
+    });
+    this.#lastHiding = done.catch(() => {});
+    return done;
+  }
+
+  #chooseWithoutServer(changed: Partial<RoomChoices>): null {
+    const network = this.#connection.roomState;
+    const choices = { ...network.choices, ...changed };
+    this.#connection.network({ ...network, version: network.version + 1, choices, at: trueTime() });
+    for (const id of this.#observer.linkedNodes()) this.sendStateDirectly(id);
+    return null;
   }
 
   async #sendLesson(change: NetworkChange): Promise<Refusal | null> {
@@ -136,15 +155,22 @@ export class RoomCommands {
 
   /**
    * After an outage, brings the server up to date if the class has advanced without it. Both may have counted up to the
-   * same version with different lessons, so it's the lessons that are compared.
+   * same version with different lessons, so it's the lessons that are compared, and what is hidden.
    */
   async catchUp(): Promise<void> {
     const roomConnection = this.#connection;
     const network = roomConnection.roomState;
-    const [own, onServer] = [network.choices.lesson, roomConnection.admission?.network.choices.lesson];
-    if (own === null || JSON.stringify(own) === JSON.stringify(onServer)) return;
-    const lesson = { ...own, turn: Math.max(own.turn, (onServer?.turn ?? 0) + 1) };
-    await this.#sendLesson({ do: 'choose', choices: { lesson }, since: network.version });
+    const { lesson: own, hidden } = network.choices;
+    const onServer = roomConnection.admission?.network.choices;
+    const differ = (a: unknown, b: unknown) => JSON.stringify(a) !== JSON.stringify(b);
+    const choices = {
+      ...(own !== null &&
+        differ(own, onServer?.lesson) && {
+          lesson: { ...own, turn: Math.max(own.turn, (onServer?.lesson?.turn ?? 0) + 1) },
+        }),
+      ...(onServer && differ(hidden, onServer.hidden) && { hidden }),
+    };
+    if (Object.keys(choices).length > 0) await this.#sendLesson({ do: 'choose', choices, since: network.version });
   }
 
   async undo(): Promise<Refusal | null> {

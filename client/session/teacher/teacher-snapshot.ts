@@ -1,4 +1,5 @@
 import type { NodeOrder } from '#src/network/node-condition.ts';
+import type { Hiding } from '#src/room/hiding.ts';
 import type { NetworkChange, RoomState } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
@@ -64,6 +65,8 @@ export interface TeacherActions {
   classmates(changes: Partial<ClassmateSettings>): Promise<string | null>;
   remove(ids: readonly NodeId[]): Promise<string | null>;
   change(change: NetworkChange): Promise<string | null>;
+  /** Changes which of the students' words are hidden. */
+  hide(hiding: Hiding): Promise<string | null>;
   act(act: NodeOrder): Promise<string | null>;
   undo(): Promise<string | null>;
   end(): Promise<string | null>;

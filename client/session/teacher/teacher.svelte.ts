@@ -2,6 +2,8 @@
 // it.
 
 import { site } from '../../route.ts';
+import { roundWithShownNames } from '#src/room/hidden-text.ts';
+import type { Hiding } from '#src/room/hiding.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
@@ -96,6 +98,7 @@ export class TeacherSession implements TeacherActions {
   readonly classmates = (changes: Partial<ClassmateSettings>) =>
     this.#redrawAfter(this.#room.classmates.set(changes).then(() => null, messageOf));
   readonly change = (change: NetworkChange) => this.#refusalText(this.#room.commands.changeNetwork(change));
+  readonly hide = (hiding: Hiding) => this.#refusalText(this.#room.commands.hide(hiding));
   readonly act = (act: NodeOrder) => this.#refusalText(this.#room.commands.act(act));
   readonly undo = () => this.#refusalText(this.#room.commands.undo());
   readonly remove = (ids: readonly NodeId[]) => this.#room.commands.remove(ids);
@@ -138,6 +141,9 @@ export class TeacherSession implements TeacherActions {
     const { roomConnection } = this.#observer;
     const ice = roomConnection.admission?.ice;
     const observed = this.#observer.observed();
+    const { hidden } = roomConnection.roomState.choices;
+    const lesson = this.#leads?.lesson.view() ?? null;
+    const rounds = this.#leads?.lesson.rounds ?? [];
     return {
       phase: roomConnection.phase,
       server: roomConnection.server,
@@ -145,9 +151,9 @@ export class TeacherSession implements TeacherActions {
       code: this.#code,
       joinUrls: roomConnection.admission?.joinUrls ?? [new URL(site.student(this.#code), location.href).href],
       classmates: this.#room.classmates.settings,
-      lesson: this.#leads?.lesson.view() ?? null,
+      lesson: lesson && roundWithShownNames(hidden, lesson),
       plan: this.#leads?.plan.view() ?? null,
-      rounds: this.#leads?.lesson.rounds ?? [],
+      rounds: hidden.names.length === 0 ? rounds : rounds.map((round) => roundWithShownNames(hidden, round)),
       ...observed,
       network: this.#observer.network,
       unlinked: this.#room.unlinked.ids,

@@ -1,8 +1,10 @@
 <script lang="ts">
   import type { Fold, ComparedPart } from '#src/merge/comparison/comparison.ts';
   import type { FieldKind } from '#src/merge/edit.ts';
+  import { getHidden, isInClass } from '../hidden-words.ts';
   import type { AuthorOf } from './authors.ts';
   import { drawnParts } from './drawn-text.ts';
+  import { clickablesOf, shownParts } from './shown-parts.ts';
 
   /** One version of a field, with every part in its author's colour. */
   interface Props {
@@ -13,7 +15,9 @@
     marksCopies?: boolean;
   }
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();
-  const drawn = $derived(drawnParts(kind, parts));
+  const hidden = getHidden();
+  const isOfClass = isInClass();
+  const drawn = $derived(drawnParts(kind, shownParts(hidden(), kind, parts)));
 
   /** The tag after a doubled or resurrected part. It's 'copy' instead of 'twice' if the item is there more often. */
   function tagOf({ mark, text }: ComparedPart): string {
@@ -51,9 +55,14 @@
           class:shared={part.isShared}
           style:--colour={author?.colour}
           style:--underline={author?.line}
-          title={author?.name}>{textOf(part)}</svelte:element
-        >{#if mark !== 'kept'}<small class="tag" style:color={mark === 'lost' ? author?.colour : null}
-            >{mark === 'lost' ? author?.name : tagOf(part)}</small
+          title={author?.name}
+          >{#if isOfClass && author !== null && kind !== 'counter'}{#each clickablesOf(hidden(), kind, parts[nth] as ComparedPart, textOf(part)) as { text, attributes }, at (at)}<span
+                {...attributes}>{text}</span
+              >{/each}{:else}{textOf(part)}{/if}</svelte:element
+        >{#if mark !== 'kept'}<small
+            class="tag"
+            data-by={isOfClass && author !== null && mark === 'lost' ? part.author : null}
+            style:color={mark === 'lost' ? author?.colour : null}>{mark === 'lost' ? author?.name : tagOf(part)}</small
           >{/if}{spaceAfter(part)}</span
       >{/if}{:else}<span class="dim">empty</span>{/each}</span
 >
@@ -74,6 +83,10 @@
     color: var(--colour);
     background: color-mix(in srgb, var(--colour) 7%, transparent);
     border-bottom: max(2px, 0.06em) var(--underline) var(--colour);
+  }
+
+  .part :global([data-hidden]) {
+    color: var(--ink-2);
   }
 
   .shared,

@@ -1,10 +1,9 @@
 <script lang="ts">
-  import { splitKey } from '#src/lab-kit/board-round.ts';
   import type { Comparison } from '#src/merge/comparison/comparison.ts';
   import { failureSentence } from '#src/merge/words.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { AuthorOf } from './authors.ts';
-  import { legible } from './drawn-text.ts';
+  import FieldName from './FieldName.svelte';
   import Parts from './Parts.svelte';
 
   /** The boards of a class's sides, with a wall between them. */
@@ -38,15 +37,18 @@
       <h3>
         {#each nodes.slice(0, MAX_NAMES) as node (node)}
           {@const author = authorOf(node)}
-          <span class="name" style:color={author?.colour} style:--underline={author?.line}>{author?.name}</span>
+          <span class="name" data-by={node} style:color={author?.colour} style:--underline={author?.line}
+            >{author?.name}</span
+          >
         {/each}
         {#if nodes.length > MAX_NAMES}<span class="dim">and {nodes.length - MAX_NAMES} more</span>{/if}
       </h3>
       <div class="fields">
-        {#each board.fields as { kind, key, results } (`${kind} ${key}`)}
+        {#each board.fields as { kind, key, begunBy, results } (`${kind} ${key}`)}
           {@const { total, versions } = results[0]!}
           <p>
-            {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim">{legible(splitKey(key).name)}</span
+            {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim"
+                ><FieldName field={{ key, begunBy }} /></span
               >{/if}
             {#if total !== null}<b>{total}</b> <span class="dim">=</span>{/if}
             <Parts {kind} parts={versions[0]!} {authorOf} marksCopies={false} />

@@ -15,6 +15,7 @@
 <g transform="translate({name.x.toFixed(1)} {name.y.toFixed(1)})">
   <text
     class:overLinks
+    data-by={node.id}
     transform="rotate({name.rotation.toFixed(1)})"
     text-anchor={name.anchor}
     dy="0.35em"

@@ -9,6 +9,7 @@
   import { contentsOf } from './copy.ts';
   import FieldEditor from './FieldEditor.svelte';
   import type { Playground } from './playground.svelte.ts';
+  import { setHidden } from '../hidden-words.ts';
 
   /** The copies of a board, a prediction, and their merge: on the playground's page, or on the teacher's. */
   interface Props {
@@ -18,6 +19,7 @@
     children?: Snippet;
   }
   const { playground, onnext, children }: Props = $props();
+  setHidden(null);
   const { scene, example, fields, writers, nextWriter, hasEdits, options, prediction, answer } = $derived(playground);
   const { name: engine } = $derived(ENGINE_WORDS[playground.predictedEngine]);
   const next = $derived(example && EXAMPLES[EXAMPLES.indexOf(example) + 1]);

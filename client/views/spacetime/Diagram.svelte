@@ -6,6 +6,8 @@
   import { handleKey } from './keys.ts';
   import type { SpaceTimeProps, SpaceTimeView } from './space-time.svelte.ts';
   import { paint } from './paint.ts';
+  import { withShownNames } from '#src/room/hidden-text.ts';
+  import { getHidden } from '../hidden-words.ts';
 
   interface Props extends SpaceTimeProps {
     view: SpaceTimeView;
@@ -13,6 +15,7 @@
     announcement: string;
   }
   const { view, nodes, now, selected, selectedNode, announcement, onselectnode }: Props = $props();
+  const hidden = getHidden();
 
   let box = $state<HTMLElement>();
   let isOverEvent = $state(false);
@@ -102,7 +105,7 @@
 >
   <div class="names" style:padding-block="{view.y(-0.5)}px">
     {#each nodes as { id, name } (id)}
-      <span class="clip" title={name} class:chosen={id === selectedNode}>{name}</span>
+      <span class="clip" data-by={id} title={name} class:chosen={id === selectedNode}>{name}</span>
     {/each}
   </div>
   <div
@@ -116,8 +119,9 @@
     {#each ticksOf(view, view.recorded.from) as { x, label } (label)}
       <span class="clip" title={label} style:left="{x}px">{label}</span>
     {/each}
-    {#each orders as { at, title }, i (i)}
-      {@const x = view.x(at)}
+    {#each orders as order, i (i)}
+      {@const x = view.x(order.at)}
+      {@const title = withShownNames(hidden(), order.title)}
       <span class="order clip" {title} style:left="{x}px" style:width="{view.x(orders[i + 1]?.at ?? view.to) - x}px"
         >{title}</span
       >

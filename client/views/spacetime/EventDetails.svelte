@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { describeEvent } from '#src/trace/describe-event.ts';
   import type { TraceEvent } from '#src/trace/event.ts';
   import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
   import { timeOfDay } from '../words/time-words.ts';
   import { clockLabel } from './clock.ts';
   import { labelOf } from './picture.ts';
+  import { getHidden } from '../hidden-words.ts';
+  import { shownEvent } from './shown-event.ts';
 
   interface Props {
     event: TraceEvent;
@@ -15,6 +16,7 @@
     onclose: () => void;
   }
   const { event, start, nameOf, onclose }: Props = $props();
+  const hidden = getHidden();
   let open = $state(false);
 
   const clocks = $derived([
@@ -29,7 +31,7 @@
   <div class="beside">
     <p>
       <b>{labelOf(event, nameOf)}</b>
-      {describeEvent(event, nameOf)}
+      {shownEvent(hidden(), event, nameOf)}
       <span class="dim">at {clockLabel(event.at - start, 1)}</span>
     </p>
     <Button look="plain" aria-expanded={open} onclick={() => (open = !open)}>Clocks</Button>

@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { describeEvent } from '#src/trace/describe-event.ts';
   import type { TraceEvent } from '#src/trace/event.ts';
   import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
   import Grid from '../../ui/Grid.svelte';
   import { clockLabel } from './clock.ts';
   import { labelOf } from './picture.ts';
+  import { getHidden } from '../hidden-words.ts';
+  import { shownEvent } from './shown-event.ts';
 
   /** Lists events, one page at a time: thousands of rows would freeze the tab. */
   interface Props {
@@ -16,6 +17,7 @@
     onselect: (event: TraceEvent) => void;
   }
   const { events, start, selected, nameOf, onselect }: Props = $props();
+  const hidden = getHidden();
 
   const PAGE = 50;
   let page = $state(0);
@@ -34,7 +36,7 @@
         name: clockLabel(event.at - start, 1),
         cells: [
           { label: labelOf(event, nameOf) },
-          { label: describeEvent(event, nameOf) },
+          { label: shownEvent(hidden(), event, nameOf) },
           { label: String(event.lamport) },
         ],
       }))}

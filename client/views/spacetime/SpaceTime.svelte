@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { describeEvent } from '#src/trace/describe-event.ts';
   import { MAX_CLOCK_ENTRIES } from '#src/clocks/vector-clock.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { LinkQueue } from '../../session/observing/observed.ts';
@@ -12,6 +11,8 @@
   import EventTable from './EventTable.svelte';
   import { labelOf } from './picture.ts';
   import { type SpaceTimeProps, SpaceTimeView } from './space-time.svelte.ts';
+  import { getHidden } from '../hidden-words.ts';
+  import { shownEvent } from './shown-event.ts';
 
   interface Props extends SpaceTimeProps {
     queues: readonly LinkQueue[] | null;
@@ -19,6 +20,7 @@
     subset?: { readonly title: string; readonly nodes: SpaceTimeProps['nodes'] } | null;
   }
   const { subset = null, queues, nodes, ...rest }: Props = $props();
+  const hidden = getHidden();
   let showsAll = $state(false);
   const shown = $derived({ ...rest, nodes: subset === null || showsAll ? nodes : subset.nodes });
   const { traceIndex, version, now, selected, second = null } = $derived(rest);
@@ -110,7 +112,7 @@
     <Diagram
       {...shown}
       {view}
-      announcement={selected ? `${labelOf(selected, nameOf)} ${describeEvent(selected, nameOf)}` : ''}
+      announcement={selected ? `${labelOf(selected, nameOf)} ${shownEvent(hidden(), selected, nameOf)}` : ''}
     />
   {/if}
   {#if selected !== null && tab !== 'traffic'}

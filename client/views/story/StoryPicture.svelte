@@ -168,9 +168,9 @@
       {#each story.rows as { id, name, part }, row (id)}
         {@const y = layout.y(row)}
         {#if isNarrow}
-          <text class="name" x="0" y={y - half - 5}>{name}{part ? `, ${part}` : ''}</text>
+          <text class="name" data-by={id} x="0" y={y - half - 5}>{name}{part ? `, ${part}` : ''}</text>
         {:else}
-          <text class="name" x="0" y={y + (part ? -2 : 6)}>{name}</text>
+          <text class="name" data-by={id} x="0" y={y + (part ? -2 : 6)}>{name}</text>
           {#if part}<text class="part" x="0" y={y + 16}>{part}</text>{/if}
         {/if}
       {/each}

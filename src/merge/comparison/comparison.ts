@@ -33,6 +33,8 @@ export type MergeVerdict = (typeof VERDICTS)[number];
 export interface ComparedPart {
   readonly text: string;
   readonly author: NodeId;
+  /** Who wrote an item that `author` has only moved. */
+  readonly writer?: NodeId;
   readonly mark: Mark;
   /** Whether all sides had it before a split. */
   readonly isShared: boolean;
@@ -58,6 +60,8 @@ export interface FieldResult {
 export interface ComparedField {
   readonly kind: FieldKind;
   readonly key: string;
+  /** The author of its first edit, who has chosen its key. */
+  readonly begunBy?: NodeId | undefined;
   /** One for each engine, in their order. */
   readonly results: readonly FieldResult[];
 }
@@ -146,6 +150,7 @@ export function compare(
     return {
       kind,
       key,
+      begunBy: all[0]?.records.find(({ edit }) => fieldOf(edit.action) === field)?.edit.author.node,
       results: results.map(({ versions, content, verdict, authors, byClock }) => ({
         versions: versions.map((pieces) => joined(kind, folds ? folded(kind, pieces, stays) : pieces, wasShared)),
         total: kind === 'counter' ? content.contents.reduce((sum: number, by) => sum + (Number(by) || 0), 0) : null,
@@ -204,7 +209,8 @@ function piecesOf(
       const origin = kind === 'list' ? marks.editOf(marks.originOf(atom)) : edit;
       if (!edit || !origin) continue;
       const [text, mark] = [textOf(origin, atom.index), marks.markOf(atom)];
-      pieces.push({ atom, edit, text, author: edit.author.node, mark });
+      const [author, writer] = [edit.author.node, origin.author.node];
+      pieces.push({ atom, edit, text, author, ...(writer !== author && { writer }), mark });
     }
     return pieces;
   };
@@ -382,8 +388,8 @@ function joined(
 ): (ComparedPart | Fold)[] {
   const parts = pieces.map((piece): ComparedPart | Fold => {
     if ('count' in piece) return piece;
-    const { text, author, mark, edit } = piece;
-    return { text, author, mark, isShared: mark === 'kept' && wasShared?.(edit) === true };
+    const { text, author, writer, mark, edit } = piece;
+    return { text, author, ...(writer && { writer }), mark, isShared: mark === 'kept' && wasShared?.(edit) === true };
   });
   if (kind === 'list') return parts;
   if (kind === 'text') {

@@ -3,6 +3,7 @@
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import type { StudentNode } from '../../../session/student/student-node.ts';
   import Button from '../../../ui/Button.svelte';
+  import { setHidden } from '../../../views/hidden-words.ts';
   import { BoardSession } from './board-session.svelte.ts';
   import BoardView from './BoardView.svelte';
   import LabBoard from './LabBoard.svelte';
@@ -15,6 +16,7 @@
   const { state: board } = $derived(session);
   const { snapshot, actions } = $derived(props);
   const { lesson, scene } = $derived(snapshot);
+  setHidden(() => session.hidden);
 
   onMount(() => {
     session.start();
@@ -24,7 +26,7 @@
 
 {#if scene}
   {@const view = board.at === 'open' && board.edition === scene.edition ? board : null}
-  <OwnScene {scene} hidden={(snapshot, props.studentNode.choices.hidden)} {snapshot} {actions} {view} board={session} />
+  <OwnScene {scene} {snapshot} {actions} {view} board={session} />
 {:else if board.at === 'open' && lesson?.focus}
   <LabBoard view={board} actions={session} {lesson} />
 {:else if board.at === 'open'}

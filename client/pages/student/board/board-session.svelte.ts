@@ -5,9 +5,13 @@ import type { Board } from '#src/services/board/board.ts';
 import { type BoardAction, EditRefused, fieldId } from '#src/merge/edit.ts';
 import type { Atom } from '#src/merge/engine.ts';
 import { isTeamText } from '../../../session/board-teams.ts';
+import { NOTHING_HIDDEN } from '#src/room/choices.ts';
+import { shownName } from '#src/room/hidden.ts';
+import type { AuthorOf } from '../../../views/board/authors.ts';
 import { Replays } from '../../../views/board/comparison/replays.ts';
 import { openBoardOf } from './open-board.ts';
 import type { BoardActions, BoardState } from './picture.ts';
+import { shownText } from './shown-board.ts';
 
 const NO_NODE = 'Your node has crashed, and its board with it. Restart it to get back what was stored.';
 const PAUSED = 'Your node is paused. You can write again when it goes on.';
@@ -15,6 +19,8 @@ const PAUSED = 'Your node is paused. You can write again when it goes on.';
 /** Publishes snapshots of a tab's board, a few a second, while it changes and is visible. */
 export class BoardSession implements BoardActions {
   state: BoardState = $state.raw({ at: 'fetching', share: null });
+  /** What the teacher had hidden when `state` was made. */
+  hidden = $state.raw(NOTHING_HIDDEN);
 
   #studentNode: StudentNode;
   #publisher = new Publisher(() => this.#draw(), { share: NODE_SHARE });
@@ -72,12 +78,9 @@ export class BoardSession implements BoardActions {
   }
 
   textNow(key: string): string {
-    return (
-      this.#studentNode.board
-        ?.engine('crdt')
-        ?.engine.read(fieldId({ kind: 'text', key }), 'text')
-        .contents.join('') ?? ''
-    );
+    const { board, choices } = this.#studentNode;
+    const crdt = board?.engine('crdt')?.engine;
+    return crdt ? shownText(choices.hidden, crdt, key) : '';
   }
 
   atomsNow(key: string): readonly Atom[] {
@@ -101,6 +104,12 @@ export class BoardSession implements BoardActions {
     const { board } = this.#studentNode;
     if (board !== this.#board) this.#follow(board);
     if (!board) return void (this.state = this.#stateWithoutBoard());
+    const { hidden } = this.#studentNode.choices;
+    // Each new state of the room brings a new object.
+    if (hidden !== this.hidden && JSON.stringify(hidden) !== JSON.stringify(this.hidden)) {
+      this.hidden = hidden;
+      this.#isStale = true;
+    }
     const { nameOf, roomConnection, missingBoardEngine } = this.#studentNode;
     const { self } = roomConnection.mesh;
     const nodes = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
@@ -109,14 +118,21 @@ export class BoardSession implements BoardActions {
     if (!this.#isStale && drawnNames === this.#drawnNames) return;
     this.#isStale = false;
     this.#drawnNames = drawnNames;
-    this.state = openBoardOf(board, {
+    const open = openBoardOf(board, {
       self,
       names,
       begunText: this.#begunText?.edition === board.edition ? this.#begunText.key : undefined,
       formerNameOf: (id) => roomConnection.mesh.nameOf(id),
+      hidden,
       replays: this.#replays,
       missingEngine: missingBoardEngine,
     });
+    // A comparison that is out of sight keeps an old snapshot, which mustn't keep a hidden name.
+    const authorOf: AuthorOf = (id) => {
+      const author = open.authorOf(id);
+      return author && { ...author, name: shownName(this.hidden, id, author.name) };
+    };
+    this.state = { ...open, authorOf };
   }
 
   #stateWithoutBoard(): BoardState {

@@ -1,10 +1,13 @@
 import { compare, type Comparer } from '#src/merge/comparison/comparison.ts';
+import { fieldOf } from '#src/merge/edit.ts';
 import type { EngineName } from '#src/merge/engine.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
 import { needsAligning } from '#src/merge/comparison/aligned-replay.ts';
 import { mergedOf, type Merged } from '#src/merge/comparison/replay.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { failureSentence } from '#src/merge/words.ts';
+import { NOTHING_HIDDEN } from '#src/room/choices.ts';
+import { shownName, type Hidden } from '#src/room/hidden.ts';
 import { freeName } from '#src/room/identity/names.ts';
 import type { Board } from '#src/services/board/board.ts';
 import type { NodeId } from '#src/vocabulary.ts';
@@ -13,6 +16,7 @@ import { authorClockOffsetsOf } from '../../../session/student/board/clock-notes
 import { classAuthors } from '../../../views/board/authors.ts';
 import type { Replays } from '../../../views/board/comparison/replays.ts';
 import { fieldsOf, ledgerPicture, shownFieldIds, type OpenBoard, type TeamPicture } from './picture.ts';
+import { fieldsWithHiddenNames, shownEdit, shownValue } from './shown-board.ts';
 
 export interface BoardContext {
   readonly self: NodeId;
@@ -20,6 +24,8 @@ export interface BoardContext {
   readonly names: ReadonlyMap<NodeId, string>;
   /** Names a node that this tab has seen leave. */
   readonly formerNameOf: (node: NodeId) => string | undefined;
+  /** What the teacher has hidden. By default, nothing. */
+  readonly hidden?: Hidden;
   /** The team's text that the student has begun to write in, even if nothing has been sent yet. */
   readonly begunText?: string | undefined;
   /** Replays the edits in last write wins, and in those engines that the board itself doesn't run. */
@@ -30,12 +36,13 @@ export interface BoardContext {
 
 /** A snapshot of the board for the views. Ledgers and comparisons are slow, so they're only made on demand. */
 export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
-  const { self, names, formerNameOf, replays, missingEngine } = context;
-  const claimedNameOf = claimedNamesOf(board, [...names.values()]);
+  const { self, names, formerNameOf, hidden = NOTHING_HIDDEN, replays, missingEngine } = context;
+  const claimedNameOf = claimedNamesOf(board, [...names.values()], hidden);
   const crdt = () => board.engine('crdt')!.engine;
   const authorOf = classAuthors(names, (node) => formerNameOf(node) ?? claimedNameOf(node));
   const team = teamOf(board, context);
-  const only = shownFieldIds(board.records, team.key);
+  const leftOut = fieldsWithHiddenNames(hidden, board.records);
+  const only = new Set([...shownFieldIds(board.records, team.key)].filter((field) => !leftOut.has(field)));
   /** Null while replays or ledgers are still being worked out. */
   const mergedBy = (wanted: readonly EngineName[], factoryOf: (name: EngineName) => EngineFactory): Merged[] | null => {
     const others = new Map(
@@ -59,7 +66,7 @@ export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
   return {
     at: 'open',
     edition: board.edition,
-    ...fieldsOf(crdt().value(), only, team.key),
+    ...fieldsOf(shownValue(hidden, crdt(), board.records, leftOut), only, team.key),
     team: team.others.length === names.size - 1 ? null : team,
     engines: board.workingEngineNames,
     comparer: board.seen.size > 1 ? comparer : null,
@@ -70,7 +77,14 @@ export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
       if (merged?.failure !== null) return null;
       const { engine, keeper } = merged;
       const ledger = keeper.ledger(engine.fields(), authorClockOffsetsOf(board).offsetOf);
-      return ledgerPicture(ledger, fate, self, (node) => authorOf(node)!.name);
+      const entries = ledger.entries
+        .filter(({ edit }) => !leftOut.has(fieldOf(edit.action)))
+        .map((entry) => ({
+          ...entry,
+          edit: shownEdit(hidden, entry.edit),
+          by: entry.by && shownEdit(hidden, entry.by),
+        }));
+      return ledgerPicture({ ...ledger, entries }, fate, self, (node) => authorOf(node)!.name);
     },
     missingEngines: [...(missingEngine === null ? [] : [missingEngine]), ...board.engineNames.flatMap(failureOf)],
   };
@@ -86,11 +100,12 @@ function teamOf(board: Board, { self, names, begunText }: BoardContext): TeamPic
 }
 
 /** The name in an edit is only its author's claim, so it mustn't pass for that of a classmate or of the teacher. */
-function claimedNamesOf(board: Board, taken: readonly string[]): (node: NodeId) => string | undefined {
+function claimedNamesOf(board: Board, taken: readonly string[], hidden: Hidden): (node: NodeId) => string | undefined {
   const checked = new Map<NodeId, string>();
   return (node) => {
     const claimed = board.authorNames.get(node);
-    if (claimed !== undefined && !checked.has(node)) checked.set(node, freeName(claimed, taken));
+    if (claimed !== undefined && !checked.has(node))
+      checked.set(node, shownName(hidden, node, freeName(claimed, taken)));
     return checked.get(node);
   };
 }

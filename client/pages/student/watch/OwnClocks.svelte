@@ -2,6 +2,7 @@
   import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
   import type { Counts } from '#src/services/notes/notes.ts';
   import type { NodeId } from '#src/vocabulary.ts';
+  import { shownWords } from '#src/room/hidden.ts';
   import Button from '../../../ui/Button.svelte';
   import { NOTES } from '../../../session/things-to-say.ts';
   import { payloadText } from '../../../views/words/sentences.ts';
@@ -76,7 +77,7 @@
     {#each latest as note (note.id)}
       <li>
         <b>{nameOf(note.from)}</b> to {note.to === null ? 'everybody' : note.to === self.id ? 'you' : nameOf(note.to)}:
-        ‘{payloadText(note.payload)}’
+        ‘{shownWords(snapshot.hidden, note.from, payloadText(note.payload))}’
         <span class="small dim">{entriesOf(note.vector)}</span>
       </li>
     {/each}

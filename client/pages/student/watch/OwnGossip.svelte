@@ -1,6 +1,7 @@
 <script lang="ts">
   import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
   import { shortened } from '#src/trace/describe-event.ts';
+  import { shownWords } from '#src/room/hidden.ts';
   import Button from '../../../ui/Button.svelte';
   import { listOf } from '../../../ui/list.ts';
   import { RUMOURS } from '../../../session/things-to-say.ts';
@@ -36,7 +37,7 @@
 <section class="stack" aria-label="The rumour">
   <div class="heard" role="status">
     {#if heard}
-      <p class="rumour">‘{shortened(heard.rumour.text)}’</p>
+      <p class="rumour">‘{shortened(shownWords(snapshot.hidden, heard.rumour.origin, heard.rumour.text))}’</p>
       <p>{routeText}</p>
     {:else}
       <p class="rumour dim">You haven’t heard a rumour.</p>

@@ -74,6 +74,7 @@
       {#if nodes.length === 1}
         <div class="more">
           <NodeNote node={nodes[0]!} {scene} {pageState} {nameOf} />
+          <p><Button data-by={nodes[0]!.id}>Hide its name or words…</Button></p>
           <ConfirmButton
             label="Remove"
             name="Remove {nodes[0]!.name}"

@@ -1,10 +1,11 @@
 <script lang="ts">
-  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { lookOfObserved } from '../../../views/marks/node-look.ts';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
+  import HiddenList from '../hiding/HiddenList.svelte';
   import FieldReport from './FieldReport.svelte';
   import RecordingNote from './RecordingNote.svelte';
   import RoomSettings from './RoomSettings.svelte';
@@ -19,13 +20,16 @@
     /** The server can't be reached, so nothing can be changed. */
     offline: boolean;
     now: Milliseconds;
+    /** Also names those who have left. */
+    nameOf: (id: NodeId) => string | undefined;
   }
-  const { snapshot, actions, pageState, offline, now }: Props = $props();
+  const { snapshot, actions, pageState, offline, now, nameOf }: Props = $props();
   const counts = $derived(countLinks(snapshot.links));
   const others = $derived(snapshot.nodes.length - 1);
   const unlinked = $derived(snapshot.nodes.filter(({ id }) => snapshot.unlinked.includes(id)).map(({ name }) => name));
 </script>
 
+<HiddenList hidden={snapshot.network.choices.hidden} {nameOf} {actions} />
 <section aria-labelledby="class">
   <h2 id="class">
     Class

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { getAllContexts } from 'svelte';
   import { savedLessonOf } from './saved-lesson.ts';
   import { fileName, saveFile } from '../../../platform/save-file.ts';
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
@@ -12,6 +13,7 @@
     look?: 'normal' | 'plain';
   }
   const { snapshot, classSnapshot, look = 'normal' }: Props = $props();
+  const context = getAllContexts();
   let SavedBoard = $state.raw<typeof import('./SavedBoard.svelte').default | null>(null);
 
   // The board's view is loaded as soon as a round has used a board, because the server may be gone when the lesson is
@@ -26,7 +28,10 @@
     const boardView = await loading;
     await boardView?.prepare(rounds);
     SavedBoard = boardView?.default ?? null;
-    saveFile(await savedLessonOf(room?.name || `Room ${code}`, rounds, boards), fileName(code, new Date(), 'html'));
+    saveFile(
+      await savedLessonOf(room?.name || `Room ${code}`, rounds, boards, context),
+      fileName(code, new Date(), 'html'),
+    );
   }
 </script>
 

@@ -5,16 +5,21 @@ import SavedLesson from './SavedLesson.svelte';
 /** As wide as a sheet of paper; pictures are drawn for it. */
 const WIDTH = '60rem';
 
-/** Renders the rounds into one HTML file that needs no network, with the styles of the current page. */
+/**
+ * Renders the rounds into one HTML file that needs no network, with the styles of the current page.
+ *
+ * @param context the page's, which says what is hidden
+ */
 export async function savedLessonOf(
   title: string,
   rounds: readonly PlayedRound[],
   boards: Snippet<[round: PlayedRound]>,
+  context: Map<unknown, unknown>,
 ): Promise<Blob> {
   const target = document.createElement('main');
   Object.assign(target.style, { position: 'absolute', left: '-200rem', width: WIDTH });
   document.body.append(target);
-  const component = mount(SavedLesson, { target, props: { title, rounds, boards } });
+  const component = mount(SavedLesson, { target, context, props: { title, rounds, boards } });
   await tick();
   // Pictures are measured in one frame, and drawn in the next.
   for (const _frame of ['laid out', 'drawn']) await new Promise(requestAnimationFrame);

@@ -1,5 +1,6 @@
 import type { BoardScene } from '#src/room/board-scene.ts';
 import type { Exercise, Watch } from '#src/room/choices.ts';
+import type { Hidden } from '#src/room/hidden.ts';
 import type { KnownRumour } from '#src/services/epidemic/epidemic.ts';
 import type { Note } from '#src/services/notes/notes.ts';
 import type { ElectionPicture } from '#src/services/raft/notes.ts';
@@ -93,6 +94,8 @@ export interface StudentSnapshot {
   readonly exercise: Exercise | null;
   /** Null unless the class is in the board's scene. */
   readonly scene: BoardScene | null;
+  /** What the teacher has hidden of the students' words. Names are already replaced. */
+  readonly hidden: Hidden;
   readonly rumour: KnownRumour | null;
 }
 

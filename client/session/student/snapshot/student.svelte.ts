@@ -3,6 +3,7 @@
 
 import type { Cancel } from '#src/runtime/host.ts';
 import { shownScene } from '#src/room/board-scene.ts';
+import { shownName } from '#src/room/hidden.ts';
 import { cleanName, problemWithName } from '#src/room/identity/names.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -185,7 +186,7 @@ export class StudentSession implements StudentActions {
       room: roomConnection.roomInfo,
       self: {
         id: self.id,
-        name: self.name,
+        name: studentNode.nameOf(self.id),
         plugged: self.plugged,
         state: studentNode.state(),
         pausedForMs: studentNode.pausedForMs(),
@@ -211,6 +212,7 @@ export class StudentSession implements StudentActions {
       watching: studentNode.choices.watching,
       exercise: studentNode.choices.exercise,
       scene: shownScene(studentNode.choices),
+      hidden: studentNode.choices.hidden,
       rumour: studentNode.rumour,
       diskProblem: disk.state === 'none' ? disk.trouble : null,
     };
@@ -280,10 +282,10 @@ interface Clocks {
   readonly others: readonly OtherClockView[];
 }
 
-function imposedFaultsOf({ teacherOrders, studentFaults }: StudentNode): ImposedFaultsView {
+function imposedFaultsOf({ teacherOrders, studentFaults: { pull }, choices }: StudentNode): ImposedFaultsView {
   const { condition, stoppedByTeacher, jumpedMs } = teacherOrders;
   // The teacher holds a plug for longer than a classmate, so that's what the student needs to know.
-  const unpluggedBy = condition.unplugged ? null : (studentFaults.pull?.byName ?? null);
+  const unpluggedBy = condition.unplugged || !pull ? null : shownName(choices.hidden, pull.by, pull.byName);
   const unplugged = condition.unplugged === true || unpluggedBy !== null;
   const { wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = condition;
   const { sendOmission = 0, receiveOmission = 0 } = condition;

@@ -3,7 +3,7 @@
   import type { ComparedField, Comparison } from '#src/merge/comparison/comparison.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import type { AuthorOf } from '../authors.ts';
-  import { legible } from '../drawn-text.ts';
+  import FieldName from '../FieldName.svelte';
   import Parts from '../Parts.svelte';
   import { isOfInterest, verdictWords } from './verdicts.ts';
   import type { MoreRows, ResultRow } from './result-row.ts';
@@ -62,7 +62,7 @@
   {#each fields as field (`${field.kind} ${field.key}`)}
     {@const { kind, key } = field}
     <section aria-label={key} style:--scale={scaleOf(field)}>
-      {#if fields.length > 1}<h3>{legible(key)}</h3>{/if}
+      {#if fields.length > 1}<h3><FieldName {field} /></h3>{/if}
       {#each rowsOf(field) as result (result.name)}
         {@const { name, word, whose, explanation: why, isHarm, isKept, problem } = result}
         <article aria-label={name} class:unexplained={why === ''}>

@@ -208,6 +208,15 @@ describe('choices', () => {
     expect(changed(after, restore(1, UNTOUCHED)).choices).toEqual({ ...DEFAULT_CHOICES, election });
   });
 
+  test('HIDE-4 taking back a change of the network leaves hidden what was hidden since', () => {
+    const split = changed(UNTOUCHED, { do: 'partition', groups: [[a], [b]], style: 'cut' });
+    const hidden = { authors: [a], names: [], words: [] };
+    const hiding = changed(split, { do: 'choose', choices: { hidden } });
+    const { rules, conditions, choices } = UNTOUCHED;
+    const undone = changed(hiding, { do: 'restore', editedIn: split.editedIn, rules, conditions, choices });
+    expect(undone).toMatchObject({ rules: [], choices: { hidden } });
+  });
+
   test('NET-14 a configuration that is given up: another is founded', () => {
     const before = changed(UNTOUCHED, choose({ electionSlowness: 4 }));
     const { choices } = changed(before, { do: 'refound', epoch: 2, by: BY });

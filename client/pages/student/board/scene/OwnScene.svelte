@@ -6,7 +6,6 @@
   import { listed, questionOf, quoted } from '#src/board-scene/words.ts';
   import type { BoardAction } from '#src/merge/edit.ts';
   import { type BoardScene, MAX_THING_LENGTH } from '#src/room/board-scene.ts';
-  import type { Hidden } from '#src/room/hidden.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { StudentActions, StudentSnapshot } from '../../../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../../../ui/Button.svelte';
@@ -19,15 +18,14 @@
   /** A student's part in the board's scene. What can be touched comes first, so that nothing above it ever grows. */
   interface Props {
     scene: BoardScene;
-    hidden: Hidden;
     snapshot: StudentSnapshot;
     actions: Pick<StudentActions, 'plug' | 'unplug'>;
     /** Null until this node has the scene's board. */
     view: OpenBoard | null;
     board: Pick<BoardActions, 'edit'>;
   }
-  const { scene, hidden, snapshot, actions, view, board }: Props = $props();
-  const { self, peers, imposedFaults } = $derived(snapshot);
+  const { scene, snapshot, actions, view, board }: Props = $props();
+  const { self, peers, imposedFaults, hidden } = $derived(snapshot);
   const { name: step, act, isApart } = $derived(stepOf(scene));
   const side = $derived(sideOf(scene, self.id));
   const edits = $derived(view?.edits() ?? []);

@@ -2,8 +2,10 @@
   import { untrack } from 'svelte';
   import { historyOf, type WrittenNote } from '#src/services/notes/history.ts';
   import type { NodeId } from '#src/vocabulary.ts';
+  import { shownWords } from '#src/room/hidden.ts';
   import { classAuthors, nthAuthor, type Author } from '../../../../views/board/authors.ts';
   import Button from '../../../../ui/Button.svelte';
+  import { getHidden } from '../../../../views/hidden-words.ts';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import { NOTES } from '../../../../session/things-to-say.ts';
   import { eventsInLab, noteDiagram, notesSentence } from './note-diagram.ts';
@@ -14,6 +16,7 @@
 
   /** The class's latest notes with their vector clocks, and two of them compared. */
   const watch: WatchProps = $props();
+  const hidden = getHidden();
   const { classSnapshot, lesson, teacher, pageState } = $derived(watch);
   const { scene, traceIndex } = $derived(classSnapshot);
   const lab = $derived(lesson?.name === 'what-came-first' && lesson.groups.length > 0 ? lesson : null);
@@ -67,7 +70,7 @@
   });
 
   const sentence = $derived.by(() => {
-    const [a, b] = selected;
+    const [a, b] = selected.map((note) => ({ ...note, text: shownWords(hidden(), note.by, note.text) }));
     if (a === undefined)
       return lab
         ? 'Everyone is about to ask everyone a question.'

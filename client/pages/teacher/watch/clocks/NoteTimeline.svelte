@@ -2,8 +2,11 @@
   import type { WrittenNote } from '#src/services/notes/history.ts';
   import type { Counts } from '#src/services/notes/notes.ts';
   import type { NodeId } from '#src/vocabulary.ts';
+  import { shownWords } from '#src/room/hidden.ts';
   import type { Author } from '../../../../views/board/authors.ts';
   import { arrowPaths } from '../../../../views/marks/arrow.ts';
+  import { getHidden } from '../../../../views/hidden-words.ts';
+  import Words from '../../../../views/Words.svelte';
   import { MAX_COLUMNS, shortText, type NoteDiagram } from './note-diagram.ts';
 
   /** A line for each node, with the notes that it wrote and their vectors. Arrows lead to where they were read. */
@@ -15,6 +18,7 @@
     onselect: (note: WrittenNote) => void;
   }
   const { diagram, selected, authorOf, onselect }: Props = $props();
+  const hidden = getHidden();
   const { rows, notes, arrows } = $derived(diagram);
 
   let width = $state(0);
@@ -76,7 +80,7 @@
   </svg>
   {#each rows as { id, before } (id)}
     <div class="start" style:top="{yOf(id)}px" style:max-width="{columnPx}px">
-      <b class="above clip" style:color={authorOf(id).colour}>{authorOf(id).name}</b>
+      <b class="above clip" data-by={id} style:color={authorOf(id).colour}>{authorOf(id).name}</b>
       <span class="vector">{@render numbers(before)}</span>
     </div>
   {/each}
@@ -87,10 +91,12 @@
       style:left="{xOf(nth)}px"
       style:top="{yOf(note.by)}px"
       aria-pressed={selected.some(({ key }) => key === note.key)}
-      aria-label="{authorOf(note.by).name} wrote ‘{note.text}’: {ariaTextOf(note.vector)}"
+      aria-label="{authorOf(note.by).name} wrote ‘{shownWords(hidden(), note.by, note.text)}’: {ariaTextOf(
+        note.vector,
+      )}"
       onclick={() => onselect(note)}
     >
-      <span class="above text">{shortText(note.text)}</span>
+      <span class="above text"><Words by={note.by} text={note.text} drawn={shortText} /></span>
       {@render numbers(note.vector)}
     </button>
   {/each}

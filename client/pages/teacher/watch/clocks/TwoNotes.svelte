@@ -2,6 +2,7 @@
   import { causalRelation, type WrittenNote } from '#src/services/notes/history.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import type { Author } from '../../../../views/board/authors.ts';
+  import Words from '../../../../views/Words.svelte';
   import { timeOfDay } from '../../../../views/words/time-words.ts';
   import { entriesThatMatter, shortText } from './note-diagram.ts';
 
@@ -24,7 +25,7 @@
 
 {#snippet row(note: WrittenNote, other: WrittenNote)}
   <tr>
-    <th scope="row">{authorOf(note.by).name}’s ‘{shortText(note.text)}’</th>
+    <th scope="row">{authorOf(note.by).name}’s ‘<Words by={note.by} text={note.text} drawn={shortText} />’</th>
     {#each ids as id (id)}
       {@const count = note.vector[id] ?? 0}
       <td class="entry" style:color={authorOf(id).colour}

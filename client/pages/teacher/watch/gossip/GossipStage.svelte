@@ -9,6 +9,7 @@
   import Switch from '../../../../ui/Switch.svelte';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import Legend from '../../../../views/mesh/Legend.svelte';
+  import Words from '../../../../views/Words.svelte';
   import { RUMOURS } from '../../../../session/things-to-say.ts';
   import { PendingChanges } from '../../pending-changes.svelte.ts';
   import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
@@ -149,7 +150,8 @@
     {@const messages = tellings.reduce((sum, { count }) => sum + count, 0)}
     <div class="curves">
       <p class="rumour">
-        <span class="dim">{starter?.name}’s rumour:</span> <b style:color>‘{shortened(spread.text)}’</b>
+        <span class="dim" data-by={spread.starter}>{starter?.name}’s rumour:</span>
+        <b style:color>‘<Words by={spread.starter} text={spread.text} drawn={shortened} />’</b>
       </p>
       <SpreadCurve
         label="of {nodes.length} know it"

@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { RoomChoices } from '#src/room/choices.ts';
+  import { withShownNames } from '#src/room/hidden-text.ts';
   import type { TeacherActions } from '../../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../../ui/Button.svelte';
+  import { getHidden } from '../../../../views/hidden-words.ts';
 
   interface Props {
     raft: RoomChoices['raft'];
@@ -9,6 +11,7 @@
     offline: boolean;
   }
   const { raft, actions, offline }: Props = $props();
+  const hidden = getHidden();
   let fileInput = $state<HTMLInputElement>();
   let problem = $state<string | null>(null);
 
@@ -25,7 +28,7 @@
 
 {#if raft}
   <p class="small beside">
-    <span>The class’s store runs on <b>{raft.by}</b>’s Raft.</span>
+    <span>The class’s store runs on <b>{withShownNames(hidden(), raft.by)}</b>’s Raft.</span>
     <Button disabled={offline} onclick={() => useRaft(null)}>Back to our own</Button>
   </p>
 {:else}

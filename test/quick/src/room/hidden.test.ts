@@ -1,0 +1,70 @@
+import * as v from 'valibot';
+import { expect, test } from 'vitest';
+import {
+  MAX_HIDDEN,
+  NOTHING_HIDDEN,
+  roomChoicesSchema,
+  someChoicesSchema,
+  DEFAULT_CHOICES,
+} from '#src/room/choices.ts';
+import { roundWithShownNames, shownLetters } from '#src/room/hidden-text.ts';
+import { isHidden, shownName, shownWords } from '#src/room/hidden.ts';
+import { hideAuthor, hideName, hideWords, showAuthor, showWords } from '#src/room/hiding.ts';
+import { testNodeId } from '../../../support/node-ids.ts';
+
+const [rude, kind] = [testNodeId(1), testNodeId(2)];
+const insult = hideWords(rude, 'You stink. ')(NOTHING_HIDDEN);
+
+test('HIDE-1 words are hidden wherever their author has them, and a hidden author’s all are', () => {
+  expect(shownWords(insult, rude, 'You stink. Really')).toBe('(hidden)');
+  expect(shownWords(insult, rude, 'Rome')).toBe('Rome');
+  expect(isHidden(insult, kind, 'You stink.')).toBe(false);
+  expect(isHidden(hideAuthor(rude, 'Mole')(NOTHING_HIDDEN), rude, 'Rome')).toBe(true);
+});
+
+test.each([
+  ['Rome. You stink. Oslo. You stink. ', 'Rome. ••• •••••• Oslo. ••• •••••• '],
+  ['Rome. You sti', 'Rome. ••• •••'],
+  ['ink. Oslo', '•••• Oslo'],
+  [' stink ', ' ••••• '],
+  ['.', '.'],
+  ['You are right.', 'You are right.'],
+])('HIDE-3 ‘%s’ is drawn as ‘%s’', (run, shown) => expect(shownLetters(insult, rude, run)).toBe(shown));
+
+test('HIDE-4 showing words again leaves the others hidden, and showing their author leaves nothing', () => {
+  const two = hideWords(rude, 'snot')(insult);
+  expect(showWords([{ by: rude, text: 'snot' }])(two)).toEqual(insult);
+  expect(showAuthor(rude)(hideAuthor(rude, 'Poohead')(two))).toEqual(NOTHING_HIDDEN);
+});
+
+test('HIDE-5 a hidden author keeps an animal’s name, and no name of their own', () => {
+  const hidden = hideAuthor(rude, 'Mole')(NOTHING_HIDDEN);
+  expect(shownName(hidden, rude, 'Mole')).toBe('Mole');
+  expect(shownName(hidden, rude, 'Mole stinks')).toMatch(/^Student \d{3}$/);
+  expect(shownName(hidden, kind, 'Ada')).toBe('Ada');
+});
+
+test('HIDE-6 a result loses a hidden name, but neither its keywords nor longer words', () => {
+  const hidden = hideName(rude, 'ring')(NOTHING_HIDDEN);
+  const name = shownName(hidden, rude, 'ring');
+  const round = { name: 'ring', result: 'ring’s key is boring.', story: { kind: 'ring', rows: [{ name: 'ring' }] } };
+  expect(roundWithShownNames(hidden, round)).toEqual({
+    name: 'ring',
+    result: `${name}’s key is boring.`,
+    story: { kind: 'ring', rows: [{ name }] },
+  });
+});
+
+test('HIDE-7 a long text is hidden in pieces that a room takes, but not without end', () => {
+  const long = Array.from({ length: 300 }, (_, nth) => `😀${nth}`).join(' ');
+  const hidden = hideWords(rude, long)(NOTHING_HIDDEN);
+  expect(v.is(someChoicesSchema, { hidden })).toBe(true);
+  expect(shownLetters(hidden, rude, long)).toBe(long.replace(/\S/g, '•'));
+  const words = Array.from({ length: MAX_HIDDEN + 1 }, (_, nth) => ({ by: rude, text: `${nth}` }));
+  expect(v.is(someChoicesSchema, { hidden: { ...hidden, words } })).toBe(false);
+});
+
+test('NET-15 an old state hides nothing', () => {
+  const { hidden: _hidden, ...old } = DEFAULT_CHOICES;
+  expect(v.parse(roomChoicesSchema, old).hidden).toEqual(NOTHING_HIDDEN);
+});
