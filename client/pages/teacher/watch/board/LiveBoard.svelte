@@ -11,6 +11,7 @@
   import UnplugSwitch from '../../network/UnplugSwitch.svelte';
   import OnPhones from '../OnPhones.svelte';
   import { simulatedStudents, type TeacherControls } from '../watch.ts';
+  import Erasures from './Erasures.svelte';
 
   /** The class's board on the projector, with all that the teacher needs for it. */
   interface Props {
@@ -100,7 +101,8 @@
   </div>
   {#if networkTools.problem}<p class="alarm" role="alert">{networkTools.problem}</p>{/if}
   {#if example === ''}
-    <ClassBoard {classSnapshot} edition={boardEdition} {hint} hidden={snapshot.network.choices.hidden} />
+    {#if !isInLab}<Erasures {classSnapshot} {teacher} />{/if}
+    <ClassBoard {classSnapshot} edition={boardEdition} {hint} />
   {:else}
     <ProjectedExample name={example} onnext={(next) => (example = next)} />
   {/if}

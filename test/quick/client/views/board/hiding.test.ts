@@ -1,0 +1,163 @@
+import { describe, expect, test } from 'vitest';
+import { openBoardOf } from '#client/pages/student/board/open-board.ts';
+import { firstWriterOf, restorerOf, restoringActions } from '#client/pages/teacher/watch/board/restoring.ts';
+import { Replays } from '#client/views/board/comparison/replays.ts';
+import { clickablesOf, shownParts } from '#client/views/board/shown-parts.ts';
+import { compare, type ComparedPart } from '#src/merge/comparison/comparison.ts';
+import { replay } from '#src/merge/comparison/replay.ts';
+import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
+import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
+import { NOTHING_HIDDEN } from '#src/room/choices.ts';
+import type { Hidden } from '#src/room/hidden.ts';
+import { hideAuthor, hideWords } from '#src/room/hiding.ts';
+import { erasuresOf } from '#src/services/board/erasures.ts';
+import { BoardClass } from './board-class.ts';
+
+const [KIND, RUDE, THIRD] = [0, 1, 2];
+const key = 'story';
+const type = (text: string, position = MAX_POSITION): BoardAction => ({ do: 'type', key, position, text });
+const erase = (position: number, count: number): BoardAction => ({ do: 'erase', key, position, count });
+
+/** Three linked nodes. Each has all earlier edits before it makes one. */
+class Writers extends BoardClass {
+  constructor() {
+    super(3);
+    this.link(KIND, RUDE);
+    this.link(KIND, THIRD);
+  }
+
+  write(index: number, ...actions: readonly BoardAction[]): this {
+    this.edit(index, ...actions);
+    this.time.runFor(3_000);
+    return this;
+  }
+
+  idOf = (index: number) => this.members[index]!.id;
+  text = () => this.board(THIRD).engine('crdt')!.engine.value().text.get(key);
+  replayed = () =>
+    replay(
+      LIGHT_ENGINES.crdt,
+      this.board(KIND).records.map(({ edit }) => edit),
+    ).read();
+  erasures = () => erasuresOf(this.replayed());
+
+  parts(): readonly ComparedPart[] {
+    const merged = this.replayed();
+    return compare([merged], merged.engine).fields[0]!.results[0]!.versions[0] as ComparedPart[];
+  }
+
+  phone(hidden: Hidden) {
+    return openBoardOf(this.board(KIND), {
+      self: this.idOf(KIND),
+      names: new Map(),
+      formerNameOf: () => 'Mole',
+      hidden,
+      replays: new Replays(() => {}),
+      missingEngine: null,
+    });
+  }
+}
+
+describe('VIEW-14', () => {
+  test('a phone has nothing of a hidden author: in no kind of field, no field’s name and no sentence', () => {
+    const writers = new Writers()
+      .write(KIND, type('Rome '), { do: 'add', key: 'fruit', item: 'plum' })
+      .write(
+        RUDE,
+        type('BAD '),
+        { do: 'add', key: 'fruit', item: 'BAD 1' },
+        { do: 'add', key: 'fruit', item: 'BAD 2' },
+        { do: 'insert', key: 'snacks', position: 0, item: 'BAD' },
+        { do: 'set', key: 'captain', value: 'BAD' },
+        { do: 'increment', key: 'BAD', by: 1 },
+      );
+    const { fields, hiddenFields, ledgerOf } = writers.phone(hideAuthor(writers.idOf(RUDE), 'Mole')(NOTHING_HIDDEN));
+    expect(Object.fromEntries(fields.map(({ key, shown }) => [key, shown]))).toEqual({
+      note: [''],
+      snacks: ['(hidden)'],
+      goals: [0],
+      captain: ['(hidden)'],
+      fruit: ['(hidden)', 'plum'],
+      story: ['Rome ••• '],
+    });
+    expect(hiddenFields).toBe(0);
+    const { lines } = ledgerOf({ engine: 'crdt', fate: 'visible' })!;
+    expect(lines).toHaveLength(7);
+    expect(JSON.stringify(lines)).not.toContain('BAD');
+  });
+
+  test('an item that a classmate has moved stays its writer’s', () => {
+    const insert = (item: string): BoardAction => ({ do: 'insert', key, position: 0, item });
+    const writers = new Writers()
+      .write(RUDE, insert('snot'))
+      .write(KIND, insert('plum'), { do: 'move', key, from: 1, to: 0 });
+    const hidden = hideAuthor(writers.idOf(RUDE), 'Mole')(NOTHING_HIDDEN);
+    expect(shownParts(hidden, 'list', writers.parts())).toMatchObject([{ text: '(hidden)' }, { text: 'plum' }]);
+  });
+
+  test('each sentence is a thing to click, and a mark doesn’t carry its words', () => {
+    const writers = new Writers().write(RUDE, type('Rome! You stink. Or Oslo\nor not'));
+    const hidden = hideWords(writers.idOf(RUDE), 'You stink.')(NOTHING_HIDDEN);
+    const [part] = writers.parts();
+    const clickables = clickablesOf(hidden, 'text', part!, part!.text);
+    expect(clickables.map(({ attributes }) => [attributes['data-words'], attributes['data-hidden']])).toEqual([
+      ['Rome! ', undefined],
+      ['(hidden)', '0'],
+      ['Or Oslo\n', undefined],
+      ['or not', undefined],
+    ]);
+  });
+});
+
+describe('WATCHED-7', () => {
+  const [FIRST, SECOND] = ['We go to Rome by train. ', 'And then to Oslo. '];
+  const WHOLE = FIRST + SECOND;
+  const written = () => new Writers().write(KIND, type(FIRST)).write(THIRD, type(SECOND));
+
+  test('erasing everything, also letter by letter, is one erasure, and is restored beside what came since', () => {
+    const backspaces = Array.from(WHOLE, (_, nth) => erase(WHOLE.length - 1 - nth, 1));
+    const writers = written().write(RUDE, ...backspaces, type('lol'));
+    const [erasure, ...others] = writers.erasures();
+    expect(others).toEqual([]);
+    expect(erasure).toMatchObject({ isAll: true, restoredBy: null, edit: { author: { node: writers.idOf(RUDE) } } });
+
+    writers.write(KIND, ...restoringActions(erasure!, NOTHING_HIDDEN));
+
+    expect(writers.text()).toContain(WHOLE);
+    expect(writers.text()).toHaveLength(WHOLE.length + 'lol'.length);
+    expect(writers.erasures()).toMatchObject([{ restoredBy: writers.idOf(KIND) }]);
+    expect(firstWriterOf(writers.erasures(), writers.idOf(KIND), SECOND)).toBe(writers.idOf(THIRD));
+  });
+
+  test('most of a text, erased in two places, comes back in both', () => {
+    const writers = written().write(RUDE, erase(24, 12), erase(3, 18));
+    const [erasure] = writers.erasures();
+    expect(erasure!.isAll).toBe(false);
+    expect(writers.write(KIND, ...restoringActions(erasure!, NOTHING_HIDDEN)).text()).toBe(WHOLE);
+  });
+
+  test('erasing it again after it was restored is another erasure, with the text once', () => {
+    const writers = written().write(RUDE, erase(0, WHOLE.length));
+    writers
+      .write(KIND, ...restoringActions(writers.erasures()[0]!, NOTHING_HIDDEN))
+      .write(RUDE, erase(0, WHOLE.length));
+    const open = writers.erasures().filter(({ restoredBy }) => restoredBy === null);
+    expect(open.flatMap((erasure) => restoringActions(erasure, NOTHING_HIDDEN))).toEqual([type(WHOLE, 0)]);
+  });
+
+  test('mending a word, or erasing one’s own text, is none', () => {
+    expect(written().write(RUDE, erase(9, 5)).erasures()).toEqual([]);
+    expect(new Writers().write(RUDE, type(WHOLE), erase(0, WHOLE.length)).erasures()).toEqual([]);
+  });
+
+  test('a hidden author neither restores, nor gets their words back', () => {
+    const writers = written().write(RUDE, erase(0, WHOLE.length));
+    const hidden = hideAuthor(writers.idOf(KIND), 'Mole')(NOTHING_HIDDEN);
+    const [erasure] = writers.erasures();
+    expect(restorerOf(erasure!, [RUDE, KIND, THIRD].map(writers.idOf), hidden)).toBe(writers.idOf(THIRD));
+    expect(writers.write(THIRD, ...restoringActions(erasure!, hidden)).text()).toBe(
+      `•• •• •• •••• •• •••••• ${SECOND}`,
+    );
+    expect(writers.erasures()).toMatchObject([{ restoredBy: writers.idOf(THIRD) }]);
+  });
+});
