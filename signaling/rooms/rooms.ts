@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { shownScene } from '#src/room/board-scene.ts';
+import { shownScene } from '#src/room/shown-scene.ts';
 import { type RoomState, withLessonRules } from '#src/room/room-state.ts';
 import { LinkRules } from '#src/network/link-rule.ts';
 import type { KeyPair } from '#src/runtime/key-pair.ts';

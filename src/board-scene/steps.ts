@@ -102,7 +102,7 @@ export function withLatecomers(scene: BoardScene, nodes: readonly NodeId[]): Boa
 /** A class that has nothing to disagree about skips that act. */
 function neighbouringStep({ step, disputed }: BoardScene, direction: 1 | -1): number {
   let found = step + direction;
-  while (disputed === null && STEPS[found]!.act === 'dispute') found += direction;
+  if (disputed === null) while (STEPS[found]!.act === 'dispute') found += direction;
   return found;
 }
 

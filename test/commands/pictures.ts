@@ -83,9 +83,8 @@ async function film(teacher: Teacher): Promise<Uint8Array> {
 
   await clickTo(teacher, 'split');
   await board.getByText('You are split.').waitFor();
-  for (let shown = -1; shown < LOOP_CLASS;) {
-    await until(async () => (await things()) > shown, { what: 'another thing' });
-    shown = await things();
+  for (let count = 0; count <= LOOP_CLASS; count++) {
+    await until(async () => (await things()) >= count, { what: 'another thing' });
     await shoot(FRAME_MS);
   }
   frames.at(-1)!.ms = STEP_MS;

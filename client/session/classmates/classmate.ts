@@ -1,7 +1,7 @@
 import { offersFor } from '#src/board-scene/edits.ts';
 import { sideOf } from '#src/board-scene/steps.ts';
 import { type BoardAction, EditRefused } from '#src/merge/edit.ts';
-import { shownScene } from '#src/room/board-scene.ts';
+import { shownScene } from '#src/room/shown-scene.ts';
 import { isLabOpen, mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { SharedDisk } from '../../platform/storage/shared-disk.ts';

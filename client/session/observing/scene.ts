@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { type LinkRule, LinkRules, partition, type Rule, type VersionedRules } from '#src/network/link-rule.ts';
-import { shownScene } from '#src/room/board-scene.ts';
+import { shownScene } from '#src/room/shown-scene.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { NodeCondition } from '#src/network/node-condition.ts';
 import { isFullMesh, type RoomChoices } from '#src/room/choices.ts';

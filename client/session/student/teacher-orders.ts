@@ -1,4 +1,4 @@
-import { withSceneFaults } from '#src/room/board-scene.ts';
+import { withSceneFaults } from '#src/room/shown-scene.ts';
 import { type RoomState, withLessonRules, UNTOUCHED } from '#src/room/room-state.ts';
 import type { NodeOrder, NodeCondition } from '#src/network/node-condition.ts';
 import type { RoomChoices } from '#src/room/choices.ts';

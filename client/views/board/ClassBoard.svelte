@@ -6,13 +6,12 @@
   import type { EngineFactory } from '#src/merge/engines.ts';
   import { fieldOf, idOf, knows, type Edit } from '#src/merge/edit.ts';
   import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
-  import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-  import type { Hidden } from '#src/room/hidden.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import { boardsOf } from '../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
+  import { getHidden } from '../hidden-words.ts';
   import { absenceRow, type Losses } from './absence-rows.ts';
   import { classAuthors, colouredBySide } from './authors.ts';
   import { absencesOf, hasMet, MAX_SIDES, sidesNow } from './class-board.ts';
@@ -30,7 +29,6 @@
     edition: number | null;
     /** What to say while the board is empty. */
     hint?: string;
-    hidden?: Hidden;
     /** True below a lab's result. Then only the comparison is shown, without a headline or the sides' boards. */
     isResult?: boolean;
   }
@@ -38,6 +36,7 @@
   const { scene, formerNameOf, traceIndex } = $derived(props.classSnapshot);
 
   const boards = boardsOf(untrack(() => traceIndex));
+  const hidden = getHidden();
   const engines = new PageEngines();
   let replayedSlices = $state(0);
   const replays = new Replays(() => (replayedSlices += 1));
@@ -162,7 +161,7 @@
       .map((absence) =>
         absenceRow(absence, phase.met.includes(absence) ? losses : null, {
           side: (['blue', 'pink'] as const)[walled.indexOf(absence.authors)] ?? null,
-          hidden: props.hidden ?? DEFAULT_CHOICES.hidden,
+          hidden: hidden(),
           nameOf: (id) => authorOf(id)!.name,
         }),
       ),

@@ -20,7 +20,7 @@ export function absenceRow(
   look: { readonly side: Chip['side']; readonly hidden: Hidden; nameOf(id: NodeId): string },
 ): AwayRow {
   const chips = authors.slice(0, MAX_QUOTED.authors).map((by): Chip => {
-    const text = edits.flatMap(({ author, action }) => (author.node === by ? wordsIn(action) : [])).join('');
+    const text = firstWordsOf(edits.flatMap(({ author, action }) => (author.node === by ? action : [])));
     const shown = legible(shortened(shownWords(look.hidden, by, text).trim(), MAX_QUOTED.letters));
     return { by, text, shown, author: '', side: look.side, isGone: false };
   });
@@ -36,8 +36,12 @@ export function absenceRow(
   };
 }
 
-function wordsIn(action: BoardAction): string {
-  if (action.do === 'type') return action.text;
-  if (action.do === 'insert' || action.do === 'add') return ` ${action.item} `;
-  return action.do === 'set' ? ` ${String(action.value)} ` : '';
+/** All that was typed, or else the first item or value. */
+function firstWordsOf(actions: readonly BoardAction[]): string {
+  const typed = actions.flatMap((action) => (action.do === 'type' ? action.text : [])).join('');
+  const [first = ''] = actions.flatMap((action) => {
+    if (action.do === 'set') return String(action.value);
+    return action.do === 'insert' || action.do === 'add' ? action.item : [];
+  });
+  return typed || first;
 }

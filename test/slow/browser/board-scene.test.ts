@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { listKey } from '#src/board-scene/edits.ts';
@@ -209,6 +210,25 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
     await shows('The blue side wrote first, and still won. The pink side’s 1 thing is gone.');
     await reads(sides.pink[0]!, /before you wrote, but with a clock that showed a later time/);
     expect(await misfitsOn(projector)).toEqual([]);
+  });
+
+  step('a click on a thing names its author, and hides it on the phones and in the saved lesson, too', async () => {
+    const [author] = sides.pink as [Pupil];
+    await boardOn(projector).getByText('leeks').click();
+    await projector.getByText(`${author.name} wrote this.`).waitFor();
+    await press(projector, 'Hide these words');
+    await reads(author, 'Your ‘(hidden)’ is gone.');
+    await shows('The pink side’s 1 thing is gone.');
+    for (const page of [projector, ...pupils.map((pupil) => pupil.page)])
+      await expect.poll(() => page.content(), PATIENT).not.toContain('leeks');
+
+    await press(projector, 'Picture');
+    const download = projector.waitForEvent('download');
+    await press(projector, 'Save the lesson');
+    const saved = await readFile(await (await download).path(), 'utf8');
+    for (const text of [TASK, 'basil', 'A CRDT kept all 4 things.', 'thyme']) expect(saved).toContain(text);
+    expect(saved).not.toContain('leeks');
+    await press(projector, 'Board');
   });
 
   step('the free board is one click away, and has none of the scene’s fields', async () => {

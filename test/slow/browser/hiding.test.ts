@@ -5,7 +5,7 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { story } from '../../support/story.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
-import { press } from '../../support/tabs/press.ts';
+import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
 const PATIENT = { timeout: 20_000 };
@@ -59,7 +59,7 @@ describe('the teacher stays in charge of the projector', () => {
   }
 
   step('HIDE-1 HIDE-2 a click on words of the board names their author, and hides them without an edit', async () => {
-    await press(projector, 'Open the board');
+    await openFreeBoard(projector);
     await note(kind).fill('Our trip: Rome. ');
     await shows(rude, 'Our trip: Rome. ');
     await rude.run(({ board }) => board.type('note', 16, 'You stink. Or Oslo.'));

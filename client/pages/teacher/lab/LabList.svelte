@@ -61,7 +61,10 @@
   </p>
   <UnplugSwitch {snapshot} {actions} />
 </section>
-{#if snapshot.rounds.length > 0}<LessonDownloads {snapshot} {classSnapshot} />{/if}
+{#if snapshot.rounds.length > 0 || snapshot.network.choices.boardScene?.outcomes.split}<LessonDownloads
+    {snapshot}
+    {classSnapshot}
+  />{/if}
 <nav aria-label="Labs">
   {#each CHAPTERS as { title, labs } (title)}
     <h3>{title}</h3>

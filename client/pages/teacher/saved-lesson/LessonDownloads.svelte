@@ -9,18 +9,23 @@
   const {
     snapshot,
     classSnapshot,
-  }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>; classSnapshot: ClassSnapshot } = $props();
+  }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds' | 'network'>; classSnapshot: ClassSnapshot } =
+    $props();
   const { code, rounds } = $derived(snapshot);
 </script>
 
 <section class="stack" aria-labelledby="memory">
-  <h3 id="memory">{rounds.length === 1 ? '1 round' : `${rounds.length} rounds`} played</h3>
+  <h3 id="memory">
+    {rounds.length === 0 ? 'The board was' : rounds.length === 1 ? '1 round' : `${rounds.length} rounds`} played
+  </h3>
   <p class="small dim">Questions, answers, results and plots, to keep or to hand out.</p>
   <p class="beside wrap">
     <SaveLesson {snapshot} {classSnapshot} />
-    <Button look="plain" onclick={() => saveFile(csvFile(figuresOf(rounds)), fileName(code, new Date(), 'csv'))}
-      >Figures</Button
-    >
+    {#if rounds.length > 0}
+      <Button look="plain" onclick={() => saveFile(csvFile(figuresOf(rounds)), fileName(code, new Date(), 'csv'))}
+        >Figures</Button
+      >
+    {/if}
   </p>
 </section>
 

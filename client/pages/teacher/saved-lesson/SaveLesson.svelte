@@ -8,7 +8,7 @@
   import Button from '../../../ui/Button.svelte';
 
   interface Props {
-    snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds'>;
+    snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds' | 'network'>;
     classSnapshot: ClassSnapshot;
     look?: 'normal' | 'plain';
   }
@@ -20,7 +20,11 @@
   // saved.
   const hasBoards = $derived(snapshot.rounds.some(({ shares }) => shares));
   const loading = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
-  $effect(() => void loading);
+  const scene = $derived(snapshot.network.choices.boardScene);
+  const hasScene = $derived(scene?.outcomes.split !== undefined);
+  const loadingScene = $derived(hasScene ? import('./SavedScene.svelte').catch(() => null) : null);
+  let SavedScene = $state.raw<typeof import('./SavedScene.svelte').default | null>(null);
+  $effect(() => void [loading, loadingScene]);
 
   /** `savedLessonOf` is bundled with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
@@ -28,8 +32,12 @@
     const boardView = await loading;
     await boardView?.prepare(rounds);
     SavedBoard = boardView?.default ?? null;
+    SavedScene = (await loadingScene)?.default ?? null;
     saveFile(
-      await savedLessonOf(room?.name || `Room ${code}`, rounds, boards, context),
+      await savedLessonOf(
+        { title: room?.name || `Room ${code}`, rounds, boards, scene: SavedScene && sceneResults },
+        context,
+      ),
       fileName(code, new Date(), 'html'),
     );
   }
@@ -37,6 +45,10 @@
 
 {#snippet boards(round: PlayedRound)}
   {#if round.shares && SavedBoard}<SavedBoard {classSnapshot} {round} />{/if}
+{/snippet}
+
+{#snippet sceneResults()}
+  {#if scene && SavedScene}<SavedScene {scene} nameOf={(id) => classSnapshot.formerNameOf?.(id)} />{/if}
 {/snippet}
 
 <Button {look} onclick={() => void save()}>Save the lesson</Button>

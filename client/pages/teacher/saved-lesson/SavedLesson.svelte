@@ -13,8 +13,10 @@
     rounds: readonly PlayedRound[];
     /** Draws a round's merged boards, if it has any. */
     boards?: Snippet<[round: PlayedRound]>;
+    /** Draws the results of the board's scene, if the class has played it. */
+    scene?: Snippet | null;
   }
-  const { title, rounds, boards }: Props = $props();
+  const { title, rounds, boards, scene }: Props = $props();
   const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long' });
   const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short' });
 </script>
@@ -23,6 +25,12 @@
   <h1>{title}</h1>
   <p class="dim">{DAY.format(rounds[0]?.at)} · played with Netsplit</p>
 </header>
+{#if scene}
+  <section class="stack">
+    <h2>Split, write, merge</h2>
+    {@render scene()}
+  </section>
+{/if}
 {#each rounds as round (round.round)}
   <section class="stack">
     <h2>{round.title}{round.variant ? ` · ${round.variant}` : ''}</h2>

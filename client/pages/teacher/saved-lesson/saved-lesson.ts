@@ -1,5 +1,4 @@
-import { mount, type Snippet, tick, unmount } from 'svelte';
-import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
+import { type ComponentProps, mount, tick, unmount } from 'svelte';
 import SavedLesson from './SavedLesson.svelte';
 
 /** As wide as a sheet of paper; pictures are drawn for it. */
@@ -11,20 +10,18 @@ const WIDTH = '60rem';
  * @param context the page's, which says what is hidden
  */
 export async function savedLessonOf(
-  title: string,
-  rounds: readonly PlayedRound[],
-  boards: Snippet<[round: PlayedRound]>,
+  props: ComponentProps<typeof SavedLesson>,
   context: Map<unknown, unknown>,
 ): Promise<Blob> {
   const target = document.createElement('main');
   Object.assign(target.style, { position: 'absolute', left: '-200rem', width: WIDTH });
   document.body.append(target);
-  const component = mount(SavedLesson, { target, context, props: { title, rounds, boards } });
+  const component = mount(SavedLesson, { target, context, props });
   await tick();
   // Pictures are measured in one frame, and drawn in the next.
   for (const _frame of ['laid out', 'drawn']) await new Promise(requestAnimationFrame);
   const head = document.createElement('title');
-  head.textContent = title;
+  head.textContent = props.title;
   const styles = `${stylesOf(target)} body { max-width: ${WIDTH}; margin: 0 auto; padding: 2rem 1.25rem } `;
   const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">${head.outerHTML}<style>${styles}</style><body><main>${target.innerHTML}</main></body></html>`;
   await unmount(component);

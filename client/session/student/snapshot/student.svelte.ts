@@ -2,7 +2,7 @@
 // it.
 
 import type { Cancel } from '#src/runtime/host.ts';
-import { shownScene } from '#src/room/board-scene.ts';
+import { shownScene } from '#src/room/shown-scene.ts';
 import { shownName } from '#src/room/hidden.ts';
 import { cleanName, problemWithName } from '#src/room/identity/names.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';

@@ -1,7 +1,8 @@
 import { actToJudge, backward, DEFAULT_TASK, forward, isOver, newScene } from '#src/board-scene/steps.ts';
 import { sideOf, splitInto, stepOf, withLatecomers } from '#src/board-scene/steps.ts';
 import { sidesOf } from '#src/network/parts.ts';
-import { type BoardScene, shownScene } from '#src/room/board-scene.ts';
+import type { BoardScene } from '#src/room/board-scene.ts';
+import { shownScene } from '#src/room/shown-scene.ts';
 import type { SomeChoices } from '#src/room/choices.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import type { Cancel } from '#src/runtime/host.ts';

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Chip } from '#src/board-scene/picture.ts';
+  import { getHidden, wordsAttributes } from '../../hidden-words.ts';
 
   /** Students' things, each in its side's colour. */
   interface Props {
@@ -16,6 +17,7 @@
   }
   const { chips, fitting = null, namesAuthors = false, self }: Props = $props();
 
+  const hidden = getHidden();
   let list: HTMLElement;
   let width = $state(0);
   let height = $state(0);
@@ -53,7 +55,12 @@
   style:font-size={fitting && `${fitting.em}em`}
 >
   {#each chips as { by, text, shown, author, side, isGone }, nth (nth)}
-    <li class={side} class:gone={isGone} class:marked={by === self} data-by={by} data-words={text || undefined}>
+    <li
+      class={side}
+      class:gone={isGone}
+      class:marked={by === self}
+      {...text === '' ? { 'data-by': by } : wordsAttributes(hidden(), by, text)}
+    >
       <svelte:element this={isGone ? 'del' : 'span'}>{shown}</svelte:element>
       {#if namesAuthors && author}<small>{author}</small>{/if}
     </li>

@@ -14,7 +14,8 @@ import {
 import { withLatecomers } from '#src/board-scene/steps.ts';
 import { MAX_POSITION } from '#src/merge/edit.ts';
 import { boardSceneSchema, SCENE_STEPS } from '#src/room/board-scene-schema.ts';
-import { type BoardScene, MAX_THING_LENGTH, withSceneFaults } from '#src/room/board-scene.ts';
+import { type BoardScene, MAX_THING_LENGTH } from '#src/room/board-scene.ts';
+import { withSceneFaults } from '#src/room/shown-scene.ts';
 import { applyChange } from '#src/room/change.ts';
 import { DEFAULT_CHOICES, type SomeChoices, withChoices } from '#src/room/choices.ts';
 import { NO_LESSON } from '#src/room/lesson/lesson.ts';

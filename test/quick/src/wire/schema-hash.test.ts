@@ -81,7 +81,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 34, signaling.SIGNALING_VERSION, 'd9e5c00f9db9e52f'] as const),
+    ...(['signaling', 35, signaling.SIGNALING_VERSION, 'f783c56ec4b5ff27'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],

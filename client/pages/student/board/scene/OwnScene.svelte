@@ -84,7 +84,7 @@
 <div class="own">
   <header class="beside">
     <p class="clip">
-      <b>{self.name}</b>{#if side && scene.step > 0}{' · '}<b class={side}>{side} side</b>{/if}
+      <b>{self.name}</b>{#if side && scene.step > 0}<b class={side}>&nbsp;· {side} side</b>{/if}
     </p>
     <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
       {self.plugged ? 'Unplug me' : 'Plug me in'}

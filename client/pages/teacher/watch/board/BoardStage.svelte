@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { shownScene } from '#src/room/board-scene.ts';
+  import { shownScene } from '#src/room/shown-scene.ts';
   import ClassBoard from '../../../../views/board/ClassBoard.svelte';
   import { unpluggerOf } from '../../../../views/mesh/drawn-mesh.ts';
   import PulledPlugs from '../../../../views/stage/PulledPlugs.svelte';

@@ -6,10 +6,10 @@
   import { MAX_ORDERED_ACTIONS } from '#src/network/node-condition.ts';
   import { erasuresOf, mayHaveErasure, type Erasure } from '#src/services/board/erasures.ts';
   import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+  import { boardsOf } from '../../../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
   import { USUAL_KEYS } from '../../../../session/default-board-fields.ts';
   import Button from '../../../../ui/Button.svelte';
-  import { boardsOf } from '../../../../views/board/class-board.ts';
   import { Replays } from '../../../../views/board/comparison/replays.ts';
   import FieldName from '../../../../views/board/FieldName.svelte';
   import type { TeacherControls } from '../watch.ts';
@@ -71,8 +71,8 @@
   }
 
   function isReady(erasure: Erasure): boolean {
-    const { author, seen } = erasure.edit;
-    const erasedAt = board.latestBeyond(seen, new Map());
+    const { author } = erasure.edit;
+    const erasedAt = board.madeAt(erasure.edit);
     return (restorerNow(erasure) ?? author.node) !== author.node || scene.at - erasedAt > WAIT_FOR_CLASSMATES_MS;
   }
 

@@ -45,8 +45,7 @@
   async function move(make: () => Promise<string | null>): Promise<void> {
     if (isMoving) return;
     isMoving = true;
-    problem = await make();
-    isMoving = false;
+    problem = await make().finally(() => (isMoving = false));
   }
 
   const goOn = () => isBusy || move(isOver(scene) ? actions.scene.showFreeBoard : actions.scene.next);
@@ -59,11 +58,16 @@
     void (clicked === 'next' ? goOn() : goBack());
   }
 
-  async function saveTask(event: SubmitEvent): Promise<void> {
+  /** A task that was refused stays in its input. */
+  function saveTask(event: SubmitEvent): void {
     event.preventDefault();
     const text = task!.trim();
-    problem = text === '' ? null : await actions.scene.setTask(text);
-    if (problem === null) task = null;
+    if (text === '') task = null;
+    else
+      void actions.scene.setTask(text).then((refusal) => {
+        problem = refusal;
+        if (refusal === null) task = null;
+      });
   }
 </script>
 
@@ -77,7 +81,7 @@
   {/if}
   <div class="beside wrap" role="toolbar" aria-label="Tools for the board">
     {#if task !== null}
-      <form class="beside" onsubmit={(event) => void saveTask(event)}>
+      <form class="beside" onsubmit={saveTask}>
         <input
           aria-label="The task"
           maxlength={MAX_TASK_LENGTH}

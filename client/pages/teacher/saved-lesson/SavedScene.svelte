@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { resultPictureOf } from '#src/board-scene/picture.ts';
+  import { STEPS } from '#src/board-scene/steps.ts';
+  import type { BoardScene } from '#src/room/board-scene.ts';
+  import type { NodeId } from '#src/vocabulary.ts';
+  import SceneView from '../../../views/board/scene/SceneView.svelte';
+  import { wordingOf } from '../../../views/board/scene/wording.ts';
+  import { getHidden } from '../../../views/hidden-words.ts';
+
+  /** The results of the board's scene, as far as the class has got, for the saved lesson. */
+  const { scene, nameOf }: { scene: BoardScene; nameOf: (id: NodeId) => string | undefined } = $props();
+  const hidden = getHidden();
+  const pictures = $derived(
+    STEPS.slice(0, scene.reached + 1).flatMap(
+      (_, step) => resultPictureOf({ ...scene, step }, wordingOf(hidden(), nameOf)) ?? [],
+    ),
+  );
+</script>
+
+<p><b>{scene.task}</b> The class was split in two, and both sides went on writing.</p>
+{#each pictures as picture, nth (nth)}<div><SceneView {picture} /></div>{/each}
+
+<style>
+  div {
+    margin-top: var(--gap-5);
+  }
+</style>
