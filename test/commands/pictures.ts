@@ -17,9 +17,10 @@ const FOLDER = fileURLToPath(new URL('../../docs/pictures/', import.meta.url));
 const SIZE = { width: 1280, height: 800 };
 const CLASS = 6;
 
-/** The loop shows a whole class. Its page is just wide enough to be laid out as a projector. */
+/** The loop shows a whole class, and leaves out the page's header and buttons. */
 const LOOP_CLASS = 28;
-const LOOP_PAGE = { width: 920, height: 560 };
+const LOOP_PAGE = { width: 1_080, height: 620 };
+const LOOP = { x: 0, y: 58, width: 1_080, height: 512 };
 /** While the class writes, the loop shows one frame for each new thing. */
 const FRAME_MS = 160;
 const STEP_MS = 1_600;
@@ -71,7 +72,7 @@ async function film(teacher: Teacher): Promise<Uint8Array> {
   const { page } = teacher;
   const board = boardOn(page);
   const frames: Frame[] = [];
-  const shoot = async (ms: number) => frames.push({ png: await board.screenshot(), ms });
+  const shoot = async (ms: number) => frames.push({ png: await page.screenshot({ clip: LOOP }), ms });
   const things = () => board.locator('[data-words]').count();
   const allHaveWritten = () => until(async () => (await things()) === LOOP_CLASS, { what: 'a full list' });
 
@@ -103,7 +104,6 @@ async function film(teacher: Teacher): Promise<Uint8Array> {
 
 /** Each frame draws only what changes, so the file stays small. */
 function encode(frames: readonly Frame[]): Uint8Array {
-  const { width, height } = PNG.sync.read(frames[0]!.png);
   const pictures = frames.map(({ png }) => new Uint8Array(PNG.sync.read(png).data));
   const palette = gifenc.quantize(new Uint8Array(Buffer.concat(pictures)), COLORS);
   const unchanged = { transparent: true, transparentIndex: COLORS, dispose: 1 };
@@ -112,7 +112,7 @@ function encode(frames: readonly Frame[]): Uint8Array {
   for (const [i, picture] of pictures.entries()) {
     const pixels: Uint8Array = gifenc.applyPalette(picture, palette);
     const changed = pixels.map((color, at) => (color === shown?.[at] ? COLORS : color));
-    gif.writeFrame(changed, width, height, { ...unchanged, palette, delay: frames[i]!.ms });
+    gif.writeFrame(changed, LOOP.width, LOOP.height, { ...unchanged, palette, delay: frames[i]!.ms });
     shown = pixels;
   }
   gif.finish();

@@ -49,7 +49,7 @@ class Writers extends BoardClass {
   phone(hidden: Hidden) {
     return openBoardOf(this.board(KIND), {
       self: this.idOf(KIND),
-      names: new Map(),
+      names: new Map([[this.idOf(KIND), 'Dove']]),
       formerNameOf: () => 'Mole',
       hidden,
       replays: new Replays(() => {}),
@@ -58,7 +58,7 @@ class Writers extends BoardClass {
   }
 }
 
-describe('VIEW-14', () => {
+describe('VIEW-19', () => {
   test('a phone has nothing of a hidden author: in no kind of field, no field’s name and no sentence', () => {
     const writers = new Writers()
       .write(KIND, type('Rome '), { do: 'add', key: 'fruit', item: 'plum' })
