@@ -98,9 +98,6 @@ const WRITERS_BEGIN_EVERY_MS: Milliseconds = 400;
  */
 const ALL_WRITE_UP_TO = 28;
 
-/** In the board's scene, each makes far fewer edits. In a lecture of 100, every second takes part. */
-const ALL_ADD_UP_TO = 56;
-
 const WORDS_AT_ONCE = 2;
 
 /** The share of students who know the answer. The others guess among the wrong ones. */
@@ -217,9 +214,10 @@ function* playingScene(person: Person, { seat, classSize, deck }: Writer, random
       const scene = person.screen()?.scene;
       return scene?.moment !== done && scene;
     });
-    const oneIn = Math.ceil(classSize() / ALL_ADD_UP_TO);
+    const oneIn = Math.ceil(classSize() / ALL_WRITE_UP_TO);
     const writers = Math.ceil(classSize() / oneIn);
-    yield pause(PAUSES.beforeWriting, random) + random.next() * writers * WRITERS_BEGIN_EVERY_MS;
+    // They take turns by seat. In a lecture, their one thread needs about a second to bring an edit to all.
+    yield pause(PAUSES.beforeWriting, random) + seat * WRITERS_BEGIN_EVERY_MS;
     const scene = person.screen()?.scene;
     if (scene?.moment !== moment) continue;
     done = moment;

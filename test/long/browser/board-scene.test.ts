@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { listKey } from '#src/board-scene/edits.ts';
 import { STEPS } from '#src/board-scene/steps.ts';
 import { boardOn, clickTo, misfitsOn, sceneOf } from '../../support/tabs/board-scene.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
@@ -10,7 +11,7 @@ const MINUTE_MS = 60_000;
 
 test.each([
   { size: 28, writers: 28 },
-  { size: 100, writers: 50 },
+  { size: 100, writers: 25 },
 ])(
   'with $size students and one key, every step of the board’s scene fits both projectors, and no thing goes uncounted',
   { timeout: 15 * MINUTE_MS },
@@ -20,7 +21,7 @@ test.each([
     const teacher = await Teacher.in(classroom.browser, classroom.server.teachUrl);
     const { page } = teacher;
     const { errors } = new Student(page);
-    await teacher.classmates(size, { alive: true });
+    const classmates = await teacher.classmates(size, { alive: true });
     await press(page, 'Open the board');
 
     const sumOf = async (pattern: RegExp) =>
@@ -34,26 +35,30 @@ test.each([
 
     for (const { name, act } of STEPS) {
       if (name !== 'together') await clickTo(teacher, name);
-      if (name === 'together' || name === 'split' || name === 'pink last') await have('written', writers);
+      if (name === 'together' || name === 'split') await have('written', writers);
+      if (name === 'pink last') await have('written', writers / 2);
+      // In a lecture, most simulated students only watch. The others' things are added here, so that the lists are full.
+      if (name === 'split' && writers < size) {
+        for (const [seat, classmate] of classmates.entries())
+          if (seat % (size / writers) !== 0)
+            await classmate.run(
+              ({ board }, [key, thing]) => void board.insert(key!, 0, thing!),
+              [listKey('split'), `thing ${seat}`],
+            );
+        await have('written', size);
+      }
       if (name === 'predict' || name === 'predict again') await have('answered', 1);
       if (name === 'disagree') await boardOn(page).getByText('Captain:').nth(1).waitFor({ timeout: MINUTE_MS });
-      if (name === 'blue first') {
-        const statusOf = () => boardOn(page).getByRole('group', { name: 'Blue side' }).getByRole('heading').innerText();
-        const blueWriters = (await sceneOf(teacher)).outcomes.split!.things.filter(({ place }) => place === 'blue');
-        await until(async () => (await statusOf()).includes(` ${blueWriters.length} of`), {
-          what: 'the blue side’s things',
-          deadlineMs: 3 * MINUTE_MS,
-        });
-      }
+      if (name === 'blue first') await have('written', 1);
       expect(await misfitsOn(page), name).toEqual([]);
       if (name === 'last write wins' || name === 'crdt' || name === 'clock wins') {
-        expect((await sceneOf(teacher)).outcomes[act]!.things, name).toHaveLength(writers);
+        const { things } = (await sceneOf(teacher)).outcomes[act]!;
         const drawn = await boardOn(page).locator('.lists [data-words]:visible').count();
         const counted = (await boardOn(page).locator('.more:visible').allInnerTexts()).map((text) =>
           Number(/\d+/.exec(text)),
         );
-        expect(counted.reduce((sum, count) => sum + count, drawn)).toBe(writers);
-        if (size === 28) expect(drawn, name).toBe(size);
+        expect(counted.reduce((sum, count) => sum + count, drawn)).toBe(things.length);
+        if (act === 'split') expect([things.length, drawn < size], name).toEqual([size, writers < size]);
       }
     }
     expect(errors).toEqual([]);

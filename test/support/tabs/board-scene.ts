@@ -37,9 +37,9 @@ export async function misfitsOn(projector: Page): Promise<string[]> {
     const { faults } = await shoot(projector, 'projector');
     const smallestPx = await boardOn(projector).evaluate((board) =>
       Math.min(
-        ...[...board.querySelectorAll('*')].map(
-          (each) => each.currentCSSZoom * parseFloat(getComputedStyle(each).fontSize),
-        ),
+        ...[...board.querySelectorAll('*')]
+          .filter((each) => each.checkVisibility())
+          .map((each) => each.currentCSSZoom * parseFloat(getComputedStyle(each).fontSize)),
       ),
     );
     // The page's header and buttons are for the teacher, who stands close.

@@ -14,15 +14,17 @@
   const { headline, why, answers, lists, hasWall, decisions, scores, away, notes } = $derived(picture);
 
   /** Things are as large as they can be. Only if they don't fit at the smallest size, some are left out. */
-  const SIZES_EM = [1.7, 1.45, 1.25, 1.05, 0.85];
-  /** With few things, each has its author's name. */
-  const MAX_NAMED = 6;
+  const SIZES_EM = [1.7, 1.45, 1.25, 1.05];
+  /** A few large things have their authors' names. */
+  const NAMED = { maxThings: 6, minEm: 1.25 };
 
   const layout = $derived(`${headline} ${lists.length}`);
   /** Within a step it only shrinks, so that the picture doesn't flicker while the class writes. */
   let em = $derived((void layout, SIZES_EM[0]!));
   const onoverflow = (at: number) => (em = SIZES_EM.find((size) => size < at) ?? at);
-  const namesAuthors = $derived(isFitted && lists.every(({ chips }) => chips.length <= MAX_NAMED));
+  const namesAuthors = $derived(
+    isFitted && em >= NAMED.minEm && lists.every(({ chips }) => chips.length <= NAMED.maxThings),
+  );
 </script>
 
 <div class="scene" class:fitted={isFitted}>
