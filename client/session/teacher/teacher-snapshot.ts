@@ -46,7 +46,7 @@ export type PartitionStyle = Extract<NetworkChange, { do: 'partition' }>['style'
 
 /** Each returns null, or a sentence that says why it failed. */
 export interface SceneActions {
-  /** Puts the board's scene on the phones, where it was left. One that is over begins again. */
+  /** Puts the board's scene on the phones, where it was left. */
   open(): Promise<string | null>;
   next(): Promise<string | null>;
   back(): Promise<string | null>;

@@ -240,6 +240,9 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
 
   step('on a new board, a wall that the teacher draws makes the sides', async () => {
     await press(projector, 'The task');
+    await shows('The blue side wrote first');
+    await press(projector, 'Start again');
+    await press(projector, 'Wipe it');
     await shows('0 of 4 have written');
     await press(projector, 'Draw a wall');
     const node = projector

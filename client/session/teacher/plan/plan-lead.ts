@@ -204,7 +204,7 @@ export class PlanLead {
     else if (step && 'question' in step) await this.#lead.ask(step);
     else {
       const watched = step && 'watch' in step ? step : null;
-      if (watched?.watch === 'board') await this.#scene.open({ task: watched.task ?? DEFAULT_TASK, isBack });
+      if (watched?.watch === 'board') await this.#scene.open({ task: watched.task ?? DEFAULT_TASK, repeats: !isBack });
       else await this.#choose({ watching: watched?.watch ?? null, exercise: exerciseOf(step) });
       await this.#lead.close(watched ? MIN_NODES_FOR_FREE_PLAY : 0);
     }

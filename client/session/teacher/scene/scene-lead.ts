@@ -61,15 +61,19 @@ export class SceneLead {
   }
 
   /**
-   * Goes on where the scene was left. It begins again if it has another task, or is over.
-   * @param isBack the plan has gone back to it, so even a scene that is over stays
+   * Goes on where the scene was left, so that looking at something else loses nothing. It only begins again, on a new
+   * board, for another task or another class.
+   *
+   * @param repeats whether a scene that is over begins again, too
    */
-  async open({ task, isBack = false }: { readonly task?: string; readonly isBack?: boolean } = {}): Promise<void> {
+  async open({ task, repeats = false }: { readonly task?: string; readonly repeats?: boolean } = {}): Promise<void> {
     const { boardScene: left, boardEdition } = this.#choices;
     const isOfThisBoard = left?.edition === boardEdition;
     const onPhones = { watching: 'board', exercise: null } as const;
-    if (isOfThisBoard && (task ?? left.task) === left.task && (isBack || !isOver(left)))
-      return this.#write({ ...left, isShown: true }, onPhones);
+    if (isOfThisBoard && (task ?? left.task) === left.task && !(repeats && isOver(left))) {
+      const isSameClass = left.reached === 0 || this.#room.observer.nodes().some(({ id }) => sideOf(left, id) !== null);
+      if (isSameClass) return this.#write({ ...left, isShown: true }, onPhones);
+    }
     return this.#begin(boardEdition + Number(isOfThisBoard), task ?? left?.task ?? DEFAULT_TASK, onPhones);
   }
 
