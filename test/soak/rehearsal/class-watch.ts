@@ -1,5 +1,6 @@
 import type { JSHandle } from 'playwright-core';
 import { fetchLab } from '#client/session/guarded-lab.ts';
+import { actToJudge } from '#src/board-scene/steps.ts';
 import { scriptOf } from '#src/lab-kit/director.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
@@ -54,8 +55,10 @@ export class ClassWatch {
   async glance(): Promise<Glance> {
     const { page } = this.#teacher;
     const fetched = await (this.#fetched ??= page.evaluateHandle(() => new WeakSet<TraceEvent>()));
-    const { nodes, news, ...shown } = await page.evaluate(readTeachersPage, fetched);
-    const { next, lesson, isBusy, missingAnswers } = shown;
+    const { nodes, news, boardScene, ...shown } = await page.evaluate(readTeachersPage, fetched);
+    const { next, lesson, missingAnswers } = shown;
+    // The page draws that it's busy a moment after it has healed the board.
+    const isBusy = shown.isBusy || (boardScene !== null && actToJudge(boardScene) !== null);
     this.#events.push(...news);
     const sleepers = this.#sleepingPhones();
     for (const { id, name } of nodes) this.#names.set(id, name);
@@ -85,7 +88,7 @@ export class ClassWatch {
       // A projector that leaves the absent out of its count isn't waiting for them.
       if (missingAnswers > silent.length - awaited.length) wait = waitOf('The question', awaited);
     }
-    return { ...shown, wait };
+    return { ...shown, isBusy, wait };
   }
 }
 
@@ -106,5 +109,15 @@ async function readTeachersPage(fetched: WeakSet<TraceEvent>) {
   const { boardScene, watching } = choices;
   const showsResult = watching === 'board' && boardScene !== null && boardScene.step > 0 && boardScene.wall === null;
   const isFreePlay = lesson === null && watching !== null && !showsResult;
-  return { at, next, lesson, nodes, news, isBusy, isFreePlay, missingAnswers: Number(of) - Number(answered) };
+  return {
+    at,
+    next,
+    lesson,
+    nodes,
+    news,
+    boardScene,
+    isBusy,
+    isFreePlay,
+    missingAnswers: Number(of) - Number(answered),
+  };
 }

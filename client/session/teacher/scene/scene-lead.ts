@@ -14,7 +14,10 @@ import type { SceneWatch } from './scene-watch.ts';
 const TICK_MS: Milliseconds = 400;
 
 /** How long the sides get to meet. The outcome doesn't depend on it, so after this it's shown anyway. */
-const MEET_WITHIN_MS: Milliseconds = 10_000;
+const MEET_WITHIN_MS: Milliseconds = 6_000;
+
+/** How long a page that has just been reloaded waits to be told of all edits. Their authors may have left. */
+const INFORMED_WITHIN_MS: Milliseconds = 15_000;
 
 /** How many simulated students are told to write in one step: three on each side. */
 const MAX_PROMPTED = 6;
@@ -160,9 +163,10 @@ export class SceneLead {
     const healed = this.shown;
     const act = healed && actToJudge(healed);
     if (!act) return;
-    const deadline = this.#timers.now() + MEET_WITHIN_MS;
+    const since = this.#timers.now();
+    const waitsFor = (isSo: boolean, withinMs: Milliseconds) => !isSo && this.#timers.now() < since + withinMs;
     do await new Promise<void>((resolve) => this.#timers.after(TICK_MS, resolve));
-    while (!watch.haveMet(healed) && this.#timers.now() < deadline);
+    while (waitsFor(watch.haveMet(healed), MEET_WITHIN_MS) || waitsFor(watch.isInformed(healed), INFORMED_WITHIN_MS));
     const outcomes = await watch.judge(healed, act);
     // Another teacher's page may have been quicker.
     const now = this.#choices.boardScene;

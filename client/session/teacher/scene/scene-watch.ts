@@ -56,14 +56,19 @@ export class SceneWatch {
     const [board, now] = [this.#boardOf(scene), trueTime()];
     const seenByAny = board.seenBy(awake, now);
     const due = edits.filter((edit) => knows(seenByAny, edit));
-    // A page that has just been reloaded hasn't been told of all edits yet.
-    const isInformed = due.length >= [...seenByAny.values()].reduce((sum, count) => sum + count, 0);
-    if (!isInformed || !awake.some((id) => board.hasHeardFrom(id))) return false;
     const hasAll = (id: NodeId) => {
       const seen = board.seenBy([id], now);
       return due.every((edit) => knows(seen, edit));
     };
     return awake.filter(hasAll).length >= MET_SHARE * awake.length;
+  }
+
+  /** Whether this page has been told of every edit that the awake nodes have. */
+  isInformed(scene: BoardScene): boolean {
+    const { edits, awake } = this.#live(scene);
+    const board = this.#boardOf(scene);
+    const theirs = [...board.seenBy(awake, trueTime()).values()].reduce((sum, count) => sum + count, 0);
+    return awake.some((id) => board.hasHeardFrom(id)) && edits.length >= theirs;
   }
 
   async judge(scene: BoardScene, act: Exclude<Act, 'together'>): Promise<BoardScene['outcomes']> {
