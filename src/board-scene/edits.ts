@@ -79,12 +79,13 @@ export function disputeOf(edits: readonly Edit[], thing: string): Dispute {
   const all = disputeEdits(edits, thing);
   const doing = (what: BoardAction['do']) => all.filter(({ action }) => action.do === what);
   const authorsOf = (some: readonly Edit[]) => [...new Set(some.map(({ author }) => author.node))];
-  const additions = doing('add');
+  const [additions, named] = [doing('add'), doing('set')];
   const isAgain = (edit: Edit) => additions.some((other) => other !== edit && knows(edit.seen, other));
   return {
     removers: authorsOf(doing('remove')),
     adders: authorsOf(additions.filter(isAgain)),
-    captains: authorsOf(doing('set')),
+    // One who was replaced by somebody who knew of them isn't in the dispute any more.
+    captains: authorsOf(named.filter((edit) => !named.some((other) => other !== edit && knows(other.seen, edit)))),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Edit } from '../merge/edit.ts';
-import type { BoardScene, DisputeOutcome, ListOutcome } from '../room/board-scene.ts';
+import type { BoardScene, DisputeOutcome, JudgedThing, ListOutcome } from '../room/board-scene.ts';
 import type { NodeId } from '../vocabulary.ts';
 import { ANSWERS, type GuessAct, guessesOf, thingEdits, wordsOf } from './edits.ts';
 import { stepOf } from './steps.ts';
@@ -26,15 +26,18 @@ export function ownStoryOf(scene: BoardScene, self: NodeId, edits: readonly Edit
     .filter(({ text }) => !judged.some((thing) => thing.text === text));
   return [
     ...judged.map((thing) => tellOwnThing(thing, outcome, naming)),
-    ...(name === 'last write wins' ? ownGuess(edits, 'split', self) : ownCrdt(outcome, judged.length)),
+    ...(name === 'last write wins' ? ownGuess(edits, 'split', self) : ownCrdt(outcome, judged)),
     ...late.map((words) => ({ headline: '', why: `Your ${quoted(words, naming)} came too late to be counted.` })),
   ];
 }
 
-function ownCrdt({ things, crdts }: ListOutcome, own: number): Telling[] {
-  if (own === 0 || crdts[0]?.kept !== things.length) return [];
+function ownCrdt({ things, crdts }: ListOutcome, own: readonly JudgedThing[]): Telling[] {
+  if (own.length === 0 || crdts[0]?.kept !== things.length) return [];
   return [
-    { headline: `The CRDT kept ${own === 1 ? 'it' : 'them'}.`, why: 'That’s another way to merge the same writes.' },
+    {
+      headline: `The CRDT kept ${own.length === 1 ? 'it' : 'them'}${own.every(({ fate }) => fate === 'kept') ? ', too' : ''}.`,
+      why: 'That’s another way to merge the same writes.',
+    },
   ];
 }
 

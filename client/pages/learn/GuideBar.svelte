@@ -24,7 +24,7 @@
     predict: 'What do you expect? Choose an answer.',
     'last write wins': 'The sides have met.',
     crdt: 'That’s half of the truth about CRDTs.',
-    disagree: 'Be quick, or a classmate does it for your side.',
+    disagree: 'The other side has named a captain. Be your side’s!',
     'predict again': 'What do you expect? Choose an answer.',
     decided: 'Real libraries decide by different rules.',
     'blue first': 'The blue side writes now.',

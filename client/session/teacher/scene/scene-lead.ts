@@ -19,8 +19,8 @@ const MEET_WITHIN_MS: Milliseconds = 6_000;
 /** How long a page that has just been reloaded waits to be told of all edits. Their authors may have left. */
 const INFORMED_WITHIN_MS: Milliseconds = 15_000;
 
-/** How many simulated students are told to write in one step: three on each side. */
-const MAX_PROMPTED = 6;
+/** How many simulated students of each side are told to add a thing in one step. To disagree, one is enough. */
+const MAX_PROMPTED = 3;
 
 /**
  * Takes a class through the board's scene. The scene is all in the room's state, so a reloaded page or a second one goes
@@ -181,8 +181,9 @@ export class SceneLead {
     const moment = `${scene.edition} ${stepOf(scene).name}`;
     if (this.#prompted.moment !== moment) this.#prompted = { moment, ids: new Set() };
     const { ids } = this.#prompted;
+    const wanted = stepOf(scene).act === 'dispute' ? 1 : MAX_PROMPTED;
     const hasEnough = (id: NodeId) =>
-      [...ids].filter((other) => sideOf(scene, other) === sideOf(scene, id)).length >= MAX_PROMPTED / 2;
+      [...ids].filter((other) => sideOf(scene, other) === sideOf(scene, id)).length >= wanted;
     for (const { id, isClassmate } of observer.nodes()) {
       const actions = isClassmate && !ids.has(id) && !hasEnough(id) ? watch.editsFor(scene, id, this.#promptCount) : [];
       if (actions.length === 0) continue;

@@ -93,7 +93,9 @@ export class SceneWatch {
     const seen = board.seenBy([id], trueTime());
     const edits = this.#live(scene).edits.filter((edit) => knows(seen, edit));
     const { add, disagree, lead } = offersFor(scene, { id, edits, isPlugged: true, classSize: nodes.length });
-    return [...(add?.(THINGS[nth % THINGS.length]!) ?? []), ...(disagree ?? []), ...(lead ?? [])];
+    // A real student's turn is never taken: if one is on this side, being captain is left to them.
+    const hasPeople = nodes.some((node) => !node.isClassmate && sideOf(scene, node.id) === sideOf(scene, id));
+    return [add?.(THINGS[nth % THINGS.length]!), disagree, hasPeople ? null : lead].flatMap((actions) => actions ?? []);
   }
 
   #boardOf({ edition }: BoardScene) {

@@ -121,6 +121,14 @@ describe('PLAN-6 a hostile plan costs little work', () => {
   });
 });
 
+test('the board can have a task of the teacher’s own, and no other free play can', async () => {
+  const plan: Plan = { title: 'T', steps: [{ watch: 'board', task: 'What do we cook?' }] };
+  expect(await planInFile(fileOf(plan))).toEqual({ plan });
+  expect(await planInFile(fileWith('  - watch: gossip', '    task: Talk'))).toEqual({
+    problem: expect.stringMatching(/^Line 5 .*Only the board has a ‘task’/),
+  });
+});
+
 test('in the console, the right answer is a text, a list of texts, or an index', async () => {
   for (const right of ['No', ['No'], 1]) {
     const { steps } = await checkedPlan({ title: 'T', steps: [{ question: 'Q', answers: ['Yes', 'No'], right }] });
