@@ -36,7 +36,7 @@ function ownCrdt({ things, crdts }: ListOutcome, own: readonly JudgedThing[]): T
   return [
     {
       headline: `The CRDT kept ${own.length === 1 ? 'it' : 'them'}${own.every(({ fate }) => fate === 'kept') ? ', too' : ''}.`,
-      why: 'That’s another way to merge the same writes.',
+      why: 'Your phone also merges the same writes in this other way, which throws no list away.',
     },
   ];
 }

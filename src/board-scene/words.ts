@@ -116,7 +116,7 @@ export function tellDispute({ removers, adders, captains, decisions }: DisputeOu
   const keeping = crdts.filter(({ hasThing }) => hasThing).length;
   const sentences: string[] = [];
   if (removers.length > 0 && adders.length > 0) {
-    if (keeping === crdts.length) sentences.push(`Every CRDT ignored the removal of ${disputed}.`);
+    if (keeping === crdts.length) sentences.push(`In every CRDT, adding ${disputed} beat removing it.`);
     else sentences.push(keeping === 0 ? `Every CRDT removed ${disputed}.` : `The CRDTs disagree about ${disputed}.`);
   }
   const dropping = crdts.filter((decision) => decision.captains.length < captains.length);

@@ -171,7 +171,7 @@ function checkDispute(mesh: SceneClass, before: ReadonlySet<Edit>): void {
   const crdts = Object.entries(expected).slice(1);
   const keeping = crdts.filter(([, { hasThing }]) => hasThing).length;
   const isDisputed = doing('remove').length > 0 && doing('add').length > 0;
-  expect(headline.includes(`Every CRDT ignored the removal of ‘${thing}’.`)).toBe(isDisputed && keeping === 4);
+  expect(headline.includes(`In every CRDT, adding ‘${thing}’ beat removing it.`)).toBe(isDisputed && keeping === 4);
   expect(headline.includes('The CRDTs disagree')).toBe(isDisputed && keeping > 0 && keeping < 4);
   const dropping = crdts.filter(([, { captains }]) => captains.length < named.length).map(([name]) => name);
   expect(headline.includes('threw a captain away')).toBe(dropping.length > 0);
@@ -242,7 +242,7 @@ test('these classes have brought about every kind of sentence', () => {
       'Last write wins kept one list. _ gone.',
       'The _ side wrote first, and still won. The _ side’s _ gone.',
       'Last write wins lost nothing when you met.',
-      'Every CRDT ignored the removal of _',
+      'In every CRDT, adding _ beat removing it',
       'The sides didn’t contradict each other',
       ...['kept', 'overwritten', 'lost', 'lost to a clock', 'kept unplugged', 'lost unplugged'],
     ]),
