@@ -28,7 +28,7 @@ class BoardClass {
       nodes: names.length,
       seed: 'gallery',
       protocols: (node) => node.add(boardOf([...OUR_ENGINES, (world) => new YjsEngine(world)])),
-      trace: (event) => void (event.type === 'note' && this.notes.push(event)),
+      trace: (event) => void ((event.type === 'note' || event.type === 'order') && this.notes.push(event)),
     });
     for (const [n, { wall }] of this.cluster.members.entries()) wall.setOffset(NOON + (n === 0 ? AHEAD_MS : 0));
     this.cluster.linkAll();
@@ -52,13 +52,24 @@ class BoardClass {
   /** Separates the first two from the others. */
   split(): void {
     for (const a of [0, 1]) for (let b = 2; b < this.names.length; b++) this.cluster.unlink(a, b);
+    this.#reportCuts((a, b) => a < 2 !== b < 2);
     this.pass(100);
   }
 
   heal(): void {
     this.pass(3_000);
     this.cluster.linkAll();
+    this.#reportCuts(() => false);
     this.pass(5_000);
+  }
+
+  /** The projector finds the sides from the faults that the nodes report. */
+  #reportCuts(isCut: (a: number, b: number) => boolean): void {
+    const { members } = this.cluster;
+    for (const [a, { node }] of members.entries()) {
+      const links = members.flatMap(({ id }, b) => (isCut(a, b) ? { to: id, rule: { cut: true } } : []));
+      node.recordOrder({ title: 'changes the network', version: null, under: { links, node: {} } });
+    }
   }
 
   /** The second member's board. */

@@ -34,7 +34,7 @@
 <div class="sides" style:--scale={scale}>
   {#each sides as { nodes, board }, nth (nth)}
     <section aria-label="Side {nth + 1}">
-      <h3>
+      <h3 hidden={nodes.length === 0}>
         {#each nodes.slice(0, MAX_NAMES) as node (node)}
           {@const author = authorOf(node)}
           <span class="name" data-by={node} style:color={author?.colour} style:--underline={author?.line}
@@ -86,7 +86,7 @@
     border-inline-start: 3px dashed var(--wall);
   }
 
-  h3 {
+  h3:not([hidden]) {
     display: flex;
     flex-wrap: wrap;
     gap: 0 0.6em;
