@@ -49,7 +49,9 @@ export type ThingEdit = Edit & { readonly action: Extract<BoardAction, { do: 'in
 /** In causal order, like `edits`. */
 export function thingEdits(edits: readonly Edit[], act: ListAct): ThingEdit[] {
   const key = listKey(act);
-  return counted(edits.filter((edit): edit is ThingEdit => edit.action.do === 'insert' && edit.action.key === key));
+  return withinShares(
+    edits.filter((edit): edit is ThingEdit => edit.action.do === 'insert' && edit.action.key === key),
+  );
 }
 
 export const wordsOf = ({ author, action }: ThingEdit): Words => ({
@@ -70,7 +72,7 @@ export function bagOf(edits: readonly Edit[]): Words[] {
 export function disputeEdits(edits: readonly Edit[], thing: string): Edit[] {
   const isOfThing = ({ action }: Edit) =>
     (action.do === 'add' || action.do === 'remove') && action.key === BAG_KEY && action.item === thing;
-  return counted(
+  return withinShares(
     edits.filter((edit) => isOfThing(edit) || (edit.action.do === 'set' && edit.action.key === CAPTAIN_KEY)),
   );
 }
@@ -169,7 +171,7 @@ function adding(act: ListAct, { id, edits, isPlugged, classSize }: Student): Off
   };
 }
 
-function counted<Some extends Edit>(edits: readonly Some[]): Some[] {
+function withinShares<Some extends Edit>(edits: readonly Some[]): Some[] {
   const counts = new Map<NodeId, number>();
   const isWithinShare = ({ author: { node } }: Edit) =>
     counts.set(node, (counts.get(node) ?? 0) + 1).get(node)! <= MAX_EDITS_PER_AUTHOR;

@@ -1,5 +1,14 @@
 import { Replay } from '../merge/comparison/replay.ts';
-import { type Edit, type EditId, fieldId, type FieldKind, idOf, type ReplicaKey, type Seen } from '../merge/edit.ts';
+import {
+  type Edit,
+  type EditId,
+  fieldId,
+  type FieldKind,
+  idOf,
+  mergeSeen,
+  type ReplicaKey,
+  type Seen,
+} from '../merge/edit.ts';
 import type { MergeEngine } from '../merge/engine.ts';
 import type { EngineFactory } from '../merge/engines.ts';
 import { compareStamps, LastWriteWins } from '../merge/lww.ts';
@@ -111,13 +120,13 @@ function* replayed(make: EngineFactory, edits: readonly Edit[]): Generator<void,
 }
 
 /** The edits whose items or values a field shows. */
-export function editsIn(engine: MergeEngine, kind: FieldKind, key: string): ReadonlySet<EditId> {
+function editsIn(engine: MergeEngine, kind: FieldKind, key: string): ReadonlySet<EditId> {
   return new Set(engine.read(fieldId({ kind, key }), kind).atoms.map(({ edit }) => edit));
 }
 
 function seenByAny(edits: readonly Edit[]): Seen {
   const all = new Map<ReplicaKey, number>();
-  for (const { seen } of edits) for (const [key, count] of seen) all.set(key, Math.max(count, all.get(key) ?? 0));
+  for (const { seen } of edits) mergeSeen(all, seen);
   return all;
 }
 

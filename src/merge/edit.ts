@@ -196,3 +196,13 @@ function whyInvalid(input: unknown, issue: v.BaseIssue<unknown>): string {
   }
   return ADVICE.get(String(field)) ?? `A position is a whole number from 0 to ${MAX_POSITION}.`;
 }
+
+/** Raises `seen` until it holds everything that `other` holds too. */
+export function mergeSeen(seen: Map<ReplicaKey, number>, other: Seen | undefined): void {
+  for (const [key, count] of other ?? []) seen.set(key, Math.max(count, seen.get(key) ?? 0));
+}
+
+/** How many edits have been seen. */
+export function sizeOf(seen: Seen): number {
+  return [...seen.values()].reduce((sum, count) => sum + count, 0);
+}

@@ -1,4 +1,15 @@
-import { fieldOf, idOf, keyOf, knows, type Edit, type EditId, type ReplicaKey, type Seen } from '../../merge/edit.ts';
+import {
+  type Edit,
+  type EditId,
+  fieldOf,
+  idOf,
+  keyOf,
+  knows,
+  mergeSeen,
+  type ReplicaKey,
+  type Seen,
+  sizeOf,
+} from '../../merge/edit.ts';
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { NODE_LIMITS, readBoardNote, type BoardNote } from './notes.ts';
@@ -191,12 +202,4 @@ class CausalOrder {
   private countOf(key: ReplicaKey): number {
     return this.byAuthor.get(key)?.at(-1)?.number ?? 0;
   }
-}
-
-function mergeSeen(seen: Map<ReplicaKey, number>, other: Seen | undefined): void {
-  for (const [key, count] of other ?? []) seen.set(key, Math.max(count, seen.get(key) ?? 0));
-}
-
-function sizeOf(seen: Seen): number {
-  return [...seen.values()].reduce((sum, count) => sum + count, 0);
 }

@@ -17,6 +17,7 @@ import type { EditRecord, Fate, Ledger } from '#src/merge/comparison/ledger.ts';
 import { sentence } from '#src/merge/comparison/sentence.ts';
 import { NODE_LIMITS } from '#src/services/board/notes.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { listOf } from '../../../ui/list.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
 import { isTeamText } from '../../../session/board-teams.ts';
@@ -168,10 +169,8 @@ function fieldPictureOf(kind: FieldKind, key: string, content: Scalar | readonly
   return { kind, key, shown: shown.slice(0, MAX_ITEMS_SHOWN), hidden: Math.max(0, shown.length - MAX_ITEMS_SHOWN) };
 }
 
-const LIST = new Intl.ListFormat('en-GB');
-
 export function sharingSentence({ others }: TeamPicture): string {
-  return others.length === 0 ? 'Nobody else is in your team yet.' : `You share this text with ${LIST.format(others)}.`;
+  return others.length === 0 ? 'Nobody else is in your team yet.' : `You share this text with ${listOf(others)}.`;
 }
 
 export function ledgerPicture(

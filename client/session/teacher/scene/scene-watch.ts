@@ -1,7 +1,7 @@
 import { bagOf, hasWrittenIn, offersFor } from '#src/board-scene/edits.ts';
 import { judgeDispute, judgeList } from '#src/board-scene/judge.ts';
 import { type Act, type Cast, sideOf, STEPS } from '#src/board-scene/steps.ts';
-import { type BoardAction, knows } from '#src/merge/edit.ts';
+import { type BoardAction, knows, sizeOf } from '#src/merge/edit.ts';
 import type { EngineFactory } from '#src/merge/engines.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { type BoardScene, SCENE_CRDTS, type SceneCrdt } from '#src/room/board-scene.ts';
@@ -67,7 +67,7 @@ export class SceneWatch {
   isInformed(scene: BoardScene): boolean {
     const { edits, awake } = this.#live(scene);
     const board = this.#boardOf(scene);
-    const theirs = [...board.seenBy(awake, trueTime()).values()].reduce((sum, count) => sum + count, 0);
+    const theirs = sizeOf(board.seenBy(awake, trueTime()));
     return awake.some((id) => board.hasHeardFrom(id)) && edits.length >= theirs;
   }
 
