@@ -7,7 +7,7 @@ import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Sto
 import { CAUSE, causeOf } from './cause.ts';
 import { REPORT_NOTE, reportIn } from './report.ts';
 import { BODY, labelOf, recordedBody } from './label.ts';
-import type { Diagram } from '../room/lesson/diagram.ts';
+import { type Diagram, WITH_VERDICT } from '../room/lesson/diagram.ts';
 
 /**
  * Explains why a round ended as it did, with a picture: a row for each node that matters, the
@@ -66,7 +66,9 @@ export function storyOf(round: TracedRound, groups: readonly Group<AnyLabTypes>[
 /** A lab with groups of two sizes is about their difference, so its diagram shows one group of each. */
 function sideBySide(first: Diagram | undefined, second: Diagram | undefined): Diagram | undefined {
   if (first?.kind !== 'holdings' || second?.kind !== 'holdings') return first;
-  return { kind: 'holdings', panels: [...first.panels, ...second.panels] };
+  // The moments are about the first group.
+  const others = second.panels.map((panel) => ({ ...panel, moment: WITH_VERDICT }));
+  return { kind: 'holdings', panels: [...first.panels, ...others] };
 }
 
 /** A message can seem to have left this much later than the report that it led to. */

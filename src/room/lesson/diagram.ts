@@ -4,6 +4,9 @@ import * as v from 'valibot';
  * Pictures that explain a result better than a timeline does, as plain data. A lab's story makes one, and
  * `client/views/story/diagrams/` draws it. Each ends in a `verdict`: one sentence that names the cause. It's empty if
  * another picture follows.
+ *
+ * The projector tells a story one moment at a time. A part of a diagram that names a `moment` appears with that one,
+ * and is pointed at. Parts that name none are there from the start.
  */
 
 /** The most rows in a panel. This and the next limits are as much as a class can take in at a glance. */
@@ -21,6 +24,12 @@ const text = v.pipe(v.string(), v.maxLength(MAX_TEXT));
 const share = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
 const listOf = <Entry extends v.GenericSchema>(entry: Entry, min: number, max: number) =>
   v.pipe(v.array(entry), v.minLength(min), v.maxLength(max));
+
+/** The `moment` of a part that appears after the last moment of any story, together with the verdict. */
+export const WITH_VERDICT = 3;
+
+/** An index into the story's moments, which are in the order of time. */
+const moment = v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(WITH_VERDICT)));
 
 /** In milliseconds since 1970. A `Date` holds nothing larger. */
 const MAX_TIME = 8.64e15;
@@ -42,6 +51,7 @@ const clocks = v.strictObject({
       uncertaintyMs: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_TIME))),
       /** This reading caused the trouble. */
       isWrong: v.boolean(),
+      moment,
     }),
     1,
     MAX_READINGS,
@@ -71,6 +81,7 @@ const item = v.strictObject({
   look: v.picklist(['plain', 'marked', 'wrong', 'missing']),
   /** The length of a bar, for amounts. */
   bar: v.optional(share),
+  moment,
 });
 
 const panel = v.strictObject({
@@ -82,9 +93,10 @@ const panel = v.strictObject({
     1,
     MAX_HOLDERS,
   ),
-  /** For each column, its sum, such as ‘4 of 6: a majority’. */
+  /** For each column, its sum, such as ‘4 of 6: a majority’. It appears once the whole column has. */
   totals: v.optional(listOf(text, 1, MAX_COLUMNS)),
   verdict: text,
+  moment,
 });
 
 /** Who holds or has heard what, side by side. */
