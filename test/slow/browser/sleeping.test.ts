@@ -73,15 +73,15 @@ describe('a class of four phones and a laptop', () => {
 
   step('a leader that sleeps hasn’t crashed', async () => {
     await teacher.order('choose', { watching: 'leader' });
-    const [id] = ids() as [NodeId];
-    const phone = phoneOf(id);
-    await phone.student.until('the lead', async ({ election }) => (await election.use('raft')).role === 'leader');
-    await shows(`${nameOf(id)} leads in term`);
-    await shows('all 4 others follow');
-    const devtools = await phone.page.context().newCDPSession(phone.page);
+    // The projector begins the election. Until all five have a vote, the leader is still changing the configuration.
+    await shows('It takes 3 of the 5 voters');
+    const sentence = await teacher.page.getByText('and all 4 others follow').first().textContent();
+    const name = sentence!.trim().split(' ')[0]!;
+    const { page } = [...phones.values()].find((each) => each.name === name)?.phone ?? laptop;
+    const devtools = await page.context().newCDPSession(page);
     await devtools.send('Debugger.enable');
     await devtools.send('Debugger.pause');
-    await shows(`${nameOf(id)} fell asleep`);
+    await shows(`${name} fell asleep`);
     expect(await teacher.page.getByText(/crashed/).count()).toBe(0);
     await devtools.detach();
     await areAsleep();

@@ -93,7 +93,11 @@ export class Leaderships {
   }
 
   #outageUntil(time: Milliseconds, next: Leadership | null): Outage | null {
-    if (this.inPower(time).length > 0) return null;
+    // To win a later term, a majority must have left the earlier one first. The times of those votes can't show that,
+    // because they come a millisecond before the victory, and the nodes' clocks aren't known that well.
+    const isOutvoted = ({ term, configuration }: Leadership) =>
+      next !== null && this.#electorate.needsMajority && configuration === next.configuration && term < next.term;
+    if (!this.inPower(time).every(isOutvoted)) return null;
     let last: { readonly of: Leadership; readonly at: Milliseconds } | null = null;
     for (const each of this.#all) {
       const end = Math.min(each.to, time);

@@ -21,6 +21,8 @@ class ElectingClass {
   readonly names: ReadonlyMap<NodeId, string>;
   /** The teacher's page no longer gets the events of this node. */
   killed: NodeId | null = null;
+  /** The teacher's page is wrong about the clocks of these nodes, and dates their events too late. */
+  datedLate: readonly NodeId[] = [];
 
   constructor(nodes: number, seed: number, mostMembers = 25) {
     this.cluster = new Cluster({
@@ -33,10 +35,14 @@ class ElectingClass {
         protocols.elections.maxMembers = () => mostMembers;
         return protocols;
       },
-      trace: (event) => event.node !== this.killed && this.traceIndex.add(event),
+      trace: (event) => event.node !== this.killed && this.traceIndex.add(this.dated(event)),
     });
     this.names = new Map(this.cluster.members.map(({ id }, i) => [id, `N${i}`]));
     this.cluster.linkAll();
+  }
+
+  private dated(event: TraceEvent): TraceEvent {
+    return this.datedLate.includes(event.node) ? { ...event, at: event.at + 2 * DELAY_MS } : event;
   }
 
   elect(): this {
@@ -167,6 +173,21 @@ describe('the election of a class', () => {
     const { stopwatch } = room.story();
     expect(stopwatch!.caption).toBe(`passed without a leader: N0 went silent, then N${next.leader} took over`);
     expectNear(stopwatch!.from, killedAt, 150);
+  });
+
+  test('has a stopwatch for a silent leader even if the votes for the next one seem to come after its victory', () => {
+    function loseLeader(winner?: number) {
+      const room = new ElectingClass(5, 1).elect();
+      const { members } = room.cluster;
+      if (winner !== undefined) room.datedLate = members.flatMap(({ id }, i) => (i === winner ? [] : id));
+      room.killed = members[0]!.id;
+      members[0]!.node.pause();
+      const { leader } = room.runUntilAnotherLeads(0);
+      room.cluster.time.runFor(2_000);
+      return { leader, caption: room.story().stopwatch?.caption };
+    }
+    const { leader, caption } = loseLeader(loseLeader().leader);
+    expect(caption).toBe(`passed without a leader: N0 went silent, then N${leader} took over`);
   });
 
   test('names a paused leader that has been replaced without knowing it', () => {
