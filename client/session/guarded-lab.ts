@@ -27,13 +27,14 @@ function withFallbacks(lab: AnyLab): AnyLab {
         return otherwise;
       }
     };
-  const { badge, links, personalResult: own, chart, choices = {}, measures } = lab;
+  const { badge, live, links, personalResult: own, chart, choices = {}, measures } = lab;
   return {
     ...lab,
     role: orFallback(lab.role, { title: 'A node', text: '' }),
     result: orFallback(lab.result, 'Somebody’s node reported what this lab can’t read.'),
     outcome: orFallback(lab.outcome, ''),
     ...(badge && { badge: orFallback(badge, null) }),
+    ...(live && { live: orFallback(live, null) }),
     ...(links && { links: orFallback(links, []) }),
     ...(own && { personalResult: orFallback(own, null) }),
     ...(chart?.kind === 'dots' && { chart: { ...chart, of: orFallback(chart.of, null) } }),

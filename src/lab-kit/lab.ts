@@ -6,6 +6,7 @@ import type { Diagram } from '../room/lesson/diagram.ts';
 import type { Cancel } from '../runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Lane } from '../wire/lane.ts';
+import type { LiveValue } from './live.ts';
 
 /**
  * What a lab consists of. Each has its own folder: a protocol, which reads like the pseudocode in a
@@ -496,6 +497,8 @@ export interface Lab<T extends LabTypes> {
   readonly links?: (group: Group<T>, settings: T['settings']) => readonly LinkRule[];
   readonly choices?: { readonly [Q in keyof T['choices']]: Choice<T, T['choices'][Q]> };
   readonly script: (settings: T['settings']) => readonly Step<T>[];
+  /** What a team's card on the projector shows during the round. It mustn't give a secret away. */
+  readonly live?: (group: Group<T>, settings: T['settings']) => LiveValue | null;
   readonly role: (self: PlayerView<T>, settings: T['settings'], nameOf: (id: NodeId) => string) => Role;
   /** The whole class sees it on the teacher's screen, so it doesn't get the secret. */
   readonly badge?: (reported: Partial<T['reported']>) => string | null;

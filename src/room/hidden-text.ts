@@ -63,10 +63,10 @@ export function withShownNames(hidden: Hidden, sentence: string): string {
 }
 
 /** The parts of a round that can name students. */
-const NAMING_FIELDS = ['result', 'own', 'story', 'endings', 'sharedBy', 'plot', 'dots'];
+const NAMING_FIELDS = ['result', 'own', 'story', 'endings', 'unfolding', 'sharedBy', 'plot', 'dots'];
 
 /** These fields of a story have keywords, and a student can take one of those as a name. */
-const KEYWORD_FIELDS = ['id', 'kind', 'look', 'role', 'rests', 'outcome', 'broken'];
+const KEYWORD_FIELDS = ['id', 'kind', 'look', 'role', 'rests', 'source', 'outcome', 'broken'];
 
 /** A round's result names its players as they were called when it ended. */
 export function roundWithShownNames<Round extends object>(hidden: Hidden, round: Round): Round {

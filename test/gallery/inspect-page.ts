@@ -67,7 +67,7 @@ function pageFaults(): Fault[] {
 }
 
 function isSeen(element: Element): boolean {
-  return element.checkVisibility({ visibilityProperty: true }) && !element.closest('.unseen');
+  return element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest('.unseen');
 }
 
 function hasOwnText(element: Element): boolean {
@@ -287,7 +287,7 @@ function isOpaque(element: Element): boolean {
   const { backgroundColor, fill, fillOpacity, opacity } = getComputedStyle(element);
   const paint = element instanceof SVGGeometryElement ? fill : backgroundColor;
   // A computed colour only names its alpha if that is below 1.
-  return opacity === '1' && fillOpacity === '1' && !/^none|^rgba|\//.test(paint);
+  return isSeen(element) && opacity === '1' && fillOpacity === '1' && !/^none|^rgba|\//.test(paint);
 }
 
 /** The bar that stays in place with this element in it, if any. The rest of the page is meant to pass under it. */

@@ -138,6 +138,7 @@ export const teacherActions: TeacherActions = {
     next: agreed,
     back: agreed,
     close: agreed,
+    unfold: agreed,
     chooseForThem: agreed,
     playCodeOf: agreed,
   },

@@ -67,6 +67,7 @@
         return { says: IN_SCENE[stepOf(scene!).name], button: move.label };
       case 'merge':
         return { says: 'Predict the result, and press ‘Merge’.', button: nextLabel };
+      case 'unfold':
       case 'step':
         if ('puzzle' in step && !learner.isStepDone) return { says: 'You are the network. Can you reach the goal?' };
         return { says: 'watch' in step ? FREE_PLAY[step.watch] : '', button: nextLabel };

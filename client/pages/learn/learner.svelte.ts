@@ -38,7 +38,7 @@ export class Learner {
     this.plan = plan;
     this.#firstStep = firstStep;
     this.node = new StudentNode(code, tabDevice(code, 'node', pageNetwork()));
-    this.teacher = new TeacherSession(code, key, { keepsRecords: false });
+    this.teacher = new TeacherSession(code, key, { keepsRecords: false, hasProjector: false });
   }
 
   /** Call it while a component is being set up, because it has effects. */

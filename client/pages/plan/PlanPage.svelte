@@ -3,7 +3,7 @@
   import type { Plan } from '#src/plans/plan.ts';
   import { site } from '../../route.ts';
   import { lobby } from '../../session/lobby.ts';
-  import { notBegun, saveTaughtPlan } from '../../session/teacher/plan/taught-plans.ts';
+  import { notBegun, TAUGHT_PLANS } from '../../session/teacher/plan/taught-plans.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
@@ -39,7 +39,7 @@
   async function teach(plan: Plan): Promise<void> {
     const room = await lobby.createRoom();
     if (!room.ok) problem = room.problem;
-    else if (!saveTaughtPlan(room.value.code, notBegun(plan)))
+    else if (!TAUGHT_PLANS.save(room.value.code, notBegun(plan)))
       problem = 'This browser can’t store the plan. Save it as a file, and open that under ‘Plans’ in your room.';
     else location.assign(site.teacher(room.value.code, room.value.key));
   }

@@ -10,6 +10,7 @@
   import LazyComponent from '../../ui/LazyComponent.svelte';
   import { shortcut } from '../../ui/dom/shortcut.ts';
   import LabPanel from '../teacher/lab/LabPanel.svelte';
+  import RoundStatus from '../teacher/lab/RoundStatus.svelte';
   import LabCover from '../teacher/lab/LabCover.svelte';
   import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
   import Stage from '../../views/stage/Stage.svelte';
@@ -93,7 +94,7 @@
   {/if}
 {/snippet}
 {#snippet question()}{#if lesson}<Boundary what="the lab">
-      <LabCover {lesson} {classSnapshot} open={null} />
+      <LabCover {lesson} {cover} {classSnapshot} open={null} />
     </Boundary>{/if}{/snippet}
 
 <main class="staged">
@@ -111,6 +112,7 @@
       {#if lesson}
         <Boundary what="the lab’s details">
           <LabPanel {lesson} actions={null} />
+          <section><RoundStatus {lesson} /></section>
         </Boundary>
         {#if cover.content}
           <section>

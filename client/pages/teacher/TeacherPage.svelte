@@ -1,7 +1,7 @@
 <script lang="ts">
   import { site } from '../../route.ts';
   import { onDestroy, untrack } from 'svelte';
-  import { LABS } from '#src/course/contents.ts';
+  import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
@@ -23,7 +23,9 @@
   import LabPanel from './lab/LabPanel.svelte';
   import { loadView } from './lab/lab-view.ts';
   import LinkMatrix from './network/LinkMatrix.svelte';
-  import PlanBar from './plan/PlanBar.svelte';
+  import LessonBar from './presenting/LessonBar.svelte';
+  import { SECOND_WINDOW } from './presenting/presenter.svelte.ts';
+  import RoundStatus from './lab/RoundStatus.svelte';
   import QrDialog from './room/QrDialog.svelte';
   import LabCover from './lab/LabCover.svelte';
   import SaveLesson from './saved-lesson/SaveLesson.svelte';
@@ -59,7 +61,8 @@
   const offline = $derived(snapshot.server !== 'connected');
   const wrongKey = $derived(snapshot.phase.at === 'refused' && snapshot.phase.code === 'wrong-key');
   const linksMissing = $derived(classSnapshot.scene.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'));
-  const { cover } = pageState;
+  const { cover, presenter } = pageState;
+  const { isPresenting, areToolsAway } = $derived(pageState);
   const hasNodes = $derived(snapshot.nodes.length > 0);
   const watched = $derived(cover.isShown || !hasNodes ? null : pageState.watched);
   /** The demonstration that the projector switches to: the open lab's, or else the one that the phones show. */
@@ -88,7 +91,11 @@
    * The teacher's link at this page's own origin, where the browser has stored the plan. The Teach link may name
    * another origin.
    */
-  const teachUrlHere = () => site.teacher(snapshot.code, new URL(actions.teachUrl()).hash.slice(1));
+  function secondWindowUrl(): string {
+    const url = new URL(site.teacher(snapshot.code, new URL(actions.teachUrl()).hash.slice(1)), location.href);
+    url.search = SECOND_WINDOW;
+    return url.href;
+  }
 
   const PHASES = {
     ask: 'what do you expect?',
@@ -106,7 +113,9 @@
     })),
   ];
   const KEYS = [
-    { key: '→ or Page Down', does: 'in a plan or on the board: next; ← or Page Up goes back' },
+    { key: '→ or Page Down', does: 'in a lab, a plan or on the board: next; ← or Page Up goes back' },
+    { key: 'End', does: 'in a result: skip to the whole picture' },
+    { key: 'P', does: 'in a lab or a plan: keep the tools in sight, or let them go again' },
     { key: 'N', does: 'in a plan: your notes' },
     { key: 'Q', does: 'show the QR code to the class' },
     { key: 'C', does: 'the class and its settings, next to the picture' },
@@ -127,7 +136,7 @@
     { key: '← ↑ ↓ →', does: 'from node to node, from cell to cell' },
     { key: 'Shift+Enter', does: 'select one more node; Shift and a click do the same' },
     { key: 'Home', does: 'let go of a node that you dragged; so does a double click' },
-    { key: 'Esc', does: 'put the tool away, or select nothing' },
+    { key: 'Esc', does: 'put the tool away, or select nothing; then give the projector back to the class' },
     ...SPACE_TIME_KEYS.map(({ key, does }) => ({ key, does: `in the picture of time: ${does}` })),
     { key: '?', does: 'this help' },
   ];
@@ -140,7 +149,12 @@
   onDestroy(() => pageState.announcer.stop());
 </script>
 
-<svelte:window onkeydown={(event) => pageState.onKeydown(event)} />
+<svelte:window
+  onkeydown={(event) => pageState.onKeydown(event)}
+  onpointermove={(event) => presenter.onPointerMove(event)}
+  onpointerdowncapture={(event) => presenter.onPointerDown(event, areToolsAway)}
+  onclickcapture={(event) => presenter.onClick(event)}
+/>
 <svelte:head><title>Teach {snapshot.code} · Netsplit</title></svelte:head>
 
 {#snippet asNode()}
@@ -154,7 +168,7 @@
 {#snippet question()}
   {#if lesson}
     <Boundary what="the lab">
-      <LabCover {lesson} {classSnapshot} open={(settings) => actions.lesson.open(lesson.name, settings)} />
+      <LabCover {lesson} {cover} {classSnapshot} open={(settings) => actions.lesson.open(lesson.name, settings)} />
     </Boundary>
   {/if}
 {/snippet}
@@ -204,32 +218,36 @@
 {/snippet}
 
 {#if snapshot.phase.at === 'inside'}
-  <div class="room">
-    <PageHeader
-      code={snapshot.code}
-      subtitle={lesson && lesson.name !== OWN_QUESTION
-        ? `${lesson.title} · ${PHASES[lesson.phase]}`
-        : (snapshot.room?.name ?? '')}
-      onhelp={() => (pageState.helpOpen = true)}
-    >
-      {#if site.isShared}
-        <span class="host dim clip" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
-      {/if}
-      <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
-        {site.isShared ? 'Show QR' : 'Join in a second tab'}
-      </Button>
-      {#if asleep > 0}<span class="sleepers">{snapshot.nodes.length - asleep} here, {asleep} asleep</span>{/if}
-      {#snippet navigation()}
-        {#if snapshot.nodes.length > 0}
-          <Choice
-            label="What the stage shows"
-            options={VIEW_OPTIONS}
-            chosen={cover.isShown ? '' : (pageState.view ?? PICTURE)}
-            onchoose={(chosen) => pageState.toggleView(chosen === PICTURE ? null : chosen)}
-          />
+  <div class="room" class:presenting={isPresenting} class:tools-away={areToolsAway}>
+    <div class="header tool">
+      <PageHeader
+        code={snapshot.code}
+        subtitle={lesson && lesson.name !== OWN_QUESTION
+          ? `${lesson.title} · ${PHASES[lesson.phase]}`
+          : (snapshot.room?.name ?? '')}
+        onhelp={() => (pageState.helpOpen = true)}
+      >
+        {#if site.isShared}
+          <span class="host dim clip" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
         {/if}
-      {/snippet}
-    </PageHeader>
+        <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
+          {site.isShared ? 'Show QR' : 'Join in a second tab'}
+        </Button>
+        {#if asleep > 0 && !areToolsAway}<span class="sleepers"
+            >{snapshot.nodes.length - asleep} here, {asleep} asleep</span
+          >{/if}
+        {#snippet navigation()}
+          {#if snapshot.nodes.length > 0}
+            <Choice
+              label="What the stage shows"
+              options={VIEW_OPTIONS}
+              chosen={cover.isShown ? '' : (pageState.view ?? PICTURE)}
+              onchoose={(chosen) => pageState.toggleView(chosen === PICTURE ? null : chosen)}
+            />
+          {/if}
+        {/snippet}
+      </PageHeader>
+    </div>
     <div class="notices">
       <Boundary what="the notices">
         <RoomNotices {snapshot} links={snapshot.links} {linksMissing} isTeacher />
@@ -245,12 +263,13 @@
           {pageState}
           tools={pageState.networkTools}
           {toolbar}
+          hasDiagram={!isPresenting || lesson === null || cover.isHidden}
           view={pageState.view === null ? null : view}
           cover={cover.isShown ? question : exercise ? exercising : !hasNodes ? arrival : watched ? watch : null}
         />
       </Boundary>
       {#if (!watched && !exercise) || lesson || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
-        <aside>
+        <aside class="tool">
           {#if pageState.selection.current.kind !== 'nothing'}
             <Boundary what="the selection">
               <SelectionPanel {classSnapshot} {pageState} {lesson} {offline} />
@@ -274,10 +293,14 @@
               <LazyComponent what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
             {:else if lesson}
               <Boundary what="the lab’s controls">
-                <LabPanel {lesson} actions={actions.lesson} {offline} isInPlan={Boolean(plan?.next) && plan!.at >= 0}>
+                <LabPanel {lesson} actions={actions.lesson} {offline}>
                   {#if cover.content}
                     <Button look="plain" onclick={() => cover.show(!cover.isShown)}
                       >Show the {cover.isShown ? 'class' : cover.content}</Button
+                    >
+                  {:else if isPresenting && !watched}
+                    <Button look="plain" onclick={() => cover.show(cover.isHidden)}
+                      >{cover.isHidden ? 'Hide' : 'Show'} the timeline</Button
                     >
                   {/if}
                   {#if lesson.shares && lesson.phase === 'play' && watched !== 'board'}
@@ -302,14 +325,31 @@
         </aside>
       {/if}
     </main>
-    {#if plan}<Boundary what="the plan">
-        <PlanBar
-          view={plan}
-          actions={actions.plan}
-          teachUrl={site.isShared ? teachUrlHere : null}
-          onsteps={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}
-        />
-      </Boundary>{/if}
+    {#if lesson}
+      <div class="round-status">
+        <Boundary what="how far the lab is">
+          <RoundStatus {lesson} hasCards={cover.isShown && cover.content === 'teams'} />
+        </Boundary>
+        {#if lesson.unfolding}<div class="closer beside tool">
+            {#if cover.closerLook === null}
+              {#if whyNoWhatIf(lesson.name) === undefined}
+                <Button onclick={() => cover.lookCloser('what if')}>What if …?</Button>
+              {/if}
+              <Button
+                title="The explanation, sources, other teams and the timeline"
+                onclick={() => cover.lookCloser('details')}>Details</Button
+              >
+            {:else}
+              <Button onclick={() => cover.lookCloser(null)}>Back to the steps</Button>
+            {/if}
+          </div>{/if}
+      </div>
+    {/if}
+    {#if plan || lesson}
+      <Boundary what="the plan">
+        <LessonBar {snapshot} {actions} {pageState} secondWindowUrl={site.isShared ? secondWindowUrl : null} />
+      </Boundary>
+    {/if}
   </div>
   <p class="unseen" aria-live="polite">{pageState.announcer.sentence}</p>
   <Boundary what="who wrote this">
@@ -352,6 +392,50 @@
 {/if}
 
 <style>
+  .round-status {
+    position: relative;
+    padding-inline: var(--slide-margin);
+    font-size: 1.3rem;
+  }
+
+  .closer {
+    padding-bottom: var(--gap-1);
+    font-size: var(--size-text);
+  }
+
+  .tools-away .closer {
+    position: absolute;
+    bottom: 0;
+  }
+
+  /* Transparent, not removed: the keyboard and screen readers reach them, and that brings them back. */
+  .tools-away :global(.tool) {
+    opacity: 0;
+  }
+
+  .tools-away .staged {
+    position: relative;
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  .tools-away aside {
+    position: absolute;
+    inset: 0 0 0 auto;
+    z-index: 1;
+    width: var(--aside-width);
+  }
+
+  /* A slide has nothing to press, so it can also take the header's place. */
+  .tools-away:has(:global(.slide)) .header {
+    position: relative;
+    z-index: 2;
+    height: 0;
+  }
+
+  .tools-away:has(:global(.slide)) aside {
+    top: 57px;
+  }
+
   .sleepers {
     font-weight: 700;
     white-space: nowrap;

@@ -5,9 +5,11 @@ import { LABS } from '#src/course/contents.ts';
 import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
+import { MediaQuery } from 'svelte/reactivity';
 import { Announcer } from '../../ui/announcer.svelte.ts';
 import { shortcut } from '../../ui/dom/shortcut.ts';
 import { NetworkTools, type Tool, TOOLS } from './network/network-tools.svelte.ts';
+import { Presenter } from './presenting/presenter.svelte.ts';
 import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
 
 const WATCH_KEYS = { gossip: 'g', clocks: 'k', leader: 'e', board: 'm' };
@@ -28,6 +30,25 @@ export class TeacherPageState extends StageState {
   readonly cover = new Cover(() => this.#snapshot().lesson);
   qrOpen = $state(false);
   helpOpen = $state(false);
+  readonly presenter = new Presenter();
+  /** A narrower page is no projector, and has its tools below the stage. */
+  readonly #isWide = new MediaQuery('min-width: 900px');
+  /** A lab or a plan runs, so this page belongs to the class. */
+  readonly isPresenting = $derived.by(() => {
+    const { lesson, plan } = this.#snapshot();
+    const isRunning = lesson !== null || (plan !== null && plan.plan.steps[plan.at] !== undefined);
+    return isRunning && this.#isWide.current && !this.presenter.keepsTools;
+  });
+  readonly areToolsAway = $derived.by(() => {
+    const isInUse =
+      this.networkTools.tool !== 'select' ||
+      this.networkTools.problem !== null ||
+      this.selection.current.kind !== 'nothing' ||
+      this.panel !== 'lab' ||
+      (this.view !== null && this.watched === null) ||
+      this.cover.closerLook !== null;
+    return this.isPresenting && !this.presenter.isReaching && !isInUse;
+  });
   #chosenUrl = $state<string | null>(null);
   problem = $state<string | null>(null);
   /** Set while the board is shown: who wrote words that another node has only restored. */
@@ -112,15 +133,20 @@ export class TeacherPageState extends StageState {
   /** Clears the stage for a new step of a plan. */
   showStep(watching: Watch | null): void {
     this.view = watching;
-    this.panel = 'lab';
     this.qrOpen = false;
+    this.putToolsDown();
+  }
+
+  /** Ends whatever keeps the tools on the projector. */
+  putToolsDown(): void {
+    this.panel = 'lab';
+    this.networkTools.selectTool('select');
     this.selection.clear();
   }
 
   #onSplit(): void {
-    if (this.#viewAfterWall === null) return;
-    this.networkTools.selectTool('select');
-    this.show(this.#viewAfterWall);
+    if (this.isPresenting || this.#viewAfterWall !== null) this.networkTools.selectTool('select');
+    if (this.#viewAfterWall !== null) this.show(this.#viewAfterWall);
   }
 
   toggleView(view: string | null): void {
@@ -147,6 +173,7 @@ export class TeacherPageState extends StageState {
 
   onKeydown(event: KeyboardEvent): void {
     if (this.#snapshot().phase.at !== 'inside') return;
+    this.presenter.onKeydown(event);
     const mayChange = this.#snapshot().server === 'connected';
     if (mayChange && isUndo(event)) {
       event.preventDefault();
@@ -163,14 +190,27 @@ export class TeacherPageState extends StageState {
     else if (view) this.toggleView(view.name);
     else if (key === 'c') this.panel = this.panel === 'class' ? 'lab' : 'class';
     else if (key === 'h') void this.networkTools.heal();
-    else if (key === 'r') document.querySelector<HTMLElement>('[data-presets]')?.click();
+    else if (key === 'r') {
+      this.presenter.reach(null);
+      document.querySelector<HTMLElement>('[data-presets]')?.click();
+    } else if (key === 'p') this.presenter.keepsTools = !this.presenter.keepsTools;
     else if (key === 'q') this.qrOpen = true;
     else if (key === '?') this.helpOpen = true;
-    else if (key === 'Escape') {
-      this.networkTools.cancel();
-      this.hoveredLink = null;
-    } else return;
+    else if (key === 'Escape') this.#escape();
+    else return;
     event.preventDefault();
+  }
+
+  /** Puts down the tool or the selection. If there is neither, it gives the projector back to the class. */
+  #escape(): void {
+    const isIdle = this.networkTools.tool === 'select' && this.selection.current.kind === 'nothing';
+    this.networkTools.cancel();
+    this.hoveredLink = null;
+    if (!isIdle || !this.isPresenting) return;
+    this.putToolsDown();
+    this.presenter.putAway();
+    this.cover.lookCloser(null);
+    if (this.watched === null) this.view = null;
   }
 }
 

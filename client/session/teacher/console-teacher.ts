@@ -108,11 +108,12 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
         const view = (await leading).lesson.view();
         if (view === null) return null;
         const { name, phase, answered, answers, steps, canEnd, result, measures } = view;
-        const { outcome, concept, story, authors, sharedBy, isCounted, endings, groups } = view;
+        const { outcome, concept, story, authors, sharedBy, isCounted, endings, groups, unfolding } = view;
         const wholeClass = { names: groups.flat().map((player) => player.name), outcome };
         return {
           name,
           phase,
+          moment: phase === 'result' ? { index: unfolding?.index ?? 0, count: unfolding?.steps.length ?? 1 } : null,
           question: view.ask,
           answered,
           canEnd,

@@ -13,6 +13,8 @@ export interface TaughtRoomOptions {
   readonly key: string;
   /** False for a class that only lasts as long as this page. Then nothing about it is stored. */
   readonly keepsRecords: boolean;
+  /** False if no class watches this page. Then a result has no steps. */
+  readonly hasProjector: boolean;
   readonly changed: () => void;
 }
 
@@ -20,6 +22,7 @@ export interface TaughtRoomOptions {
 export class TaughtRoom {
   readonly code: RoomCode;
   readonly keepsRecords: boolean;
+  readonly hasProjector: boolean;
   readonly observer: Observer;
   readonly commands: RoomCommands;
   readonly classmates: Classmates;
@@ -27,9 +30,10 @@ export class TaughtRoom {
   /** The sleepers that the server last heard of. */
   #toldAsleep = '';
 
-  constructor({ code, key, keepsRecords, changed }: TaughtRoomOptions) {
+  constructor({ code, key, keepsRecords, hasProjector, changed }: TaughtRoomOptions) {
     this.code = code;
     this.keepsRecords = keepsRecords;
+    this.hasProjector = hasProjector;
     this.observer = new Observer({
       room: code,
       key,

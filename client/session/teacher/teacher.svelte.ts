@@ -34,6 +34,7 @@ export class TeacherSession implements TeacherActions {
     open: (name, settings) => this.#withLeads(({ lesson }) => lesson.open(name, settings)),
     next: () => this.#withLeads(({ lesson }) => lesson.next()),
     back: () => this.#withLeads(({ lesson }) => lesson.back()),
+    unfold: (by) => this.#withLeads(({ lesson }) => lesson.unfold(by)),
     chooseForThem: () => this.#withLeads(({ lesson }) => lesson.chooseForThem()),
     playCodeOf: (id) => this.#withLeads(({ lesson }) => lesson.playCodeOf(id)),
     close: () => this.#withLeads(({ lesson }) => lesson.close()),
@@ -67,10 +68,10 @@ export class TeacherSession implements TeacherActions {
     this.classSnapshot = classSnapshotOf(this.#observer, this.snapshot);
   });
 
-  constructor(code: RoomCode, key: string, { keepsRecords = true } = {}) {
+  constructor(code: RoomCode, key: string, { keepsRecords = true, hasProjector = true } = {}) {
     this.#code = code;
     this.#key = key;
-    this.#room = new TaughtRoom({ code, key, keepsRecords, changed: () => this.#publisher.soon() });
+    this.#room = new TaughtRoom({ code, key, keepsRecords, hasProjector, changed: () => this.#publisher.soon() });
     this.#observer = this.#room.observer;
     const first = this.#takeSnapshot();
     this.snapshot = $state.raw(first);

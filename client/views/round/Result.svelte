@@ -3,11 +3,12 @@
   import { fade } from 'svelte/transition';
   import { whyNoWhatIf } from '#src/course/contents.ts';
   import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
+  import { missedAnswerOf } from '#src/lesson/unfolding.ts';
   import type { RoundResult } from '../../session/teacher/lesson/played-round.ts';
   import { usualOutcomes } from '../../session/simulator/simulator.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
-
+  import { alikeTeams } from './alike-teams.ts';
   import BrokenProperties from './BrokenProperties.svelte';
   import { shortNameList } from '../words/sentences.ts';
   import Diagram from '../story/diagrams/Diagram.svelte';
@@ -15,7 +16,7 @@
   import RoundAgain from '../what-if/RoundAgain.svelte';
   import StoryPicture from '../story/StoryPicture.svelte';
 
-  /** The round's outcome, its reason, and what it's called: large enough for the last row. */
+  /** All of a result at once, for a handout, a recording or a closer look: its outcome, its reason, and its name. */
   interface Props {
     lesson: RoundResult;
     /** False in a saved lesson, where nothing can be pressed or looked up. */
@@ -24,9 +25,11 @@
     roundOf?: (team: number | undefined) => ClassRound;
     /** A picture of the lab's own for the team whose story is told. It takes the place of the timeline. */
     picture?: Snippet<[team: number]> | undefined;
+    /** Whether the class changes this round, instead of looking at its story. */
+    asksWhatIf?: boolean;
     children?: Snippet;
   }
-  const { lesson, isLive = true, roundOf, picture, children }: Props = $props();
+  let { lesson, isLive = true, roundOf, picture, asksWhatIf = $bindable(false), children }: Props = $props();
   const { concept } = $derived(lesson);
 
   /** How the round ended in each team. Lessons that were saved by earlier versions lack this. */
@@ -34,13 +37,12 @@
   /** The team that the teacher has chosen. Null at first, and then a typical team's story is shown. */
   let chosenTeam = $state<number | null>(null);
   const shownEnding = $derived(endings.find(({ team }) => team === chosenTeam) ?? endings[0]);
-  const { result, outcome, story, broken = [] } = $derived(shownEnding ?? lesson);
+  const { result, story, broken = [] } = $derived(shownEnding ?? lesson);
   const byOutcome = $derived(
     [...new Set(endings.map((each) => each.outcome))]
       .map((each) => ({ outcome: each, teams: endings.filter((ending) => ending.outcome === each) }))
       .sort((a, b) => b.teams.length - a.teams.length),
   );
-  const alike = $derived(endings.filter((each) => each.outcome === outcome).length);
 
   const siteOf = (href: string) => new URL(href).hostname.replace(/^www\./, '');
 
@@ -52,8 +54,6 @@
   /** If the lab has a better picture, its timeline is only shown on request. */
   const hasPicture = $derived(picture !== undefined || timeline?.diagram !== undefined);
   let wantsTimeline = $state(false);
-  /** Whether the class changes this round, instead of looking at its story. */
-  let asksWhatIf = $state(false);
   const whyNot = $derived(whyNoWhatIf(lesson.name));
   const canAsk = $derived(roundOf !== undefined && whyNot === undefined);
   /** The timeline is drawn a moment after the headline, so that a page with a large class stays responsive. */
@@ -63,16 +63,11 @@
     return () => clearTimeout(timer);
   });
 
-  /** Whether this round has shown another answer than the one that theory expects. */
-  const isUnusual = $derived(
-    Boolean(lesson.outcome) &&
-      lesson.isCounted !== false &&
-      !lesson.answers.some(({ text, isRight }) => isRight && text === lesson.outcome),
-  );
-  const expected = $derived(lesson.answers.find(({ isRight }) => isRight)?.text);
+  /** The answer that theory expects, if this round has shown another one. Old lessons don't say if they count. */
+  const expected = $derived(missedAnswerOf({ ...lesson, isCounted: lesson.isCounted !== false }));
   /** How often simulated classes show the expected answer. It's only looked up after an unusual round. */
   let usually = $state<string | null>(null);
-  const unusualRound = $derived(isLive && isUnusual ? lesson.round : null);
+  const unusualRound = $derived(isLive && expected !== null ? lesson.round : null);
   $effect(() => {
     usually = null;
     if (unusualRound !== null) void untrack(lookUpUsual);
@@ -81,7 +76,7 @@
   async function lookUpUsual(): Promise<void> {
     const { name, settings, size, round } = lesson;
     const found = await usualOutcomes({ lab: name, settings, nodes: size });
-    if (found === null || expected === undefined || round !== unusualRound) return;
+    if (found === null || expected === null || round !== unusualRound) return;
     usually = `Of ${found.rounds} simulated classes, ${found.outcomes[expected] ?? 0} ended as expected.`;
   }
 </script>
@@ -93,14 +88,7 @@
       <BrokenProperties names={broken} />
       {#if shownEnding}
         <p class="alike">
-          <!-- Teams that confirmed no answer, as in a round that ended early, needn't have ended alike. -->
-          {#if outcome !== null}
-            {alike === endings.length
-              ? `The same in ${alike === 2 ? 'both' : `all ${alike}`} teams.`
-              : alike === 1
-                ? `Only in this one of ${endings.length} teams.`
-                : `The same in ${alike} of ${endings.length} teams.`}
-          {/if}
+          {alikeTeams(endings, shownEnding)}
           This is the story of {shortNameList(shownEnding.names)}.
         </p>
         <p class="dim">{lesson.ask}</p>
@@ -125,7 +113,7 @@
           {/each}
         </ul>
       {/if}
-      {#if isUnusual && expected !== undefined}
+      {#if expected !== null}
         <p class="alike">
           This round points to ‘{lesson.outcome}’, but theory expects ‘{expected}’.
           {#if usually}<span transition:fade>{usually}</span>{/if}

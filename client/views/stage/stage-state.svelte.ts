@@ -32,20 +32,30 @@ export class StageState {
   }
 }
 
-/** A lab's question or result, which covers the class until the teacher hides it. Each new phase shows it again. */
+/** Up to this many players, the class can follow their messages in the mesh. More get a card for each team. */
+const MAX_PLAYERS_IN_MESH = 12;
+
+/** A lab's question, teams or result, which covers the class until the teacher hides it. Each new phase shows it again. */
 export class Cover {
   #hiddenInPhase = $state<string | null>(null);
+  #closerLook = $state<{ readonly step: string; readonly at: CloserLook } | null>(null);
   readonly #lesson: () => TeacherLessonView | null;
   readonly #phase = $derived.by(() => {
     const lesson = this.#lesson();
     return lesson && `${lesson.round} ${lesson.phase}`;
   });
+  readonly #step = $derived.by(() => `${this.#phase} ${this.#lesson()?.unfolding?.index}`);
   readonly content = $derived.by(() => {
     const lesson = this.#lesson();
-    if (lesson?.phase === 'ask' || lesson?.phase === 'answers') return 'question';
-    return lesson?.phase === 'result' ? 'result' : null;
+    if (lesson === null) return null;
+    if (lesson.phase !== 'play') return lesson.phase === 'result' ? 'result' : 'question';
+    return lesson.players.length > 1 && lesson.players.flat().length > MAX_PLAYERS_IN_MESH ? 'teams' : null;
   });
-  readonly isShown = $derived(this.content !== null && this.#hiddenInPhase !== this.#phase);
+  /** The teacher has asked for the class, with its timeline. */
+  readonly isHidden = $derived(this.#phase !== null && this.#hiddenInPhase === this.#phase);
+  readonly isShown = $derived(this.content !== null && !this.isHidden);
+  /** What replaces the result's current step, until it goes to another one. */
+  readonly closerLook = $derived(this.#closerLook?.step === this.#step ? this.#closerLook.at : null);
 
   constructor(lesson: () => TeacherLessonView | null) {
     this.#lesson = lesson;
@@ -54,7 +64,14 @@ export class Cover {
   show(isShown: boolean): void {
     this.#hiddenInPhase = isShown ? null : this.#phase;
   }
+
+  lookCloser(at: CloserLook | null): void {
+    this.#closerLook = at && { step: this.#step, at };
+    this.show(true);
+  }
 }
+
+type CloserLook = 'details' | 'what if';
 
 export type Selected =
   | { readonly kind: 'nothing' }

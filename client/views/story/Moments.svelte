@@ -14,7 +14,7 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(15rem, 100%), 1fr));
     gap: var(--gap-2) var(--gap-5);
-    font-size: 1.15rem;
+    font-size: max(1.05rem, 0.85em);
     line-height: 1.25;
   }
 </style>

@@ -3,7 +3,7 @@
   import { ticksOf } from '../spacetime/clock.ts';
   import Diamond from '../what-if/Diamond.svelte';
   import type { Mark } from '../what-if/marks.svelte.ts';
-  import { layoutOf, MARK } from './story-layout.ts';
+  import { layoutOf, MARK, NEAR_MS } from './story-layout.ts';
 
   /** Why it happened: a row for each node, time from left to right, and captions for the key moments. */
   interface Props {
@@ -12,6 +12,8 @@
     scale?: (at: number) => number;
     /** False if the page says elsewhere what the numbered moments are. */
     hasCaptions?: boolean;
+    /** Only draws what has begun by this moment, and points at it. The picture then fills its place, without moving. */
+    at?: number;
     /** Called with the index of a moment when somebody selects it. */
     onchoose?: (moment: number) => void;
     /** The number of the message that is selected. */
@@ -21,7 +23,16 @@
     /** Called with a message's number when somebody selects its arrow. */
     onmessage?: (message: number) => void;
   }
-  const { story, scale, hasCaptions = true, onchoose, chosen = null, marks, onmessage }: Props = $props();
+  const {
+    story,
+    scale,
+    hasCaptions = true,
+    at: told = undefined,
+    onchoose,
+    chosen = null,
+    marks,
+    onmessage,
+  }: Props = $props();
 
   let width = $state(1_000);
   let height = $state(400);
@@ -29,6 +40,13 @@
   const viewBox = $derived(`0 0 ${width} ${height}`);
   const { half, captions, isNarrow } = $derived(layout);
   const first = $derived(captions[0]?.at.x ?? 0);
+
+  /** The story is told up to this time. What has begun by then is drawn on until the next moment. */
+  const toldUntil = $derived(told !== undefined && story.moments[told + 1] ? story.moments[told]!.at : Infinity);
+  const horizon = $derived(told === undefined ? Infinity : (story.moments[told + 1]?.at ?? Infinity));
+  const hasBegun = (at: number) => at <= toldUntil + NEAR_MS;
+  const soFar = <Is,>(all: readonly { is: Is; from: number; to: number }[]) =>
+    all.filter(({ from }) => hasBegun(from)).map((each) => ({ ...each, to: Math.min(each.to, horizon) }));
 
   /** How far along its arrow a mark is, in pixels: before the label, and before the next row. */
   const MARKED_AFTER = 18;
@@ -83,13 +101,13 @@
   </ol>
 {/snippet}
 
-<figure style:--rows={story.rows.length} style:--row="{isNarrow ? 80 : 52}px">
+<figure class:fitted={told !== undefined} style:--rows={story.rows.length} style:--row="{isNarrow ? 80 : 52}px">
   {#if hasCaptions && !isNarrow}{@render texts()}{/if}
   <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
     <svg {viewBox} aria-hidden="true">
       {#each ticksOf(layout, 0) as { x, label }, i (i)}
         <path class="tick" d="M{x} 8V{height - 20}" />
-        <text class="time" x={Math.max(isNarrow ? 16 : 0, Math.min(width - 4 * label.length, x))} y={height - 4}
+        <text class="time" x={Math.max(isNarrow ? 16 : 0, Math.min(width - 4 * label.length, x))} y={height - 6}
           >{label}</text
         >
       {/each}
@@ -98,16 +116,16 @@
       {/each}
     </svg>
     <svg {viewBox} class="drawn" aria-hidden="true" style:--size="{half * 1.1}px" style:--shown={percent(first + MARK)}>
-      {#each story.splits as { is, from, to }, i (i)}
+      {#each soFar(story.splits) as { is, from, to }, i (i)}
         {@const y = layout.splitY(is)}
         <path class="split" d="M{layout.x(from)} {y}H{layout.x(to)}" />
         <text class="cut" text-anchor="end" x={Math.max(36, layout.x(from) - 14)} y={y + 5}>split</text>
       {/each}
-      {#if story.cut && layout.cutName}
+      {#if story.cut && layout.cutName && horizon === Infinity}
         <polyline class="snapshot" points={layout.cutPoints.map(({ x, y }) => `${x},${y}`).join(' ')} />
         <text class="snapshot-name" {...layout.cutName}>{story.cut.says}</text>
       {/if}
-      {#each layout.arrows as { line, tip, weight, color, number, role }, i (i)}
+      {#each layout.arrows.filter( ({ sentAt }) => hasBegun(sentAt) ) as { line, tip, weight, color, number, role }, i (i)}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (reason: buttons next to the picture do the same) -->
         <g
           class={['arrow', weight, role, { chosen: chosen !== null && number === chosen, select: onmessage }]}
@@ -119,12 +137,12 @@
           <path class="tip" d={tip} />
         </g>
       {/each}
-      {#each layout.messageNames as { x, y, says, color }, i (i)}
+      {#each layout.messageNames.filter(({ sentAt }) => hasBegun(sentAt)) as { x, y, says, color }, i (i)}
         <text class="says" style:color {x} y={y + 5}>{says}</text>
       {/each}
       {#each story.rows as { id, states, rests }, row (id)}
         {@const y = layout.y(row)}
-        {#each states as { is, from, to }, i (i)}
+        {#each soFar(states) as { is, from, to }, i (i)}
           {@const x = layout.x(from)}
           <rect
             style:color={hueOf(is)}
@@ -135,7 +153,7 @@
             rx="4"
           />
         {/each}
-        {#each layout.labels(row) as { x, is, isInside }, i (i)}
+        {#each layout.labels(row).filter(({ from }) => hasBegun(from)) as { x, is, isInside }, i (i)}
           <text
             class={['label', isInside ? 'inside' : 'beside']}
             style:color={hueOf(is)}
@@ -143,7 +161,7 @@
             y={y + (isInside ? half * 0.4 : half + 14)}>{is}</text
           >
         {/each}
-        {#each rests as { is, from, to }, i (i)}
+        {#each soFar(rests) as { is, from, to }, i (i)}
           {@const [begin, end] = [layout.x(from), layout.x(to)]}
           {#if is === 'down'}
             <path class="gone" d="M{begin} {y}H{end}" />
@@ -157,8 +175,9 @@
         {/each}
       {/each}
       {#each diamonds as { mark, at }, i (i)}<Diamond {mark} {at} />{/each}
-      {#each captions as { number, at } (number)}
-        <g class="late" style:--when={when(at.x)}>
+      {#each captions.slice(0, (told ?? Infinity) + 1) as { number, at } (number)}
+        <g class="late" class:pointed-at={number - 1 === told} style:--when={when(at.x)}>
+          {#if number - 1 === told}<circle class="halo" cx={at.x} cy={at.y} r={1.7 * MARK} />{/if}
           <circle class="moment" cx={at.x} cy={at.y} r={MARK} />
           <text class="number" x={at.x} y={at.y + 5}>{number}</text>
         </g>
@@ -248,6 +267,27 @@
 
   .late {
     animation: appear calc(0.25s + var(--tells) * var(--when)) linear;
+  }
+
+  .fitted {
+    grid-template-rows: minmax(0, 1fr) auto;
+  }
+
+  .fitted .picture {
+    min-height: 0;
+  }
+
+  .fitted :is(.drawn, .late) {
+    animation: none;
+  }
+
+  .halo {
+    fill: var(--accent);
+    opacity: 0.25;
+  }
+
+  .pointed-at .moment {
+    fill: var(--accent);
   }
 
   @keyframes draw {
@@ -390,7 +430,7 @@
   }
 
   .inside {
-    font-size: var(--size);
+    font-size: max(14px, var(--size));
   }
 
   .gone {

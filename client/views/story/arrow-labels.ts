@@ -22,7 +22,7 @@ interface Frame {
 
 interface LabelledArrow extends Pick<Arrow, 'begin' | 'end' | 'color'> {
   readonly says: string;
-
+  readonly sentAt: number;
   readonly role?: string | undefined;
 }
 
@@ -33,6 +33,8 @@ export interface ArrowLabel {
   readonly width: number;
   readonly says: string;
   readonly color: string;
+  /** When its message left. */
+  readonly sentAt: number;
 }
 
 /**
@@ -90,7 +92,7 @@ function xAt({ begin, end }: LabelledArrow, y: number): number {
 
 /** To the right and to the left of the arrow, in each gap between rows that it passes. */
 function candidatesFor(arrow: LabelledArrow, { rows, half, splits }: Frame): ArrowLabel[] {
-  const { says, color } = arrow;
+  const { says, color, sentAt } = arrow;
   const width = LETTER_WIDTH * says.length;
   const heights = rows.slice(1).flatMap((below, row) => {
     const middle = (rows[row]! + below) / 2;
@@ -102,6 +104,13 @@ function candidatesFor(arrow: LabelledArrow, { rows, half, splits }: Frame): Arr
     .filter((y) => isAlongside(arrow, y))
     .flatMap((y) => {
       const ends = [xAt(arrow, y - LINE_HEIGHT / 2), xAt(arrow, y + LINE_HEIGHT / 2)];
-      return [Math.max(...ends) + GAP, Math.min(...ends) - GAP - width].map((x) => ({ x, y, width, says, color }));
+      return [Math.max(...ends) + GAP, Math.min(...ends) - GAP - width].map((x) => ({
+        x,
+        y,
+        width,
+        says,
+        color,
+        sentAt,
+      }));
     });
 }

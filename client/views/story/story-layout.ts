@@ -21,7 +21,7 @@ const MIN_CAPTION_PX = 170;
 const CAPTION_LETTER_PX = 5.4;
 
 /** The width of a letter in a row, as a part of half its height. */
-const ROW_LETTER_SHARE = 0.55;
+const ROW_LETTER_SHARE = 0.6;
 /** The width of a letter below a row. */
 const SMALL_LETTER_PX = 7.6;
 /** The width of a letter in the name of a cut. */
@@ -33,7 +33,7 @@ const MIN_LABELLED_BOX_PX = 8;
 /** The radius of a moment's mark, and the length of an arrowhead. */
 export const MARK = 13;
 /** A message belongs to a moment if it was sent or arrived this close to it. */
-const NEAR_MS: Milliseconds = 5;
+export const NEAR_MS: Milliseconds = 5;
 
 const FEW_ARROWS = 6;
 
@@ -151,12 +151,12 @@ export function layoutOf(
       const [begin, end] = [x(from), x(to)];
       if (end - begin < MIN_LABELLED_BOX_PX) return [];
       const inside = textX(row, begin, is);
-      if (inside + widthOf(is) < end) return { x: inside, is, isInside: true };
+      if (inside + widthOf(is) < end) return { x: inside, is, from, isInside: true };
       const wide = SMALL_LETTER_PX * is.length;
       const start = within(begin, is);
       if (below.some((other) => start < other.end && other.x < start + wide)) return [];
       below.push({ x: start, end: start + wide });
-      return { x: start, is, isInside: false };
+      return { x: start, is, from, isInside: false };
     });
   };
 

@@ -1,4 +1,5 @@
 import { meanOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { always, sometimes } from '../../lab-kit/property.ts';
 import { commit, type LabTypes } from './commit.ts';
 import { concept, story, labels } from './story.ts';
@@ -57,6 +58,7 @@ export default {
         others.every(({ reported }) => reported.votes === undefined || reported.commits !== undefined),
     },
   ],
+  live: (all) => [haveReported(all.slice(1), 'votes'), 'have promised to pay'],
   role: ({ place, group, reported }, _settings, nameOf) => {
     if (place === 0)
       return { title: 'The coordinator', text: 'You ask everyone to pay. If all say yes, you tell them to do it.' };

@@ -97,6 +97,10 @@ export default {
       until: (all) => customersOf(all).every(({ reported }) => reported.isDone),
     },
   ],
+  live: (all) => [
+    all.flatMap(({ reported }) => reported.heard ?? []).filter(({ price }) => price === null).length,
+    'questions refused',
+  ],
   role: ({ place, group, reported }, _settings, nameOf) => {
     const cake = `Cake costs €${reported.cake ?? PRICE}.`;
     if (place === 2)

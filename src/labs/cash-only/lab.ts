@@ -74,6 +74,7 @@ export default {
       until: (all) => all[0].reported.isOpen === false || (stuckOf(all) === TILLS && isNobodyServed(all)),
     },
   ],
+  live: ([shop]) => [shop.reported.stuck ?? 0, 'tills stuck'],
   role: ({ place, reported }) => {
     const { stuck, hasSign, isSilent, isServed, bought = 0 } = reported;
     if (place === 0) {

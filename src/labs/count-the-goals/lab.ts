@@ -78,6 +78,7 @@ export default {
         ]
       : []),
   ],
+  live: (all) => [all.flatMap(({ reported }) => reported.wrote ?? []).length, 'taps so far'],
   role: ({ place, group, reported: { wrote = [], overwritten = 0, added = 0, isDone } }, settings) => ({
     title: 'A fan',
     text: `${isDone ? 'Done. You tapped' : 'You’ve tapped'} ${wrote.length} of ${countText(tapsOf(place, group.length), 'time')}.\nThe score on your phone: ${comeTwice(settings) ? added : overwritten}`,

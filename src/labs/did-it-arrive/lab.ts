@@ -90,6 +90,7 @@ export default {
       until: (all) => buyersOf(all).every(({ reported }) => reported.asked === 1 || reported.guess !== undefined),
     },
   ],
+  live: ([shop]) => [(shop.reported.sold ?? []).reduce((sum, sold) => sum + sold, 0), 'tickets sold'],
   role: ({ place, reported: { asked = 0, hasTicket, guess } }) => {
     if (place === 0) return { title: 'The ticket shop', text: 'You sell a ticket to everyone who asks.' };
     const isAsked = hasTicket !== undefined && asked > 1 && guess === undefined;

@@ -1,5 +1,6 @@
 import { shuffled } from '../../runtime/shuffled.ts';
 import { anyOf, between, outOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { FALLACIES, SUM, THINGS, type Fallacy, type LabTypes } from './fallacies.ts';
 import { shopping } from './shopping.ts';
 import { concept, story, labels } from './story.ts';
@@ -89,6 +90,7 @@ export default {
       does: (room, [, second]) => room.choose(second.id, 'begin', round),
       until: (all) => haveGuessed(all, round + 1) && (all[1].reported.played ?? 0) > round,
     })),
+  live: (all) => [totalReported(all, 'named'), 'fallacies named'],
   role: (self, _settings, nameOf) => {
     const { place, reported } = self;
     if (place < 2) return { title: 'A shop', text: `You have a list of ${THINGS} items.` };

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '../../vocabulary.ts';
 import { isComplete, anyOf, between, oneOf, right, type Group, type Lab, type Question } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { CASH, COUNTING_MS, PAYS_EVERY_MS, snapshot, type LabTypes } from './snapshot.ts';
 import { concept, story, labels } from './story.ts';
@@ -96,6 +97,7 @@ export default {
       howFar: (all) => (all[0].reported.sums ?? 0) / all.length,
     },
   ],
+  live: (all) => [haveReported(all, 'counted'), 'have been counted'],
   role: ({ place, group, reported }, { count }) => {
     const { cash = CASH, counted, pays, sums = 0, total = 0 } = reported;
     const isCounted = counted !== undefined;

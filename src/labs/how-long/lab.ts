@@ -1,4 +1,5 @@
 import { meanOf, anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { BEAT_MS, heartbeats, LEARNING, PAUSES, TIMEOUTS, type LabTypes } from './heartbeats.ts';
 import { concept, noticedAfter, story, timeoutOf, labels } from './story.ts';
 
@@ -65,6 +66,7 @@ export default {
       until: (all) => all[0].isUp || noticed(all).length === watchers(all).length,
     },
   ],
+  live: (all) => [haveReported(all.slice(1), 'suspects'), 'suspect a crash'],
   role: (self) => {
     if (self.place === 0) return { title: 'The heartbeat sender', text: 'The others watch whether you are alive.' };
     const belief = `You ${self.reported.suspects ? 'have declared the sender dead' : 'think that the sender is alive'}`;

@@ -65,6 +65,7 @@ export default {
       howFar: (all) => (all[0].reported.boxes ?? 0) / boxesOf(all),
     },
   ],
+  live: ([office]) => [office.reported.boxes ?? 0, 'boxes counted'],
   role: ({ place, group, reported: { boxes = 0, box } }) => {
     if (place === 0)
       return {

@@ -1,5 +1,6 @@
 import { ALL_APART, boardScript, countText, whileWriting } from '../../lab-kit/board-lab.ts';
 import { anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { eventually } from '../../lab-kit/property.ts';
 import { mending, pairOf, TYPO, type LabTypes } from './mending.ts';
 import { concept, story } from './story.ts';
@@ -71,6 +72,7 @@ export default {
       `You can’t hear each other. ${isTypo(settings) ? 'Mend the typo' : 'Add your two words'}`,
       'You’re connected again, and the boards merge',
     ),
+  live: (all) => [totalReported(all, 'made'), 'edits made'],
   role: ({ place, reported: { kept = TYPO, top = [] } }, settings) =>
     isTypo(settings)
       ? { title: 'A proofreader', text: `Your board says ‘${kept}’.` }

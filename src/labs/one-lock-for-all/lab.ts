@@ -1,4 +1,5 @@
 import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { eventually } from '../../lab-kit/property.ts';
 import { BARISTAS, queue, type LabTypes } from './queue.ts';
 import { concept, story } from './story.ts';
@@ -109,6 +110,7 @@ export default {
       },
     ];
   },
+  live: (all) => [totalReported(all, 'flashes'), 'notifications'],
   role: ({ reported, place }, { about }) => ({
     title: about === 'baristas' ? (place < BARISTAS ? 'A barista' : 'A customer') : 'One of the queue',
     text: reported.holds

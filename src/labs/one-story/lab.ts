@@ -1,5 +1,6 @@
 import { boardScript, countText, whileWriting } from '../../lab-kit/board-lab.ts';
 import { anyOf, oneOf, right, sumOf, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { eventually } from '../../lab-kit/property.ts';
 import { concept, percentText, shareLost, story, UNIT_NAMES } from './story.ts';
 import { beginningOf, typing, type LabTypes } from './typing.ts';
@@ -42,6 +43,7 @@ export default {
       'The last words arrive',
       ([{ reported }]) => 1 - (reported.secondsLeft ?? writeS) / writeS,
     ),
+  live: (all) => [totalReported(all, 'ownTyped'), 'letters typed'],
   role: ({ place, reported: { key, secondsLeft } }) => {
     const title = 'An author';
     if (secondsLeft === undefined) return { title, text: 'The story begins in a moment.' };

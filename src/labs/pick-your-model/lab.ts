@@ -1,4 +1,5 @@
 import { oneOf, outOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import {
   ALGORITHMS,
   DELAYS,
@@ -119,6 +120,7 @@ export default {
       until: (all) => all.every(({ reported, place, group }) => (reported.runs ?? 0) >= runsOf(place, group.length)),
     },
   ],
+  live: (all) => [totalReported(all, 'runs'), 'classes simulated'],
   role: ({ reported, place, group }) => ({
     title: 'A simulator',
     text: `Your device has simulated ${reported.runs ?? 0} of its ${runsOf(place, group.length)} classes.`,

@@ -9,6 +9,7 @@ import {
   type Lab,
   type Question,
 } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { eventually } from '../../lab-kit/property.ts';
 import { CALLS, gossip, type LabTypes } from './gossip.ts';
 import { callsOf, concept, hasDiedOut, heardIn, knownBy, lastHeard, story, labels } from './story.ts';
@@ -138,6 +139,7 @@ export default {
       howFar: (all) => 1 - unaware(all) / all.length,
     },
   ],
+  live: (all) => [haveReported(all, 'heardIn'), 'know the rumour'],
   role: ({ place, reported: { rumour, heardIn, from } }, _settings, nameOf) => {
     const title = place === 0 ? 'The first to know' : rumour ? 'In the know' : 'Not in the know';
     if (rumour === undefined)

@@ -50,6 +50,7 @@ export default {
     },
     { label: 'It wakes up and writes', until: (all) => hasWoken(all) || isOver(all) },
   ],
+  live: (all) => [Math.max(...all.map(({ reported }) => reported.token ?? 0)), 'is the newest lock number'],
   role: ({ place, reported }) => {
     if (place === 0)
       return {

@@ -117,6 +117,7 @@ export default {
       howFar: ([server]) => (server.reported.second ?? 0) / SECONDS,
     },
   ],
+  live: ([server]) => [server.reported.waiting ?? 0, 'calls at the server'],
   role: ({ place, reported }) => {
     const { waiting = 0, newestMs = 0 } = reported;
     if (place === 0) return { title: 'The server', text: `Your ${WORKERS} workers have ${waiting} calls to do.` };

@@ -9,6 +9,7 @@ import {
   type Lab,
   type Question,
 } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { cloakroom, COATS_EACH, PLACES_EACH, TICKETS, type LabTypes } from './hashing.ts';
 import { coats as inWords, concept, story, labels } from './story.ts';
@@ -108,6 +109,7 @@ export default {
       until: (all) => all.every(({ reported }) => reported.onTheWay === 0),
     },
   ],
+  live: (all) => [totalReported(all, 'moved'), 'coats handed on'],
   role: ({ place, group, reported: { had, coats = 0, moved, isHome } }, { rule }) => {
     const title = isHome ? 'Gone home' : 'An attendant';
     if (isHome) return { title, text: 'You’ve gone home. The others have your coats now.' };

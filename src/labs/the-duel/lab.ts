@@ -1,5 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
 import { anyOf, between, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { always, sometimes } from '../../lab-kit/property.ts';
 import { paxos, PROPOSERS, type LabTypes } from './paxos.ts';
 import { concept, story, labels } from './story.ts';
@@ -71,6 +72,7 @@ export default {
       until: (all) => all.every(({ place, reported }) => place >= PROPOSERS || reported.colour || reported.gaveUp),
     },
   ],
+  live: (all) => [totalReported(all, 'burned'), 'failed ballots'],
   role: ({ place, reported }, { saboteurs }, nameOf) => {
     if (place >= PROPOSERS + saboteurs)
       return {

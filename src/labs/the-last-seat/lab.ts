@@ -1,5 +1,6 @@
 import { ALL_APART, boardScript, haveMerged, timesText, whileWriting, type Faults } from '../../lab-kit/board-lab.ts';
 import { oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { always, eventually } from '../../lab-kit/property.ts';
 import { booking, type LabTypes } from './booking.ts';
 import { concept, isCutOff, ownersOf, secondsText, story } from './story.ts';
@@ -47,6 +48,7 @@ export default {
     ...boardScript<LabTypes>('The class is split. Book the seat', 'You’re connected again, and the boards merge'),
     { label: 'Raft answers those who had to wait', until: haveAnswers },
   ],
+  live: (all) => [haveReported(all, 'gotFromBoard'), 'have booked the seat'],
   role: ({ id, reported: { seatsLeft = 1, gotFromBoard, owner } }) => {
     const answer = (isYours: boolean) => (isYours ? 'The seat is yours.' : 'Sold out.');
     return {

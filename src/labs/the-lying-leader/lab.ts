@@ -1,4 +1,5 @@
 import { anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import type { Lie, LabTypes } from './messages.ts';
 import { pbft } from './pbft.ts';
@@ -70,6 +71,7 @@ export default {
       until: (all) => honest(all).every((self) => served(all, self) >= ORDERS_WANTED),
     },
   ],
+  live: (all) => [totalReported(all, 'sent'), 'messages for the first order'],
   role: (self, { leader }, nameOf) => {
     const { place, group, reported } = self;
     const list = `Your list: ${dishes(self).join(', ') || 'nothing yet'}.`;

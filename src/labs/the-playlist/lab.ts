@@ -1,5 +1,6 @@
 import { ALL_APART, boardScript, timesText, TWO_SIDES, whileWriting } from '../../lab-kit/board-lab.ts';
 import { anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { eventually } from '../../lab-kit/property.ts';
 import { FOLDERS, moves, otherThan, ROOT, SONG, SONGS, type LabTypes } from './moves.ts';
 import { concept, isCycle, PLACES, story } from './story.ts';
@@ -73,6 +74,7 @@ export default {
       isSong(settings) ? `You can’t hear each other. Move ${SONG} up` : 'The class is split. Move your folder',
       'You’re connected again, and the boards merge',
     ),
+  live: (all) => [haveReported(all, 'hasMoved'), 'have made a move'],
   role: ({ reported: { playlist = SONGS, parents } }, settings) =>
     isSong(settings)
       ? {

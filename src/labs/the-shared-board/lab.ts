@@ -1,6 +1,7 @@
 import { ENGINE_WORDS } from '../../merge/words.ts';
 import { ALL_APART, hasBegun, linksWith, TWO_SIDES } from '../../lab-kit/board-lab.ts';
 import { isComplete, anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { eventually } from '../../lab-kit/property.ts';
 import { sharing, type LabTypes } from './sharing.ts';
 import { concept, story } from './story.ts';
@@ -59,6 +60,7 @@ export default {
     },
     { label: 'You’re connected again, and the boards merge', until: haveMerged },
   ],
+  live: (all) => [totalReported(all, 'made'), 'edits made'],
   role: ({ reported: { written = 0 } }) => ({
     title: 'A writer',
     text:

@@ -8,6 +8,7 @@ import {
   type PlayerView,
   type Step,
 } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { AHEAD_MS, notebook, sideOf, type LabTypes } from './notebook.ts';
 import { concept, story, labels } from './story.ts';
@@ -90,6 +91,7 @@ export default {
     { label: 'The split is over, and the copies merge', until: haveCompared },
     ...(merge === 'keep both' ? [CHOOSING_STEP] : []),
   ],
+  live: (all) => [haveReported(all, 'stampedAt'), 'have written'],
   role: ({ reported: { captain, money, hasPaid } }) => ({
     title: 'One of the team',
     text:

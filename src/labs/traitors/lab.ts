@@ -1,4 +1,5 @@
 import { anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { orders } from './orders.ts';
 import type { LabTypes } from './terms.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
@@ -99,6 +100,7 @@ export default {
       until: (group) => group.every(({ reported }) => reported.attacks !== undefined),
     },
   ],
+  live: (all) => [haveReported(all.slice(1), 'heard'), 'have compared orders'],
   role: ({ place, group, secret, reported }, _settings, nameOf) => ({
     title: place === 0 ? 'The commander' : 'A lieutenant',
     text: [

@@ -1,4 +1,5 @@
 import { isComplete, anyOf, between, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { account, ACCOUNT, VISITS, WANTED, type LabTypes } from './account.ts';
 import { concept, story, labels } from './story.ts';
@@ -62,6 +63,7 @@ export default {
       until: ([first, second]) => first.reported.balance !== undefined && second.reported.balance !== undefined,
     },
   ],
+  live: (all) => [`€${totalReported(all.slice(0, 2), 'paid')}`, 'paid out'],
   role: ({ place, reported }, { limit }) => {
     if (place < 2)
       return {

@@ -48,6 +48,7 @@ export default {
       until: (pair) => pair.every(({ reported }) => reported.attacks !== undefined),
     },
   ],
+  live: (pair) => [`${pair.filter(({ reported }) => reported.attacks !== undefined).length} of 2`, 'have decided'],
   role: ({ id, group, place, reported }, { messages }, nameOf) => {
     const partner = nameOf(group.find((other) => other !== id)!);
     const { sent = 0, came = 0 } = reported;

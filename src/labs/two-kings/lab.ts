@@ -1,5 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
 import { isComplete, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { always, eventually, sometimes } from '../../lab-kit/property.ts';
 import { elections } from './elections.ts';
 import type { LabTypes } from './member.ts';
@@ -154,6 +155,7 @@ export default {
     },
     { label: 'Everyone follows one leader', until: orHalfHasLeft(haveOneLeader) },
   ],
+  live: (all) => [haveReported(all, 'leads'), 'believe that they lead'],
   role: ({ id, group, reported: { leader, leads } }, { by }, nameOf) => {
     const number = `Your id is ${group.toSorted().indexOf(id) + 1} of ${group.length}.`;
     const says = leads

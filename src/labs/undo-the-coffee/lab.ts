@@ -1,4 +1,5 @@
 import { oneOf, right, type Choice, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { saga, type LabTypes } from './saga.ts';
 import { concept, story, labels } from './story.ts';
@@ -67,6 +68,7 @@ export default {
       until: (team) => team[0].reported.state === 'undone' || count(team, 'done') === team.length,
     },
   ],
+  live: (team) => [totalReported(team, 'undid'), 'steps undone'],
   role: ({ place, reported }) => ({
     title: ['The front desk', 'The barista', 'The till', 'The courier'][place]!,
     text: STATES[reported.state ?? 'open'],

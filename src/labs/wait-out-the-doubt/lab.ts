@@ -1,5 +1,6 @@
 import type { Milliseconds } from '../../vocabulary.ts';
 import { anyOf, oneOf, right, type Group, type Lab, type Measure } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { commitWait, WAITS, type LabTypes } from './commit-wait.ts';
 import { concept, story, labels } from './story.ts';
@@ -61,6 +62,7 @@ export default {
     },
     { label: 'You write in turn', until: ([first]) => first.reported.isOver === true },
   ],
+  live: (all) => [haveReported(all, 'wait'), 'have chosen a wait'],
   role: ({ reported: { holds, wait } }, { errorMs }) => ({
     title: holds ? 'The current writer' : 'A writer',
     text:

@@ -1,4 +1,5 @@
 import { isComplete, anyOf, oneOf, outOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
+import { totalReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { ORDERS, stamps, type LabTypes } from './stamps.ts';
 import { concept, story, labels } from './story.ts';
@@ -72,6 +73,7 @@ export default {
       until: (all) => all.every(({ reported }) => reported.guess !== undefined),
     },
   ],
+  live: (all) => [totalReported(all, 'answers'), 'answers so far'],
   role: ({ id, group, reported }, _settings, nameOf) => {
     const { did, whom, other, otherDid, otherWhom, answers = 0 } = reported;
     if (!whom || !other || !otherWhom)

@@ -117,6 +117,10 @@ export default {
       howFar: (all) => meanOf(all.map(({ reported }) => (reported.found?.length ?? 0) / RELOADS)),
     },
   ],
+  live: (all) => [
+    all.flatMap(({ reported }) => reported.found ?? []).filter((copies) => copies === 0).length,
+    'reloads missed the post',
+  ],
   role: ({ group, reported: { count, found } }, { has }) => {
     const title = 'The author of a post';
     const of = replicasIn(group.length);

@@ -1,4 +1,5 @@
 import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { beliefs, type LabTypes } from './beliefs.ts';
 import { concept, story, labels } from './story.ts';
 
@@ -99,6 +100,7 @@ export default {
         (settings.cut === 'both ways' && followersOf(all).every((each) => isDeaf(each, settings))),
     },
   ],
+  live: (all) => [haveReported(all.slice(1), 'isDead'), 'declare the leader dead'],
   role: ({ place, group, reported }, _settings, nameOf) => {
     const { leads, believesDead, silentS = 0, isDead } = reported;
     if (place === 0) {

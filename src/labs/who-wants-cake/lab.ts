@@ -1,4 +1,5 @@
 import { isComplete, anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import { haveReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { CAKE, chat, CLEANING, ME, type LabTypes } from './chat.ts';
 import { concept, story, labels } from './story.ts';
@@ -74,6 +75,7 @@ export default {
         ),
     },
   ],
+  live: (all) => [haveReported(all, 'called'), 'have said ‘Me!’'],
   role: ({ place, group, reported }, _settings, nameOf) => {
     const texts = (reported.chat ?? []).slice(1).map(({ by, says }) => `${nameOf(group[by]!)}: ‘${says}’`);
     return {

@@ -108,6 +108,10 @@ export default {
       ],
     }[measures],
   ],
+  live: (all) => [
+    all.filter(({ reported }) => (reported.before ?? reported.byWall ?? reported.ppm) !== undefined).length,
+    'clocks measured',
+  ],
   role: ({ place, reported }) => {
     if (place === 0) return { title: 'The other clock', text: 'Everyone asks you for the time.' };
     const offset = reported.after ?? reported.before;

@@ -6,7 +6,7 @@ import { type PlanStep, titleOf } from '#src/plans/plan.ts';
 import { WATCH_TITLES } from '#src/room/choices.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
-import { click, guideOf, learnLab, nextButton, planOf, playAlong } from '../../support/tabs/taught-plan.ts';
+import { click, guideOf, learnLab, nextButton, planOf, playAlong, skipResult } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
 /** PLAN-3 in real tabs. Labs play at a class's pace, so this takes most of an hour, and is part of `npm run test:all`. */
@@ -55,6 +55,7 @@ describe('a teacher takes a class to the end with one key', () => {
       await teacher.page.getByText('All have answered.').waitFor();
       await click(teacher, 'Show the answers');
       await click(teacher, 'lab' in step ? 'Play' : 'Show the solution');
+      if ('lab' in step) await skipResult(teacher);
       await nextButton(teacher.page, onward).waitFor({ timeout: 3 * MINUTE_MS });
       const { phase, result, steps } = (await lessonOf(teacher))!;
       expect({ phase, areDone: steps.every(({ done }) => done) }).toEqual({ phase: 'result', areDone: true });

@@ -154,7 +154,7 @@ describe('labs with two tabs, three classmates and a teacher', () => {
     await page.getByRole('button', { name: 'Show the answers' }).click();
     await student.until('its answers', (net) => net.lab.state()?.shown?.['No number is enough'] === 2);
     expect(await student.run((net) => net.lab.answer('4'))).toBe(false);
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await page.getByRole('button', { name: 'Next: Play', exact: true }).click();
     await page.getByText(/pairs attacked together/).waitFor({ timeout: PLAYED_MS });
     await page.getByText('2 of 2 of you were right.').waitFor();
     await student.until('the result', (net) => net.lab.state()?.result);
@@ -165,7 +165,10 @@ describe('labs with two tabs, three classmates and a teacher', () => {
     expect(told.who.length).toBeGreaterThan(1);
     // Also on a page that is opened later.
     const later = await classroom.teach();
-    for (const each of [page, later]) for (const { says } of told.moments) await each.getByText(says).first().waitFor();
+    for (const each of [page, later]) {
+      await each.getByRole('button', { name: 'Details' }).click();
+      for (const { says } of told.moments) await each.getByText(says).first().waitFor();
+    }
     await later.close();
     await page.getByRole('button', { name: 'Close the lab' }).click();
     await student.until('no lab', (net) => net.lab.state() === null);
@@ -234,7 +237,7 @@ describe('labs with two tabs, three classmates and a teacher', () => {
     await answer(second);
     await page.getByText('All have answered.').waitFor();
     await page.getByRole('button', { name: 'Show the answers' }).click();
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await page.getByRole('button', { name: 'Next: Play', exact: true }).click();
     const { result } = await playToTheEnd(teacher, students);
     await first.until('the result', (net) => net.lab.state()?.result);
     await classroom.server.restart();

@@ -150,7 +150,7 @@ describe('a class', () => {
     await teacher.callConsole('open', ['two-generals']);
     await noticeOf(projector, 'the lab').waitFor();
     await ben.page.locator('.answers button').first().click();
-    await projector.locator('aside').getByText('1 of 3').waitFor();
+    await projector.getByText('1 of 3 answered').waitFor();
     await mend(projector, 'the lab', question);
     await mend(ada.page, 'the lesson', lesson);
     expect([projectorErrors.splice(0), ada.errors.splice(0)]).toEqual([[BUG], [`Error: ${BUG}`]]);

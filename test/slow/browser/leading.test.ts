@@ -156,7 +156,7 @@ describe('LEAD-3 as many play as the question says', () => {
     await teacher.watches(CLASS - 1);
     await classroom.server.kill();
     await teacher.page.getByText('The server is gone').waitFor();
-    await teacher.page.getByRole('button', { name: 'Play', exact: true }).click();
+    await teacher.page.getByRole('button', { name: 'Next: Play', exact: true }).click();
     await teacher.page.getByRole('heading', { name: `all ${CLASS - 1} of you` }).waitFor();
     await teacher.page.getByText(`Only ${CLASS - 1} of ${CLASS} nodes are ready`).waitFor();
   });
@@ -203,10 +203,11 @@ test('without the server, the page says what can’t be done, and the open lab a
   await page.getByText('you can’t change the network or open another lab').waitFor();
   expect(await page.getByRole('button', { name: 'Wall' }).isDisabled()).toBe(true);
   await playToTheEnd(teacher, [student]);
+  await page.getByRole('button', { name: 'Skip to the end' }).click();
   await page.getByRole('button', { name: /^Next: /, disabled: true }).waitFor();
 
   await page.getByRole('button', { name: 'Two messages' }).click();
-  for (const button of ['Show the answers', 'Play'])
+  for (const button of ['Next: Show the answers', 'Next: Play'])
     await page.getByRole('button', { name: button, exact: true }).click();
   expect((await playToTheEnd(teacher, [student])).result).toMatch('With 2 messages');
   await phoneShows('result');

@@ -5,7 +5,7 @@ import { DEFAULT_TASK, STEPS } from '#src/board-scene/steps.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
 import { story } from '../../support/story.ts';
-import { click, guideOf, nextButton, planOf, playAlong } from '../../support/tabs/taught-plan.ts';
+import { click, guideOf, nextButton, planOf, playAlong, skipResult } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
@@ -155,13 +155,12 @@ steps:
     expect(await lessonOf(teacher)).toMatchObject({ phase: 'result', right: ['No'] });
   });
 
-  step('the notes stay closed until the teacher asks, and a second window follows the plan', async () => {
+  step('the notes stay closed until the teacher asks, and a second window has them and follows the plan', async () => {
     const { page } = teacher;
     await page.getByText(WHY).waitFor();
     expect(await page.getByText(NOTES).count()).toBe(0);
     const [second] = await Promise.all([page.context().waitForEvent('page'), button(page, 'Second window').click()]);
     await nextButton(second).waitFor();
-    await second.keyboard.press('n');
     await second.getByText(NOTES).waitFor();
     await click(teacher, 'Did it arrive?');
     await second.getByText('2 of 4').waitFor();
@@ -173,6 +172,7 @@ steps:
     await student.page.getByText('The shop recognises repeats').first().waitFor();
     await click(teacher, 'Show the answers');
     await click(teacher, 'Play');
+    await skipResult(teacher);
     await click(teacher, 'Two generals');
     await click(teacher, 'Show the answers');
     await click(teacher, 'Play');
@@ -180,7 +180,8 @@ steps:
     await teacher.page.reload();
     await teacher.page.getByText('3 of 4').waitFor();
     // The simulated students were reloaded with the page, so the round may have to start over. It does that by itself.
-    await nextButton(teacher.page, 'Board').waitFor({ timeout: 100_000 }).finally(stop);
+    await skipResult(teacher).finally(stop);
+    await nextButton(teacher.page, 'Board').waitFor();
     expect(await lessonOf(teacher)).toMatchObject({ name: 'two-generals', phase: 'result' });
   });
 

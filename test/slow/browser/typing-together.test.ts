@@ -230,8 +230,8 @@ describe('a phone on the board, while a classmate writes', () => {
   test('VIEW-14 a lab’s text takes composed words, too', async () => {
     await phone.commit();
     await teacher.callConsole('open', ['one-story']);
-    await press(teacher.page, 'Show the answers');
-    await press(teacher.page, 'Play');
+    await press(teacher.page, 'Next: Show the answers');
+    await press(teacher.page, 'Next: Play');
     const storyOn = ({ page }: Student) => page.getByRole('textbox', { name: /^story/ });
     // Simulated students only write at the ends of paragraphs.
     await storyOn(phone.student).press('Control+Home', PATIENT);

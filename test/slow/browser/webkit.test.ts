@@ -115,8 +115,8 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
       await teacher.callConsole('open', ['count-the-goals']);
       await webkit.press(answer);
       await until(async () => (await lessonOf(teacher))!.answered > 0, { what: 'WebKit’s answer' });
-      await press(teacher.page, 'Show the answers');
-      await press(teacher.page, 'Play');
+      await press(teacher.page, 'Next: Show the answers');
+      await press(teacher.page, 'Next: Play');
       await webkit.press('Goal! +1');
       await webkit.shows('Your taps wrote these scores');
       await webkit.shows(`You said ‘${answer}’`);

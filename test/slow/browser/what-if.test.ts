@@ -57,6 +57,7 @@ test('WHATIF-9 a lab without messages of its own says why it has no ‘What if?�
   await startLab(teacher, [student], 'one-lock-for-all');
   await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'the round' });
   await teacher.callConsole('next', []);
+  await button(teacher.page, 'Details').click();
   for (const page of [teacher.page, student.page]) {
     await page.getByText('because it sends no messages of its own').waitFor();
     expect(await button(page, 'What if …?').count()).toBe(0);

@@ -17,6 +17,8 @@ export interface Glance {
   /** The page is still carrying out the last key. */
   readonly isBusy: boolean;
   readonly lesson: Lesson | null;
+  /** The index of the result's step, if a result is shown. */
+  readonly moment: number | null;
   /** The class writes on the board, passes notes or the like. */
   readonly isFreePlay: boolean;
   /** How many answers the projector is still waiting for. */
@@ -96,6 +98,7 @@ export class ClassWatch {
 async function readTeachersPage(fetched: WeakSet<TraceEvent>) {
   const { teacher, trace } = window.netsplit!;
   const { at, next } = (await teacher!.plan())!;
+  const moment = (await teacher!.lesson())?.moment?.index ?? null;
   const { nodes, choices } = teacher!.observe();
   const lesson = choices.lesson?.lab ? choices.lesson : null;
   const news = trace({ limit: Infinity }).filter(
@@ -113,6 +116,7 @@ async function readTeachersPage(fetched: WeakSet<TraceEvent>) {
     at,
     next,
     lesson,
+    moment,
     nodes,
     news,
     boardScene,

@@ -8,7 +8,7 @@ import { type Classroom, Student } from '../../support/tabs/classroom.ts';
 import { press } from '../../support/tabs/press.ts';
 import { ROUND_MS } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { shoot } from '../../support/tabs/camera.ts';
+import { shoot, type Shot } from '../../support/tabs/camera.ts';
 import { ClassWatch, type Glance } from './class-watch.ts';
 import { type Naps, PHONE_KINDS, PhoneStudent } from './phone-student.ts';
 import { inSeconds, type Report, StepReport } from './report.ts';
@@ -37,6 +37,7 @@ export const USUAL_PACE: Pace = {
 };
 
 const PROJECTOR = { width: 1280, height: 720 };
+const LARGE_PROJECTOR = { width: 1920, height: 1080 };
 
 const GLANCE_EVERY_MS: Milliseconds = 500;
 
@@ -59,7 +60,7 @@ const isRunning = ({ next }: Glance) => next === KEY.endEarly || next === KEY.st
 
 /** Differs whenever the lesson has moved on. */
 const sceneOf = (glance: Glance) =>
-  [glance.at, glance.lesson?.number, glance.lesson?.phase, isRunning(glance) || glance.next].join();
+  [glance.at, glance.lesson?.number, glance.lesson?.phase, glance.moment, isRunning(glance) || glance.next].join();
 
 /** A teacher with a clicker, three students on phones, and simulated ones with habits. */
 export class RehearsedClass {
@@ -260,7 +261,15 @@ export class RehearsedClass {
       shoot(this.students[0]!.phone.page, 'phone'),
     ]);
     const picture = { caption: `${caption}, at ${at}`, projector: projector.png, phone: phone.png };
-    step.addPicture(picture, [...projector.faults, ...phone.faults]);
+    step.addPicture(picture, [...projector.faults, ...(await this.#faultsOnLargeProjector()), ...phone.faults]);
+  }
+
+  async #faultsOnLargeProjector(): Promise<Shot['faults']> {
+    const { page } = this.teacher;
+    await page.setViewportSize(LARGE_PROJECTOR);
+    const { faults } = await shoot(page, 'projector');
+    await page.setViewportSize(PROJECTOR);
+    return faults.map(({ kind, text }) => ({ kind, text: `large ${text}` }));
   }
 }
 

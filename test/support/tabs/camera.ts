@@ -17,6 +17,8 @@ let inspector: Promise<string> | undefined;
 /** Takes a picture of a page, and finds what is wrong in it. */
 export async function shoot(page: Page, screen: Screen): Promise<Shot> {
   const script = await (inspector ??= bundledInspector());
+  // Texts are fitted to their places in the frame after those have changed.
+  await page.evaluate('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))');
   const png = await page.screenshot({ timeout: SHOT_LIMIT_MS, caret: 'initial' });
   const faults = await page.evaluate<ReturnType<typeof inspectScreen>>(
     `(() => { ${script}; return inspector.inspectScreen('${screen}'); })()`,

@@ -7,6 +7,8 @@ const PLAYED_MS = 110_000;
 
 export interface LessonState {
   readonly phase: string;
+  /** The result's step. Null before the result. */
+  readonly moment: { readonly index: number; readonly count: number } | null;
   readonly answered: number;
   readonly answers: { readonly [answer: string]: number };
   readonly steps: readonly { readonly done: boolean }[];

@@ -13,14 +13,20 @@ interface PlanState {
 
 export const planOf = (teacher: Teacher) => teacher.callConsole('plan', []) as Promise<PlanState | null>;
 
-/** The plan's own button, once it can be pressed. While a round runs, it says something else. */
+/** The button that moves on, in a plan or a lab, once it can be pressed. While a round runs, it says something else. */
 export const nextButton = (page: Page, label = '') =>
-  page.getByRole('region', { name: 'The plan' }).getByRole('button', { name: `Next: ${label}` });
+  page.getByRole('region', { name: /^The (plan|lab)$/ }).getByRole('button', { name: `Next: ${label}` });
 
 /** Waits until the button offers this, and presses the clicker once. */
 export async function click({ page }: Teacher, label: string): Promise<void> {
   await nextButton(page, label).waitFor({ timeout: ROUND_MS });
   await page.keyboard.press('PageDown');
+}
+
+/** Waits for a round's result, and skips to its last step with one key. */
+export async function skipResult({ page }: Teacher): Promise<void> {
+  await page.getByRole('button', { name: 'Skip to the end' }).waitFor({ timeout: ROUND_MS });
+  await page.keyboard.press('End');
 }
 
 /** On a student's or a learner's page, taps the first choice whenever there is one. @returns stops it */

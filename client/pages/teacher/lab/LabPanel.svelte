@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { LABS } from '#src/course/contents.ts';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import BarChart from '../../../views/round/charts/BarChart.svelte';
   import Code from '../../../views/code/Code.svelte';
@@ -17,13 +16,10 @@
     actions: LessonActions | null;
     /** The server is away, so no other lab can be loaded. */
     offline?: boolean;
-    /** A plan is being taught, so its ‘Next’ button moves the lesson on, and this panel's is left out. */
-    isInPlan?: boolean;
     children?: Snippet;
   }
-  const { lesson, actions, offline = false, isInPlan = false, children }: Props = $props();
+  const { lesson, actions, offline = false, children }: Props = $props();
 
-  const NEXT_LABELS = { ask: 'Show the answers', answers: 'Play', play: 'End it now' } as const;
   const BACK_LABELS = {
     answers: 'Ask again',
     play: 'Back to the answers',
@@ -42,91 +38,26 @@
   }
 
   const isQuestion = $derived(lesson.name === OWN_QUESTION);
-  const nextLabel = $derived(isQuestion && lesson.phase === 'answers' ? 'Show the solution' : null);
   const authors = $derived(lesson.authors.map(({ name }) => name));
   const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
   const favourite = $derived(lesson.answers.find(({ count }) => count === maxCount));
   const currentStep = $derived(lesson.steps.findIndex(({ isDone }) => !isDone));
-  const nextLab = $derived(LABS[LABS.findIndex(({ name }) => name === lesson.name) + 1]);
-  const missingNames = $derived(
-    `${lesson.missing.slice(0, 3).join(', ')}${lesson.missing.length > 3 ? ` and ${lesson.missing.length - 3} more` : ''}`,
-  );
 </script>
-
-{#snippet startedOver()}
-  {#if lesson.startedOverWithout.length > 0}
-    <p role="status">The round needed {shortNameList(lesson.startedOverWithout)}, so it has started over.</p>
-  {/if}
-{/snippet}
-
-{#snippet otherSleepers()}
-  {#if lesson.otherSleepers.length > 0}
-    <p class="dim">
-      Asleep: {shortNameList(lesson.otherSleepers)}. Wake your phone to {lesson.phase === 'play'
-        ? 'play the next round'
-        : 'take part'}.
-    </p>
-  {/if}
-{/snippet}
-
-{#snippet dropouts()}
-  {#if lesson.dropouts.length > 0}
-    <p class="dim">The round went on without {shortNameList(lesson.dropouts)}.</p>
-  {/if}
-{/snippet}
 
 <section class="stack">
   <h2>{lesson.title}</h2>
   {#if lesson.variant}<p>{lesson.variant}</p>{/if}
   {#if lesson.phase === 'ask' || lesson.phase === 'answers'}
-    {#if lesson.of > 0}
-      <p class="count">{lesson.answered} <span class="dim">of {lesson.of}</span></p>
+    {#if lesson.phase === 'answers'}
+      <p class="dim">Let neighbours argue. Then ask again, or {isQuestion ? 'show the solution' : 'play'}.</p>
     {/if}
-    <p class="dim">
-      {lesson.of === 0
-        ? lesson.away > 0
-          ? 'Nobody is here to answer. Ask the class to wake their phones, or just go on.'
-          : 'Only simulated students are here, and they keep quiet. Let real ones join, or just go on.'
-        : lesson.phase === 'answers'
-          ? `Let neighbours argue. Then ask again, or ${isQuestion ? 'show the solution' : 'play'}.`
-          : lesson.missing.length === 0
-            ? `All ${lesson.away > 0 ? 'who are here ' : ''}have answered.`
-            : `Still thinking: ${missingNames}`}
-      {lesson.of > 0 && lesson.simulated > 0 ? 'The simulated students keep quiet.' : ''}
-    </p>
-    {@render otherSleepers()}
-    {@render startedOver()}
-    {#if lesson.teams > 1}
-      <p class="dim" role="status">
-        {isBusy && lesson.phase === 'answers'
-          ? 'Everybody is being linked to their team…'
-          : `You play in ${lesson.teams} teams, all at the same time.`}
-      </p>
-    {:else if isBusy && lesson.phase === 'answers'}
-      <p class="dim" role="status">Waiting until everybody is ready…</p>
-    {/if}
-  {:else if isQuestion}
-    {#if lesson.answered > 0 && lesson.outcome !== null}
-      <p class="count">{rightOf(lesson.answers)} <span class="dim">of {lesson.answered} got it right</span></p>
-    {/if}
-  {:else if !lesson.canEnd}
-    <p class="result" role="status">This round can’t finish</p>
-    <p>Somebody it needs has left, fallen asleep or reloaded their page. Start over with everybody who is here.</p>
+    {#if lesson.of > 0 && lesson.simulated > 0}<p class="dim">The simulated students keep quiet.</p>{/if}
   {:else if lesson.phase === 'play'}
     <StepList
       steps={lesson.steps.map(({ says }) => says)}
       at={currentStep}
       progress={lesson.steps[currentStep]?.progress ?? null}
     />
-    {#if lesson.sleepers.length > 0}
-      <p role="status">
-        <b>{shortNameList(lesson.sleepers)} {lesson.sleepers.length === 1 ? 'has' : 'have'} fallen asleep.</b>
-        Wake your phone, or the round goes on without you in ten seconds.
-      </p>
-    {/if}
-    {@render dropouts()}
-    {@render startedOver()}
-    {@render otherSleepers()}
     {#if lesson.isDisturbed}
       <p class="dim">You changed the network, so this round won’t count in the plots.</p>
     {/if}
@@ -138,19 +69,10 @@
         {authors.length === 1 ? 'uses' : 'use'} their own code.
       </p>
     {/if}
-    {#if lesson.waitingFor.length > 0}
-      <p>Waiting for {shortNameList(lesson.waitingFor)} to choose.</p>
-      {#if actions}
-        <p>
-          <Button disabled={isBusy} onclick={() => void run(actions.chooseForThem())}>Go on without waiting</Button>
-        </p>
-      {/if}
-    {/if}
     {#if favourite && favourite.count > 0}
       <p class="dim">{favourite.count} of {lesson.answered} said ‘{favourite.text}’.</p>
     {/if}
-  {:else}
-    {@render dropouts()}
+  {:else if !isQuestion}
     {#if lesson.isDisturbed}
       <p class="dim">You changed the network or ended this round early, so it isn’t in the plots.</p>
     {/if}
@@ -237,17 +159,8 @@
 {/if}
 {#if actions}
   <section class="go main">
-    {#if lesson.phase !== 'result' && (!isInPlan || lesson.phase === 'play')}
-      <Button
-        look={lesson.phase === 'play' && lesson.canEnd ? 'normal' : 'main'}
-        disabled={isBusy}
-        onclick={() => void run(actions.next())}
-        >{lesson.canEnd ? (nextLabel ?? NEXT_LABELS[lesson.phase]) : 'Start over'}</Button
-      >
-    {:else if nextLab && !isInPlan}
-      <Button look="main" disabled={isBusy || offline} onclick={() => void run(actions.open(nextLab.name))}
-        >Next: {nextLab.title}</Button
-      >
+    {#if lesson.phase === 'play' && lesson.canEnd}
+      <Button disabled={isBusy} onclick={() => void run(actions.next())}>End it now</Button>
     {/if}
     {#if lesson.phase !== 'ask'}
       <Button look="plain" disabled={isBusy} onclick={() => void run(actions.back())}
@@ -255,10 +168,8 @@
       >
     {/if}
     {@render children?.()}
-    <Button
-      look={lesson.phase === 'result' && !nextLab && !isInPlan ? 'main' : 'plain'}
-      disabled={isBusy}
-      onclick={() => void run(actions.close())}>Close the {isQuestion ? 'question' : 'lab'}</Button
+    <Button look="plain" disabled={isBusy} onclick={() => void run(actions.close())}
+      >Close the {isQuestion ? 'question' : 'lab'}</Button
     >
     {#if offline}<p class="dim small">Once you close this lab, you need the server to open one.</p>{/if}
     {#if problem?.text && problem.at === position}<p class="alarm" role="alert">{problem.text}</p>{/if}
@@ -272,23 +183,6 @@
 
   h2 {
     font-size: var(--size-text);
-  }
-
-  .count {
-    font-size: 3.2rem;
-    font-weight: 700;
-    line-height: 1;
-  }
-
-  .count span {
-    font-size: 1.6rem;
-  }
-
-  .result {
-    font-size: 1.6rem;
-    font-weight: 700;
-    line-height: 1.2;
-    letter-spacing: -0.01em;
   }
 
   .sign {
@@ -337,7 +231,7 @@
     flex: 1 0 100%;
   }
 
-  /* The next step is always visible. */
+  /* These are always visible. */
   .main {
     position: sticky;
     bottom: 0;

@@ -21,7 +21,7 @@
   const isSplitTool = $derived(networkTools.tool === 'wall' || networkTools.tool === 'lasso');
 </script>
 
-<div class="bar beside wrap" role="toolbar" aria-label="Tools">
+<div class="bar beside wrap tool" role="toolbar" aria-label="Tools">
   {#if canAim}
     <div class="group beside wrap">
       {#each TOOLS as { tool, name, key } (tool)}

@@ -69,6 +69,15 @@ export function leadView({
   const measures = isOver ? (lesson.measures ?? measurementsOf(lab, lesson, groups)) : [];
   const isCounted = !lesson.isDisturbed && authors.length === 0;
   const played = { ...lesson, isCounted };
+  // A run in the simulator has no question and no script.
+  const script = lesson.question ? scriptOf(lab, lesson.settings) : [];
+  const isAwaited = (id: NodeId) => isAsleep(id) || choosers.some((chooser) => chooser.id === id);
+  const cardOf = (group: Group<AnyLabTypes>) => ({
+    team: lesson.groups.findIndex((ids) => ids.includes(group[0].id)),
+    live: lab.live?.(group, lesson.settings) ?? null,
+    waitingFor: namesOf(group.map(({ id }) => id).filter(isAwaited)),
+    isDone: lesson.step > 0 && (script[lesson.step]?.until(group) ?? false),
+  });
   return {
     name: lab.name,
     title: lab.title,
@@ -97,8 +106,7 @@ export function leadView({
     otherSleepers: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !cast.has(id) ? name : [])),
     dropouts: namesOf(lesson.gone),
     startedOverWithout: namesOf(lost),
-    // A run in the simulator has no question and no script.
-    steps: (lesson.question ? scriptOf(lab, lesson.settings) : []).map(({ label: says, howFar }, index) => ({
+    steps: script.map(({ label: says, howFar }, index) => ({
       says,
       progress: howFar && groups[0] ? howFar(groups[0]) : null,
       isDone: isOver || index < lesson.step,
@@ -114,6 +122,7 @@ export function leadView({
         fact: factOf(seen),
       })),
     ),
+    cards: lesson.phase === 'play' ? groups.map(cardOf) : [],
     pairs: groups.flatMap((group) =>
       (lab.links?.(group, lesson.settings) ?? []).map(({ from, to }) => [from, to] as const),
     ),
@@ -124,6 +133,7 @@ export function leadView({
     canEnd: lesson.phase !== 'play' || groups.length > 0,
     result: lesson.result,
     story: lesson.story,
+    unfolding: null,
     recorded: lesson.recorded as unknown as RecordedRound | null,
     endings: lesson.endings.map((ending) => ({ ...ending, names: lesson.groups[ending.team]!.map(nameOf) })),
     outcome: lesson.outcome,

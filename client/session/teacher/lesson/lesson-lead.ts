@@ -22,6 +22,7 @@ import { leadView, playedRound } from './lead-view.ts';
 import type { TeacherLessonView } from './lesson-view.ts';
 import type { PlayedRound } from './played-round.ts';
 import { PlayedRounds } from './played-rounds.ts';
+import { ResultTeller } from './result-teller.ts';
 import { endRound, hasGroups } from './round-end.ts';
 
 /** A timer drives the lead, because a hidden page isn't drawn but still has to lead its class. */
@@ -40,6 +41,7 @@ export class LessonLead {
   readonly #room: TaughtRoom;
   readonly #changed: () => void;
   readonly #played: PlayedRounds;
+  readonly #teller: ResultTeller;
   #state: LeadState;
   readonly #labs = new Map<string, AnyLab>([[ownQuestion.name, ownQuestion]]);
   #reports: { readonly round: string; readonly state: RoundState } | null = null;
@@ -58,16 +60,19 @@ export class LessonLead {
     this.#room = room;
     this.#changed = changed;
     this.#played = new PlayedRounds(room.keepsRecords ? room.code : null, trueTime());
+    this.#teller = new ResultTeller(room, changed);
     this.#state = newLead(randomHex(16), this.#timers.now());
   }
 
   start(): void {
     this.#room.commands.onChange = () => this.#dispatch({ type: 'disturbed' });
     this.#room.observer.listen((event) => this.#reports?.state.add(event));
+    this.#teller.start();
     this.#tick();
   }
 
   stop(): void {
+    this.#teller.stop();
     this.#cancelTick?.();
   }
 
@@ -99,11 +104,25 @@ export class LessonLead {
     await this.#request({ do: 'ask', step: question });
   }
 
-  /** Moves on to the next phase. After the result, it closes the lab. A round that can't end is played again. */
-  next(): Promise<void> {
-    return this.#requestInLab({ do: 'next' });
+  /**
+   * Moves on to the next phase, or the result's next step. After the last one, it closes the lab. A round that can't end
+   * is played again.
+   */
+  async next(): Promise<void> {
+    const { lab, phase } = this.#lesson;
+    if (lab !== null && phase === 'result') await this.#loadLab(lab);
+    const unfolding = phase === 'result' ? this.view()?.unfolding : null;
+    const hasMoreSteps = unfolding && unfolding.index < unfolding.steps.length - 1;
+    await (hasMoreSteps ? this.unfold(1) : this.#requestInLab({ do: 'next' }));
   }
 
+  /** Goes this many steps on or back within the result. */
+  async unfold(by: number): Promise<void> {
+    const view = this.view();
+    if (view?.unfolding) await this.#teller.move(view, by);
+  }
+
+  /** Goes back to the phase before, from any step of a result. */
   back(): Promise<void> {
     return this.#requestInLab({ do: 'back' });
   }
@@ -144,7 +163,7 @@ export class LessonLead {
       if (lab !== null) void this.#loadLab(lab).then(this.#changed);
       return null;
     }
-    return leadView({
+    const view = leadView({
       lab: open.lab,
       lesson: this.#lesson,
       notes: open.reports,
@@ -154,6 +173,8 @@ export class LessonLead {
       doClassmatesAnswer: classmates.settings.alive,
       lost: this.#state.setback?.lost ?? [],
     });
+    const unfolds = view.phase === 'result' && open.lab !== ownQuestion && this.#room.hasProjector;
+    return unfolds ? { ...view, unfolding: this.#teller.view(view) } : view;
   }
 
   get #lesson(): Lesson {

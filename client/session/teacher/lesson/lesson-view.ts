@@ -1,4 +1,6 @@
 import type { Concept, BoardFocus } from '#src/lab-kit/lab.ts';
+import type { LiveValue } from '#src/lab-kit/live.ts';
+import type { ResultStep, ToldRound } from '#src/lesson/unfolding.ts';
 import type { Ending, Lesson, Measurement, Phase as LessonPhase } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
@@ -73,6 +75,8 @@ export interface TeacherLessonView {
     /** The latest report by this node. */
     readonly fact: Fact | null;
   }[])[];
+  /** While the round runs, one for each of `groups`. */
+  readonly cards: readonly TeamCard[];
   /** Links that the lab's rules affect: only these matter. Empty if all do. */
   readonly pairs: readonly (readonly [NodeId, NodeId])[];
   /** The teacher changed the network during this round. */
@@ -88,6 +92,8 @@ export interface TeacherLessonView {
   readonly result: string | null;
   /** The round's space-time diagram, or a sentence that says why there is none. Null until the round is over. */
   readonly story: StoryView | string | null;
+  /** How far the projector has told the result. Null if it's shown all at once, as in a recording. */
+  readonly unfolding: Unfolding | null;
   /** Empty unless the class played in teams. */
   readonly endings: readonly (Ending & { readonly names: readonly string[] })[];
   /** What ‘What if?’ needs to repeat the round. Without it, a simulated round takes its place. */
@@ -113,6 +119,22 @@ export interface TeacherLessonView {
   readonly run: { readonly says: string; readonly href: string } | null;
 }
 
+export interface TeamCard {
+  /** Its place in `players`. */
+  readonly team: number;
+  readonly live: LiveValue | null;
+  /** The names of its players who still have to choose, or have fallen asleep. */
+  readonly waitingFor: readonly string[];
+  /** It has finished the current step. */
+  readonly isDone: boolean;
+}
+
+export interface Unfolding {
+  readonly told: ToldRound;
+  readonly steps: readonly ResultStep[];
+  readonly index: number;
+}
+
 /** The fields of one report by a node. */
 export type Fact = { readonly [field: string]: unknown };
 
@@ -121,6 +143,8 @@ export interface LessonActions {
   open(name: string, settings?: Lesson['settings']): Promise<string | null>;
   next(): Promise<string | null>;
   back(): Promise<string | null>;
+  /** Goes this many steps on or back within the result, at most to its first or last. */
+  unfold(by: number): Promise<string | null>;
   /** Lets nodes choose for the students that the class is waiting for. */
   chooseForThem(): Promise<string | null>;
   /** Plays the lab again, with that student's code on every node. With null, it plays the lab's own protocol. */

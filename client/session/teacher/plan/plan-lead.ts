@@ -6,11 +6,12 @@ import type { NetworkChange } from '#src/room/room-state.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import type { PlanView } from './plan-view.ts';
 import { LessonLead } from '../lesson/lesson-lead.ts';
+import { nextInLab } from '../lesson/next-move.ts';
 import { SceneLead } from '../scene/scene-lead.ts';
 import type { TaughtRoom } from '../taught-room.ts';
-import { loadTaughtPlan, notBegun, saveTaughtPlan, TAUGHT_PLANS_KEY, type TaughtPlan } from './taught-plans.ts';
+import { notBegun, TAUGHT_PLANS, type TaughtPlan } from './taught-plans.ts';
 
-type Lead = Pick<LessonLead, 'begin' | 'ask' | 'next' | 'back' | 'close' | 'chooseForThem' | 'view'>;
+type Lead = Pick<LessonLead, 'begin' | 'ask' | 'next' | 'back' | 'unfold' | 'close' | 'chooseForThem' | 'view'>;
 
 /** Two on each side of a split. With fewer, simulated students join, so that a teacher can rehearse a plan alone. */
 const MIN_NODES_FOR_FREE_PLAY = 4;
@@ -33,18 +34,23 @@ export class PlanLead {
   /** Moves are made one after the other, because each depends on where the last has led. */
   #lastMove: Promise<unknown> = Promise.resolve();
   #movesInProgress = 0;
+  #stopFollowing: (() => void) | undefined;
 
   constructor(room: TaughtRoom, lead: Lead, scene: SceneLead, changed: () => void) {
     this.#room = room;
     this.#lead = lead;
     this.#scene = scene;
     this.#changed = changed;
-    this.#taught = room.keepsRecords ? loadTaughtPlan(room.code) : null;
+    this.#taught = room.keepsRecords ? TAUGHT_PLANS.load(room.code) : null;
   }
 
   /** Follows the teacher's other tabs, such as one on the laptop's own screen that shows the notes. */
   start(): void {
-    if (this.#room.keepsRecords) addEventListener('storage', this.#onStorage);
+    if (this.#room.keepsRecords)
+      this.#stopFollowing = TAUGHT_PLANS.follow(this.#room.code, (taught) => {
+        this.#taught = taught;
+        this.#changed();
+      });
     if (this.#taught?.entering !== undefined) this.#finishEntering().catch(reportError);
   }
 
@@ -58,14 +64,8 @@ export class PlanLead {
   }
 
   stop(): void {
-    removeEventListener('storage', this.#onStorage);
+    this.#stopFollowing?.();
   }
-
-  readonly #onStorage = ({ key }: StorageEvent): void => {
-    if (key !== TAUGHT_PLANS_KEY) return;
-    this.#taught = loadTaughtPlan(this.#room.code);
-    this.#changed();
-  };
 
   get isTeaching(): boolean {
     return this.#taught !== null;
@@ -114,7 +114,8 @@ export class PlanLead {
 
   back(): Promise<void> {
     return this.#enqueueMove(async (taught) => {
-      if ((this.#openLesson?.phase ?? 'ask') !== 'ask') await this.#lead.back();
+      if (this.#lead.view()?.unfolding?.index) await this.#lead.unfold(-1);
+      else if ((this.#openLesson?.phase ?? 'ask') !== 'ask') await this.#lead.back();
       else if ((this.#scene.shown?.step ?? 0) > 0) await this.#scene.back();
       else if (taught.at >= 0) await this.#enter(taught, taught.at - 1);
     });
@@ -153,15 +154,8 @@ export class PlanLead {
 
   #moveInLab({ phase, solution }: Lesson): Move | null {
     const lead = this.#lead;
-    const make = () => lead.next();
-    if (phase === 'result') return null;
-    if (phase === 'ask') return { kind: 'answers', label: 'Show the answers', make };
-    if (phase === 'answers') return { kind: 'play', label: solution ? 'Show the solution' : 'Play', make };
-    const round = lead.view();
-    if (round?.canEnd === false) return { kind: 'start over', label: 'Start over', make };
-    if (round && round.waitingFor.length > 0)
-      return { kind: 'stop waiting', label: 'Go on without waiting', make: () => lead.chooseForThem() };
-    return { kind: 'end early', label: 'End it now', make };
+    const move = nextInLab(phase, solution !== null, lead.view());
+    return move && { ...move, make: () => (move.kind === 'stop waiting' ? lead.chooseForThem() : lead.next()) };
   }
 
   #moveOutsideLabs(): Move | null {
@@ -221,7 +215,7 @@ export class PlanLead {
 
   #remember(taught: TaughtPlan | null): void {
     this.#taught = taught;
-    this.#isStored = !this.#room.keepsRecords || saveTaughtPlan(this.#room.code, taught);
+    this.#isStored = !this.#room.keepsRecords || TAUGHT_PLANS.save(this.#room.code, taught);
     this.#changed();
   }
 }

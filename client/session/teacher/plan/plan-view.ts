@@ -1,4 +1,5 @@
 import type { Plan } from '#src/plans/plan.ts';
+import type { LabMove } from '../lesson/next-move.ts';
 
 /** The plan that is being taught, as the teacher's page shows and steers it. */
 
@@ -8,7 +9,7 @@ export interface PlanView {
   readonly at: number;
   /** What ‘Next’ will do. Null once the plan is over. */
   readonly next: {
-    readonly kind: 'step' | 'answers' | 'play' | 'stop waiting' | 'end early' | 'start over' | 'scene' | 'merge';
+    readonly kind: LabMove['kind'] | 'step' | 'scene' | 'merge';
     readonly label: string;
   } | null;
   /** The last move hasn't been completed yet. */

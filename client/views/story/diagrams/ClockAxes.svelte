@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { ClocksDiagram } from '#src/room/lesson/diagram.ts';
   import { clockLayoutOf } from './clock-layout.ts';
+  import { revealOf } from './reveal.ts';
 
   /** When things really happened, above what clocks say. Lines that cross are events in the wrong order. */
-  const { diagram }: { diagram: ClocksDiagram } = $props();
+  const { diagram, at }: { diagram: ClocksDiagram; at: number | undefined } = $props();
   const { byTruth, byClock } = $derived(clockLayoutOf(diagram));
 
   const TRUTH_Y = 26;
@@ -19,14 +20,19 @@
 <div class="axes">
   <p class="axis">What really happened <span aria-hidden="true">→</span></p>
   <ol class="truth">
-    {#each byTruth as { event, isWrong }, nth (nth)}<li style:color={colorOf(isWrong)}><b>{event}</b></li>{/each}
+    {#each byTruth as { event, isWrong, moment }, nth (nth)}<li
+        class={revealOf(moment, at)}
+        style:color={colorOf(isWrong)}
+      >
+        <b>{event}</b>
+      </li>{/each}
   </ol>
   <svg height={HEIGHT} aria-hidden="true">
     <line class="time" x1="0" x2="100%" y1={TRUTH_Y} y2={TRUTH_Y} />
     <line class="time" x1="0" x2="100%" y1={BELIEF_Y} y2={BELIEF_Y} />
-    {#each byTruth as { truth, belief, range, isWrong }, nth (nth)}
+    {#each byTruth as { truth, belief, range, isWrong, moment }, nth (nth)}
       {@const rangeY = BELIEF_Y + RANGE_STEP * (nth + 1.5)}
-      <g style:color={colorOf(isWrong)}>
+      <g class={revealOf(moment, at)} style:color={colorOf(isWrong)}>
         <line class="pointer" x1={percent(truth.textX)} y1="0" x2={percent(truth.x)} y2={TRUTH_Y} />
         <line class="pointer" x1={percent(belief.textX)} y1={HEIGHT} x2={percent(belief.x)} y2={BELIEF_Y} />
         {#if range}<line class="range" x1={percent(range.from)} x2={percent(range.to)} y1={rangeY} y2={rangeY} />{/if}
@@ -38,8 +44,8 @@
   </svg>
   <p class="axis second">{diagram.belief} <span aria-hidden="true">→</span></p>
   <ol class="belief">
-    {#each byClock as { event, timeOfDay, note, isWrong }, nth (nth)}
-      <li>
+    {#each byClock as { event, timeOfDay, note, isWrong, moment }, nth (nth)}
+      <li class={revealOf(moment, at)}>
         <b style:color={colorOf(isWrong)}>{event}</b>
         <span>{timeOfDay}</span>
         <span class="dim">{note}</span>
@@ -52,8 +58,6 @@
   .axes {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    font-size: clamp(0.95rem, 2.2cqw, 1.45rem);
-    line-height: 1.2;
   }
 
   .axis {
@@ -103,6 +107,10 @@
     stroke-width: 3;
   }
 
+  .pointed-at .reading {
+    stroke-width: 7;
+  }
+
   .pointer {
     stroke-dasharray: 2 4;
   }
@@ -115,7 +123,7 @@
   /* The names of the axes stand at their left ends. */
   @container (min-width: 760px) {
     .axes {
-      grid-template: '. truth' 'first lines' 1fr 'second lines' 1fr '. belief' / 9.5rem minmax(0, 1fr);
+      grid-template: '. truth' 'first lines' 1fr 'second lines' 1fr '. belief' / 7em minmax(0, 1fr);
     }
 
     .axis {

@@ -1,31 +1,52 @@
 <script lang="ts">
-  import type { Diagram } from '#src/room/lesson/diagram.ts';
+  import { type Diagram, type HoldingsPanel, WITH_VERDICT } from '#src/room/lesson/diagram.ts';
   import type { StoryView } from '#src/room/lesson/story.ts';
   import Moments from '../Moments.svelte';
   import ClockAxes from './ClockAxes.svelte';
   import Holdings from './Holdings.svelte';
+  import { revealOf } from './reveal.ts';
   import Ring from './Ring.svelte';
 
   /** A story in the picture that books use for its idea: what happened, the picture, and the cause in a sentence. */
-  const { diagram, moments }: { diagram: Diagram; moments: StoryView['moments'] } = $props();
+  interface Props {
+    diagram: Diagram;
+    moments: StoryView['moments'];
+    /** Only draws what has happened up to this moment. The page then says the sentences. */
+    at?: number | undefined;
+    /** Takes the size of its text from the page, instead of from its own width. */
+    isFitted?: boolean;
+  }
+  const { diagram, moments, at, isFitted = false }: Props = $props();
+  const hasSentences = $derived(at === undefined);
+
+  /** Verdicts are told one after the other, so a panel that comes with its own waits for those before it. */
+  const momentOf = ({ moment, verdict }: HoldingsPanel, before: readonly HoldingsPanel[]) =>
+    moment === WITH_VERDICT && verdict ? moment + before.filter((other) => other.verdict).length : moment;
 </script>
 
 <figure>
-  <Moments {moments} />
-  <div class="drawing">
-    {#if diagram.kind === 'holdings'}
-      <div class="panels">
-        {#each diagram.panels as panel, nth (nth)}
-          <div class="panel">
-            <Holdings {panel} />
-            {#if panel.verdict}<p class="verdict">{panel.verdict}</p>{/if}
-          </div>
-        {/each}
-      </div>
-    {:else}
-      {#if diagram.kind === 'clocks'}<ClockAxes {diagram} />{:else}<Ring {diagram} />{/if}
-      <p class="verdict">{diagram.verdict}</p>
-    {/if}
+  <div class="story" class:sized={!isFitted}>
+    {#if hasSentences}<Moments {moments} />{/if}
+    <div class="drawing">
+      {#if diagram.kind === 'holdings'}
+        <div class="panels">
+          {#each diagram.panels as panel, nth (nth)}
+            {@const isToCome = revealOf(momentOf(panel, diagram.panels.slice(0, nth)), at) === 'to-come'}
+            <div class="panel" class:to-come={isToCome}>
+              <Holdings {panel} at={panel.moment === undefined ? at : undefined} />
+              {#if hasSentences && panel.verdict}<p class="verdict">{panel.verdict}</p>{/if}
+            </div>
+          {/each}
+        </div>
+      {:else}
+        {#if diagram.kind === 'clocks'}
+          <ClockAxes {diagram} {at} />
+        {:else}
+          <Ring {diagram} hasLeft={at === undefined || at > 0 || moments.length === 1} />
+        {/if}
+        {#if hasSentences}<p class="verdict">{diagram.verdict}</p>{/if}
+      {/if}
+    </div>
   </div>
 </figure>
 
@@ -33,8 +54,17 @@
   figure {
     container-type: inline-size;
     display: grid;
+  }
+
+  .story {
+    display: grid;
     grid-template: auto 1fr / minmax(0, 1fr);
-    gap: var(--gap-3);
+    row-gap: 0.6em;
+    line-height: 1.2;
+  }
+
+  .sized {
+    font-size: clamp(0.95rem, 2.1cqw, 1.4rem);
   }
 
   .drawing,
@@ -42,7 +72,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-content: center;
-    gap: var(--gap-3);
+    gap: 0.5em;
   }
 
   .panels {
@@ -55,9 +85,13 @@
   }
 
   .verdict {
-    font-size: clamp(1.1rem, 2.2cqw, 1.45rem);
+    font-size: max(1.1rem, 1em);
     font-weight: 700;
-    line-height: 1.2;
+  }
+
+  /* It keeps its place, so nothing moves when it appears. */
+  figure :global(.to-come) {
+    visibility: hidden;
   }
 
   @container (min-width: 760px) {

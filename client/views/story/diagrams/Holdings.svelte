@@ -1,8 +1,13 @@
 <script lang="ts">
   import type { HoldingsPanel } from '#src/room/lesson/diagram.ts';
+  import { revealOf } from './reveal.ts';
 
   /** Who holds or has heard what: a row for each, and a column for each question. */
-  const { panel }: { panel: HoldingsPanel } = $props();
+  const { panel, at }: { panel: HoldingsPanel; at: number | undefined } = $props();
+
+  /** A sum appears with the last item of its column. */
+  const lastMomentOf = (column: number) =>
+    Math.max(-1, ...panel.rows.flatMap(({ cells }) => (cells[column] ?? []).flatMap(({ moment }) => moment ?? [])));
 </script>
 
 <table class:many={panel.rows.length > 4}>
@@ -20,11 +25,12 @@
         {#each cells as items, column (column)}
           <td class:amount={items.some(({ bar }) => bar !== undefined)}>
             <div>
-              {#each items as { says, look, bar }, nth (nth)}
+              {#each items as { says, look, bar, moment }, nth (nth)}
+                {@const reveal = revealOf(moment, at)}
                 {#if bar === undefined}
-                  <span class={['item', look]}>{says}</span>
+                  <span class={['item', look, reveal]}>{says}</span>
                 {:else}
-                  <span class={['bar', look]} style:width="{65 * bar}%"></span><b>{says}</b>
+                  <span class={['bar', look, reveal]} style:width="{65 * bar}%"></span><b class={reveal}>{says}</b>
                 {/if}
               {/each}
             </div>
@@ -37,7 +43,9 @@
     <tfoot>
       <tr>
         <td></td>
-        {#each panel.totals as total, nth (nth)}<td>{total}</td>{/each}
+        {#each panel.totals as total, nth (nth)}<td
+            class={revealOf(lastMomentOf(nth), at) === 'to-come' ? 'to-come' : null}>{total}</td
+          >{/each}
       </tr>
     </tfoot>
   {/if}
@@ -47,8 +55,6 @@
   table {
     width: 100%;
     border-collapse: collapse;
-    font-size: clamp(0.9rem, 2.1cqw, 1.4rem);
-    line-height: 1.2;
   }
 
   caption {
@@ -71,7 +77,7 @@
 
   thead th {
     color: var(--ink-2);
-    font-size: 0.9em;
+    font-size: max(min(1em, 1rem), 0.9em);
     font-weight: 400;
     vertical-align: bottom;
   }
@@ -79,6 +85,12 @@
   tbody tr,
   tfoot tr {
     border-top: 1px solid var(--line);
+  }
+
+  @container (min-width: 760px) {
+    tbody th {
+      min-width: 6em;
+    }
   }
 
   tbody th,
@@ -90,7 +102,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 6px;
+    gap: 0.2em 0.4em;
   }
 
   .amount {
@@ -110,6 +122,17 @@
     height: 1.2em;
     border-radius: 3px;
     background: currentcolor;
+  }
+
+  .pointed-at:not(.bar) {
+    border-radius: 5px;
+    outline: 3px solid var(--ink);
+    outline-offset: 1px;
+  }
+
+  b.pointed-at {
+    padding-inline: 0.2em;
+    margin-inline: -0.2em;
   }
 
   .plain,

@@ -3,7 +3,7 @@
   import { RADIUS, ringLayoutOf } from './ring-layout.ts';
 
   /** Consistent hashing: the ring before and after a node leaves. Small dots are keys, and large ones are nodes. */
-  const { diagram }: { diagram: RingDiagram } = $props();
+  const { diagram, hasLeft }: { diagram: RingDiagram; hasLeft: boolean } = $props();
   const rings = $derived([
     { title: diagram.before, ...ringLayoutOf(diagram, false) },
     { title: diagram.after, ...ringLayoutOf(diagram, true) },
@@ -16,7 +16,7 @@
 
 <div class="rings">
   {#each rings as { title, arcs, keys, places, names }, nth (nth)}
-    <div>
+    <div class:to-come={nth > 0 && !hasLeft}>
       <p>{title}</p>
       <svg viewBox="-200 {-reach} 400 {2 * reach}" aria-hidden="true">
         <circle class="circle" r={RADIUS} />
@@ -49,16 +49,18 @@
   }
 
   p {
-    font-size: clamp(1rem, 2cqw, 1.3rem);
     text-align: center;
   }
 
   svg {
     display: block;
     width: 100%;
-    max-height: clamp(14rem, 30 * var(--vh), 22rem);
+    max-height: max(14rem, 13em);
     fill: var(--ink);
-    font-size: 15px;
+  }
+
+  text {
+    font-size: 17px;
   }
 
   .circle,

@@ -79,7 +79,7 @@
   {#if problem ?? pageState.networkTools.problem}
     <p class="alarm" role="alert">{problem ?? pageState.networkTools.problem}</p>
   {/if}
-  <div class="beside wrap" role="toolbar" aria-label="Tools for the board">
+  <div class="beside wrap tool" role="toolbar" aria-label="Tools for the board">
     {#if task !== null}
       <form class="beside" onsubmit={saveTask}>
         <input

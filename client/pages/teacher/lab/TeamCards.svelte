@@ -1,0 +1,125 @@
+<script lang="ts">
+  import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
+  import Fitted from '../../../ui/Fitted.svelte';
+  import { shortNameList } from '../../../views/words/sentences.ts';
+
+  /** A large class at play: a card for each team, with its one number and whom it waits for. */
+  const { lesson }: { lesson: TeacherLessonView } = $props();
+  const { cards } = $derived(lesson);
+
+  const step = $derived(lesson.steps.find(({ isDone }) => !isDone));
+  const titleOf = (team: number) => {
+    const kind = lesson.teams > 0 ? 'Team' : lesson.players[team]?.length === 2 ? 'Pair' : 'Group';
+    return `${kind} ${team + 1}`;
+  };
+  /** With more cards, there's no room for the members' names, and the number's label is only said once. */
+  const MAX_LARGE_CARDS = 6;
+  const isLarge = $derived(cards.length <= MAX_LARGE_CARDS);
+  /** As many as make the cards about twice as wide as high. */
+  const columns = $derived(cards.length <= 3 ? cards.length : Math.ceil(Math.sqrt(cards.length * (isLarge ? 1 : 1.6))));
+  /** A lecture has too many pairs for a card each. Those that wait for somebody come first then. */
+  const MAX_CARDS = 24;
+  const shown = $derived.by(() => {
+    const all = cards.map((card, nth) => ({ ...card, members: lesson.groups[nth]!.map(({ name }) => name) }));
+    if (all.length <= MAX_CARDS) return all;
+    return all
+      .toSorted((a, b) => Number(b.waitingFor.length > 0) - Number(a.waitingFor.length > 0))
+      .slice(0, MAX_CARDS);
+  });
+</script>
+
+<section class="slide" aria-label="The teams">
+  <header>
+    <h2>{step?.says}</h2>
+    {#if !isLarge}
+      <p class="dim">
+        {cards[0]?.live ? `Each number says how many ${cards[0].live[1]}.` : ''}
+        {shown.length < cards.length ? `${cards.length - shown.length} more aren’t shown.` : ''}
+      </p>
+    {/if}
+  </header>
+  <Fitted maxPx={isLarge ? 34 : 26}>
+    <ul style:--columns={Math.min(columns, 6)}>
+      {#each shown as { team, live, waitingFor, isDone, members } (team)}
+        <li class:waits={waitingFor.length > 0}>
+          <h3>{titleOf(team)}</h3>
+          {#if live}<p class="live"><b>{live[0]}</b> {isLarge ? live[1] : ''}</p>{/if}
+          <p class="state">
+            {#if waitingFor.length > 0}
+              Waiting for {shortNameList(waitingFor, isLarge ? 3 : 1)}
+            {:else}
+              {isDone ? '✓ Done with this step' : 'Playing'}
+            {/if}
+          </p>
+          {#if isLarge}<p class="members dim">{members.join(', ')}</p>{/if}
+        </li>
+      {/each}
+    </ul>
+  </Fitted>
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--gap-3);
+  }
+
+  h2 {
+    color: var(--ink);
+    font-size: 2.35rem;
+    font-weight: 700;
+    line-height: 1.12;
+    letter-spacing: -0.02em;
+  }
+
+  header p {
+    font-size: 1.35rem;
+  }
+
+  ul {
+    display: grid;
+    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+    gap: 1em 1.4em;
+    line-height: 1.2;
+  }
+
+  li {
+    padding-top: 0.35em;
+    border-top: 2px solid var(--line);
+  }
+
+  h3 {
+    font-size: 1em;
+    font-weight: 700;
+  }
+
+  .live b {
+    font-size: 2em;
+    letter-spacing: -0.02em;
+  }
+
+  .state {
+    color: var(--ink-2);
+  }
+
+  .waits {
+    border-color: var(--accent);
+  }
+
+  .waits .state {
+    color: var(--accent);
+    font-weight: 700;
+  }
+
+  .members {
+    margin-top: 0.3em;
+    font-size: max(1rem, 0.65em);
+  }
+
+  @media (max-width: 599px) {
+    ul {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+  }
+</style>

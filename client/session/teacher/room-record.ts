@@ -1,0 +1,44 @@
+import type { RoomCode } from '#src/vocabulary.ts';
+
+/** Values are kept for this many rooms: more than a teacher uses side by side. */
+const MAX_ROOMS = 10;
+
+/** One value for each room, in the teacher's browser. It outlives a reload, and all tabs of that browser share it. */
+export class RoomRecord<Value> {
+  readonly #key: string;
+
+  constructor(key: string) {
+    this.#key = key;
+  }
+
+  load(room: RoomCode): Value | null {
+    return this.#entries().find(([code]) => code === room)?.[1] ?? null;
+  }
+
+  /** @returns false if the browser's storage is full or blocked */
+  save(room: RoomCode, value: Value | null): boolean {
+    const others = this.#entries().filter(([code]) => code !== room);
+    const all = value === null ? others : [...others, [room, value]];
+    try {
+      localStorage.setItem(this.#key, JSON.stringify(all.slice(-MAX_ROOMS)));
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  /** Calls back whenever another tab has saved a value. @returns stops it */
+  follow(room: RoomCode, onChange: (value: Value | null) => void): () => void {
+    const onStorage = ({ key }: StorageEvent) => key === this.#key && onChange(this.load(room));
+    addEventListener('storage', onStorage);
+    return () => removeEventListener('storage', onStorage);
+  }
+
+  #entries(): readonly (readonly [room: RoomCode, value: Value])[] {
+    try {
+      return JSON.parse(localStorage.getItem(this.#key) ?? '[]') as [RoomCode, Value][];
+    } catch {
+      return [];
+    }
+  }
+}
