@@ -10,6 +10,7 @@ import { quiet } from '../soak/quiet.ts';
 import { rehearsal } from '../soak/rehearsal/rehearsal.ts';
 import { relay } from '../soak/relay.ts';
 import { reload } from '../soak/reload.ts';
+import { results } from '../soak/results.ts';
 import { server, servers } from '../soak/server.ts';
 import { keeps, type Finding, type Soak, type SoakOption, type SoakOptions } from '../soak/soak.ts';
 import { sleep } from '../soak/sleep.ts';
@@ -22,6 +23,7 @@ import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
 npm run soak -- rehearsal [PLAN]
+npm run soak -- results [LAB …]
 
 Tests that take too long for npm test. Exit code 0 if all promises hold,
 1 if not, 2 for wrong options.
@@ -52,6 +54,8 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
             phones. Pictures of every step, and what went wrong, go to rehearsals/.
             PLAN is a bundled plan's name or a plan's file (first-lesson by default).
             Its only promise is that the plan gets to its end
+  results   seven simulated students play these labs, or all. Pictures of each result's steps
+            go to rehearsals/results/. No text may be cut off, overlap or be too small
 
 kill, suspend and quiet also run in a class in two halves, and after they have
 healed: --split cut|blackhole`;
@@ -77,6 +81,7 @@ const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
   servers: [servers, 'minutes', 'first'],
   watch: [watch],
   rehearsal: [rehearsal, 'plan'],
+  results: [results, 'labs'],
 };
 
 const MAX_TRIALS = 10_000;
@@ -101,6 +106,7 @@ async function main(): Promise<number> {
   if (!Object.hasOwn(SOAKS, name)) throw new UsageError(`Say which: ${Object.keys(SOAKS).join(', ')}`);
   const [soak, ...taken] = SOAKS[name]!;
   const plan = taken.includes('plan') ? (further.shift() ?? null) : null;
+  const labs = taken.includes('labs') ? further.splice(0) : [];
   if (further.length > 0) throw new UsageError(`${name} can't use '${further.join(' ')}'. See --help.`);
   const ignored = Object.keys(values).find((option) => !taken.includes(option as SoakOption));
   if (ignored !== undefined) throw new UsageError(`${name} takes no --${ignored}. See --help.`);
@@ -110,6 +116,7 @@ async function main(): Promise<number> {
     first: wholeNumber('first', values.first ?? '0', 0, MAX_TRIALS),
     split: splitOf(values.split),
     plan,
+    labs,
     tell: (line) => console.log(line),
   };
   prepareTabs();

@@ -19,6 +19,8 @@ export interface SoakOptions {
   readonly split: 'cut' | 'blackhole' | null;
   /** A bundled plan's name, or a plan's file. It follows the soak's name; null if nothing does. */
   readonly plan: string | null;
+  /** The names of labs. Empty for all. */
+  readonly labs: readonly string[];
   tell(line: string): void;
 }
 
@@ -38,7 +40,7 @@ export const told = (figure: string, value: number, unit = ''): Finding => ({ fi
 export type Soak = (options: SoakOptions) => Promise<Finding[]>;
 
 /** The options that a soak may accept. */
-export type SoakOption = 'trials' | 'minutes' | 'first' | 'split' | 'plan';
+export type SoakOption = 'trials' | 'minutes' | 'first' | 'split' | 'plan' | 'labs';
 
 export function keeps({ value, atMost }: Finding): boolean {
   return atMost === null || value <= atMost;
