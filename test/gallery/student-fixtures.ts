@@ -105,6 +105,7 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
     scene: null,
     hidden: NOTHING_HIDDEN,
     rumour: null,
+    queuedRumour: null,
     peers: others,
     partial: false,
     election: null,

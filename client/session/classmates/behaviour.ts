@@ -267,7 +267,7 @@ function* reloading(person: Person, random: Random): Activity {
   }
 }
 
-/** A rumour blocks the next for a while. So they only start one when nobody else has for a long time. */
+/** They only write a rumour when none has started for a long time, so that real students' come first in the queue. */
 function* gossiping(people: () => readonly Person[], random: Random): Activity {
   for (let started = 0; ;) {
     const { person, screen } = yield* until(() =>

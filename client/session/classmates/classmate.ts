@@ -147,7 +147,7 @@ export class Classmate implements Person {
   }
 
   startRumour(text: string): void {
-    this.node.startRumour(text);
+    this.node.startRumour(text, 'when picked');
   }
 
   sendNote(text: string, to: NodeId): void {

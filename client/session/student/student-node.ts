@@ -208,11 +208,15 @@ export class StudentNode {
     return this.#optional.currentEpidemic?.latest ?? null;
   }
 
+  get queuedRumour(): string | null {
+    return this.#optional.currentEpidemic?.queued ?? null;
+  }
+
   /** Returns null, or a sentence that says why it can't. */
-  startRumour(text: string): string | null {
+  startRumour(text: string, when: 'now' | 'when picked' = 'now'): string | null {
     const epidemic = this.#optional.currentEpidemic;
     if (epidemic === null) return 'This node isn’t ready for rumours yet. Try again in a moment.';
-    return this.node!.step(() => epidemic.startRumour(text));
+    return this.node!.step(() => (when === 'now' ? epidemic.startRumour(text) : epidemic.queueRumour(text)));
   }
 
   /** Like `broadcast`, but it returns null, or a sentence that says why it can't. */

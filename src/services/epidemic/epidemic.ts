@@ -8,7 +8,7 @@ import { nodeIdSchema } from '../../wire/signaling-messages.ts';
 /**
  * Gossip that a class can watch: rumour mongering, backed up by anti-entropy (Demers et al., 1987). A node that hears a
  * rumour waits for a round, tells a few neighbours at random, and stops. That's cheap, but misses some. So every node
- * also asks a neighbour for news now and then. README.md has EPIDEMIC-1 to EPIDEMIC-7.
+ * also asks a neighbour for news now and then. README.md has EPIDEMIC-1 to EPIDEMIC-9.
  */
 
 /** The highest number of a rumour. A class that starts one every few seconds needs a month to reach it. */
@@ -60,8 +60,13 @@ export function isNewer(a: RumourName, b: RumourName | null): boolean {
   return b === null || a.number > b.number || (a.number === b.number && a.origin > b.origin);
 }
 
+const isRumour = (text: string) => text.trim() !== '' && text.length <= MAX_SHORT_TEXT_LENGTH;
+const NO_RUMOUR = `A rumour has 1 to ${MAX_SHORT_TEXT_LENGTH} characters.`;
+
 export class Epidemic implements Protocol<Message> {
   latest: KnownRumour | null = null;
+  /** The rumour that waits for the teacher to pick it. */
+  queued: string | null = null;
   onChange = (): void => {};
   private readonly host: Host<Message>;
   private choices: EpidemicChoices = DEFAULT_CHOICES;
@@ -88,13 +93,26 @@ export class Epidemic implements Protocol<Message> {
     if (this.isRunning && (this.cancelPull === null || choices.roundMs !== before.roundMs)) this.schedulePull();
   }
 
+  /** Offers a rumour to the teacher, and tells no other node. Returns null, or a sentence that says why it can't. */
+  queueRumour(text: string): string | null {
+    if (!isRumour(text)) return NO_RUMOUR;
+    this.queued = text;
+    this.host.record('queued', { edition: this.choices.rumourEdition, text });
+    this.onChange();
+    return null;
+  }
+
   /** Returns null, or a sentence that says why it can't. */
   startRumour(text: string): string | null {
     const number = (this.latest?.rumour.number ?? 0) + 1;
-    if (text.trim() === '' || text.length > MAX_SHORT_TEXT_LENGTH)
-      return `A rumour has 1 to ${MAX_SHORT_TEXT_LENGTH} characters.`;
+    if (!isRumour(text)) return NO_RUMOUR;
     if (number > MAX_RUMOURS) return 'There have been too many rumours. Ask your teacher to press ‘Start again’.';
-    if (this.latest?.isFresh) return 'Let the last rumour spread for a moment first.';
+    if (this.latest?.isFresh) {
+      // Each of the teacher's windows may order the same start.
+      const isRepeat = this.latest.from === null && this.latest.rumour.text === text;
+      return isRepeat ? null : 'Let the last rumour spread for a moment first.';
+    }
+    this.queued = null;
     this.learn({ number, origin: this.host.self, text }, null, 0, false);
     return null;
   }

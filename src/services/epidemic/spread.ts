@@ -33,7 +33,9 @@ export interface Knower {
 
 /** Notes come from other tabs, which may report anything. */
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const startedSchema = v.object({ number: count, text: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)) });
+const text = v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH));
+const startedSchema = v.object({ number: count, text });
+const queuedSchema = v.object({ edition: count, text });
 const heardSchema = v.object({ from: nodeIdSchema, hops: v.pipe(count, v.maxValue(999)), hasAsked: v.boolean() });
 const toldSchema = v.object({ count: v.pipe(count, v.maxValue(MAX_CAPACITY)) });
 
@@ -88,4 +90,28 @@ export function spreadOf(all: readonly NoteEvent[], { at, edition, incarnations 
     tellings,
     questions: questions.length,
   };
+}
+
+/** A rumour that waits for the teacher to pick it. */
+export interface QueuedRumour {
+  readonly by: NodeId;
+  readonly text: string;
+  /** The edition in which it was written. */
+  readonly edition: number;
+}
+
+/**
+ * The rumours that wait, the oldest first. A node has one place, and keeps it if its student changes the text.
+ *
+ * @param all the protocol's notes, sorted by time
+ */
+export function queueOf(all: readonly NoteEvent[], incarnations: SpreadOptions['incarnations']): QueuedRumour[] {
+  const queue = new Map<NodeId, QueuedRumour>();
+  for (const { node: by, incarnation, kind, detail } of all) {
+    if (incarnation !== incarnations.get(by)) continue;
+    if (kind === 'started') queue.delete(by);
+    if (kind === 'queued' && v.is(queuedSchema, detail))
+      queue.set(by, { by, text: detail.text, edition: detail.edition });
+  }
+  return [...queue.values()];
 }

@@ -179,6 +179,16 @@ describe('in a lecture with teams, where each node has a few neighbours', () => 
       .waitFor();
   });
 
+  step('the next rumour waits in the queue, until the teacher picks it', async () => {
+    await student.page.getByRole('textbox', { name: 'A new rumour' }).fill('Snow day');
+    await press(student.page, 'Start a rumour');
+    await says(student.page, /‘Snow day’ is in the queue/);
+    const queue = projector.getByRole('region', { name: 'The queue of rumours' });
+    await queue.getByRole('button', { name: /^Spread/ }).click();
+    await says(student.page, /‘Snow day’\s*You started it/);
+    await queue.waitFor({ state: 'detached' });
+  });
+
   step('a note reaches a classmate who is no neighbour, and the projector compares it with the next', async () => {
     await press(projector, 'Clocks');
     const stranger = (await student.call('peers')).find(({ link }) => link === 'closed')!;

@@ -5,13 +5,19 @@
   import Button from '../../../ui/Button.svelte';
   import { listOf } from '../../../ui/list.ts';
   import { RUMOURS } from '../../../session/things-to-say.ts';
+  import { isAlone } from '../learning-alone.ts';
   import type { OwnWatchProps } from './own-watch.ts';
 
-  /** The rumour that this node has heard, from whom, and a way to start one. */
+  /** A way to start a rumour, and the one that this node has heard, and from whom. */
   const { snapshot, actions }: OwnWatchProps = $props();
-  const { rumour: heard, peers, self } = $derived(snapshot);
+  const { rumour: heard, queuedRumour, peers, self } = $derived(snapshot);
+  const alone = isAlone();
+  /** Without a teacher or a server, nobody could pick it from a queue. */
+  const startsAtOnce = $derived(alone || snapshot.server !== 'connected');
   const nameOf = (id: string) => peers.find((peer) => peer.id === id)?.name ?? 'somebody';
   const suggestion = $derived(RUMOURS[(heard?.rumour.number ?? 0) % RUMOURS.length]!);
+  /** Keeps the sentence about the queue to two lines. */
+  const MAX_QUOTED = 24;
   let draft = $state('');
   let problem = $state<string | null>(null);
 
@@ -29,20 +35,12 @@
 
   function start(event: SubmitEvent): void {
     event.preventDefault();
-    problem = actions.startRumour(draft.trim() || suggestion);
+    problem = actions.startRumour(draft.trim() || suggestion, startsAtOnce ? 'now' : 'when picked');
     if (problem === null) draft = '';
   }
 </script>
 
 <section class="stack" aria-label="The rumour">
-  <div class="heard" role="status">
-    {#if heard}
-      <p class="rumour">‘{shortened(shownWords(snapshot.hidden, heard.rumour.origin, heard.rumour.text))}’</p>
-      <p>{routeText}</p>
-    {:else}
-      <p class="rumour dim">You haven’t heard a rumour.</p>
-    {/if}
-  </div>
   <form class="beside" onsubmit={start}>
     <input
       type="text"
@@ -52,17 +50,40 @@
       maxlength={MAX_SHORT_TEXT_LENGTH}
       bind:value={draft}
     />
-    <Button type="submit" look="main" disabled={self.state === 'crashed' || heard?.isFresh === true}
+    <Button type="submit" look="main" disabled={self.state === 'crashed' || (startsAtOnce && heard?.isFresh === true)}
       >Start a rumour</Button
     >
   </form>
-  {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
+  {#if problem}
+    <p class="queue alarm" role="alert">{problem}</p>
+  {:else if !alone}
+    <p class="queue dim" role="status">
+      {#if queuedRumour !== null}
+        Your ‘{shortened(shownWords(snapshot.hidden, self.id, queuedRumour), MAX_QUOTED)}’ is in the queue, until your
+        teacher picks it.
+      {:else if !startsAtOnce}
+        One rumour spreads at a time. The others wait in a queue.
+      {/if}
+    </p>
+  {/if}
+  <div class="heard" role="status">
+    {#if heard}
+      <p class="rumour">‘{shortened(shownWords(snapshot.hidden, heard.rumour.origin, heard.rumour.text))}’</p>
+      <p>{routeText}</p>
+    {:else}
+      <p class="rumour dim">You haven’t heard a rumour.</p>
+    {/if}
+  </div>
 </section>
 
 <style>
-  /* The button mustn't move under somebody's finger when a rumour arrives. */
+  /* The links below mustn't move under somebody's finger when a rumour arrives. */
   .heard {
     min-height: 6.5rem;
+  }
+
+  .queue {
+    min-height: 2.9em;
   }
 
   .rumour {

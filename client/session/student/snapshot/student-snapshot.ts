@@ -97,6 +97,8 @@ export interface StudentSnapshot {
   /** What the teacher has hidden of the students' words. Names are already replaced. */
   readonly hidden: Hidden;
   readonly rumour: KnownRumour | null;
+  /** This student's own rumour, while it waits for the teacher to pick it. */
+  readonly queuedRumour: string | null;
 }
 
 export interface StudentActions {
@@ -113,7 +115,7 @@ export interface StudentActions {
   broadcast(payload: Json): void;
   /** Both return null, or a sentence that says why not. A note to null is for everybody. */
   sendNote(text: string, to: NodeId | null): string | null;
-  startRumour(text: string): string | null;
+  startRumour(text: string, when: 'now' | 'when picked'): string | null;
   restart(keepDisk: boolean): void;
   answer(text: string): void;
   decide(question: string, value: Json): void;

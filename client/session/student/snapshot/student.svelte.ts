@@ -141,8 +141,8 @@ export class StudentSession implements StudentActions {
     return this.#studentNode.sendNote(text, to);
   }
 
-  startRumour(text: string): string | null {
-    return this.#studentNode.startRumour(text);
+  startRumour(text: string, when: 'now' | 'when picked'): string | null {
+    return this.#studentNode.startRumour(text, when);
   }
 
   answer(text: string): void {
@@ -214,6 +214,7 @@ export class StudentSession implements StudentActions {
       scene: shownScene(studentNode.choices),
       hidden: studentNode.choices.hidden,
       rumour: studentNode.rumour,
+      queuedRumour: studentNode.queuedRumour,
       diskProblem: disk.state === 'none' ? disk.trouble : null,
     };
   }

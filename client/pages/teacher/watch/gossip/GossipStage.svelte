@@ -1,24 +1,29 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { MAX_FANOUT, ROUND_MS, type RoomChoices } from '#src/room/choices.ts';
-  import { spreadOf } from '#src/services/epidemic/spread.ts';
+  import { isHidden } from '#src/room/hidden.ts';
+  import { type QueuedRumour, queueOf, spreadOf } from '#src/services/epidemic/spread.ts';
   import { shortened } from '#src/trace/describe-event.ts';
   import { classAuthors } from '../../../../views/board/authors.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { NumberFieldSpec } from '../../../../ui/field.ts';
   import NumberField from '../../../../ui/NumberField.svelte';
   import Switch from '../../../../ui/Switch.svelte';
+  import { getHidden } from '../../../../views/hidden-words.ts';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import Legend from '../../../../views/mesh/Legend.svelte';
   import Words from '../../../../views/Words.svelte';
   import { RUMOURS } from '../../../../session/things-to-say.ts';
   import { PendingChanges } from '../../pending-changes.svelte.ts';
   import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
+  import RumourQueue from './RumourQueue.svelte';
   import SpreadCurve from './SpreadCurve.svelte';
   import { simulatedStudents, type WatchProps } from '../watch.ts';
   import WatchLayout from '../WatchLayout.svelte';
 
   /** A rumour on its way through the class, beside a curve of who knows it and one of what it has cost. */
   const watch: WatchProps = $props();
+  const hidden = getHidden();
   const { classSnapshot, lesson, teacher } = $derived(watch);
   const { scene, traceIndex } = $derived(classSnapshot);
   const lab = $derived(lesson?.name === 'rumours' && lesson.groups.length > 0 ? lesson : null);
@@ -28,19 +33,26 @@
     const players = lab && new Set(lab.groups.flat().map(({ id }) => id));
     return scene.nodes.filter(({ id, state }) => players?.has(id) ?? state !== null);
   });
+  const incarnations = $derived(new Map(nodes.map(({ id, incarnation }) => [id, incarnation])));
   const spread = $derived.by(() => {
     const { at } = scene;
     if (lab) return spreadInLab(traceIndex.notesOf(lab.name), lab.round, at);
-    const incarnations = new Map(nodes.map(({ id, incarnation }) => [id, incarnation]));
     return spreadOf(traceIndex.notesOf('epidemic'), { at, edition: choices?.rumourEdition ?? null, incarnations });
   });
-  const starter = $derived(
-    spread && classAuthors(new Map(scene.nodes.map(({ id, name }) => [id, name])))(spread.starter),
-  );
+  /** Hiding a rumour's words takes it out of the queue. */
+  const queue = $derived.by(() => {
+    if (teacher === null || lesson !== null) return [];
+    return queueOf(traceIndex.notesOf('epidemic'), incarnations).filter(
+      ({ by, text }) => !isHidden(hidden(), by, text),
+    );
+  });
+  const authorOf = $derived(classAuthors(new Map(scene.nodes.map(({ id, name }) => [id, name]))));
+  const starter = $derived(spread && authorOf(spread.starter));
   const color = $derived(starter?.colour ?? 'var(--accent)');
   const mesh = $derived(withRumour(drawnMesh(scene, lab), spread, color));
 
   const sentence = $derived.by(() => {
+    if (spread === null && queue.length > 0) return 'Which rumour shall we spread?';
     if (spread === null)
       return lab ? 'One of you is choosing a rumour.' : 'There’s no rumour yet. Start one on your phone.';
     if (lab) return `${spread.knowers.length} of ${nodes.length} know the rumour.`;
@@ -66,11 +78,29 @@
   const simulated = $derived(teacher ? simulatedStudents(teacher.snapshot) : []);
   let simulatedCount = 0;
 
+  function start({ by: id, text }: Omit<QueuedRumour, 'edition'>): void {
+    void teacher!.pageState.networkTools.perform([{ do: 'act', act: { do: 'rumour', id, text } }]);
+  }
+
+  /** Everybody first forgets the last rumour, so that the new one has no rival, whatever its starter has heard. */
+  async function replaceRumour(rumour: Omit<QueuedRumour, 'edition'>): Promise<void> {
+    await edits.set({ rumourEdition: edits.shown.rumourEdition + 1 });
+    if (edits.problem === null) start(rumour);
+  }
+
+  /** The first rumour needs no picking. Those that were left over at ‘Start again’ do. */
+  const firstStarter = $derived(
+    spread === null && !disabled && queue[0]?.edition === choices?.rumourEdition ? queue[0]?.by : undefined,
+  );
+  $effect(() => {
+    if (firstStarter !== undefined) untrack(() => start(queue[0]!));
+  });
+
   function simulateRumour(): void {
     const { id } = simulated[simulatedCount % simulated.length]!;
     const text = RUMOURS[simulatedCount % RUMOURS.length]!;
     simulatedCount += 1;
-    void teacher!.pageState.networkTools.perform([{ do: 'act', act: { do: 'rumour', id, text } }]);
+    void replaceRumour({ by: id, text });
   }
 
   const FANOUT: NumberFieldSpec = {
@@ -144,51 +174,67 @@
   controls={lesson ? undefined : controls}
   {legend}
 >
-  {#if spread && curves}
-    {@const { startedAt: from, knowers, questions } = spread}
-    {@const { tellings, seconds, to } = curves}
-    {@const messages = tellings.reduce((sum, { count }) => sum + count, 0)}
-    <div class="curves">
-      <p class="rumour">
-        <span class="dim" data-by={spread.starter}>{starter?.name}’s rumour:</span>
-        <b style:color>‘<Words by={spread.starter} text={spread.text} drawn={shortened} />’</b>
+  <div class="side">
+    {#if spread && curves}
+      {@const { startedAt: from, knowers, questions } = spread}
+      {@const { tellings, seconds, to } = curves}
+      {@const messages = tellings.reduce((sum, { count }) => sum + count, 0)}
+      <div class="curves">
+        <p class="rumour">
+          <span class="dim" data-by={spread.starter}>{starter?.name}’s rumour:</span>
+          <b style:color>‘<Words by={spread.starter} text={spread.text} drawn={shortened} />’</b>
+        </p>
+        <SpreadCurve
+          label="of {nodes.length} know it"
+          steps={knowers.map(({ at }) => ({ at, count: 1 }))}
+          {from}
+          {to}
+          top={Math.max(nodes.length, knowers.length)}
+          topName="everybody"
+          {color}
+        />
+        <SpreadCurve
+          label="{lab ? 'call' : 'message'}{messages === 1 ? '' : 's'}{questions > 0
+            ? `, plus ${questions} to ask for news`
+            : ''}"
+          steps={tellings}
+          {from}
+          {to}
+          top={Math.max(nodes.length, messages)}
+          color="var(--ink)"
+        />
+        <p class="axis dim"><span>0</span><span>{seconds} seconds</span></p>
+      </div>
+    {:else if choices && !lesson}
+      <p class="rumour dim">
+        Each node that hears a rumour tells {choices.fanout === 1 ? 'one other' : `${choices.fanout} others`} at random, and
+        then stops. Will everybody hear it?
       </p>
-      <SpreadCurve
-        label="of {nodes.length} know it"
-        steps={knowers.map(({ at }) => ({ at, count: 1 }))}
-        {from}
-        {to}
-        top={Math.max(nodes.length, knowers.length)}
-        topName="everybody"
-        {color}
+    {/if}
+    {#if queue.length > 0}
+      <RumourQueue
+        {queue}
+        nameOf={(id) => authorOf(id)!.name}
+        {disabled}
+        onpick={(rumour) => void replaceRumour(rumour)}
       />
-      <SpreadCurve
-        label="{lab ? 'call' : 'message'}{messages === 1 ? '' : 's'}{questions > 0
-          ? `, plus ${questions} to ask for news`
-          : ''}"
-        steps={tellings}
-        {from}
-        {to}
-        top={Math.max(nodes.length, messages)}
-        color="var(--ink)"
-      />
-      <p class="axis dim"><span>0</span><span>{seconds} seconds</span></p>
-    </div>
-  {:else if choices && !lesson}
-    <p class="rumour dim">
-      Each node that hears a rumour tells {choices.fanout === 1 ? 'one other' : `${choices.fanout} others`} at random, and
-      then stops. Will everybody hear it?
-    </p>
-  {/if}
+    {/if}
+  </div>
 </WatchLayout>
 
 <style>
+  .side {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--gap-1);
+    height: 100%;
+    padding-inline-end: var(--gap-1);
+  }
+
   .curves {
     display: grid;
     grid-template-rows: auto minmax(0, 1fr) minmax(0, 1fr) auto;
-    gap: var(--gap-2);
-    height: 100%;
-    padding-inline-end: var(--gap-1);
+    gap: var(--gap-1);
   }
 
   .rumour {
@@ -199,8 +245,7 @@
   .axis {
     display: flex;
     justify-content: space-between;
-    margin-top: calc(-1 * var(--gap-2));
-    font-size: var(--size-large);
+    margin-top: calc(-1 * var(--gap-1));
   }
 
   .field {
@@ -209,7 +254,6 @@
 
   .legend :global(.marks) {
     color: var(--ink);
-    font-size: var(--size-text);
   }
 
   .disc {

@@ -42,7 +42,7 @@
 <style>
   figure {
     display: grid;
-    grid-template-rows: auto minmax(40px, 1fr);
+    grid-template-rows: auto minmax(24px, 1fr);
     gap: var(--gap-1);
     min-height: 0;
     margin: 0;
@@ -55,6 +55,7 @@
   b {
     color: var(--color);
     font-size: 1.6em;
+    line-height: 1;
   }
 
   div {
@@ -75,7 +76,6 @@
 
   span {
     position: absolute;
-    font-size: var(--size-large);
   }
 
   .area {

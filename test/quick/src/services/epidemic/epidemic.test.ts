@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { epidemic, MAX_RUMOURS, type Epidemic, type EpidemicChoices } from '#src/services/epidemic/epidemic.ts';
-import { spreadOf } from '#src/services/epidemic/spread.ts';
+import { queueOf, spreadOf } from '#src/services/epidemic/spread.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 
@@ -33,6 +33,16 @@ class GossipingClass extends RankedClass<Epidemic> {
   start(rank: number, text: string): string | null {
     const { node, protocols } = this.machine(rank);
     return node.step(() => protocols.startRumour(text));
+  }
+
+  enqueue(rank: number, text: string): void {
+    this.step(rank, (protocol) => void protocol.queueRumour(text));
+    this.runFor(1);
+  }
+
+  queue(): string[] {
+    const notes = this.events.filter((event) => event.type === 'note');
+    return queueOf(notes, new Map(this.ranks.map((rank) => [this.id(rank), 1]))).map(({ text }) => text);
   }
 
   texts(): (string | undefined)[] {
@@ -146,4 +156,18 @@ test('EPIDEMIC-7 impossible notes are passed over', () => {
     { ...told!, kind: 'started', detail: { edition: 0, number: 2, text: 'x'.repeat(5_000) } },
   ];
   expect(mesh.spread(forged)).toEqual(mesh.spread());
+});
+
+test('EPIDEMIC-9 ten rumours wait in their order, and only the one that is picked spreads', () => {
+  const mesh = new GossipingClass(12);
+  const texts = Array.from({ length: 10 }, (_, rank) => `of ${rank}`);
+  for (const [rank, text] of texts.entries()) mesh.enqueue(rank, text);
+  mesh.enqueue(0, 'second thoughts');
+  mesh.choose({ rumourEdition: 1 });
+  // The teacher has two windows.
+  expect([mesh.start(1, 'of 1'), mesh.start(1, 'of 1')]).toEqual([null, null]);
+  mesh.runFor(60 * ROUND_MS);
+  expect(new Set(mesh.texts())).toEqual(new Set(['of 1']));
+  expect(mesh.queue()).toEqual(['second thoughts', ...texts.slice(2)]);
+  expect([0, 1].map((rank) => mesh.machine(rank).protocols.queued)).toEqual(['second thoughts', null]);
 });
