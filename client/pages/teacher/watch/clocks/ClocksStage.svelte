@@ -8,13 +8,13 @@
   import { getHidden } from '../../../../views/hidden-words.ts';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import { NOTES } from '../../../../session/things-to-say.ts';
-  import { eventsInLab, noteDiagram, notesSentence } from './note-diagram.ts';
+  import { eventsInLab, noteDiagram, notesSentence, pairWorthComparing } from './note-diagram.ts';
   import NoteTimeline from './NoteTimeline.svelte';
   import TwoNotes from './TwoNotes.svelte';
   import { simulatedStudents, type WatchProps } from '../watch.ts';
   import WatchLayout from '../WatchLayout.svelte';
 
-  /** The class's latest notes with their vector clocks, and two of them compared. */
+  /** Two of the class's notes compared, in a diagram of those around them. */
   const watch: WatchProps = $props();
   const hidden = getHidden();
   const { classSnapshot, lesson, teacher, pageState } = $derived(watch);
@@ -43,16 +43,19 @@
     return historyOf(eventsInLab(all, labRound, new Set(team.split(',') as NodeId[])), null);
   });
 
-  /** The keys of the selected notes, and of the last note in the diagram. Without a selection, the diagram is live. */
+  /** The keys of the notes that the teacher has selected. */
   let chosenKeys = $state.raw<readonly string[]>([]);
-  let lastKey = $state<string | null>(null);
-  const end = $derived(history.findIndex(({ key }) => key === lastKey) + 1 || history.length);
-  const chosen = $derived(chosenKeys.flatMap((key) => history.find((note) => note.key === key) ?? []));
-  const selected = $derived(chosen.length > 0 ? chosen : history.slice(Math.max(0, end - 2), end));
+  /** Holds the diagram still: the last note that counts, and whether the teacher has stepped to it. Null while it's live. */
+  let held = $state.raw<{ readonly lastKey: string; readonly hasStepped: boolean } | null>(null);
+  const end = $derived(history.findIndex(({ key }) => key === held?.lastKey) + 1 || history.length);
+  const past = $derived(history.slice(0, end));
+  const pair = $derived(pairWorthComparing(past, held?.hasStepped));
 
   const orderText = $derived(scene.nodes.map(({ id }) => id).join());
   const order = $derived(orderText.split(',') as NodeId[]);
-  const diagram = $derived(noteDiagram(history, end, order));
+  const diagram = $derived(noteDiagram(past, pair, order));
+  const chosen = $derived(chosenKeys.flatMap((key) => diagram.notes.find((note) => note.key === key) ?? []));
+  const selected = $derived(chosen.length > 0 ? chosen : (pair ?? past));
   const classAuthorOf = $derived(classAuthors(new Map(scene.nodes.map(({ id, name }) => [id, name]))));
 
   /** Colours a node by its row, not as elsewhere: each entry of a vector needs a colour of its own. */
@@ -83,19 +86,23 @@
   });
 
   function select({ key }: WrittenNote): void {
-    lastKey = history[end - 1]!.key;
+    held ??= { lastKey: history[end - 1]!.key, hasStepped: false };
     const keys = chosen.map((note) => note.key);
     if (keys.includes(key)) chosenKeys = keys.filter((other) => other !== key);
     else chosenKeys = keys.length === 1 ? [...keys, key] : [key];
   }
 
-  function moveBy(notes: number): void {
-    lastKey = history[Math.max(0, Math.min(history.length, end + notes) - 1)]!.key;
+  /** The index of the later note of the pair. */
+  const position = $derived(pair ? history.indexOf(pair[1]) : 0);
+
+  function stepBy(notes: 1 | -1): void {
+    chosenKeys = [];
+    held = { lastKey: history[position + notes]!.key, hasStepped: true };
   }
 
   function backToNow(): void {
     chosenKeys = [];
-    lastKey = null;
+    held = null;
   }
 
   const disabled = $derived(teacher?.snapshot.server !== 'connected');
@@ -132,23 +139,21 @@
   {sentence}
   {mesh}
   protocol={lab?.name ?? 'gossip'}
-  meshShare={0.25}
+  meshShare={0.28}
   controls={lesson ? undefined : controls}
 >
   <div class="notes">
     <p class="rules">
       <span><b>To write,</b> add 1 to your own entry. <b>To read,</b> take the larger of each entry.</span>
       {#if history.length > 0}
-        <span class="beside">
-          {#if lastKey !== null}<Button look="plain" onclick={backToNow}>Back to now</Button>{/if}
+        <span class="beside tool">
+          {#if held !== null}<Button look="plain" onclick={backToNow}>Back to now</Button>{/if}
+          <Button look="plain" aria-label="Earlier notes" disabled={position <= 1} onclick={() => stepBy(-1)}>‹</Button>
           <Button
             look="plain"
-            aria-label="Earlier notes"
-            disabled={end <= diagram.notes.length}
-            onclick={() => moveBy(-2)}>‹</Button
-          >
-          <Button look="plain" aria-label="Later notes" disabled={end === history.length} onclick={() => moveBy(2)}
-            >›</Button
+            aria-label="Later notes"
+            disabled={position === history.length - 1}
+            onclick={() => stepBy(1)}>›</Button
           >
         </span>
       {/if}
@@ -158,9 +163,13 @@
       <p class="entries dim">
         Below each name is its vector at the start. The entries are
         {#each diagram.rows as { id } (id)}<b style:color={authorOf(id).colour}>{authorOf(id).name}</b>{/each}
-        {#if diagram.leftOut > 0}({diagram.leftOut} more {diagram.leftOut === 1 ? 'is' : 'are'} left out){/if}
       </p>
-      {#if selected.length === 2}<TwoNotes a={selected[0]!} b={selected[1]!} {order} {authorOf} />{/if}
+      {#if selected.length === 2}<TwoNotes
+          a={selected[0]!}
+          b={selected[1]!}
+          ids={diagram.rows.map(({ id }) => id)}
+          {authorOf}
+        />{/if}
     {/if}
   </div>
 </WatchLayout>
@@ -180,7 +189,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 0 0.6em;
-    font-size: clamp(var(--size-small), 1.6cqw, 1.4rem);
+    font-size: clamp(var(--size-small), 1.4cqw, 1.4rem);
   }
 
   .rules {
@@ -188,6 +197,6 @@
   }
 
   .entries {
-    margin-bottom: var(--gap-2);
+    margin-bottom: var(--gap-1);
   }
 </style>

@@ -25,8 +25,16 @@
   let height = $state(0);
   /** The names and the clocks at the beginning take a column of their own. */
   const columnPx = $derived(width / (Math.max(4, notes.length) + 1.25));
-  const rowPx = $derived(Math.min(120, height / rows.length));
-  const fontPx = $derived(Math.min(28, rowPx / 2.6, (width / (MAX_COLUMNS + 1.25) / (rows.length + 0.8)) * 1.15));
+  const followsOwnNote = (reader: NodeId, column: number | null) => notes[Math.floor(column ?? -1)]?.by === reader;
+  const hasTextBelow = $derived(
+    arrows.some(
+      ({ note, to, column }) => !notes.includes(note) && to === rows.at(-1)!.id && followsOwnNote(to, column),
+    ),
+  );
+  const rowPx = $derived(Math.min(120, height / (rows.length + (hasTextBelow ? 0.4 : 0))));
+  const fontPx = $derived(Math.min(28, rowPx / 2.5, (width / (MAX_COLUMNS + 1.25) / (rows.length + 0.8)) * 1.15));
+  /** A note's text is up to eight times as wide as its letters are high, and has to stay in its column. */
+  const textPx = $derived(Math.min(fontPx, Math.max(columnPx / 8, 0.7 * fontPx)));
   const xOf = (column: number) => (column + 1.6) * columnPx;
   const yOf = (id: NodeId) => (rows.findIndex((row) => row.id === id) + 0.72) * rowPx;
 
@@ -34,10 +42,10 @@
     arrows.map(({ note, to, column }) => {
       const nth = notes.indexOf(note);
       const toY = yOf(to);
-      // A note from before the diagram comes from the side.
+      // A note from outside the diagram comes from the side, where no other note's text is.
       const from =
         nth === -1
-          ? { x: xOf(column!) - 0.3 * columnPx, y: toY + 0.4 * rowPx }
+          ? { x: xOf(column!) - 0.17 * columnPx, y: toY + (followsOwnNote(to, column) ? 0.48 : -0.4) * rowPx }
           : { x: xOf(nth) + 0.2 * columnPx, y: yOf(note.by) };
       // The arrow of a note that hasn't been read yet stops short of its reader.
       const unreadEnd = { x: xOf(nth + 0.45), y: toY + 0.3 * rowPx * Math.sign(from.y - toY) };
@@ -75,7 +83,7 @@
     {#each drawnArrows as { line, head, from, end, earlier, isRead, color }, nth (nth)}
       <path d={line} style:stroke={color} stroke-width="3" stroke-dasharray={isRead ? null : '6 5'} />
       {#if isRead}<path d={head} style:fill={color} />{:else}<text x={end.x + 5} y={end.y + 5}>not yet</text>{/if}
-      {#if earlier}<text x={from.x - 4} y={from.y + 4} text-anchor="end">late: {earlier}</text>{/if}
+      {#if earlier}<text x={from.x - 4} y={from.y + 5} text-anchor="end">reads {earlier}</text>{/if}
     {/each}
   </svg>
   {#each rows as { id, before } (id)}
@@ -96,7 +104,9 @@
       )}"
       onclick={() => onselect(note)}
     >
-      <span class="above text"><Words by={note.by} text={note.text} drawn={shortText} /></span>
+      <span class="above text" style:font-size="{textPx}px"
+        ><Words by={note.by} text={note.text} drawn={shortText} /></span
+      >
       {@render numbers(note.vector)}
     </button>
   {/each}
@@ -120,7 +130,7 @@
 
   text {
     fill: var(--ink-2);
-    font-size: 0.75em;
+    font-size: max(0.75em, min(1em, 1rem));
   }
 
   .start,
@@ -171,7 +181,6 @@
     padding-inline: 2px;
     background: var(--surface);
     color: var(--ink);
-    font-size: 0.9em;
     font-weight: 400;
     line-height: 1.1;
   }

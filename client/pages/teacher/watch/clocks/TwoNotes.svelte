@@ -4,17 +4,19 @@
   import type { Author } from '../../../../views/board/authors.ts';
   import Words from '../../../../views/Words.svelte';
   import { timeOfDay } from '../../../../views/words/time-words.ts';
-  import { entriesThatMatter, shortText } from './note-diagram.ts';
+  import { entriesOf, shortText } from './note-diagram.ts';
 
   /** Two vectors, one above the other, compared entry by entry. Beside them is what the other clocks would have said. */
   interface Props {
     a: WrittenNote;
     b: WrittenNote;
-    order: readonly NodeId[];
+    /** The rows of the diagram. */
+    ids: readonly NodeId[];
     authorOf: (id: NodeId) => Author;
   }
-  const { a, b, order, authorOf }: Props = $props();
-  const { ids, equal, different } = $derived(entriesThatMatter(a, b, order));
+  const { a, b, ids, authorOf }: Props = $props();
+  /** They never change the verdict, because the two writers' entries decide it. */
+  const leftOut = $derived(entriesOf([a, b]).filter((id) => !ids.includes(id)).length);
   const verdict = $derived(causalRelation(a.vector, b.vector));
 
   const orderOf = (one: number, other: number) => (one < other ? 'before' : one > other ? 'after' : 'a tie');
@@ -41,7 +43,7 @@
   <thead>
     <tr>
       <td class="dim rest">
-        {#if different > 0}{different + equal} more entries{:else if equal > 0}{equal} more {equal === 1 ? 'is' : 'are'} equal{/if}
+        {#if leftOut > 0}{leftOut} {leftOut === 1 ? 'entry' : 'entries'} left out{/if}
       </td>
       {#each ids as id (id)}<th scope="col" style:color={authorOf(id).colour}>{authorOf(id).name}</th>{/each}
       <th scope="col" class="apart">Lamport</th>
@@ -71,7 +73,7 @@
   table {
     width: 100%;
     border-collapse: collapse;
-    font-size: clamp(var(--size-tiny), 1.6cqw, 1.4rem);
+    font-size: clamp(var(--size-tiny), 1.45cqw, 1.4rem);
     line-height: 1.3;
     white-space: nowrap;
   }

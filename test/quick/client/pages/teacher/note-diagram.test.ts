@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { entriesThatMatter, MAX_ROWS, noteDiagram } from '#client/pages/teacher/watch/clocks/note-diagram.ts';
+import {
+  entriesOf,
+  MAX_COLUMNS,
+  MAX_ROWS,
+  noteDiagram,
+  pairWorthComparing,
+} from '#client/pages/teacher/watch/clocks/note-diagram.ts';
 import { causalRelation } from '#src/services/notes/history.ts';
 import type { Counts } from '#src/services/notes/notes.ts';
 import { NotePassingClass } from '../../../../support/simulated/note-passing-class.ts';
@@ -20,7 +26,11 @@ test.each([4, 12])('WATCH-4 among %i nodes, every vector in the diagram follows 
     const history = mesh.history();
     const order = mesh.ranks.map((rank) => mesh.id(rank));
     for (let end = 1; end <= history.length; end++) {
-      const { rows, notes, arrows } = noteDiagram(history, end, order);
+      const past = history.slice(0, end);
+      const pair = pairWorthComparing(past, end % 2 === 0);
+      const { rows, notes, arrows } = noteDiagram(past, pair, order);
+      expect(notes).toEqual(expect.arrayContaining([...(pair ?? past)]));
+      expect(notes.length).toBeLessThanOrEqual(MAX_COLUMNS);
       expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
       const shown = (vector: Counts) => rows.map(({ id }) => vector[id] ?? 0);
       for (const [column, note] of notes.entries()) {
@@ -37,14 +47,32 @@ test.each([4, 12])('WATCH-4 among %i nodes, every vector in the diagram follows 
         );
         expect(shown(note.vector)).toEqual(byHand);
       }
-    }
 
-    for (const a of history)
-      for (const b of history.filter((other) => other !== a)) {
-        const { ids } = entriesThatMatter(a, b, order);
-        const only = (vector: Counts) => Object.fromEntries(ids.map((id) => [id, vector[id] ?? 0]));
-        expect(causalRelation(only(a.vector), only(b.vector))).toBe(causalRelation(a.vector, b.vector));
-      }
+      const only = (vector: Counts) => Object.fromEntries(rows.map(({ id }) => [id, vector[id] ?? 0]));
+      for (const a of notes)
+        for (const b of notes.filter((other) => other !== a))
+          expect(causalRelation(only(a.vector), only(b.vector))).toBe(causalRelation(a.vector, b.vector));
+    }
   });
   fc.assert(check, { numRuns: tries(8, 200) });
+});
+
+test('among 20 notes of strangers, the pair is the one that is ordered by way of a third, whose entry is drawn', () => {
+  const mesh = new NotePassingClass(25);
+  const chain = new Map([
+    [2, [0, 1]],
+    [7, [1, 2]],
+    [12, [2, 3]],
+  ]);
+  for (let nth = 0; nth < 20; nth++) {
+    const [from, to] = chain.get(nth) ?? [nth + 4, 24];
+    mesh.write(from!, `note ${nth}`, to!);
+    mesh.runFor(500);
+  }
+  const history = mesh.history();
+  const pair = pairWorthComparing(history)!;
+  expect(pair.map(({ text }) => text)).toEqual(['note 2', 'note 12']);
+  const { rows, notes } = noteDiagram(history, pair, []);
+  expect(rows.map(({ id }) => id)).toEqual(expect.arrayContaining(entriesOf(pair)));
+  expect(notes.map(({ text }) => text)).toContain('note 7');
 });
