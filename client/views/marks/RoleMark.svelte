@@ -36,7 +36,7 @@
     />
   {/if}
   {#if withTerm && look.term > 0 && r >= 14}
-    <text text-anchor="middle" dy="0.36em" font-size={r > 28 ? 17 : 13}>{look.term}</text>
+    <text text-anchor="middle" dy="0.36em" font-size={look.term < 100 ? 16 : 13}>{look.term}</text>
   {/if}
 </g>
 

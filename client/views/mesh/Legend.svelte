@@ -29,3 +29,12 @@
   {/each}
   {@render children?.()}
 </ul>
+
+<style>
+  /* The last row has to read it, too. */
+  @media (min-width: 900px) {
+    :global([data-for='class']) ul {
+      font-size: var(--size-text);
+    }
+  }
+</style>

@@ -19,7 +19,11 @@
   const roles = $derived(
     (['leader', 'candidate'] as const).filter((role) => mesh.nodes.some((node) => node.role?.role === role)),
   );
-  const elected = $derived(mesh.nodes.some(({ role }) => role !== null && role.term > 0));
+  /** In a larger class, the discs are too small to show terms. */
+  const MAX_WITH_TERMS = 24;
+  const elected = $derived(
+    mesh.nodes.length <= MAX_WITH_TERMS && mesh.nodes.some(({ role }) => role !== null && role.term > 0),
+  );
   const waiting = $derived(mesh.nodes.some(({ role }) => (role?.timeoutShareLeft ?? null) !== null));
   const hints = $derived(HINTS.filter((hint) => mesh.nodes.some((node) => node.hints.includes(hint))));
 </script>
@@ -46,7 +50,7 @@
         <circle class="node" r="9.5" />
         <RoleMark look={{ role: 'follower', term: 0, timeoutShareLeft: 0.7 }} radius={9.5} />
       </svg>
-      patience: once it is gone, the node wants to lead
+      election timeout
     </li>
   {/if}
   {#each hints as hint (hint)}
@@ -87,10 +91,10 @@
       </svg>
       lost
     </li>
-    <li title="They are drawn for {SHORTEST_FLIGHT_MS} ms, so that their way can be seen.">
+    <li class="tool" title="They are drawn for {SHORTEST_FLIGHT_MS} ms, so that their way can be seen.">
       quick messages are drawn slower
     </li>
-    {#if count.drawn < count.all}<li>{count.drawn} of {count.all} drawn</li>{/if}
+    {#if count.drawn < count.all}<li class="tool">{count.drawn} of {count.all} drawn</li>{/if}
   {/if}
 </Legend>
 

@@ -37,7 +37,7 @@
 <div class="watch" style:--columns="minmax(0, {meshShare}fr) minmax(0, {1 - meshShare}fr)">
   {#if teacher}
     {@const { snapshot } = teacher}
-    <div class="tools">
+    <div class="tools tool">
       <div>
         <ToolBar
           networkTools={teacher.pageState.networkTools}
@@ -64,7 +64,7 @@
     />
   </div>
   <div class="own">{@render children()}</div>
-  {#if teacher && controls}<div class="controls beside wrap">{@render controls()}</div>{/if}
+  {#if teacher && controls}<div class="controls tool beside wrap">{@render controls()}</div>{/if}
 </div>
 
 <style>
@@ -110,9 +110,12 @@
     min-height: 300px;
   }
 
-  @media (min-width: 1200px) and (min-height: 800px) {
-    .large {
-      zoom: 1.3;
+  /* It asks the container, because the page may be zoomed already. */
+  @container (min-width: 1300px) {
+    @media (min-height: 800px) {
+      .large {
+        zoom: 1.3;
+      }
     }
   }
 

@@ -3,6 +3,8 @@ import {
   ABOVE,
   BELOW,
   fitText,
+  fontPxFor,
+  LARGE_FONT_PX,
   LEFT,
   LINE_PX,
   type LabelledNode,
@@ -11,20 +13,42 @@ import {
   RIGHT,
   textWidthPx,
 } from './name-position.ts';
-import { MAX_WITH_RAYS, type Places } from './ring.ts';
+import { MAX_WITH_RAYS, type NodePlace, type Places } from './ring.ts';
 
-/** Puts each name on a side of its disc where it's inside the picture and covers nothing. */
-export function placeNames(nodes: readonly LabelledNode[], places: Places, box: Box): ReadonlyMap<string, PlacedName> {
+type Names = ReadonlyMap<string, PlacedName>;
+
+/**
+ * Puts each name on a side of its disc where it's inside the picture and covers nothing. Even small discs get large
+ * names, if those point outwards, stay apart, and needn't be cut for it.
+ */
+export function placeNames(nodes: readonly LabelledNode[], places: Places, box: Box): Names {
+  const usual = namesSized(fontPxFor, nodes, places, box);
+  const hasRoom = [...places.values()].every(({ ray, spacing }) => ray !== null && spacing >= LINE_PX);
+  if (!hasRoom) return usual;
+  const large = namesSized(() => LARGE_FONT_PX, nodes, places, box);
+  const cutCount = (names: Names) => [...names.values()].filter(({ text }) => text.endsWith('…')).length;
+  return cutCount(large) <= cutCount(usual) ? large : usual;
+}
+
+function namesSized(
+  fontPxOf: (place: NodePlace) => number,
+  nodes: readonly LabelledNode[],
+  places: Places,
+  box: Box,
+): Names {
   const occupiedBoxes = [...places.values()].map((place) => squareAround(place, place.radius + 2));
   const names = new Map<string, PlacedName>();
   for (const node of nodes) {
     const place = places.get(node.id);
     if (place === undefined || place.isNameless) continue;
     if (place.ray !== null) {
-      names.set(node.id, nameAt(place.ray, node, place, (places.size > MAX_WITH_RAYS.nodes && place.area) || box));
+      names.set(
+        node.id,
+        nameAt(place.ray, node, place, (places.size > MAX_WITH_RAYS.nodes && place.area) || box, fontPxOf(place)),
+      );
       continue;
     }
-    const at = (side: number): PlacedName => nameAt(side, node, place, box);
+    const at = (side: number): PlacedName => nameAt(side, node, place, box, fontPxOf(place));
     const below = withinRow(at(BELOW), place, places);
     const options = [below, { ...below, caption: null }, at(ABOVE), at(RIGHT), at(LEFT)];
     const [best] = options
@@ -32,8 +56,9 @@ export function placeNames(nodes: readonly LabelledNode[], places: Places, box: 
         const frame = frameOf(name, place);
         const covered = occupiedBoxes.filter((other) => overlap(other, frame)).length;
         const outside = contains(box, frame) ? 0 : 99;
+        const cut = name.text === node.name ? 0 : 1.5;
         const beyondWall = contains(place.area ?? box, frame) ? 0 : 1;
-        return { name, frame, penalty: covered + outside + beyondWall };
+        return { name, frame, penalty: covered + outside + beyondWall + cut };
       })
       .sort((a, b) => a.penalty - b.penalty);
     occupiedBoxes.push(best!.frame);

@@ -6,6 +6,7 @@ export interface LabelledNode {
   readonly name: string;
   /** A second line, shown if the name is below its disc and there's room. */
   readonly caption?: string | null;
+  readonly role?: { readonly role: string } | null;
 }
 
 /** A name's position, relative to the centre of its disc. */
@@ -30,20 +31,25 @@ const CROWN_PX = 12;
 /** From a name to the line below it. */
 export const LINE_PX = 18;
 
+/** The last row can read names of this size. */
+export const LARGE_FONT_PX = 16;
+/** Small discs get small names. */
+export const fontPxFor = ({ radius }: NodePlace): number => (radius < 14 ? 13 : LARGE_FONT_PX);
+
 /** Places a name in a student's picture: on the outer side of its disc, off the link to the node in the middle. */
 export function nameAround(node: LabelledNode, place: NodePlace, box: Box): PlacedName {
   const side = place.ray ?? (place.y < centreOf(box).y ? ABOVE : BELOW);
-  return nameAt(side, node, place, box, Math.min(MAX_WIDTH_PX, place.spacing - GAP_PX));
+  return nameAt(side, node, place, box, fontPxFor(place), Math.min(MAX_WIDTH_PX, place.spacing - GAP_PX));
 }
 
 export function nameAt(
   side: number,
-  { name, caption }: LabelledNode,
+  { name, caption, role }: LabelledNode,
   { x, y, radius, ray }: NodePlace,
   box: Box,
+  fontPx: number,
   maxWidthPx = MAX_WIDTH_PX,
 ): PlacedName {
-  const fontPx = radius < 14 ? 13 : 16;
   const [dx, dy] = [Math.cos(side), Math.sin(side)];
   const isLeft = dx < -1e-9;
   const isCentred = ray === null && Math.abs(dx) < 0.5;
@@ -53,9 +59,11 @@ export function nameAt(
   const down = Math.max((box.bottom - y) / dy, (box.top - y) / dy);
   const room = isCentred ? 2 * Math.min(x - box.left, box.right - x) : Math.min(across, down) - away - GAP_PX;
   const widthPx = Math.min(ray === null ? maxWidthPx : RAY_WIDTH_PX, room);
+  // A name that points upwards steps over the crown, into the gap at the picture's edge.
+  const offset = away + (ray !== null && dy < -0.8 && role?.role === 'leader' ? CROWN_PX : 0);
   return {
-    x: away * dx,
-    y: away * dy,
+    x: offset * dx,
+    y: offset * dy,
     fontPx,
     anchor: isCentred ? 'middle' : isLeft ? 'end' : 'start',
     // Names on the left are turned around, so that they aren't upside down.

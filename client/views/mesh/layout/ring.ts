@@ -37,6 +37,8 @@ const NAME_PX = 32;
 const NAME_ENDS_PX = 25;
 /** Names that point outwards need up to this much space around the oval. */
 const RAY_PX = 120;
+/** Names that the last row can read: the room for seven letters, and what keeps them apart on an oval or in rows. */
+const LARGE_RAY_PX = { length: 100, spacing: 18, row: 24, minRadius: 50 };
 /** In a crowded group, a disc's radius is this share of the distance to its neighbours. */
 const CROWDED_RADIUS_SHARE = 0.34;
 /** The largest radius of a disc, as a share of the spacing. With more, discs would cover each other. */
@@ -58,17 +60,19 @@ const COLUMNS_PX = { name: 72, shortestName: 50, between: 30, row: 14, around: 1
 
 /**
  * `wall` is the space to keep from a wall between the groups. Nodes in `previous` move as little as possible; the
- * others are new.
+ * others are new. If `isProjected`, large names matter more than a large oval.
  */
 export function placeGroups(
   groups: readonly GroupArea[],
   wall = 0,
   previous: ReadonlyMap<string, Point> = new Map(),
+  isProjected = true,
 ): Places {
   const areManyGroups =
     groups.length > MAX_WITH_RAYS.groups && sum(groups.map(({ members }) => members.length)) > MAX_WITH_RAYS.nodes;
   const ringsWithNames = groups.map(
-    ({ members: { length }, area }) => ringIn(area, length, wall, areManyGroups) ?? columnsIn(area, length, wall),
+    ({ members: { length }, area }) =>
+      ringIn(area, length, wall, areManyGroups, isProjected) ?? columnsIn(area, length, wall),
   );
   const haveRoomForNames = !ringsWithNames.includes(null);
   const rings = groups.map(({ members, area }, i) => ({
@@ -104,7 +108,7 @@ export function placeAround(centreId: string, ids: readonly string[], box: Box):
   const around = others.length > 1 ? others : ids;
   // Names are above or below their discs, so both need the same space.
   const ring = { ...box, top: box.top + MARGIN.below - MARGIN.above };
-  const places = placeGroups([{ members: around, area: ring }]);
+  const places = placeGroups([{ members: around, area: ring }], 0, new Map(), false);
   if (around === ids) return places;
   return new Map([
     ...places,
@@ -126,7 +130,7 @@ interface Ring {
 }
 
 /** A group's oval. Null if there's no room for names. */
-function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean): Ring | null {
+function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean, isProjected: boolean): Ring | null {
   const beside = Math.min(MARGIN.beside, widthOf(area) * 0.22) + wall;
   const upright = ovalIn(
     area,
@@ -142,22 +146,31 @@ function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean): R
   if (isRoomy && spacing >= (widthOf(area) < NARROW_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
     return { ring: upright, names: 'upright', spacing, radius };
   const room = (side: number): number => Math.min(RAY_PX, 36 + side * 0.15) + wall / 2;
-  const above = room(heightOf(area));
-  const ring = ovalIn(area, room(widthOf(area)), above, above, MAX_CROWDED_ASPECT_RATIO);
+  const ovalWith = (minRoomPx: number): Oval => {
+    const [aside, above] = [widthOf(area), heightOf(area)].map((side) => Math.max(minRoomPx, room(side)));
+    return ovalIn(area, aside!, above!, above!, MAX_CROWDED_ASPECT_RATIO);
+  };
+  const forLargeNames = ovalWith(LARGE_RAY_PX.length);
+  const hasRoom = isProjected && Math.min(forLargeNames.rx, forLargeNames.ry) >= LARGE_RAY_PX.minRadius;
+  const areLarge = hasRoom && spacingOf(forLargeNames, count) >= LARGE_RAY_PX.spacing;
+  // In a low area, names that point upwards would be cut, but two columns may still hold large ones.
+  const columns = isProjected && !areLarge && !isOneOfMany ? columnsIn(area, count, wall, LARGE_RAY_PX.length) : null;
+  if (columns !== null && columns.spacing >= LARGE_RAY_PX.row && columns.ring.rx >= COLUMNS_PX.between) return columns;
+  const ring = areLarge ? forLargeNames : ovalWith(0);
   const crowded = spacingOf(ring, count);
   if (isOneOfMany || crowded < RAY_SPACING_PX) return null;
   return { ring, names: 'rays', spacing: crowded, radius: crowded * CROWDED_RADIUS_SHARE };
 }
 
 /** An oval whose nodes are in two columns, with their names to the left and right. Null if there's no room for that. */
-function columnsIn(area: Box, count: number, wall: number): Ring | null {
-  const { name, shortestName, between, row, around } = COLUMNS_PX;
+function columnsIn(area: Box, count: number, wall: number, namePx = COLUMNS_PX.name): Ring | null {
+  const { shortestName, between, row, around } = COLUMNS_PX;
   const rows = Math.ceil(count / 2);
   const [width, height] = [widthOf(area) - wall, heightOf(area) - wall];
   const spacing = Math.min((height - around) / rows, UPRIGHT_SPACING_PX);
   if (spacing < row || width < 2 * shortestName + between) return null;
   const ry = (rows * spacing) / 2;
-  const rx = Math.max(between / 2, Math.min(width / 2 - name - spacing / 4, MAX_ASPECT_RATIO * ry));
+  const rx = Math.max(between / 2, Math.min(width / 2 - namePx - spacing / 4, MAX_ASPECT_RATIO * ry));
   return { ring: { ...centreOf(area), rx, ry }, names: 'sideways', spacing, radius: Math.min(spacing, rx) / 4 };
 }
 

@@ -15,7 +15,8 @@
   const { story, at, motion, hint }: Props = $props();
   const { stopwatch, tallies, learners } = $derived(story);
 
-  const MAX_TALLIES = 3;
+  /** More don't fit on a projector with 720 lines. Nor do the voters' names, unless there's only one tally. */
+  const MAX_TALLIES = 2;
   const MAX_NAMES = 7;
   /** The stopwatch shows tenths of a second. */
   const TICK_MS: Milliseconds = 100;
@@ -61,8 +62,7 @@
           {/each}
         </p>
         <p class="names dim">
-          {shortNameList(votedBy, MAX_NAMES)}
-          {#if votedBy.length > 0}voted for it.{/if}
+          {#if tallies.length === 1 && votedBy.length > 0}{shortNameList(votedBy, MAX_NAMES)} voted for it.{/if}
           {#if votedBy.length > received}{votedBy.length - received} of these votes
             {votedBy.length - received === 1 ? 'hasn’t' : 'haven’t'} arrived yet.{/if}
         </p>
@@ -74,7 +74,6 @@
       {#if tallies.length > MAX_TALLIES}{tallies.length} nodes want to lead.{/if}
       It takes {tallies[0].needed} of the {tallies[0].voters} voters.
       {#if learners.length > 0}{shortNameList(learners)} {learners.length === 1 ? 'has' : 'have'} no vote.{/if}
-      The number in each disc is that node’s term.
     </p>
   {/if}
 </div>
@@ -84,7 +83,7 @@
   ul {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: var(--gap-3);
+    gap: var(--gap-2);
   }
 
   .ballot {
@@ -105,7 +104,7 @@
 
   li {
     --vote: var(--hue-amber);
-    padding-top: var(--gap-3);
+    padding-top: var(--gap-2);
     border-top: 1px solid var(--line);
   }
 

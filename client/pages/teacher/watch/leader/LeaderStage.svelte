@@ -7,7 +7,7 @@
   import { getElectionWatch } from '../../../../views/stage/raft-checks/election-context.ts';
   import ElectionProblems from '../../../../views/stage/raft-checks/ElectionProblems.svelte';
   import Ballot from './Ballot.svelte';
-  import { electionMesh } from './election-mesh.ts';
+  import { electionMesh, MAX_SMALL_CLASS } from './election-mesh.ts';
   import { electionStory } from './election-story.ts';
   import ElectionControls from './ElectionControls.svelte';
   import { classElectorate, labElectorates } from './electorate.ts';
@@ -61,7 +61,9 @@
   {#if teacher}<ElectionControls {classSnapshot} {teacher} />{/if}
 {/snippet}
 
-{#snippet legend(count: MotionCount | null)}<MeshLegend {mesh} {count} />{/snippet}
+{#snippet legend(count: MotionCount | null)}
+  <!-- A large class needs the space that explaining its messages would take. -->
+  <MeshLegend {mesh} count={mesh.nodes.length > MAX_SMALL_CLASS ? null : count} />{/snippet}
 
 <WatchLayout
   {legend}
@@ -75,7 +77,9 @@
 >
   <div class="stack">
     {#if lab === null}
-      <Choice label="Beside the class" options={PANELS} chosen={panel} onchoose={(name) => (panel = name)} />
+      <div class="tool">
+        <Choice label="Beside the class" options={PANELS} chosen={panel} onchoose={(name) => (panel = name)} />
+      </div>
     {/if}
     {#if showsLogs}
       <ElectionProblems watch={electionWatch} {version} {scene} onshow={showInTime} />
@@ -90,7 +94,7 @@
           ? 'Unplug the leader, and this stopwatch runs until the next one.'
           : 'This stopwatch starts when the leader is lost.'}
       />
-      {#if electorates.length > 1}<p class="dim">Select a node to follow its team.</p>{/if}
+      {#if electorates.length > 1}<p class="dim tool">Select a node to follow its team.</p>{/if}
     {/if}
   </div>
 </WatchLayout>

@@ -7,7 +7,7 @@ import { latest, type Electorate } from './electorate.ts';
 import { beliefAt } from './leaderships.ts';
 
 /** With more nodes, all their links are a tangle, and the words below their names overlap. */
-const MAX_SMALL_CLASS = 12;
+export const MAX_SMALL_CLASS = 12;
 
 /**
  * The class with each node's part in its election.

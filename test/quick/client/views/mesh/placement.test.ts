@@ -105,6 +105,18 @@ describe('the placement of names', () => {
     }
   });
 
+  test.for([
+    ['beside the notes', [28], false, box(325, 430)],
+    ['beside the notes, split', [14, 14], true, box(325, 430)],
+    ['beside the votes, split', [12, 16], true, box(700, 370)],
+    ['in teams', [7, 7, 7, 7], false, box(940, 320)],
+  ] as const)('MESH-2 the last row can read all 28 names %s', ([, counts, isPartitioned, size]) => {
+    const groups = counts.map((count, group) => names(count).map((id) => `${group}${id}`));
+    const nodes = groups.flat().map((id) => ({ id, name: 'Ostrich' }));
+    const placed = [...placeNames(nodes, placeNodes({ groups, isPartitioned }, size), size).values()];
+    expect(new Set(placed.map(({ text, fontPx }) => `${text} ${fontPx}`))).toEqual(new Set(['Ostrich 16']));
+  });
+
   const [PHONE, PROJECTOR] = [box(382, 420), box(1_060, 390)];
   test.for([
     [10, 6, PROJECTOR, 'Weasel'],
