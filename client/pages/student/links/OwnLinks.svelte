@@ -92,7 +92,8 @@
         >
       </ClassmateMenu>
     {/if}
-    {#if snapshot.mayUnplug}<PullPlug {snapshot} {actions} />{/if}
+    <!-- Leader has the plugs at its top. -->
+    {#if snapshot.mayUnplug && !(isSmall && snapshot.watching === 'leader')}<PullPlug {snapshot} {actions} />{/if}
   </div>
 </div>
 

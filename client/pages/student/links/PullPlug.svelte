@@ -6,7 +6,13 @@
   import ClassmateMenu from './ClassmateMenu.svelte';
 
   /** Lets a student unplug any classmate, also one without a link to this node. The leader is preselected. */
-  const { snapshot, actions }: { snapshot: StudentSnapshot; actions: StudentActions } = $props();
+  interface Props {
+    snapshot: StudentSnapshot;
+    actions: StudentActions;
+    /** True where it's the one thing to do. */
+    isMain?: boolean;
+  }
+  const { snapshot, actions, isMain = false }: Props = $props();
   const leader = $derived(snapshot.election?.leader);
   const classmates = $derived(
     snapshot.peers.map(({ id, name }) => ({ id, name: id === leader ? `${name}, the leader` : name })),
@@ -36,8 +42,10 @@
 
 <div role="group" aria-label="A classmate’s plug">
   <ClassmateMenu label="Whose plug" {classmates} chosenId={victim?.id} onchoose={choose}>
-    <Button disabled={victim === undefined || isAsking} onclick={() => victim && void pull(victim)}
-      >Pull the plug</Button
+    <Button
+      look={isMain ? 'main' : 'normal'}
+      disabled={victim === undefined || isAsking}
+      onclick={() => victim && void pull(victim)}>Pull the plug</Button
     >
   </ClassmateMenu>
   <p class="small" class:dim={problem === null} class:alarm={problem !== null} role="status">

@@ -1,28 +1,39 @@
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
+  import PullPlug from '../links/PullPlug.svelte';
   import RoleBadge from '../node/RoleBadge.svelte';
-  import { ownElection } from './own-election.ts';
+  import { ownElection, ownPlugTask } from './own-election.ts';
   import type { OwnWatchProps } from './own-watch.ts';
 
-  /** What this node believes about the election, which isn't always the truth. */
+  /** The plug to pull, and what this node believes about the election, which isn't always the truth. */
   const { snapshot, actions }: OwnWatchProps = $props();
-  const { belief, vote, task, canUnplugLeader } = $derived(ownElection(snapshot));
+  const { belief, vote } = $derived(ownElection(snapshot));
+  const task = $derived(ownPlugTask(snapshot));
 </script>
 
 {#snippet role(radius: number)}<RoleBadge {snapshot} node={snapshot.self} {radius} />{/snippet}
 
 <section class="stack" aria-label="My part in the election">
+  <div class="task stack">
+    {#if task === null}
+      <PullPlug {snapshot} {actions} isMain />
+    {:else}
+      {@const { plugged } = snapshot.self}
+      <Button
+        look="main"
+        disabled={snapshot.imposedFaults.unplugged}
+        onclick={() => (plugged ? actions.unplug() : actions.plug())}>{plugged ? 'Pull my plug' : 'Plug me in'}</Button
+      >
+      <p class="dim">{task}</p>
+    {/if}
+  </div>
   <div class="me beside">
     <NodeDisc look={snapshot.self.state} size={68} overlay={role} />
     <div>
       <p class="belief" role="status">{belief}</p>
       <p>{vote}</p>
     </div>
-  </div>
-  <div class="task stack">
-    {#if canUnplugLeader}<Button look="main" onclick={() => actions.unplug()}>Pull my plug</Button>{/if}
-    <p class="dim">{task}</p>
   </div>
 </section>
 
@@ -35,8 +46,8 @@
   }
 
   .task {
-    max-width: 24rem;
-    min-height: 5rem;
+    max-width: 28rem;
+    min-height: 6.25rem;
   }
 
   .belief {

@@ -2,6 +2,7 @@
   import { isAlone } from '../learning-alone.ts';
   import Button from '../../../ui/Button.svelte';
   import OwnLinks from '../links/OwnLinks.svelte';
+  import { ownPlugTask } from './own-election.ts';
   import type { OwnWatchProps } from './own-watch.ts';
   import OwnClocks from './OwnClocks.svelte';
   import OwnGossip from './OwnGossip.svelte';
@@ -19,10 +20,11 @@
   };
   const { title, Part } = $derived(PARTS[watching ?? 'board']);
 
-  /** On /learn, the picture of the class follows below and must be in sight, so the links mostly start folded. */
+  /** On /learn, the picture of the class follows below and must be in sight, so the links start folded. */
   const alone = isAlone();
   /** Derived, so that a new snapshot doesn't undo the student's folding. */
-  const startsOpen = $derived(alone ? watching === 'leader' : watching !== 'board');
+  const startsOpen = $derived(!alone && watching !== 'board');
+  const isPlugTheTask = $derived(watching === 'leader' && ownPlugTask(snapshot) !== null);
 
   const reached = $derived(peers.filter(({ link, verdict }) => link === 'open' && verdict !== 'dead').length);
   const status = $derived.by(() => {
@@ -40,11 +42,13 @@
 <section class="beside">
   <div>
     <h2>{title}</h2>
-    <p class="dim" class:tall={watching === 'board'} role="status">{status}</p>
+    <p class="dim" class:tall={watching === 'board'} class:steady={watching !== 'board'} role="status">{status}</p>
   </div>
-  <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
-    {self.plugged ? 'Unplug me' : 'Plug me in'}
-  </Button>
+  {#if !isPlugTheTask}
+    <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
+      {self.plugged ? 'Unplug me' : 'Plug me in'}
+    </Button>
+  {/if}
 </section>
 {#if Part}<Part {snapshot} {actions} />{/if}
 {#if peers.length > 0 && self.state !== 'crashed'}
@@ -81,6 +85,10 @@
 
   /* The fields below mustn't move under somebody's finger when the sentence changes. */
   @media (max-width: 599px) {
+    .steady {
+      min-height: 2.9em;
+    }
+
     .tall {
       min-height: 4.2em;
     }

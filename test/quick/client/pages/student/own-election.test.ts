@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { ownPlugTask } from '#client/pages/student/watch/own-election.ts';
+
+function taskOf(role: string, plugged: boolean, mayUnplug: boolean): string | null {
+  const snapshot = { election: { role }, self: { plugged }, imposedFaults: { unplugged: false }, mayUnplug };
+  return ownPlugTask(snapshot as Parameters<typeof ownPlugTask>[0]);
+}
+
+test('a follower is offered the leader’s plug if it may pull it, and everybody else their own', () => {
+  expect(taskOf('follower', true, true)).toBeNull();
+  expect(taskOf('follower', true, false)).toMatch(/no longer hears a leader/);
+  expect(taskOf('leader', true, true)).toMatch(/^You lead/);
+  expect(taskOf('follower', false, true)).toMatch(/^Plug yourself in/);
+});
