@@ -24,7 +24,7 @@
     predict: 'What do you expect? Choose an answer.',
     'last write wins': 'The sides have met.',
     crdt: 'That’s half of the truth about CRDTs.',
-    disagree: 'The other side has named a captain. Be your side’s!',
+    disagree: 'Each side needs a captain. Be your side’s!',
     'predict again': 'What do you expect? Choose an answer.',
     decided: 'Real libraries decide by different rules.',
     'blue first': 'The blue side writes now.',
@@ -55,11 +55,7 @@
       case 'stop waiting':
       case 'end early':
         return {
-          says: isMyTurn
-            ? 'Your turn. If you take long, your node may choose for you.'
-            : roundStep
-              ? `Now: ${roundStep.says}`
-              : 'The round is ending…',
+          says: isMyTurn ? 'Your turn.' : roundStep ? `Now: ${roundStep.says}` : 'The round is ending…',
         };
       case 'start over':
         return { says: 'This round has lost a node that it needs.', button: 'Start over' };

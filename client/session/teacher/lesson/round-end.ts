@@ -6,12 +6,16 @@ import type { RoundOutcome } from '#src/lesson/state.ts';
 import { lessonStorySchema } from '#src/room/lesson/lesson-schema.ts';
 import type { Ending, Lesson } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
+import type { NodeId } from '#src/vocabulary.ts';
+import { learnerStoryOf } from '../../learner-story.ts';
 import { resultOf, typicalFirst } from './lead-view.ts';
 
 /** What the teacher's page knows about a round at the moment when it ends. */
 export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' | 'nameOf'> {
   readonly lesson: Lesson;
   readonly groups: Groups<AnyLabTypes>;
+  /** The node of somebody who learns alone. The story is then about it. */
+  readonly learner?: NodeId | undefined;
   /** For labs whose story is about a run of the simulator. */
   readonly storyOfRun: (run: number) => Promise<StoryView>;
 }
@@ -82,7 +86,9 @@ async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): P
     const run = simulator?.runToShow(groups[0]);
     const story = run
       ? { ...(await round.storyOfRun(run.number)), diagram: simulator!.summary(groups[0], settings) }
-      : storyOf({ ...round, number, settings }, groups);
+      : round.learner
+        ? learnerStoryOf({ ...round, number, settings }, groups, round.learner)
+        : storyOf({ ...round, number, settings }, groups);
     return v.parse(lessonStorySchema, story);
   } catch (error) {
     reportError(error);
