@@ -54,9 +54,13 @@ export interface Asked {
   readonly question: string;
   /** The options to choose from. */
   readonly from: readonly Json[];
+  /** How long until the protocol decides by itself. Null if it waits. */
+  readonly leftMs: Milliseconds | null;
 }
 
-interface OpenQuestion extends Asked {
+interface OpenQuestion extends Omit<Asked, 'leftMs'> {
+  /** On the monotonic clock. */
+  readonly endsAt: Milliseconds | null;
   readonly choose: (choice: Json) => void;
   /**
    * The protocol's own default, as if nobody had chosen in time. Without one, what a simulated student would choose.
@@ -276,7 +280,11 @@ class RunningRound {
   }
 
   asked(): readonly Asked[] {
-    return [...this.openQuestions].map(({ question, from }) => ({ question, from }));
+    return [...this.openQuestions].map(({ question, from, endsAt }) => ({
+      question,
+      from,
+      leftMs: endsAt === null ? null : endsAt - this.host.monotonic(),
+    }));
   }
 
   choose(question: string, choice: Json): boolean {
@@ -396,7 +404,7 @@ class RunningRound {
       if (close(JSON.stringify(choice))) this.withCause(cause, () => onChoice(choice));
     };
     const fallback = until?.otherwise ?? (() => simulatedChoice() ?? from[0]!);
-    const open: OpenQuestion = { question, from, choose, fallback };
+    const open: OpenQuestion = { question, from, choose, fallback, endsAt: until ? askedAt + until.withinMs : null };
     openQuestions.add(open);
     this.recordWhetherOpen(question);
     environment.onChange?.();

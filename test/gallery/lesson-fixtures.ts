@@ -112,6 +112,8 @@ const asked: LessonView = {
   choices: [],
   result: null,
   own: null,
+  choicesEndAt: null,
+  team: null,
   isInTeam: false,
   why: null,
   right: [],

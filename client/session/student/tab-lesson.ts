@@ -12,12 +12,14 @@ import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { roundWithShownNames } from '#src/room/hidden-text.ts';
+import { trueTime } from '../../platform/time/true-time.ts';
 import { ownCode } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
 import type { Device } from '../device.ts';
 import type { RoomConnection } from '../room-connection.ts';
 import type { LessonView } from './snapshot/lesson-view.ts';
+import { teamNameOf } from './team-name.ts';
 import { fetchLab } from '../guarded-lab.ts';
 
 export interface LessonTab {
@@ -132,6 +134,7 @@ export class TabLesson {
     const own = this.#roundState?.of(self) as PlayerView<AnyLabTypes> | null | undefined;
     const { nameOf } = this.#tab;
     const asked = lab ? (this.#protocol?.asked() ?? []) : [];
+    const limitsMs = asked.flatMap(({ leftMs }) => leftMs ?? []);
     // The server only sends a student the ending of their own team.
     const [ending = lesson] = lesson.endings;
     const team = lesson.endings[0] && lesson.groups[lesson.endings[0].team];
@@ -160,6 +163,8 @@ export class TabLesson {
           label: lab!.choices![question]!.label(value, nameOf),
         })),
       ),
+      choicesEndAt: limitsMs.length > 0 ? trueTime() + Math.min(...limitsMs) : null,
+      team: lab && teamNameOf(lesson.groups, self, lab.groups !== undefined),
       own: lesson.own[self] ?? null,
       isInTeam: lesson.endings.length > 0,
       right: phase === 'result' && lab ? rightAnswers(lab, lesson) : [],

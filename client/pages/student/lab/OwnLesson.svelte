@@ -1,7 +1,8 @@
 <script lang="ts">
   import Boundary from '../../../ui/Boundary.svelte';
   import { isAlone } from '../learning-alone.ts';
-  import { aboutAnswer, withYou } from './own-result.ts';
+  import Countdown from './Countdown.svelte';
+  import { aboutAnswer, aboutTeam, withYou } from './own-result.ts';
   import BrokenProperties from '../../../views/round/BrokenProperties.svelte';
   import Diagram from '../../../views/story/diagrams/Diagram.svelte';
   import StoryPicture from '../../../views/story/StoryPicture.svelte';
@@ -21,10 +22,14 @@
   const alone = isAlone();
 
   const asks = $derived(lesson.phase === 'ask' || lesson.phase === 'answers');
+  const teamNote = $derived(alone ? null : aboutTeam(lesson));
 </script>
 
 <section class="lesson" aria-labelledby="lesson">
-  <p class="dim">{lesson.hasProtocol || asks ? lesson.title : lesson.ask}</p>
+  <p class="title dim">
+    {lesson.hasProtocol || asks ? lesson.title : lesson.ask}
+    {#if lesson.team !== null}<b>{lesson.team}</b>{/if}
+  </p>
   {#if asks}
     <p>{lesson.before}</p>
     <h2 id="lesson">{lesson.ask}</h2>
@@ -62,6 +67,7 @@
     {/if}
     {#if lesson.result !== null}
       {#if lesson.own !== null}<p><b>{lesson.isInTeam ? 'Your team' : 'The whole class'}:</b> {lesson.result}</p>{/if}
+      {#if teamNote}<p class="note dim">{teamNote}</p>{/if}
       <BrokenProperties names={lesson.broken ?? []} />
       {#if lesson.chosen !== null}
         {@const isRight = lesson.right.includes(lesson.chosen)}
@@ -100,10 +106,14 @@
         <WriteLink lab={lesson.name} {server} />
       {/if}
     {:else}
-      <div class="answers choices">
-        {#each lesson.choices as { question, value, label } (label)}
-          <button type="button" onclick={() => actions.decide(question, value)}>{label}</button>
-        {/each}
+      {#if teamNote}<p class="note dim">{teamNote}</p>{/if}
+      <div class="turn stack">
+        {#if lesson.choicesEndAt !== null}<Countdown endsAt={lesson.choicesEndAt} />{/if}
+        <div class="answers choices">
+          {#each lesson.choices as { question, value, label } (label)}
+            <button type="button" onclick={() => actions.decide(question, value)}>{label}</button>
+          {/each}
+        </div>
       </div>
     {/if}
   {/if}
@@ -122,6 +132,21 @@
     max-width: 40rem;
     margin-inline: auto;
     font-size: var(--size-large);
+  }
+
+  .title {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--gap-3);
+  }
+
+  .title b {
+    flex: none;
+    color: var(--ink);
+  }
+
+  .note {
+    font-size: var(--size-text);
   }
 
   h2 {
@@ -152,6 +177,9 @@
 
   .choices {
     grid-template-columns: repeat(auto-fit, minmax(min(9.5rem, 100%), 1fr));
+  }
+
+  .turn {
     margin-top: auto;
   }
 

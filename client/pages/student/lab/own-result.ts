@@ -1,8 +1,8 @@
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 
-/** What students read about their own answer and their own node when the round is over. */
+/** What students read about their own answer, their own node and their own team. */
 
 export function aboutAnswer({
   chosen,
@@ -29,3 +29,15 @@ export const withYou = (story: StoryView, self: NodeId): StoryView => ({
   ...story,
   rows: story.rows.map((row) => (row.id === self ? { ...row, name: `${row.name} (you)` } : row)),
 });
+
+export function timeLeftText(leftMs: Milliseconds): string {
+  const seconds = Math.max(1, Math.round(leftMs / 1_000));
+  return `You have ${seconds} ${seconds === 1 ? 'second' : 'seconds'} left.`;
+}
+
+/** Says why the numbers on this phone may differ from those on the projector. Null if there's no reason. */
+export function aboutTeam({ team, result, isInTeam }: Pick<LessonView, 'team' | 'result' | 'isInTeam'>): string | null {
+  if (team === null) return null;
+  if (result === null) return `Your node only knows about ${team}. The projector shows the whole class.`;
+  return isInTeam ? `These numbers are ${team}’s. If the projector shows another team, its numbers may differ.` : null;
+}

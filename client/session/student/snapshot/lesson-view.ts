@@ -1,5 +1,5 @@
 import type { Role } from '#src/lab-kit/lab.ts';
-import type { Json, NodeId } from '#src/vocabulary.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { TeacherLessonView } from '../../teacher/lesson/lesson-view.ts';
 
 /** The open lab, as one student's page shows it. */
@@ -37,6 +37,11 @@ export interface LessonView extends Pick<
     readonly value: Json;
     readonly label: string;
   }[];
+  /** The true time at which the first of the choices is made for the student. Null if none has a limit. */
+  readonly choicesEndAt: Milliseconds | null;
+  /** Such as 'Team 2', as on the projector. Null if the class plays as one, and for students who watch. */
+  readonly team: string | null;
+  /** Whether the result is that of one team. Otherwise it counts the whole class. */
   readonly isInTeam: boolean;
   /** The names of the players that the result is about, group by group. Empty until the round is over. */
   readonly names: readonly string[];

@@ -50,6 +50,10 @@ class Transaction {
     return this.#cluster.members[index]!.protocols.asked().map(({ question }) => question);
   }
 
+  timeLeftOf(index: number): (number | null)[] {
+    return this.#cluster.members[index]!.protocols.asked().map(({ leftMs }) => leftMs);
+  }
+
   whoPays(): { ada: unknown; ben: unknown } {
     this.#cluster.time.runFor(EVERYBODY_TOLD_MS);
     const pays = (index: number) => this.#notes.of(this.#cluster.members[index]!.id)!.reported['commits'];
@@ -105,4 +109,13 @@ test('a participant that is asked again while it thinks has only one vote', () =
   transaction.press(BEN, 'vote', true);
   expect(transaction.whoPays()).toEqual({ ada: false, ben: false });
   expect(offered).toEqual(['vote']);
+});
+
+test('a choice with a time limit says how much of it is left, and one without says nothing', () => {
+  const transaction = new Transaction();
+  expect(transaction.timeLeftOf(COORDINATOR)).toEqual([null]);
+  transaction.press(COORDINATOR, 'begin', true);
+  const [before] = transaction.timeLeftOf(BEN);
+  transaction.press(ADA, 'vote', true);
+  expect(before! - transaction.timeLeftOf(BEN)[0]!).toBeCloseTo(EXCHANGE_MS);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { aboutAnswer, withYou } from '#client/pages/student/lab/own-result.ts';
+import { aboutAnswer, aboutTeam, withYou } from '#client/pages/student/lab/own-result.ts';
+import { teamNameOf } from '#client/session/student/team-name.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const MORE = 'More than 6';
@@ -16,4 +17,16 @@ test('students find their own row in the picture', () => {
   const rows = [1, 2].map((i) => ({ id: testNodeId(i), name: `Node ${i}`, part: null, states: [], rests: [] }));
   const story = { lastsMs: 1, rows, arrows: [], splits: [], moments: [], others: 0 };
   expect(withYou(story, testNodeId(2)).rows.map(({ name }) => name)).toEqual(['Node 1', 'Node 2 (you)']);
+});
+
+test('a phone names its team as the projector does, unless the class plays as one or the student watches', () => {
+  const groups = [[1, 2, 3].map(testNodeId), [4, 5].map(testNodeId)];
+  expect([1, 5, 6].map((nth) => teamNameOf(groups, testNodeId(nth), true))).toEqual(['Group 1', 'Pair 2', null]);
+  expect(teamNameOf(groups, testNodeId(5), false)).toBe('Team 2');
+  expect(teamNameOf(groups.slice(0, 1), testNodeId(1), false)).toBeNull();
+});
+
+test('a result only warns of other numbers on the projector if it counts one team', () => {
+  expect(aboutTeam({ team: 'Team 2', result: '26 goals.', isInTeam: true })).toMatch(/^These numbers are Team 2’s/);
+  expect(aboutTeam({ team: 'Pair 2', result: '5 of 14 pairs agreed.', isInTeam: false })).toBeNull();
 });

@@ -1,0 +1,24 @@
+<script lang="ts">
+  import type { Milliseconds } from '#src/vocabulary.ts';
+  import { trueTime } from '../../../platform/time/true-time.ts';
+  import { timeLeftText } from './own-result.ts';
+
+  /** The time that is left for a choice. */
+  const { endsAt }: { endsAt: Milliseconds } = $props();
+
+  const TICK_MS: Milliseconds = 250;
+
+  let now = $state(trueTime());
+  $effect(() => {
+    const timer = setInterval(() => (now = trueTime()), TICK_MS);
+    return () => clearInterval(timer);
+  });
+</script>
+
+<p class="dim" role="timer">{timeLeftText(endsAt - now)}</p>
+
+<style>
+  p {
+    font-variant-numeric: tabular-nums;
+  }
+</style>
