@@ -6,6 +6,7 @@
   import type { NewRoom } from '../../session/lobby.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
+  import { needsElection, nextElectionOrder } from '../teacher/watch/leader/next-election.ts';
   import { WATCH_STAGES } from '../teacher/watch/stages.ts';
   import Student from '../student/Student.svelte';
   import Boundary from '../../ui/Boundary.svelte';
@@ -35,6 +36,20 @@
   const ownId = $derived(self?.id);
   // The picture rings the learner's own node.
   $effect(() => void (ownId && untrack(() => pageState.selection.selectNode(ownId))));
+
+  // In a class, the teacher's controls begin the first election. Here there are none.
+  const choices = $derived(teacher.snapshot.network.choices);
+  const mustElect = $derived(
+    choices.watching === 'leader' && needsElection(classSnapshot.scene, classSnapshot.traceIndex, choices.election),
+  );
+  $effect(() => {
+    if (mustElect) untrack(elect);
+  });
+
+  function elect(): void {
+    const election = nextElectionOrder(classSnapshot.scene.nodes, null, choices.election);
+    if (election) void teacher.change({ do: 'choose', choices: { election } });
+  }
 
   /** Changes with each step, round and result. The page then scrolls back to the top. */
   const phase = $derived(`${learner.at} ${lesson?.round} ${lesson?.phase === 'result'}`);
