@@ -19,7 +19,7 @@ import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
 import type { Device } from '../device.ts';
 import type { RoomConnection } from '../room-connection.ts';
 import type { LessonView } from './snapshot/lesson-view.ts';
-import { teamNameOf } from './team-name.ts';
+import { teamNameOf } from '../team-name.ts';
 import { fetchLab } from '../guarded-lab.ts';
 
 export interface LessonTab {

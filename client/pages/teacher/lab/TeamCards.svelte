@@ -8,10 +8,6 @@
   const { cards } = $derived(lesson);
 
   const step = $derived(lesson.steps.find(({ isDone }) => !isDone));
-  const titleOf = (team: number) => {
-    const kind = lesson.teams > 0 ? 'Team' : lesson.players[team]?.length === 2 ? 'Pair' : 'Group';
-    return `${kind} ${team + 1}`;
-  };
   /** With more cards, there's no room for the members' names, and the number's label is only said once. */
   const MAX_LARGE_CARDS = 6;
   const isLarge = $derived(cards.length <= MAX_LARGE_CARDS);
@@ -40,9 +36,9 @@
   </header>
   <Fitted maxPx={isLarge ? 34 : 26}>
     <ul style:--columns={Math.min(columns, 6)}>
-      {#each shown as { team, live, waitingFor, isDone, members } (team)}
+      {#each shown as { name, live, waitingFor, isDone, members } (name)}
         <li class:waits={waitingFor.length > 0}>
-          <h3>{titleOf(team)}</h3>
+          <h3>{name}</h3>
           {#if live}<p class="live"><b>{live[0]}</b> {isLarge ? live[1] : ''}</p>{/if}
           <p class="state">
             {#if waitingFor.length > 0}

@@ -21,6 +21,7 @@ import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Cell, Dots, Plot, Table } from './charts.ts';
 import type { Fact, TeacherLessonView } from './lesson-view.ts';
 import type { ObservedNode } from '../../observing/observed.ts';
+import { teamNameOf } from '../../team-name.ts';
 import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round.ts';
 
 export interface LessonNow {
@@ -73,7 +74,7 @@ export function leadView({
   const script = lesson.question ? scriptOf(lab, lesson.settings) : [];
   const isAwaited = (id: NodeId) => isAsleep(id) || choosers.some((chooser) => chooser.id === id);
   const cardOf = (group: Group<AnyLabTypes>) => ({
-    team: lesson.groups.findIndex((ids) => ids.includes(group[0].id)),
+    name: teamNameOf(lesson.groups, group[0].id, lab.groups !== undefined),
     live: lab.live?.(group, lesson.settings) ?? null,
     waitingFor: namesOf(group.map(({ id }) => id).filter(isAwaited)),
     isDone: lesson.step > 0 && (script[lesson.step]?.until(group) ?? false),

@@ -296,7 +296,7 @@ export class LessonLead {
       trace: this.#room.observer.collector.traceIndex,
       rules: this.#rules.applied,
       nameOf: this.#names(),
-      learner: this.#room.keepsRecords ? undefined : this.#room.observer.nodes().find((node) => !node.isClassmate)?.id,
+      learner: this.#room.hasProjector ? undefined : this.#room.observer.nodes().find((node) => !node.isClassmate)?.id,
       storyOfRun: async (run) =>
         (await import('../../simulator/simulator.ts')).storyOfRun(lesson.settings as object as Assumptions, run),
     });

@@ -120,8 +120,8 @@ export interface TeacherLessonView {
 }
 
 export interface TeamCard {
-  /** Its place in `players`. */
-  readonly team: number;
+  /** Null if the class plays as one. */
+  readonly name: string | null;
   readonly live: LiveValue | null;
   /** The names of its players who still have to choose, or have fallen asleep. */
   readonly waitingFor: readonly string[];

@@ -1,7 +1,7 @@
 import type { NodeId } from '#src/vocabulary.ts';
 
 /**
- * What the projector calls this node's group. Null if the class plays as one, or the node only watches.
+ * What the projector and the phones call this node's group. Null if the class plays as one, or the node only watches.
  *
  * @param hasFixedSizes whether the lab is made for pairs or small groups, and not for a whole class
  */
