@@ -6,7 +6,7 @@ import { checkMessage, checkReport } from './check-calls.ts';
 /** Files outside its own folder that a lab may import. */
 const SHARED = import.meta.glob<object>(
   [
-    '../../src/lab-kit/{board-lab,board-round,holdings,lab,label,property,story,system-models}.ts',
+    '../../src/lab-kit/{board-lab,board-round,holdings,lab,label,property,sources,story,system-models}.ts',
     '../../src/room/lesson/diagram.ts',
     '../../src/vocabulary.ts',
     '../../src/clocks/{clock-sync,lamport-clock,vector-clock}.ts',

@@ -60,7 +60,7 @@ const MERGING: Plan = {
         'Some rules need agreement before the answer. Play it with the whole class if you can: teams may still reach Raft’s leader.',
     },
     {
-      question: 'Which of these can a CRDT do without waiting for anybody?',
+      question: 'A CRDT’s copies merge by themselves. Which of these can it do without waiting for anybody?',
       answers: ['Count likes', 'Hand out unique user names', 'Keep an account from being overdrawn'],
       right: ['Count likes'],
       why: 'Likes add up in any order. The other two are rules about everybody’s edits together, so two edits that are each fine can break them when they’re merged.',
@@ -70,9 +70,9 @@ const MERGING: Plan = {
   ],
 };
 
-/** The sections are those of the first edition. In the second edition, this is chapter 9. */
+/** The notes name the sections of the first edition. */
 const CHAPTER_8: Plan = {
-  title: 'Designing Data-Intensive Applications, chapter 8',
+  title: 'Designing Data-Intensive Applications, chapter 8 (9 in the second edition)',
   steps: [
     {
       watch: 'leader',

@@ -1,4 +1,5 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import type { LabTypes } from './commit.ts';
 
 /** One node heard the outcome before the coordinator crashed. The others had promised to wait for it. */
@@ -60,7 +61,7 @@ export const concept = (): Concept => ({
   more: 'as long as you wait, you are in doubt',
   read: 'Two-phase commit protocol',
   href: 'https://en.wikipedia.org/wiki/Two-phase_commit_protocol',
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
+  source: ddiaChapter(9),
 });
 
 export const labels: Labels<LabTypes> = {

@@ -25,7 +25,7 @@ const isUndisturbed = (all: Group<LabTypes>) =>
 const COUNTER_ROW: BoardFocus['rows'][number] = {
   engine: 'yjs',
   name: 'An entry for each node',
-  explains: { kept: 'Each of you only changes your own entry. The score is their sum, here in Yjs.' },
+  explains: { kept: 'Each of you only changes your own entry. The score is their sum.' },
 };
 
 export default {

@@ -82,4 +82,4 @@ const SOURCE = {
 export const concept = ({ messages }: LabTypes['settings']): Concept =>
   messages === 'come twice'
     ? { name: 'an idempotent merge', more: 'doing it twice is the same as doing it once', ...SOURCE }
-    : { name: 'a lost update', more: 'a grow-only counter, the simplest CRDT, loses none', ...SOURCE };
+    : { name: 'a lost update', more: 'a CRDT, a data type whose copies merge by themselves, loses none', ...SOURCE };

@@ -1,5 +1,6 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { messagesBetween } from '../../lab-kit/story.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import type { LabTypes } from './ticket-shop.ts';
 
 /** A buyer who got no reply, and therefore bought again. */
@@ -56,7 +57,7 @@ export const concept = ({ remembers }: LabTypes['settings']): Concept =>
 const READ = {
   read: 'Reliable messaging',
   href: 'https://en.wikipedia.org/wiki/Reliable_messaging',
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  source: ddiaChapter(8),
 };
 
 export const labels: Labels<LabTypes> = { buy: ({ attempt }) => (attempt > 1 ? 'buy, again' : 'buy') };

@@ -1,4 +1,5 @@
 import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import type { LabTypes } from './heartbeats.ts';
 
 /** Seconds from the crash until this node declared the sender dead; null while it has not noticed. */
@@ -65,7 +66,7 @@ export const concept = (): Concept => ({
   name: 'a failure detector',
   read: 'Failure detector',
   href: 'https://en.wikipedia.org/wiki/Failure_detector',
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  source: ddiaChapter(8),
 });
 
 export const labels: Labels<LabTypes> = { beat: 'heartbeat' };

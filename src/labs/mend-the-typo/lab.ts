@@ -51,13 +51,13 @@ export default {
   question: (settings) =>
     isTypo(settings)
       ? {
-          setup: `The board says ‘${TYPO}’. You’re all cut off from each other, and each of you adds the missing l. Then a CRDT merges your boards, and keeps every edit.`,
+          setup: `The board says ‘${TYPO}’. You’re all cut off from each other, and each of you adds the missing l. Then your boards merge as a CRDT: a data type that keeps every edit.`,
           question: 'What does the board say then?',
           answers: [TYPO, MENDED, right(TOO_MANY)],
         }
       : {
           setup:
-            'You’re all cut off from each other. Each of you adds two words to the top of a list: first ‘apples’, say, and then ‘red’ above it. Then CRDTs merge your lists, and keep every word.',
+            'You’re all cut off from each other. Each of you adds two words to the top of a list: first ‘apples’, say, and then ‘red’ above it. Then your lists merge as CRDTs: data types that keep every edit.',
           question: 'Do your two words still stand together?',
           answers: [TOGETHER.always, right(TOGETHER.depends), TOGETHER.never],
         },

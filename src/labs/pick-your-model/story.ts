@@ -1,5 +1,6 @@
 import type { Concept, Story, StoryBuilder } from '../../lab-kit/lab.ts';
 import { PROMISES } from '../../lab-kit/system-models.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import type { LabTypes } from './trials.ts';
 
 /** Only used if every run went well. Otherwise, the story of a run that went wrong is shown in its place. */
@@ -11,5 +12,5 @@ export const concept = (): Concept => ({
   more: 'it’s what you assume about delays and failures',
   read: 'Safety and liveness properties',
   href: 'https://en.wikipedia.org/wiki/Safety_and_liveness_properties',
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  source: ddiaChapter(8),
 });

@@ -37,7 +37,7 @@ export default {
   settings: { apart: oneOf('Who is cut off', ['a third of you', 'everybody'], 'a third of you') },
   variants: { 'You’re all cut off from each other': { apart: 'everybody' } },
   question: ({ apart }) => ({
-    setup: `One seat is left, and you all want it. Your phone only books it if its own board says that it’s free. ${apart === 'everybody' ? 'You’re all cut off from each other' : 'A third of you are cut off'} for a moment. Then a CRDT merges the boards, and they all agree.`,
+    setup: `One seat is left, and you all want it. Your phone only books it if its own board says that it’s free. ${apart === 'everybody' ? 'You’re all cut off from each other' : 'A third of you are cut off'} for a moment. Then the boards merge, keep every edit, and all agree.`,
     question: 'How many of you have booked the seat?',
     answers: [ANSWERS.nobody, ANSWERS.one, right(ANSWERS.several)],
   }),
@@ -45,7 +45,7 @@ export default {
   choices: { book: { label: () => 'Book the seat', classmate: () => true } },
   script: () => [
     ...boardScript<LabTypes>('The class is split. Book the seat', 'You’re connected again, and the boards merge'),
-    { label: 'Raft answers those who had to wait', until: haveAnswers },
+    { label: 'Raft, which asks a majority first, answers those who had to wait', until: haveAnswers },
   ],
   role: ({ id, reported: { seatsLeft = 1, gotFromBoard, owner } }) => {
     const answer = (isYours: boolean) => (isYours ? 'The seat is yours.' : 'Sold out.');
@@ -53,7 +53,7 @@ export default {
       title: 'A passenger',
       text:
         gotFromBoard === undefined
-          ? `Seats left on your board: ${seatsLeft}\nOne tap books in two ways: on your board, and through the class’s Raft.`
+          ? `Seats left on your board: ${seatsLeft}\nOne tap books in two ways: on your board, and through Raft, which asks a majority first.`
           : `Your board: ${answer(gotFromBoard)}\nRaft: ${owner === undefined ? 'No answer yet.' : answer(owner === id)}`,
     };
   },

@@ -54,12 +54,12 @@ export default {
   question: (settings) =>
     isSong(settings)
       ? {
-          setup: `${SONG} is the last song of your playlist. You’re all cut off from each other, and each of you moves it up. Then Yjs, a popular CRDT library, merges your lists.`,
+          setup: `${SONG} is the last song of your playlist. You’re all cut off from each other, and each of you moves it up. Then Yjs, a popular library for shared editing, merges your lists.`,
           question: `How often will ${SONG} play?`,
           answers: [SONG_ANSWERS.never, SONG_ANSWERS.once, right(SONG_ANSWERS.often)],
         }
       : {
-          setup: `${ROOT} has two folders, Photos and Trips. The class is split. One side moves Photos into Trips, and the other moves Trips into Photos. Then Yjs, a popular CRDT library, merges both moves.`,
+          setup: `${ROOT} has two folders, Photos and Trips. The class is split. One side moves Photos into Trips, and the other moves Trips into Photos. Then Yjs, a popular library for shared editing, merges both moves.`,
           question: 'Where are the two folders then?',
           answers: [FOLDER_ANSWERS.home, FOLDER_ANSWERS.nested, right(FOLDER_ANSWERS.gone)],
         },

@@ -49,7 +49,7 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart 
 
 export const concept = (): Concept => ({
   name: 'conflict resolution',
-  more: 'CRDTs can do it without losing edits',
+  more: 'CRDTs, data types whose copies merge by themselves, do it without losing edits',
   read: 'Kleppmann et al., Local-first Software, 2019',
   href: 'https://www.inkandswitch.com/local-first/',
 });

@@ -1,4 +1,5 @@
 import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import { AHEAD_MS, sideOf, type LabTypes } from './notebook.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
@@ -71,7 +72,7 @@ export const concept = ({ merge }: LabTypes['settings']): Concept =>
       name: 'last write wins',
       read: 'Eventual consistency',
       href: 'https://en.wikipedia.org/wiki/Eventual_consistency',
-      source: 'Kleppmann, Designing Data-Intensive Applications, chapter 5',
+      source: ddiaChapter(5),
     },
     'keep both': {
       name: 'keeping siblings',

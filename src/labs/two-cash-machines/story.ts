@@ -1,5 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
 import type { Concept, Report, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import { ACCOUNT, WANTED, type LabTypes } from './account.ts';
 
 /** Two machines that spent the same money, or a customer that both turned down although some was left. */
@@ -70,7 +71,7 @@ export const concept = ({ limit }: LabTypes['settings']): Concept => ({
   ...(limit > 0 && { more: 'a limit for each machine is called escrow' }),
   read: 'CAP theorem',
   href: 'https://en.wikipedia.org/wiki/CAP_theorem',
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
+  source: ddiaChapter(9),
 });
 
 export const labels: Labels<LabTypes> = {

@@ -1,4 +1,5 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import type { LabTypes } from './member.ts';
 
 /** How long there have been two leaders when the picture says so. */
@@ -102,7 +103,7 @@ export const concept = ({ by, breaks, asks }: LabTypes['settings']): Concept => 
       more: 'a term number gives the old leader away',
       read: 'Kleppmann, How to do distributed locking, 2016',
       href: 'https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html',
-      source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+      source: ddiaChapter(8),
     };
   if (by === 'a majority' && asks === 'what’s in the log' && breaks === 'the class')
     return {

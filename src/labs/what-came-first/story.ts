@@ -92,6 +92,7 @@ export const concept = (): Concept => ({
   more: 'logical clocks avoid it, because they count events instead of seconds',
   read: 'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978',
   href: 'https://lamport.azurewebsites.net/pubs/time-clocks.pdf',
+  source: 'Fidge, 1988, and Mattern, 1989, for vector clocks',
 });
 
 export const labels: Labels<LabTypes> = {

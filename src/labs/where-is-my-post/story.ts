@@ -176,24 +176,24 @@ function replicasDiagram(
   });
 }
 
-const DYNAMO = {
-  read: 'DeCandia et al., Dynamo, section 4.5, 2007',
+const dynamoSection = (section: string) => ({
+  read: `DeCandia et al., Dynamo, section ${section}, 2007`,
   href: 'https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf',
-};
+});
 
 export const concept = ({ reloads }: LabTypes['settings']): Concept =>
   ({
     'ask any': {
       name: 'a stale read',
       more: 'asking enough to be sure is called a quorum',
-      ...DYNAMO,
+      ...dynamoSection('4.5'),
     },
     'ask the same': {
       name: 'monotonic reads',
       read: 'Consistency models, by Jepsen',
       href: 'https://jepsen.io/consistency/models/monotonic-reads',
     },
-    repair: { name: 'read repair', ...DYNAMO },
+    repair: { name: 'read repair', ...dynamoSection('5') },
   })[reloads];
 
 export const labels: Labels<LabTypes> = {

@@ -8,6 +8,7 @@ import {
   bodyOf,
 } from '../../lab-kit/lab.ts';
 import { messagesBetween } from '../../lab-kit/story.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import { SET_BACK_MS, type LabTypes } from './clocks.ts';
 import { minutesAndSeconds } from '../../lab-kit/label.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
@@ -130,7 +131,7 @@ const CONCEPTS: { readonly [measures in LabTypes['settings']['measures']]: Conce
 
 export const concept = ({ measures }: LabTypes['settings']): Concept => ({
   ...CONCEPTS[measures],
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  source: ddiaChapter(8),
 });
 
 export const labels: Labels<LabTypes> = {
