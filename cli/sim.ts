@@ -4,7 +4,7 @@ import { inspect, parseArgs } from 'node:util';
 import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure, type Simulation } from '#src/scenarios/campaign.ts';
 import { LABS, labNamed } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
-import { proveLab, showLab } from '#src/simulator/rounds/lab-proof.ts';
+import { proveLab, showLab, CLASS_SIZES, MIN_POINT_SHARE, missesOf } from '#src/simulator/rounds/lab-proof.ts';
 import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { recordingOf } from '#src/simulator/rounds/recording.ts';
@@ -23,6 +23,8 @@ Exit code 0 if all is well, 1 if something failed, 2 for wrong options.
 
   --puzzles             looks for the fewest moves that solve each puzzle, or only the
                         puzzle NAME, and compares them with its solution
+  --points              counts the classes of 7 and of 28, with people's habits, whose own
+                        round shows the right answer and why: for each lab, or only NAME
   --list                lists all scenarios and labs
   --faults 0,3          only these of the seed's faults
   --history FILE        saves what the clients of the first seed did,
@@ -54,6 +56,7 @@ export async function sim(args: string[]): Promise<number> {
       history: { type: 'string' },
       recording: { type: 'string' },
       puzzles: { type: 'boolean', default: false },
+      points: { type: 'boolean', default: false },
       list: { type: 'boolean', default: false },
       help: { type: 'boolean', short: 'h', default: false },
     },
@@ -67,6 +70,7 @@ export async function sim(args: string[]): Promise<number> {
     return 0;
   }
   if (values.puzzles) return solvePuzzles(values.scenario);
+  if (values.points) return countPoints(values);
   const file = values['scenario-file'];
   const lab = LABS.find(({ name }) => name === values.scenario);
   if (lab && file === undefined) return prove(lab, values);
@@ -147,6 +151,32 @@ async function prove(
   const failed = unplayed + problems.length + measures.filter(({ isOff }) => isOff).length;
   console.log(`seeds ${seeds} failed ${failed} hash ${hash}`);
   return failed === 0 ? 0 : 1;
+}
+
+/** Prints a table with a line for each lab and class size. Some labs are known to miss the bar, so that's no failure. */
+async function countPoints(values: {
+  readonly scenario?: string;
+  readonly nodes?: string;
+  readonly seed: string;
+  readonly seeds: string;
+}): Promise<number> {
+  const labs = LABS.filter(({ name }) => name === (values.scenario ?? name));
+  if (labs.length === 0) throw new UsageError(`There are only these labs: ${LABS.map(({ name }) => name).join(', ')}`);
+  const sizes = values.nodes === undefined ? CLASS_SIZES : [wholeNumber('nodes', values.nodes, 4, MAX_NODES)];
+  const firstSeed = wholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
+  const seeds = wholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
+  const width = Math.max(...labs.map(({ name }) => name.length));
+  for (const { name, load } of labs)
+    for (const nodes of sizes) {
+      const misses = missesOf((await load()).default, { nodes, firstSeed, seeds });
+      const made = seeds - misses.length;
+      const instead = [...new Set(misses.map(({ saw }) => saw))].map(
+        (text) => `; ${misses.filter(({ saw }) => saw === text).length} saw ${text}`,
+      );
+      const verdict = made < MIN_POINT_SHARE * seeds ? '  LOW' : '';
+      console.log(`${name.padEnd(width)}  ${made} of ${seeds} classes of ${nodes}${verdict}${instead.join('')}`);
+    }
+  return 0;
 }
 
 /** @param only the name of a puzzle. If left out, all */

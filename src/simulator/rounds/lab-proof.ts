@@ -10,6 +10,12 @@ import {
 import { measuredForTheory, type Measured } from '../../lab-kit/measure.ts';
 import { storySchema } from '../../room/lesson/story.ts';
 import { naturalLog } from '../../network/distribution.ts';
+import type { Action } from '../../lab-kit/action.ts';
+import { canMakeItsPoint } from '../../lab-kit/director.ts';
+import { examplesFirst, teamsOf } from '../../lab-kit/endings.ts';
+import { groupSizes, teamSize } from '../../lab-kit/round.ts';
+import { DEFAULT_CHOICES, isFullMesh } from '../../room/choices.ts';
+import type { Ending } from '../../room/lesson/lesson.ts';
 import { type Conditions, type PlayedRound, playRound, SURPRISES } from './lab-round.ts';
 import { TraceHash } from '../trace-hash.ts';
 
@@ -85,8 +91,7 @@ export function proveLab(lab: AnyLab, options: ProofOptions) {
 export function showLab(lab: AnyLab, { nodes, firstSeed, seeds }: ProofOptions): readonly Shown[] {
   return Object.entries({ 'As it is': {}, ...lab.variants }).map(([round, some]) => {
     const settings = { ...startingSettings(lab), ...some };
-    const { answers } = lab.question(settings, nodes);
-    const right = answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));
+    const right = rightAnswersOf(lab, settings, nodes);
     const played = Array.from({ length: seeds }, (_, i) =>
       playRound(lab, settings, firstSeed + i, { ...CALM, nodes, tellsStory: true }),
     );
@@ -103,6 +108,72 @@ export function showLab(lab: AnyLab, { nodes, firstSeed, seeds }: ProofOptions):
 }
 
 const CALM = { notesLost: 0 };
+
+const rightAnswersOf = (lab: AnyLab, settings: object, size: number): readonly string[] =>
+  lab.question(settings, size).answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));
+
+/** What a class sees first when its round is over. */
+export interface ClassEnding extends Pick<Ending, 'outcome' | 'result' | 'story'> {
+  readonly isRight: boolean;
+}
+
+/** In turn: everybody stays, one student leaves, and one reloads. */
+const ABSENCES = [null, 'leave', 'leave and return'] as const;
+
+/**
+ * Plays a round as a room of people would: they have habits, a large class plays in teams, and a round that has lost
+ * somebody that it needs starts over. Null if the round never ended.
+ */
+export function playClass(lab: AnyLab, settings: object, nodes: number, seed: number): ClassEnding | null {
+  const play = (here: number, actions: readonly Action[]) => {
+    const inTeams = !isFullMesh(here, DEFAULT_CHOICES);
+    const played = playRound(lab, settings, seed, {
+      ...CALM,
+      nodes: here,
+      inTeams,
+      actions,
+      withHabits: true,
+      tellsStory: true,
+    });
+    return { ...played, size: inTeams && !lab.groups ? teamSize(here) : here };
+  };
+  const does = ABSENCES[seed % ABSENCES.length];
+  const lastSize = groupSizes(lab, settings, nodes, isFullMesh(nodes, DEFAULT_CHOICES) ? nodes : teamSize(nodes)).at(
+    -1,
+  );
+  const place = Math.floor(seed / ABSENCES.length) % (lastSize ?? 1);
+  const first = play(nodes, does ? [{ does, place }] : []);
+  const startsOver = !canMakeItsPoint(lab, first.cast, first.groups);
+  const { cast, groups, stuckAt, storyOf, size } = startsOver ? play(does === 'leave' ? nodes - 1 : nodes, []) : first;
+  if (stuckAt !== null || groups.length === 0) return null;
+  const endings = teamsOf(lab, groups as Groups<AnyLabTypes>).map((team) => ({
+    team,
+    outcome: lab.outcome(team, settings),
+    story: storyOf(team),
+  }));
+  const { team, outcome, story } = examplesFirst(lab, cast, endings, (ending) => ending.team)[0]!;
+  const isRight = rightAnswersOf(lab, settings, size).includes(outcome);
+  return { outcome, story, result: lab.result(team, settings), isRight };
+}
+
+/** The class sizes in which every lab should make its point: a seminar, and a class that plays in teams. */
+export const CLASS_SIZES = [7, 28] as const;
+
+/** The share of classes that should see a lab's point in their own round. */
+export const MIN_POINT_SHARE = 0.95;
+
+/**
+ * With a lab's default settings: the classes that didn't see the answer marked right together with a story, and what
+ * they saw instead.
+ */
+export function missesOf(lab: AnyLab, { nodes, firstSeed, seeds }: ProofOptions) {
+  return Array.from({ length: seeds }, (_, i) => firstSeed + i).flatMap((seed) => {
+    const ending = playClass(lab, startingSettings(lab), nodes, seed);
+    if (ending === null) return { seed, saw: 'no end' };
+    if (!ending.isRight) return { seed, saw: `‘${ending.outcome}’` };
+    return typeof ending.story === 'object' && ending.story !== null ? [] : { seed, saw: ending.story ?? 'no story' };
+  });
+}
 
 export interface Outcomes {
   readonly rounds: number;

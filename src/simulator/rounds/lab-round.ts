@@ -78,6 +78,13 @@ const BRIEF = { slowness: 1.5, runs: 20 };
 /** How long a student takes to press a button. 'Late' is longer than most protocols wait for a reply. */
 const PACES_MS = { 'at once': 100, late: 8_000 };
 
+/** Of five students with habits, three choose within a few seconds, one is late, and one never chooses. */
+const HABITS = ['prompt', 'prompt', 'prompt', 'late', 'never'] as const;
+const PROMPT_MS = { min: 500, max: 3_000 };
+
+/** A teacher waits this long for a student who never chooses, and then lets the node decide. */
+const TEACHER_WAITS_MS: Milliseconds = 20_000;
+
 /** Long enough for a student who hesitates, and for what follows from that choice. */
 const PLAY_ON_MS: Milliseconds = 12_000;
 
@@ -94,6 +101,8 @@ export interface Conditions extends SteeringOptions {
   /** The players' names, group by group. Players without one get a name from the simulator. */
   readonly names?: readonly string[];
   readonly inTeams?: boolean;
+  /** Students press any button that their page offers, some late and some never. `actions` come first. */
+  readonly withHabits?: boolean;
   /** The share of reports that are lost, and of those that arrive twice. */
   readonly notesLost: number;
   /** The class has begun another round just before, and the teacher has aborted it. */
@@ -124,6 +133,10 @@ export interface PlayedRound {
   readonly stuckAt: string | null;
   /** Null without `tellsStory`. A text says why the round has no story. */
   readonly story: StoryView | string | null;
+  /** The story of only some groups, such as one team. */
+  readonly storyOf: (groups: readonly Group<AnyLabTypes>[]) => StoryView | string | null;
+  /** The groups as they began the round. */
+  readonly cast: Round['groups'];
   /** The lab's messages, in the order in which they left. */
   readonly messages: readonly SentMessage[];
   /** Each question that a student was asked, once. */
@@ -152,6 +165,7 @@ class SimulatedLesson {
   private readonly random: Random;
   private readonly reportDraws: RandomByLabel;
   private readonly roomStates: RandomByLabel;
+  private readonly choiceDraws: RandomByLabel;
   private readonly steering: Steering;
   private readonly slowness = new Map<string, Milliseconds>();
   private readonly hash = new TraceHash();
@@ -178,6 +192,7 @@ class SimulatedLesson {
     this.random = new Random(`${lab.name} ${JSON.stringify(settings)} ${seed}`);
     this.reportDraws = new RandomByLabel(this.random.fork('telling'));
     this.roomStates = new RandomByLabel(this.random.fork('documents'));
+    this.choiceDraws = new RandomByLabel(this.random.fork('choices'));
     const delays = new RandomByLabel(this.random.fork('delays'));
     this.steering = new Steering(lab, conditions, new RandomByLabel(this.random.fork('luck')));
     this.cluster = new Cluster<LabNode>({
@@ -232,6 +247,8 @@ class SimulatedLesson {
       hash: this.hash.hex,
       stuckAt,
       story,
+      storyOf: (some) => this.story(some, messages),
+      cast: this.round!.groups,
       messages,
       questions: [...this.questions.values()],
       players: this.round!.groups.flat(),
@@ -423,7 +440,16 @@ class SimulatedLesson {
     const action = this.conditions.actions
       ?.filter(isChoice)
       .find((each) => each.place === place && each.question === question && isAmong(from, each.choice));
-    return action && { choice: action.choice, afterMs: PACES_MS[action.pace] };
+    if (action) return { choice: action.choice, afterMs: PACES_MS[action.pace] };
+    return this.conditions.withHabits ? this.decideByHabit(place, from) : undefined;
+  }
+
+  private decideByHabit(place: number, from: readonly Json[]): Decision {
+    const habit = anyOf(HABITS, this.random.fork(`habit ${place}`).next);
+    if (habit === 'never') return { choice: null, afterMs: TEACHER_WAITS_MS };
+    const random = () => this.choiceDraws.next(`${place}`);
+    const promptMs = PROMPT_MS.min + (PROMPT_MS.max - PROMPT_MS.min) * random();
+    return { choice: anyOf(from, random), afterMs: habit === 'late' ? PACES_MS.late : promptMs };
   }
 
   /** Each node gets the room's state a moment later, at its own time. */

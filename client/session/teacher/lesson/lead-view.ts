@@ -13,7 +13,7 @@ import { brokenProperties } from '#src/lab-kit/property.ts';
 import { measured } from '#src/lab-kit/measure.ts';
 import type { RoundState } from '#src/lab-kit/round.ts';
 import { answersOf, countsOf, type Settings, valueText, variantOf } from '#src/lesson/question.ts';
-import type { Ending, Lesson, Measurement } from '#src/room/lesson/lesson.ts';
+import type { Lesson, Measurement } from '#src/room/lesson/lesson.ts';
 import { MAX_LESSON_TEXT } from '#src/room/lesson/lesson-schema.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import { shortened } from '#src/trace/describe-event.ts';
@@ -187,14 +187,6 @@ export function resultOf(
     measures: measurementsOf(lab, lesson, groups),
     own: Object.fromEntries(own),
   };
-}
-
-/** Sorts the teams' endings: the most common outcome first and, among those, the longest story. */
-export function typicalFirst(endings: readonly Ending[]): readonly Ending[] {
-  const sameOutcomeCount = (one: Ending) => endings.filter(({ outcome }) => outcome === one.outcome).length;
-  const storyLength = ({ story }: Ending) =>
-    story === null ? 0 : typeof story === 'string' ? 1 : 1 + story.moments.length;
-  return endings.toSorted((a, b) => sameOutcomeCount(b) - sameOutcomeCount(a) || storyLength(b) - storyLength(a));
 }
 
 function measurementsOf(

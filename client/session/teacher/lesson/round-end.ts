@@ -1,12 +1,13 @@
 import * as v from 'valibot';
-import { canMakeItsPoint, hasFinished, scriptOf } from '#src/lab-kit/director.ts';
+import { hasFinished, scriptOf } from '#src/lab-kit/director.ts';
 import type { AnyLabTypes, Group, Groups } from '#src/lab-kit/lab.ts';
 import { type TracedRound, storyOf } from '#src/lab-kit/story.ts';
 import type { RoundOutcome } from '#src/lesson/state.ts';
 import { lessonStorySchema } from '#src/room/lesson/lesson-schema.ts';
 import type { Ending, Lesson } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
-import { resultOf, typicalFirst } from './lead-view.ts';
+import { examplesFirst, teamsOf } from '#src/lab-kit/endings.ts';
+import { resultOf } from './lead-view.ts';
 
 /** What the teacher's page knows about a round at the moment when it ends. */
 export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' | 'nameOf'> {
@@ -46,25 +47,16 @@ export async function endRound(round: EndedRound): Promise<RoundEnd> {
   if (!hasGroups(counted))
     return { shown: { ...unfinished, endings: [], measures: [], own: {}, isDisturbed: true }, typical: [] };
 
-  // Pairs and the like belong together, but each large group is a class of its own.
-  const teams: readonly Groups<AnyLabTypes>[] = lab.groups ? [counted] : counted.map((group) => [group]);
+  const teams = teamsOf(lab, counted);
   const teamEndings: Ending[] = [];
   for (const team of teams) {
     const { outcome, result, broken } = resultOf(lab, lesson, team, isEarly);
     teamEndings.push({ team: teamOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
   }
   const others = lab.groups ? [] : groups.filter((group) => !counted.includes(group));
-  // A team that has lost somebody that it needed is no example for the class.
-  const isExample = ({ team }: Ending) =>
-    canMakeItsPoint(
-      lab,
-      lesson.groups,
-      teams.find(([first]) => teamOf(first) === team)!,
-    );
-  const [examples, spoilt] = [teamEndings.filter(isExample), teamEndings.filter((ending) => !isExample(ending))];
+  const groupsOf = ({ team }: Ending) => teams.find(([first]) => teamOf(first) === team)!;
   const endings = [
-    ...typicalFirst(examples),
-    ...typicalFirst(spoilt),
+    ...examplesFirst(lab, lesson.groups, teamEndings, groupsOf),
     ...others.map((group) => ({ team: teamOf(group), ...unfinished })),
   ];
   const { team: typical, ...ending } = endings[0]!;
