@@ -54,7 +54,9 @@ export const hasFinished = (lab: AnyLab, settings: object, step: number, group: 
  */
 export function canMakeItsPoint(lab: AnyLab, cast: Lesson['groups'], left: readonly Group<AnyLabTypes>[]): boolean {
   if (lab.groups) return cast.every(({ length }) => left.some((group) => group.length === length));
-  return left.some((group) => !lab.needsEverybody || isComplete(group));
+  const hasEverybody = (group: Group<AnyLabTypes>) =>
+    isComplete(group) && !group.some((self) => lab.hasDroppedOut?.(self));
+  return left.some((group) => !lab.needsEverybody || hasEverybody(group));
 }
 
 export const linksOf = (lab: AnyLab, groups: readonly Group<AnyLabTypes>[], settings: object): readonly LinkRule[] =>

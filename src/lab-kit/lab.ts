@@ -484,6 +484,8 @@ export interface Lab<T extends LabTypes> {
    * The lab must still have a result without them, because a round doesn't start over for ever.
    */
   readonly needsEverybody?: true;
+  /** With `needsEverybody`: a node that is still here, but has lost its part in the round, such as its place in a queue. */
+  readonly hasDroppedOut?: (self: PlayerView<T>) => boolean;
   /** One secret for each node of the group. It must depend on `random`, or anyone could work it out. */
   readonly secrets?: (
     group: readonly NodeId[],

@@ -17,7 +17,7 @@ const messages = messagesOf({
 const reports = { votes: v.boolean(), commits: v.boolean() };
 
 export type LabTypes = {
-  settings: { keepsDisk: boolean; givesUp: number };
+  settings: { keepsDisk: boolean; givesUp: number; mayVoteNo: boolean };
   choices: { begin: true; vote: boolean; giveUp: true };
   persisted: { yes: boolean; commit: boolean };
   reported: Reported<typeof reports>;
@@ -28,7 +28,7 @@ type Host = LabHost<LabTypes>;
 /** The coordinator tells one node at a time, slowly enough for a class to follow. */
 const EACH_MS: Milliseconds = 2_000;
 
-/** A node whose student hasn't voted by then votes no. */
+/** A node whose student hasn't voted by then votes no, if it may. */
 const VOTE_WITHIN_MS: Milliseconds = 60_000;
 
 /** How long a node waits for the outcome before its student may back out. */
@@ -91,7 +91,7 @@ function coordinator(host: Host): Player<LabTypes> {
 }
 
 function participant(host: Host): Player<LabTypes> {
-  const { persisted, group } = host;
+  const { persisted, group, settings } = host;
   let withdrawBallot = () => {};
 
   const end = (commit: boolean) => {
@@ -131,9 +131,9 @@ function participant(host: Host): Player<LabTypes> {
       };
       // A coordinator that has restarted may ask again while the student still thinks. There is only one vote.
       withdrawBallot();
-      withdrawBallot = host.choose('vote', [true, false], vote, {
+      withdrawBallot = host.choose('vote', settings.mayVoteNo ? [true, false] : [true], vote, {
         withinMs: VOTE_WITHIN_MS,
-        otherwise: () => false,
+        otherwise: () => !settings.mayVoteNo,
       });
     },
   };

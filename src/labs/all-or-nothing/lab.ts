@@ -18,10 +18,13 @@ export default {
   settings: {
     keepsDisk: oneOf('The coordinator keeps its disk', [true, false], true),
     givesUp: oneOf('Simulated students who back out', [0, 0.05, 0.5], 0),
+    // A single ‘no’ ends the round before anybody is blocked, and most classes have somebody who tries it.
+    mayVoteNo: oneOf('You may vote no', [false, true], false),
   },
   variants: {
     'The coordinator loses its disk': { keepsDisk: false },
     'Some of you back out': { givesUp: 0.05 },
+    'You may vote no': { mayVoteNo: true },
   },
   question: () => ({
     setup: 'Everyone pays, or nobody does. You voted yes. Then the coordinator crashes before you hear the outcome.',
@@ -37,6 +40,9 @@ export default {
       classmate: (_from, random, { givesUp }) => (random() < givesUp ? true : undefined),
     },
   },
+  // If somebody leaves without a vote, the coordinator aborts, and nobody is blocked.
+  needsEverybody: true,
+
   script: ({ keepsDisk }) => [
     {
       label: 'The coordinator asks everyone, tells one of you to pay, and crashes',

@@ -9,13 +9,34 @@ const DOWN_MS = 2_500;
 /** Latency of a message: slow enough for a class to follow. */
 const LATENCY_MS = 200;
 
+/** A reply that takes this long arrives after the buyer's second request, and before its third. */
+const SLOW_REPLY_MS = 1_200;
+
+/**
+ * One class of seven in eight would happen to lose no reply. So the first buyer's link loses nothing and is slow instead,
+ * which makes it ask exactly twice. A smaller group has too few buyers to spare one.
+ */
+const hasSlowLink = ({ loss, falls }: LabTypes['settings'], size: number) => loss > 0 && !falls && size > 4;
+
+const isOnSlowLink = ({ place, group }: PlayerView<LabTypes>, settings: LabTypes['settings']) =>
+  place === 1 && hasSlowLink(settings, group.length);
+
+/** The mean over all buyers, if one of them may be on the slow link. */
+const meanOfBuyers = (settings: LabTypes['settings'], size: number, usual: number, onSlowLink: number) =>
+  hasSlowLink(settings, size) ? (onSlowLink + (size - 2) * usual) / (size - 1) : usual;
+
 const buyersOf = ([, ...buyers]: Group<LabTypes>) => buyers;
 const soldTo = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) => shop.reported.sold?.[place] ?? 0;
 const allSold = (all: Group<LabTypes>) => buyersOf(all).reduce((sum, buyer) => sum + soldTo(all, buyer), 0);
 
 /** What really happened to a first request that got no reply. */
-const fateOf = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) =>
-  shop.reported.first?.[place] ? 'answer lost' : 'request lost';
+function fateOf(all: Group<LabTypes>, buyer: PlayerView<LabTypes>, settings: LabTypes['settings']): Fate {
+  if (!hasFirstArrived(all, buyer)) return 'request lost';
+  return isOnSlowLink(buyer, settings) ? 'answer late' : 'answer lost';
+}
+
+const hasFirstArrived = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) =>
+  shop.reported.first?.[place] === true;
 
 const FATE_LABELS: { readonly [fate in Fate]: string } = {
   'request lost': 'My request was lost',
@@ -30,12 +51,14 @@ const times = (count = 0) => (count === 1 ? 'once' : `${count} times`);
 const answersFor = (buyers: number) => [`Fewer than ${buyers}`, `${buyers}`, `More than ${buyers}`];
 
 /** The index in `answersFor` of what most rounds show. */
-function likeliestAnswer({ loss, remembers, falls }: LabTypes['settings'], buyers: number): number {
+function likeliestAnswer(settings: LabTypes['settings'], buyers: number): number {
+  const { loss, remembers, falls } = settings;
   const hitsSomebody = (chance: number) => 1 - (1 - chance) ** buyers > 0.5;
   // With a crash, a buyer has one attempt before it, and one or two after it.
   const neverBuys = falls ? loss ** 2 : loss ** ATTEMPTS;
   // A lost reply makes a buyer buy twice.
-  if (!remembers && hitsSomebody(loss) && loss * (1 - loss) > neverBuys) return 2;
+  if (!remembers && (hitsSomebody(loss) || hasSlowLink(settings, buyers + 1)) && loss * (1 - loss) > neverBuys)
+    return 2;
   return hitsSomebody(neverBuys) ? 0 : 1;
 }
 
@@ -60,13 +83,20 @@ export default {
     const { loss, remembers, falls } = settings;
     const crash = ` The shop soon crashes, and is back after ${DOWN_MS / 1_000} seconds.`;
     return {
-      setup: `${size - 1} of you buy one ticket each. ${loss === 0 ? 'No messages' : `${100 * loss}% of messages`} get lost each way. After a second without a reply, you try again, up to ${ATTEMPTS - 1} times.${falls ? crash : ''}${remembers ? ' The shop recognises buyers who try again.' : ''}`,
+      setup: `${size - 1} of you buy one ticket each. ${loss === 0 ? 'No messages' : `${100 * loss}% of messages`} get lost each way${hasSlowLink(settings, size) ? ', and one link is slow' : ''}. After a second without a reply, you try again, up to ${ATTEMPTS - 1} times.${falls ? crash : ''}${remembers ? ' The shop recognises buyers who try again.' : ''}`,
       question: 'How many tickets will the shop probably sell?',
       answers: answersFor(size - 1).map((text, i) => (i === likeliestAnswer(settings, size - 1) ? right(text) : text)),
     };
   },
-  links: ([shop, ...buyers], { loss }) =>
-    buyers.flatMap(({ id }) => between(shop.id, id, { latencyMs: LATENCY_MS, loss })),
+  links: ([shop, ...buyers], settings) =>
+    buyers.flatMap((buyer) => {
+      const { id } = buyer;
+      if (!isOnSlowLink(buyer, settings)) return between(shop.id, id, { latencyMs: LATENCY_MS, loss: settings.loss });
+      return [
+        { from: id, to: shop.id, latencyMs: LATENCY_MS },
+        { from: shop.id, to: id, latencyMs: SLOW_REPLY_MS },
+      ];
+    }),
   choices: {
     fate: { label: (fate) => FATE_LABELS[fate], classmate: (_from, random) => anyOf(FATES, random) },
   },
@@ -111,7 +141,7 @@ export default {
     const { asked = 1, hasTicket, guess } = self.reported;
     const got = `You tried ${times(asked)} and got ${hasTicket ? 'a' : 'no'} ticket.`;
     const sold = ` The shop sold you ${soldTo(all, self)}.`;
-    const first = fateOf(all, self) === 'request lost' ? 'never arrived' : 'arrived, but no reply came';
+    const first = hasFirstArrived(all, self) ? 'arrived, but no reply came in time' : 'never arrived';
     const known = guess === 'nobody can know' ? 'You were right: nobody could know.' : 'You couldn’t have known that.';
     return asked === 1 ? got : `${got}${sold} Your first request ${first}. ${known}`;
   },
@@ -123,28 +153,30 @@ export default {
   measures: {
     sold: {
       label: 'Tickets sold per buyer',
-      theory: ({ loss, remembers, falls }) => {
+      theory: (settings, size) => {
+        const { loss, remembers, falls } = settings;
         if (falls) return null;
-        if (remembers) return 1 - loss ** ATTEMPTS;
+        if (remembers) return meanOfBuyers(settings, size, 1 - loss ** ATTEMPTS, 1);
         const answered = (1 - loss) ** 2;
-        return ((1 - loss) * (1 - (1 - answered) ** ATTEMPTS)) / answered;
+        return meanOfBuyers(settings, size, ((1 - loss) * (1 - (1 - answered) ** ATTEMPTS)) / answered, 2);
       },
       limits: () => ({ mayBeLower: true }),
       mean: (all) => buyersOf(all).map((buyer) => soldTo(all, buyer)),
     },
     got: {
       label: 'Buyers who got a ticket',
-      theory: ({ loss, falls }) => (falls ? null : 1 - (1 - (1 - loss) ** 2) ** ATTEMPTS),
+      theory: (settings, size) =>
+        settings.falls ? null : meanOfBuyers(settings, size, 1 - (1 - (1 - settings.loss) ** 2) ** ATTEMPTS, 1),
       limits: ({ loss, falls }) => (falls || loss > 0.3 ? {} : { minMean: 0.9 }),
       share: (all) => buyersOf(all).flatMap(({ reported }) => reported.hasTicket ?? []),
     },
     guessed: {
       label: 'Right guesses about the first request, simulated students included',
       theory: ({ falls }) => (falls ? null : 1 / FATES.length),
-      share: (all) =>
+      share: (all, settings) =>
         buyersOf(all).flatMap((buyer) => {
           const { guess } = buyer.reported;
-          return guess === undefined || guess === 'nobody can know' ? [] : guess === fateOf(all, buyer);
+          return guess === undefined || guess === 'nobody can know' ? [] : guess === fateOf(all, buyer, settings);
         }),
     },
   },

@@ -15,7 +15,9 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
     const reply = messages.find(({ cause }) => cause === sale);
     return [{ id, messages, sale, reply, retry, second }];
   });
-  const [simplest] = cases.sort((a, b) => a.messages.length - b.messages.length);
+  // A reply that was lost is easier to see than one that was late.
+  const isLate = ({ reply }: (typeof cases)[number]) => Number(reply?.arrivesAt !== null);
+  const [simplest] = cases.sort((a, b) => isLate(a) - isLate(b) || a.messages.length - b.messages.length);
   if (!simplest) return 'Nobody’s request reached the shop twice this time. Play it again.';
   const { id, messages, sale, reply, retry, second } = simplest;
   const name = past.nameOf(id);

@@ -1,13 +1,17 @@
 import type { NodeId } from '../../vocabulary.ts';
 import type { Concept, Story, StoryBuilder, Labels, Message, Report } from '../../lab-kit/lab.ts';
-import type { LabTypes } from './snapshot.ts';
+import { type LabTypes, CASH } from './snapshot.ts';
 
 const CUT_LABEL = 'when each was counted';
 
 const shows: NonNullable<Story<LabTypes>['shows']> = (_id, { counted }) => (counted === undefined ? null : 'counted');
 
 /** A euro that was counted twice, missed, or found on its way: whatever happened most. */
-export const story: StoryBuilder<LabTypes> = ([{ id: inspector }], past, { count }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (
+  [{ id: inspector, group, reported }],
+  past,
+  { count },
+): Story<LabTypes> | string => {
   const { messages, reports, nameOf } = past;
   const countOf = (id: NodeId) => reports.find((one) => one.id === id && one.reported.counted !== undefined);
   const cases = messages.flatMap((euro) => {
@@ -21,9 +25,11 @@ export const story: StoryBuilder<LabTypes> = ([{ id: inspector }], past, { count
     const spreadMs = Math.abs(payer.at - payee.at) + Math.abs(payer.at + payee.at - sentAt - arrivesAt);
     return isTwice || isLate ? [{ euro, arrivesAt, payer, payee, isTwice, spreadMs }] : [];
   });
-  const both = count === 'one by one' && bothWays(cases, inspector, nameOf);
+  // Two errors that cancel out only explain a sum that is right by luck.
+  const surplus = (reported.total ?? 0) - CASH * group.length;
+  const both = count === 'one by one' && surplus === 0 && bothWays(cases, inspector, nameOf);
   if (both) return both;
-  const isMostlyTwice = 2 * cases.filter(({ isTwice }) => isTwice).length > cases.length;
+  const isMostlyTwice = cases.some(({ isTwice }) => isTwice) && (surplus > 0 || cases.every(({ isTwice }) => isTwice));
   const [shown] = cases.filter(({ isTwice }) => isTwice === isMostlyTwice).sort((a, b) => a.spreadMs - b.spreadMs);
   if (!shown) return 'No euro was on its way while you were counted. Play it again.';
 

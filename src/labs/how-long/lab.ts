@@ -58,7 +58,8 @@ export default {
     {
       label: 'The node crashes',
       does: (room, [sender]) => room.crash(sender.id, DEAD_MS, { keepDisk: true }),
-      until: ([sender]) => sender.downAt !== null,
+      // An earlier reload of its page isn't this crash.
+      until: ([sender]) => sender.downAt !== null && sender.downAt >= (sender.at.isSteady ?? 0),
     },
     {
       label: 'Everyone notices, sooner or later',

@@ -75,6 +75,8 @@ export default {
     };
   },
   needsEverybody: true,
+  // The script only crashes nodes that serve the others.
+  hasDroppedOut: ({ reported }) => reported.cameBack === true && !reported.serves && !reported.hasHad,
   script: ({ about }) => {
     if (about === 'one lock')
       return [

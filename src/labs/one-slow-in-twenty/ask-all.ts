@@ -8,6 +8,8 @@ const reports = { asked: v.number(), waited: v.number(), slow: v.number() };
 
 export type LabTypes = {
   settings: { slow: number; copies: number };
+  /** Which of a node's replies are slow, counted from 0. */
+  secret: { slowReplies: readonly number[] };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -26,8 +28,8 @@ export const askAll: LabProtocol<LabTypes> = {
   messages,
   reports,
   create: (host) => {
-    const { slow, copies } = host.settings;
-    let [waited, slowly] = [0, 0];
+    const { copies } = host.settings;
+    let [waited, replies, slowly] = [0, 0, 0];
 
     /** Asks each node once for every copy. Only its first reply counts. */
     const ask = (time: number) => {
@@ -45,7 +47,7 @@ export const askAll: LabProtocol<LabTypes> = {
         if (host.self === host.group[0]) ask(1);
       },
       question(_from, _body, answer) {
-        const isSlow = host.random() < slow;
+        const isSlow = host.secret.slowReplies.includes(replies++);
         if (isSlow) host.report({ slow: ++slowly });
         host.after(isSlow ? SLOW_MS : 0, () => answer({}));
       },

@@ -1,4 +1,5 @@
 import { oneOf, right, textOf, type Group, type Lab, type Question } from '../../lab-kit/lab.ts';
+import { shuffled } from '../../runtime/shuffled.ts';
 import { askAll, TIMES, type LabTypes } from './ask-all.ts';
 import { concept, story, labels, percent, waits } from './story.ts';
 
@@ -27,6 +28,18 @@ export default {
   },
   variants: { 'Ask everyone twice, and use the faster reply': { copies: 2 } },
   question,
+
+  /** Slow replies are dealt like cards. With a die for each reply, a small class would often see too few or too many. */
+  secrets: (group, random, { slow, copies }) => {
+    const repliesEach = TIMES * copies;
+    const replies = group.slice(1).flatMap((id) => Array.from({ length: repliesEach }, (_, nth) => ({ id, nth })));
+    const dealt = shuffled(replies, random).slice(0, Math.floor(slow * replies.length + random()));
+    return group.map((id) => ({ slowReplies: dealt.flatMap((reply) => (reply.id === id ? reply.nth : [])) }));
+  },
+
+  // A request that waits for somebody who has left would count as slow.
+  needsEverybody: true,
+
   script: () => [
     {
       label: `One of you asks everyone, ${TIMES} times`,

@@ -38,6 +38,7 @@ export default {
     };
   },
   needsEverybody: true,
+  hasDroppedOut: ({ reported }) => reported.cameBack === true,
   script: ({ sleepS }) => [
     { label: 'Somebody gets the lock', until: (all) => all.some(({ reported }) => reported.token) },
     {

@@ -104,6 +104,10 @@ export default {
     'A load spike, and the server refuses calls': { load: 0.5, callers: 'ask again at once', refuses: true },
   },
   question,
+
+  // With fewer callers, the server is less busy than the question says.
+  needsEverybody: true,
+
   script: ({ callers }) => [
     ...(callers === 'wait'
       ? []

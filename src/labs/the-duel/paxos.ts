@@ -56,6 +56,9 @@ const COLOURS = [
 /** Paxos may go on for ever, but a lesson can't. */
 const END_MS: Milliseconds = 20_000;
 
+/** After this, a node chooses for its student, so that there's time left for a duel. */
+const CHOOSE_WITHIN_MS: Milliseconds = 8_000;
+
 /** The longest random wait before a refused proposer tries again. */
 const WHILE_MS: Milliseconds = 5_000;
 
@@ -107,6 +110,12 @@ function proposer(host: Host): Player<LabTypes> {
     stop = host.after(waitMs, () => propose(colour, highest));
   };
 
+  const colours = COLOURS[group.indexOf(self)]!;
+  const begin = (colour: string) => {
+    host.report({ wants: colour });
+    propose(colour, 0);
+  };
+
   return {
     start() {
       host.after(END_MS, () => {
@@ -114,11 +123,7 @@ function proposer(host: Host): Player<LabTypes> {
         host.report({ gaveUp: true });
       });
       if (persisted.colour !== undefined) propose(persisted.colour, persisted.ballot!);
-      else
-        host.choose('colour', COLOURS[group.indexOf(self)]!, (colour) => {
-          host.report({ wants: colour });
-          propose(colour, 0);
-        });
+      else host.choose('colour', colours, begin, { withinMs: CHOOSE_WITHIN_MS, otherwise: () => colours[0]! });
     },
   };
 }

@@ -15,7 +15,7 @@ const reports = {
   /** What its board says: the seats that are left, and the bookings that it knows. */
   seatsLeft: v.number(),
   sold: v.number(),
-  /** Whether its board gave it the seat. It's only reported if its student has asked. */
+  /** Whether its board gave it the seat. It's only reported once it has asked. */
   gotFromBoard: v.boolean(),
   /** The node that has the seat according to Raft, and how long that answer took. */
   owner: v.string(),
@@ -24,8 +24,7 @@ const reports = {
 
 export type LabTypes = {
   settings: { apart: 'a third of you' | 'everybody' };
-  /** Null if the student lets it pass. */
-  choices: { book: true | null };
+  choices: { book: true };
   persisted: { opening: string; hasAsked: boolean; hasAnswer: boolean; isDone: boolean };
   services: WithBoard & WithTree;
   reported: Reported<typeof reports>;
@@ -88,15 +87,15 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   const write = (): void => {
     if (persisted.hasAsked) return waitForRaft();
-    if (persisted.isDone) return;
-    const chosen = (wantsTo: true | null): void => {
-      if (!wantsTo) return finish();
+
+    const book = (): void => {
       host.persist({ hasAsked: true });
       bookOnBoard();
       count();
       waitForRaft();
     };
-    host.choose('book', [true], chosen, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
+    // Everybody wants the seat, so a node also books for a student who doesn't tap. Then both sides of a split do.
+    host.choose('book', [true], book, { withinMs: WRITE_WITHIN_MS, otherwise: () => true });
   };
 
   return playOnBoard(host, {

@@ -54,6 +54,9 @@ export const sideOf = (place: number, size: number) => (2 * place < size ? 0 : 1
 export const AHEAD_MS: Milliseconds = 5_000;
 const WRITE_WITHIN_MS: Milliseconds = 3_000;
 
+/** Longer than ‘begin’ takes to reach everybody. */
+const HEAD_START_MS: Milliseconds = 1_000;
+
 /** By then, the two sides can't hear each other any more. */
 const SPLIT_MS: Milliseconds = 2_000;
 
@@ -84,7 +87,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   /** Nodes only sync after they've written, so no writer has seen what another one wrote. */
   const begin = (): void => {
     host.report({ hasBegun: true });
-    host.after(SPLIT_MS + WRITE_WITHIN_MS * host.random(), () => {
+    // The fast clock writes first. Otherwise it might win because it really was the last.
+    const turnMs = secret.isAhead ? 0 : HEAD_START_MS + (WRITE_WITHIN_MS - HEAD_START_MS) * host.random();
+    host.after(SPLIT_MS + turnMs, () => {
       const mine = settings.merge === 'a CRDT' ? ` of ${self}` : '';
       write({ captain, [`paid${mine}`]: self, [`money${mine}`]: '1' });
       compare();

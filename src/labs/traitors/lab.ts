@@ -23,7 +23,7 @@ const isSplit = (group: Group<LabTypes>) => {
  */
 function splitShare({ signed, ties, lies }: LabTypes['settings']): number {
   if (signed) return 0;
-  if (ties === 'stay') return (2 / 3) * (lies === 'any' ? 1 / 2 : 1);
+  if (ties === 'stay') return { contrary: 1, none: 2 / 3, any: 1 / 3 }[lies];
   return (1 / 3) * (lies === 'any' ? 1 / 2 : 0);
 }
 
@@ -37,15 +37,15 @@ export default {
   settings: {
     signed: oneOf('Orders are signed', [false, true], false),
     ties: oneOf('In a tie', ['stay', 'obey'], 'stay'),
-    lies: oneOf('What simulated traitors say', ['any', 'contrary', 'none'], 'contrary'),
+    lies: oneOf('What traitors say', ['any', 'contrary', 'none'], 'contrary'),
     traitors: oneOf('Traitors in each group', [1, 2, 3, 4], 1),
   },
   variants: {
     'In a tie, obey the commander': { ties: 'obey' },
-    'Traitors lie at random': { lies: 'any' },
+    'Traitors say what they like': { lies: 'any' },
     'Traitors say nothing': { lies: 'none' },
     'Orders are signed': { signed: true },
-    'Signed, and traitors lie at random': { signed: true, lies: 'any' },
+    'Signed, and traitors say what they like': { signed: true, lies: 'any' },
     'Signed, and traitors say nothing': { signed: true, lies: 'none' },
     'Ten members, two traitors': { traitors: 2 },
     'Ten members, three traitors': { traitors: 3 },
@@ -75,11 +75,12 @@ export default {
     };
   },
   groups: ({ traitors }) => (traitors > 1 ? [LARGE_GROUP] : [3, 4]),
-  secrets: (group, random, { traitors }) => {
+  secrets: (group, random, { traitors, lies }) => {
     // With many traitors, the worst case is more interesting: the commander is one of them.
     const [commander, ...others] = group;
     const many = [commander!, ...shuffled(others, random)].slice(0, traitors);
-    const chosen = traitors > 1 ? many : [anyOf(group, random)];
+    // A commander who tells everybody the opposite has only given another order.
+    const chosen = traitors > 1 ? many : [anyOf(lies === 'contrary' ? others : group, random)];
     const loyal = group.filter((id) => !chosen.includes(id));
     const fooled = loyal.slice(0, loyal.length / 2);
     return group.map((id) => (chosen.includes(id) ? { isTraitor: true, fooled } : { isTraitor: false }));
@@ -90,7 +91,7 @@ export default {
     say: {
       label: ({ to, attack }, nameOf) => `Tell ${nameOf(to)}: ${word(attack)}`,
       classmate: (from, random, { lies }) =>
-        lies === 'none' ? undefined : lies === 'any' ? anyOf(from, random) : from[1],
+        lies === 'none' ? undefined : lies === 'any' ? anyOf(from, random) : from.at(-1),
     },
   },
   script: () => [

@@ -22,12 +22,15 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
   const heard = new Map<NodeId, boolean | null>();
   const signed = (attack: boolean) => (settings.signed ? host.sign(`${attack}`) : '');
 
+  /** Then the order is to attack, too: with a tie, everybody stays, so a lie about ‘stay’ would change nothing. */
+  const mustLie = settings.lies === 'contrary';
+
   /** Tells all other lieutenants: the truth if it's loyal. A traitor chooses what to tell each of them. */
   const say = (truth: boolean, signature?: string) => {
     for (const to of lieutenants.filter((id) => id !== self)) {
       const send = (attack: boolean) =>
         host.send(to, 'order', { attack, signature: signature ?? signed(attack), path: [] });
-      const lies = [truth, !truth].map((attack) => ({ to, attack }));
+      const lies = (mustLie ? [!truth] : [truth, !truth]).map((attack) => ({ to, attack }));
       if (secret.isTraitor) host.choose('say', lies, ({ attack }) => send(attack));
       else send(truth);
     }
@@ -60,7 +63,7 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (self === commander) {
-        host.choose('order', [true, false], (attack) => {
+        host.choose('order', mustLie ? [true] : [true, false], (attack) => {
           host.report({ attacks: attack });
           say(attack);
         });

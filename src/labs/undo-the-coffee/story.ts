@@ -1,4 +1,5 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import type { Concept, Story, StoryBuilder, Labels, Message } from '../../lab-kit/lab.ts';
+import type { Milliseconds } from '../../vocabulary.ts';
 import type { LabTypes } from './saga.ts';
 
 const PARTS = ['the front desk', 'the barista', 'the till', 'the courier'];
@@ -9,21 +10,59 @@ const STEPS = [
   { done: 'delivered', refused: 'not delivered', undone: 'not delivered' },
 ];
 
+/** Messages are retried. One that arrived and one that was lost are enough. */
+const isFirstOfItsKind = (each: Message<LabTypes>, messages: readonly Message<LabTypes>[]) =>
+  messages.find(
+    ({ type, from, to, arrivesAt }) =>
+      type === each.type && from === each.from && to === each.to && (arrivesAt === null) === (each.arrivesAt === null),
+  ) === each;
+
 /** Shows what a customer could see halfway, and how the order ended. */
 export const story: StoryBuilder<LabTypes> = (
   team,
   { messages, reports, nameOf },
   { undoing },
 ): Story<LabTypes> | string => {
-  const [, barista, till, courier] = team.map(({ id }) => id);
+  const [desk, barista, till, courier] = team.map(({ id }) => id);
   const firstOf = (id: string | undefined, state: string) =>
     reports.find((one) => one.id === id && one.reported.state === state);
   const made = firstOf(barista, 'done');
   const [paid, delivered] = [firstOf(till, 'done'), firstOf(courier, 'done')];
   const [refused, undone] = [firstOf(till, 'refused'), firstOf(barista, 'undone')];
   const [second, third] = paid ? [paid, delivered] : [refused, undone];
-  if (!made || !second || !third) return 'The order ended before anybody could pay. Play it again.';
 
+  const picture = (lookedAt: Milliseconds): Omit<Story<LabTypes>, 'moments'> => ({
+    who: team.map(({ id }, i) => [id, PARTS[i]!]),
+    messages: messages.filter((each) => /^(un)?do$/.test(each.type) && isFirstOfItsKind(each, messages)),
+    cut: { says: 'a customer looks', at: team.map(({ id }) => [id, lookedAt]) },
+    shows: (id, { state }) => {
+      const step = STEPS[team.findIndex((one) => one.id === id)];
+      return Object.entries(step ?? {}).find(([name]) => name === state)?.[1] ?? null;
+    },
+  });
+  if (!made || !second || !third) {
+    // The barista or the courier has refused, or the till has done so before the script.
+    const failed = reports.find(({ reported }) => reported.state === 'refused');
+    const [taken, cancelled] = [firstOf(desk, 'done'), firstOf(desk, 'undone')];
+    if (!failed || !taken || !cancelled) return 'The round ended before the order did. Play it again.';
+    const done = made ?? taken;
+    return {
+      ...picture((done.at + failed.at) / 2),
+      moments: [
+        [
+          done.id,
+          done.at,
+          `Each step counts at once. ${made ? 'The coffee was made, but not delivered' : 'The order was taken, but there was no coffee'}: half an order.`,
+        ],
+        [
+          failed.id,
+          failed.at,
+          `${nameOf(failed.id)}, ${PARTS[team.findIndex(({ id }) => id === failed.id)]}, couldn’t do the next step.`,
+        ],
+        [cancelled.id, cancelled.at, 'So every earlier step was undone, and the order was cancelled.'],
+      ],
+    };
+  }
   const hasCrashed = team[1].downAt !== null;
   const [cashier, maker] = [till!, barista!].map(nameOf);
   const undoes = {
@@ -31,22 +70,8 @@ export const story: StoryBuilder<LabTypes> = (
     'comes twice': '. It’s told twice to undo the coffee, but pours it away once.',
     'fails at first': '. Undoing the coffee fails once, then works.',
   }[undoing];
-  const isFirst = (each: (typeof messages)[number]) =>
-    messages.find(
-      ({ type, from, to, arrivesAt }) =>
-        type === each.type &&
-        from === each.from &&
-        to === each.to &&
-        (arrivesAt === null) === (each.arrivesAt === null),
-    ) === each;
   return {
-    who: team.map(({ id }, i) => [id, PARTS[i]!]),
-    messages: messages.filter((each) => /^(un)?do$/.test(each.type) && isFirst(each)),
-    cut: { says: 'a customer looks', at: team.map(({ id }) => [id, (made.at + second.at) / 2]) },
-    shows: (id, { state }) => {
-      const step = STEPS[team.findIndex((one) => one.id === id)];
-      return Object.entries(step ?? {}).find(([name]) => name === state)?.[1] ?? null;
-    },
+    ...picture((made.at + second.at) / 2),
     moments: [
       [
         made.id,

@@ -30,8 +30,12 @@ const reports = {
 export type LabTypes = {
   /** How far any clock can be from the true time. Everyone knows this. */
   settings: { errorMs: Milliseconds };
-  /** How fast this clock is, as a share of `errorMs`. It's negative if the clock is slow. Nobody knows it. */
-  secret: { off: number };
+  secret: {
+    /** How fast this clock is, as a share of `errorMs`. It's negative if the clock is slow. Nobody knows it. */
+    off: number;
+    /** This writer isn't offered the longest wait. */
+    isInAHurry?: true;
+  };
   /** How long to wait after writing, as a multiple of `errorMs`. */
   choices: { wait: number };
   persisted: { wait: number; write: Write };
@@ -99,8 +103,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       host.report({ wait });
       onChoice();
     };
-    const otherwise = () => anyOf(WAITS, () => host.random());
-    host.choose('wait', WAITS, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise });
+    const waits = secret.isInAHurry ? WAITS.slice(0, -1) : WAITS;
+    const otherwise = () => anyOf(waits, () => host.random());
+    host.choose('wait', waits, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise });
   };
 
   return {

@@ -18,6 +18,16 @@ const WAITED: { readonly [wait: number]: string } = {
 /** All writers but the first: each has compared its time with that of the write before. */
 const laterWriters = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.isLater !== undefined);
 
+/**
+ * Random clocks often happen to agree. So the first writer is in a hurry and has a very fast clock, and the second one
+ * has a very slow clock. A smaller group would have no random pairs left to measure.
+ */
+const hasWorstCase = (size: number) => size > 4;
+
+/** The writers whose own clock and whose predecessor's clock are both random, as theory assumes. */
+const randomWriters = (all: Group<LabTypes>) =>
+  laterWriters(all).filter((writer) => !hasWorstCase(writer.group.length) || all.indexOf(writer) > 2);
+
 /** How far the fastest clock is from the slowest. */
 function apartMs(all: Group<LabTypes>, { errorMs }: LabTypes['settings']): Milliseconds {
   const offs = all.map(({ secret }) => secret.off);
@@ -32,7 +42,7 @@ const overtaken = (wait: number, label: string): Measure<LabTypes> => ({
   label,
   theory: ({ errorMs }) => Math.max(0, 2 - wait - HAND_OVER_MS / errorMs) ** 2 / 8,
   limits: () => ({}),
-  share: (all) => laterWriters(all).flatMap(({ reported }) => (reported.waited === wait ? [!reported.isLater] : [])),
+  share: (all) => randomWriters(all).flatMap(({ reported }) => (reported.waited === wait ? [!reported.isLater] : [])),
 });
 
 export default {
@@ -46,7 +56,12 @@ export default {
     question: 'How long must you wait after writing, so that no later write gets an earlier time?',
     answers: ['Not at all', seconds(errorMs), right(seconds(2 * errorMs)), 'No wait is enough'],
   }),
-  secrets: (group, random) => group.map(() => ({ off: 2 * random() - 1 })),
+  secrets: (group, random) =>
+    group.map((_id, place) => {
+      if (place > 1 || !hasWorstCase(group.length)) return { off: 2 * random() - 1 };
+      const nearlyAll = 1 - random() / 10;
+      return place === 0 ? { off: nearlyAll, isInAHurry: true } : { off: -nearlyAll };
+    }),
   choices: {
     wait: {
       label: (wait) =>

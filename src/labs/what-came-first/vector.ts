@@ -1,4 +1,4 @@
-/** A vector clock: for each node, how many of its events are known. A node that isn't in it has 0. */
+/** A vector clock (Fidge, 1988; Mattern, 1989): for each node, how many of its events are known. A node that isn't in it has 0. */
 export type Vector = { readonly [node: string]: number };
 
 export type Order = 'before' | 'after' | 'nobody can say';

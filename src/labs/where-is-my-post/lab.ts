@@ -60,7 +60,10 @@ const missedBy = (count: number): Measure<LabTypes> => ({
   theory: (settings, size) => {
     const [has, of] = [firstHoldersIn(settings, size), replicasIn(size)];
     if (count > of) return null;
-    return settings.reloads === 'repair' ? repaired(has, of).missed : RELOADS * chanceToMiss(count, has, of);
+    if (settings.reloads === 'repair') return repaired(has, of).missed;
+    const chance = chanceToMiss(count, has, of);
+    // If reloads ask at random, the first one misses the post whenever it can.
+    return settings.reloads === 'ask any' ? Number(chance > 0) + (RELOADS - 1) * chance : RELOADS * chance;
   },
   limits: () => ({}),
   mean: (all) => authorsOf(all).flatMap((one) => (one.reported.count === count ? missesOf(one) : [])),

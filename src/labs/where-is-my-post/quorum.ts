@@ -65,7 +65,19 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
 
   const post = (count: number): void => {
     host.report({ count });
-    host.callWithRetry(some(settings.has), 'write', {}, () => reload(some(count)));
+    const asked = some(count);
+    // The worst case comes first: the post is slowest to reach those that the first reload asks.
+    const unasked = shuffled(replicas, random).filter((id) => !asked.includes(id));
+    const holders = settings.reloads === 'ask any' ? [...unasked, ...asked].slice(0, settings.has) : some(settings.has);
+    host.callWithRetry(holders, 'write', {}, () => reload(asked));
+  };
+
+  /** So that a class tries both sides of the limit, one node asks as many as lack the post, and another asks one more. */
+  const countsToChoose = (): readonly number[] => {
+    const place = host.group.indexOf(host.self);
+    const lacking = replicas.length - settings.has;
+    const isGiven = settings.reloads === 'ask any' && lacking > 0 && place < 2;
+    return isGiven ? [lacking + place] : replicas.map((_id, i) => i + 1);
   };
 
   const reload = (asked: readonly NodeId[]): void => {
@@ -85,7 +97,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     start() {
       host.report({ keeps: [] });
       if (settings.reloads === 'repair') return post(REPAIR_ASKS);
-      const counts = replicas.map((_id, i) => i + 1);
+      const counts = countsToChoose();
       const otherwise = () => anyOf(counts, random);
       host.choose('count', counts, post, { withinMs: CHOOSE_WITHIN_MS, otherwise });
     },

@@ -1,6 +1,6 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Concept, Group, Message, Past, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
-import { replicasOf, type LabTypes } from './quorum.ts';
+import { replicasOf, type LabTypes, RELOADS } from './quorum.ts';
 import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
 
@@ -90,8 +90,11 @@ export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: way }):
     const scene = SCENES[way]({ name: nameOf(id), reloads, of, lacked, nameOf });
     const [post, shown] = [writes[0], scene[0]?.[0]];
     if (!post || !shown) return [];
-    // The best example comes soon, and asks few.
-    const rank = reloads.indexOf(shown) + shown.messages.length;
+    // The best example comes soon. If it's a miss, it has asked as many as a miss can, and otherwise few.
+    const rank =
+      shown.had.length === 0
+        ? reloads.indexOf(shown) - RELOADS * shown.lacked.length
+        : reloads.indexOf(shown) + shown.messages.length;
     return [
       {
         id,

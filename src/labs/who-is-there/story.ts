@@ -12,17 +12,22 @@ export const story: StoryBuilder<LabTypes> = (
   const beats = messages.filter(({ type }) => type === 'beat');
   // The heartbeat that told the leader how many had declared it dead.
   const news = quit?.cause ?? undefined;
-  const deaf = against.find(({ id }) => id === news?.from) ?? against[0];
+  // Students may say what they like, so the example is one that really heard nothing.
+  const unheard = others.filter(({ reported }) => reported.isSilent);
+  const sure = unheard.filter(({ reported }) => reported.isDead);
+  const deaf = sure.find(({ id }) => id === news?.from) ?? sure[0] ?? unheard[0];
   const lost = beats.filter(({ from, to, arrivesAt }) => from === leader.id && to === deaf?.id && arrivesAt === null);
   if (!deaf || !lost[0]) return 'Everybody heard the leader this time. Play it again.';
 
   const [name, one, teller] = [nameOf(leader.id), nameOf(deaf.id), nameOf(news?.from ?? deaf.id)];
-  const more = against.length - 1;
+  const verdict = deaf.reported.isDead
+    ? `${one} heard nothing, and declared ${name} dead.`
+    : `${one} heard nothing, but still said that ${name} was alive.`;
   const last = Math.max(...others.map(({ at }) => at.isDead ?? 0));
   const ends =
     cut === 'both ways'
       ? `${teller} could still reach ${name} and passed on the decision, so ${name} stepped down.`
-      : `${name} noticed nothing, until ${teller} passed on what the majority had decided. Then ${name} had to step down.`;
+      : `${name} still heard everybody, and noticed nothing, until ${teller} passed on the vote. Then it had to step down.`;
   return {
     who: [...new Set([deaf.id, leader.id, news?.from ?? leader.id])],
     messages: [...lost, ...(news ? [news] : [])],
@@ -31,13 +36,15 @@ export const story: StoryBuilder<LabTypes> = (
       return isDead === undefined ? null : `says: ${name} is ${isDead ? 'dead' : 'alive'}`;
     },
     moments: [
-      [leader.id, lost[0].sentAt, `Every second, ${name} said ‘I’m here’. ${one} couldn’t hear it.`],
-      [
-        deaf.id,
-        deaf.at.isDead!,
-        `${one} heard nothing and declared ${name} dead. ${more === 0 ? 'Nobody else did.' : `So did ${more} ${more === 1 ? 'other' : 'others'}.`}`,
-      ],
-      quit ? [leader.id, quit.at, ends] : [leader.id, last, `That was no majority, so ${name} stayed the leader.`],
+      [leader.id, lost[0].sentAt, `Every second, ${name}, the leader, said ‘I’m here’. ${one} couldn’t hear it.`],
+      [deaf.id, deaf.at.isDead!, `${verdict} In all, ${against.length} of ${others.length} said ‘dead’.`],
+      quit
+        ? [leader.id, quit.at, ends]
+        : [
+            leader.id,
+            last,
+            `${cut === 'one way' ? `${name} still heard everybody, and noticed nothing. ` : ''}Without a majority against it, ${name} stayed the leader.`,
+          ],
     ],
   };
 };

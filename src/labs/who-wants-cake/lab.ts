@@ -63,6 +63,9 @@ export default {
     cake: { label: () => ME, classmate: anyOf },
     cleaner: { label: (id, nameOf) => `${nameOf(id)} cleans up`, classmate: anyOf },
   },
+  // In a small class, a single ‘Me!’ may be all that there is to see.
+  needsEverybody: true,
+
   script: () => [
     { label: 'Somebody asks about cake', until: ([first]) => first.reported.knows === true },
     {

@@ -71,7 +71,7 @@ describe('every lab, from the question to the result', () => {
     await replay.getByRole('group', { name: 'The mesh as it was' }).waitFor();
     await replay.close();
     await page.getByRole('button', { name: /^Raft, bounded, stop\..*Not played yet/ }).click();
-    await page.getByText(/^Raft\. Messages always arrive in time/).waitFor();
+    await page.getByText(/^Raft is a way to elect a leader by majority\. Messages always arrive in time/).waitFor();
   });
 
   test('a teacher’s page that is reloaded in the middle brings its classmates back, and goes on', async () => {

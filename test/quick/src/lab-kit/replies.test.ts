@@ -14,7 +14,7 @@ test.each([
   const room = new RankedClass<LabNode>({ nodes: 4, protocols: (node) => node.add(definitionOf(lab)) });
   const team = [COORDINATOR, BEN, CLEO];
   const group = team.map((rank) => room.id(rank));
-  const part = { number: 1, group, gone: [], secret: {}, settings: startingSettings(lab) };
+  const part = { number: 1, group, gone: [], secret: {}, settings: { ...startingSettings(lab), mayVoteNo: true } };
   for (const rank of team) room.step(rank, (node) => node.use(part));
   room.step(COORDINATOR, (node) => node.choose('begin', true));
   room.runFor(200);

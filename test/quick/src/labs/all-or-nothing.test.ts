@@ -27,7 +27,7 @@ class Transaction {
       trace: (event) => this.#notes?.add(event),
     });
     const ids = this.#cluster.members.map(({ id }) => id);
-    this.#round = newRound(lab, 1, startingSettings(lab), [ids], () => 0);
+    this.#round = newRound(lab, 1, { ...startingSettings(lab), mayVoteNo: true }, [ids], () => 0);
     this.#notes = new RoundState(lab, this.#round);
     this.#cluster.linkAll();
     this.#announce();

@@ -38,15 +38,17 @@ test.each([
 });
 
 test('WHATIF-8 the simulated round has the class’s outcome, or says that it hasn’t', () => {
+  // With the default settings, nearly every round has the same outcome.
+  const played = { ...PLAYED, settings: { ...PLAYED.settings, falls: true, loss: 0.1 } };
   const outcomes = [0, 1, 2, 3, 4, 5, 6, 7].map(
-    (seed) => whatIf(didItArrive, { settings: PLAYED.settings, nodes: NAMES.length, seed, changes: [] }).outcome,
+    (seed) => whatIf(didItArrive, { settings: played.settings, nodes: NAMES.length, seed, changes: [] }).outcome,
   );
   expect(new Set(outcomes).size).toBeGreaterThan(1);
   for (const outcome of new Set(outcomes)) {
-    expect(roundToChange(didItArrive, { ...PLAYED, outcome })!.hasOtherOutcome).toBe(false);
-    expect(storyOf({ ...PLAYED, outcome }).outcome).toBe(outcome);
+    expect(roundToChange(didItArrive, { ...played, outcome })!.hasOtherOutcome).toBe(false);
+    expect(storyOf({ ...played, outcome }).outcome).toBe(outcome);
   }
-  expect(roundToChange(didItArrive, { ...PLAYED, outcome: 'A million' })!.hasOtherOutcome).toBe(true);
+  expect(roundToChange(didItArrive, { ...played, outcome: 'A million' })!.hasOtherOutcome).toBe(true);
 });
 
 test('WHATIF-8 a class that is too large or too small, or has unknown settings, still gets a round', () => {

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { LABS } from '#src/course/contents.ts';
+import { CLASS_SIZES, MIN_POINT_SHARE, missesOf } from '#src/simulator/rounds/lab-proof.ts';
+
+/** `npm run sim -- --points` prints the same numbers as a table, with 100 classes for every lab. */
+
+const CLASSES = 100;
+
+/** A class of 28 takes seconds in these labs, so fewer are played. The bar stays the same share. */
+const HEAVY = new Set([
+  'count-the-goals',
+  'eight-fallacies',
+  'one-lock-for-all',
+  'one-story',
+  'pick-your-model',
+  'sleeping-holder',
+  'slow-server',
+  'the-last-seat',
+  'the-shared-board',
+]);
+const HEAVY_CLASSES = 20;
+
+/** Labs that can't reach the bar, and the share that they must reach instead. `src/labs/README.md` says why. */
+const EXCEPTIONS: { readonly [lab: string]: number } = { rumours: 0.65 };
+
+const TIMEOUT_MS = 900_000;
+
+test.each(LABS.flatMap((lab) => CLASS_SIZES.map((nodes) => ({ ...lab, nodes }))))(
+  'LAB-25 classes of $nodes with people’s habits see the point of $name in their own round',
+  async ({ name, load, nodes }) => {
+    const seeds = HEAVY.has(name) ? HEAVY_CLASSES : CLASSES;
+    const misses = missesOf((await load()).default, { nodes, firstSeed: 1, seeds });
+    const share = (seeds - misses.length) / seeds;
+    expect(share, JSON.stringify(misses)).toBeGreaterThanOrEqual(EXCEPTIONS[name] ?? MIN_POINT_SHARE);
+  },
+  TIMEOUT_MS,
+);
