@@ -1,4 +1,5 @@
 import type { LinkRule, Rule } from '../network/link-rule.ts';
+import type { Diagram } from '../room/lesson/diagram.ts';
 import type { AnyLabTypes, Group, LabTypes, Past, PlayerView, Report, Step, Story } from './lab.ts';
 
 /** What the descriptions of all labs on the shared board have in common. It reads the `boardReports` of `board-round.ts`. */
@@ -48,19 +49,21 @@ export const boardScript = <T extends LabTypes>(
   { label: merging, until: haveMerged },
 ];
 
-export interface Collision<T extends LabTypes> extends Pick<Story<T>, 'shows' | 'diagram'> {
+export interface Collision<T extends LabTypes> extends Pick<Story<T>, 'shows'> {
   /** Two nodes whose edits collided. */
   readonly writers: readonly [PlayerView<T>, PlayerView<T>];
   /** Whether a report shows that its node has made that edit. */
   readonly hasWritten: (report: Report<T>) => boolean;
   /** A sentence for the earlier edit, one for the later edit, and one for the merge. It gets the writers' names. */
   readonly says: (first: string, second: string) => readonly [string, string, string];
+  /** The picture of the cause. It gets the earlier writer first, so its moments are 0, 1, and 2 for the merge. */
+  readonly draws: (first: PlayerView<T>, second: PlayerView<T>) => Diagram;
 }
 
 /** The story of every merge: one writes, another writes without having seen that, and their boards meet. */
 export function collisionStory<T extends LabTypes>(
   { reports, nameOf }: Past<T>,
-  { writers, hasWritten, says, ...picture }: Collision<T>,
+  { writers, hasWritten, says, draws, ...picture }: Collision<T>,
 ): Story<T> | string {
   const [first, second] = writers
     .flatMap(({ id }) => reports.find((report) => report.id === id && hasWritten(report)) ?? [])
@@ -70,8 +73,10 @@ export function collisionStory<T extends LabTypes>(
   const markOf = ({ reported }: Report<AnyLabTypes>): unknown => reported['has'];
   const merged = later.find((report) => markOf(report) === markOf(later.at(-1)!))!;
   const [wrote, collided, met] = says(nameOf(first.id), nameOf(second.id));
+  const [earlier, latter] = writers[0].id === first.id ? writers : [writers[1], writers[0]];
   return {
     ...picture,
+    diagram: draws(earlier, latter),
     who: [first.id, second.id],
     messages: [],
     moments: [

@@ -15,6 +15,12 @@ export const withBar = (item: HoldingsItem, amount: number, largest: number): Ho
   bar: Math.min(1, Math.max(0, amount / largest)) || 0,
 });
 
+/** The same part of a diagram, but it only appears with this moment of the story. */
+export const shownAt = <Part extends object>(moment: number, part: Part): Part & { moment: number } => ({
+  ...part,
+  moment,
+});
+
 /** A row in which each cell is one item, a list of them, or empty. */
 export const row = (name: string, ...cells: (HoldingsItem | HoldingsItem[] | null)[]) => ({
   name,

@@ -416,7 +416,7 @@ export interface UsedServices<T extends LabTypes> {
   readonly simulator?: {
     /** The simulated class whose story is told instead of the round's. Null if none is worth watching. */
     readonly runToShow: (group: Group<T>) => { readonly label: string; readonly number: number } | null;
-    /** A diagram of what all runs together have shown. Pages show it as the diagram of the story. */
+    /** A diagram of what all runs together have shown. Pages show it beside that of the story. */
     readonly summary: (group: Group<T>, settings: T['settings']) => Diagram;
   };
 }

@@ -18,8 +18,10 @@ export const story: StoryBuilder<LabTypes> = (
     return 'Nobody had to wait for the coordinator this time. Play it again.';
 
   const [name, firstPayer] = [nameOf(coordinator), nameOf(paid.id)];
-  const backedOut = late.find(({ at, reported }) => !reported.commits && at < upAt);
-  const waiting = late.find(({ id }) => id !== backedOut?.id) ?? last;
+  // Somebody may also back out before the crash, while others are slow to vote.
+  const backedOut = ends.findLast(({ at, reported }) => reported.votes && !reported.commits && at < upAt);
+  const waiting = late.find(({ id }) => id !== backedOut?.id && id !== paid.id) ?? last;
+  const hasTold = paid.at <= downAt;
   return {
     who: [[coordinator, 'the coordinator'], ...new Set([paid.id, backedOut?.id ?? waiting.id, waiting.id, last.id])],
     messages: messages.filter(({ type }) => type === 'prepare-answer' || type === 'outcome-answer'),
@@ -32,13 +34,13 @@ export const story: StoryBuilder<LabTypes> = (
       [
         coordinator,
         downAt,
-        `All ${others.length} promised to pay. ${name} told only ${firstPayer} to do it, then crashed.`,
+        `All ${others.length} promised to pay. ${name}, the coordinator, ${hasTold ? `told only ${firstPayer} to do it` : 'decided that they must'}, then crashed.`,
       ],
       backedOut
         ? [
             backedOut.id,
             backedOut.at,
-            `${nameOf(backedOut.id)} is tired of waiting and backs out. But ${firstPayer} has paid.`,
+            `${nameOf(backedOut.id)} has promised to pay, but is tired of waiting, and backs out.${paid.at < backedOut.at ? ` ${firstPayer} has already paid.` : ''}`,
           ]
         : [
             waiting.id,

@@ -1,7 +1,7 @@
 import type { Concept, Report, Story, StoryBuilder, Labels, PlayerView } from '../../lab-kit/lab.ts';
 import { PRICE, type LabTypes } from './clerk.ts';
-import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
-import type { Diagram } from '../../room/lesson/diagram.ts';
+import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
+import { type Diagram, type HoldingsItem, WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 
 export const heardBy = ({ heard = [] }: Report<LabTypes>['reported']) => heard;
@@ -38,11 +38,17 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
     const says = each.price
       ? `${name} tells ${customer} that ${each.ware} costs €${each.price}${isOld(each) ? `. By now, it’s €${newest}` : ', which is right'}.`
       : `${name} refuses to tell ${customer} what ${each.ware} costs${each.ware === 'bread' ? ', though that never changed' : ''}.`;
-    return { at: report.at, says, messages: [answer?.cause ?? [], answer ?? []].flat() };
+    return { at: report.at, clerk: each.clerk, says, messages: [answer?.cause ?? [], answer ?? []].flat() };
   });
   const [does, doesOther] = [one, other].map(({ reported }) =>
     reported.policy === 'refuse' ? 'refuses to answer' : 'uses its own list',
   );
+  const times = [cut.at, ...answers.map(({ at }) => at)].sort((a, b) => a - b);
+  /** A clerk's answers appear when the customer first hears from it. */
+  const momentOf = ({ place }: PlayerView<LabTypes>) => {
+    const heard = answers.find(({ clerk }) => clerk === place);
+    return heard ? times.indexOf(heard.at) : WITH_VERDICT;
+  };
   return {
     who: [
       [one.id, 'a clerk'],
@@ -50,7 +56,7 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
       [other.id, 'a clerk'],
     ],
     messages: answers.flatMap((each) => each.messages),
-    diagram: pricesDiagram([one, other], newest, nameOf),
+    diagram: pricesDiagram([one, other], newest, nameOf, times.indexOf(cut.at), momentOf),
     shows: (id, reported) => {
       const { ware = 'cake', price } =
         id === best.id ? (heardBy(reported).at(-1) ?? {}) : { price: reported.policy === 'refuse' ? 0 : reported.cake };
@@ -60,7 +66,7 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
       [
         cut.id,
         cut.at,
-        `The line is cut. ${nameOf(one.id)} ${does}, ${does === doesOther ? `and so does ${nameOf(other.id)}` : `${nameOf(other.id)} ${doesOther}`}.`,
+        `The line between two clerks is cut. ${nameOf(one.id)} ${does}, ${does === doesOther ? `and so does ${nameOf(other.id)}` : `${nameOf(other.id)} ${doesOther}`}.`,
       ],
       ...answers.map(({ at, says }) => [best.id, at, says] as const),
     ],
@@ -72,24 +78,31 @@ function pricesDiagram(
   clerks: readonly PlayerView<LabTypes>[],
   newest: number,
   nameOf: (id: NodeId) => string,
+  cutMoment: number,
+  momentOf: (clerk: PlayerView<LabTypes>) => number,
 ): Diagram {
   const answering = clerks.filter(({ reported }) => reported.policy !== 'refuse');
   const isOutOfDate = answering.some(({ reported }) => (reported.cake ?? PRICE) < newest);
   const rows = clerks.map((clerk) => {
     const { cake = PRICE } = clerk.reported;
-    if (!answering.includes(clerk))
-      return row(`${nameOf(clerk.id)} refuses to answer`, missing('no answer'), missing('no answer'));
+    const rowOf = (does: string, ...items: HoldingsItem[]) =>
+      row(`${nameOf(clerk.id)} ${does}`, ...items.map((item) => shownAt(momentOf(clerk), item)));
+    if (!answering.includes(clerk)) return rowOf('refuses to answer', missing('no answer'), missing('no answer'));
     const saysOfCake = cake < newest ? wrong(`€${cake}: out of date`) : marked(`€${cake}: right`);
-    return row(`${nameOf(clerk.id)} answers from its own list`, saysOfCake, marked(`€${PRICE}: right`));
+    return rowOf('answers from its own list', saysOfCake, marked(`€${PRICE}: right`));
   });
   const verdict = isOutOfDate
-    ? 'The new price couldn’t cross the cut line. A clerk can’t know what has changed, so it either risks an old price, or helps nobody.'
+    ? 'A clerk that is cut off can’t know what has changed. It either risks an old price, or helps nobody.'
     : 'A clerk that is cut off can’t know whether a price has changed. If it refuses, it’s never wrong, and helps nobody.';
   return holdings({
     title: '',
     columns: ['What does cake cost?', 'What does bread cost?'],
     rows: [
-      row('The true price', plain(`€${newest}${newest > PRICE ? ', just raised' : ''}`), plain(`€${PRICE}, as always`)),
+      row(
+        'The true price',
+        shownAt(cutMoment, plain(`€${newest}${newest > PRICE ? ', just raised' : ''}`)),
+        shownAt(cutMoment, plain(`€${PRICE}, as always`)),
+      ),
       ...rows,
     ],
     verdict,

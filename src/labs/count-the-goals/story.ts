@@ -1,6 +1,7 @@
 import { collisionStory } from '../../lab-kit/board-lab.ts';
-import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { holdings, marked, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import type { Concept, Group, Past, Story, StoryBuilder } from '../../lab-kit/lab.ts';
+import { type HoldingsItem, WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import type { LabTypes } from './goals.ts';
 
 export const story: StoryBuilder<LabTypes> = (all, past, { messages }): Story<LabTypes> | string =>
@@ -18,15 +19,39 @@ function overwritten(all: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes
     .sort((a, b) => Number(a.score === 1) - Number(b.score === 1) || a.score - b.score);
   if (!pair) return 'No two of you wrote the same score. Play it again, and tap at the same time.';
   const { score, writers } = pair;
+  const { taps = 0, overwritten: end = 0, counter = 0 } = all[0].reported;
   return collisionStory(past, {
     writers,
     hasWritten: ({ reported }) => reported.wrote?.includes(score) === true,
     shows: (_id, { wrote }) => (wrote ? `wrote ${wrote.at(-1)}` : null),
     says: (first, second) => [
       `${first} read the score ${score - 1}, added a goal, and wrote ${score}.`,
-      `${second} still had ${score - 1}, too, added a goal, and also wrote ${score}.`,
-      `So two goals only raised the score by 1. In the end, it was ${all[0].reported.overwritten ?? 0}.`,
+      `That hadn’t reached ${second} yet. So ${second} also read ${score - 1}, and also wrote ${score}.`,
+      `One write replaced the other, so two goals only raised the score by 1.`,
     ],
+    draws: (first, second) => {
+      const tapOf = ({ id }: typeof first, moment: number, read: HoldingsItem) =>
+        row(
+          `${past.nameOf(id)} taps`,
+          [shownAt(moment, read), shownAt(moment, plain(`writes ${score}`))],
+          shownAt(WITH_VERDICT, plain(`${past.nameOf(id)}’s entry: +1`)),
+        );
+      return holdings({
+        title: '',
+        columns: ['One shared number', 'An entry for each node'],
+        rows: [
+          tapOf(first, 0, plain(`reads ${score - 1}`)),
+          tapOf(second, 1, wrong(`still reads ${score - 1}`)),
+          row('Both taps', shownAt(2, wrong('add only 1')), shownAt(WITH_VERDICT, marked('add 2'))),
+          row(
+            `All ${taps} taps`,
+            shownAt(WITH_VERDICT, wrong(`make ${end}`)),
+            shownAt(WITH_VERDICT, marked(`make ${counter}`)),
+          ),
+        ],
+        verdict: 'If two read the same score, one goal is overwritten. With an entry each, nobody overwrites anybody.',
+      });
+    },
   });
 }
 
@@ -64,9 +89,9 @@ function repeated(all: Group<LabTypes>, { reports, messages, nameOf }: Past<LabT
       rows: phones.map((phone) =>
         row(
           `${nameOf(phone.id)}’s phone`,
-          plain(`${taps}`),
-          judged(phone.reported.added),
-          judged(phone.reported.entries),
+          shownAt(0, plain(`${taps}`)),
+          shownAt(1, judged(phone.reported.added)),
+          shownAt(2, judged(phone.reported.entries)),
         ),
       ),
       verdict: 'Adding twice counts twice. Taking the higher number twice changes nothing.',

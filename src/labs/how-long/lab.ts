@@ -85,7 +85,7 @@ export default {
     if (after.length === 0) return `The class raised ${alarms}, and nobody detected the crash.`;
     const best = bestOf(all);
     const claim = best ? `This time, ${timeoutOf(best)} was quick and right` : 'No timeout was both quick and right';
-    return `${claim}. The class raised ${alarms}, and needed up to ${after.at(-1)!.toFixed(1)} seconds to detect the crash.`;
+    return `${claim}. You raised ${alarms}, and took up to ${after.at(-1)!.toFixed(1)} seconds to notice the crash.`;
   },
   outcome: ([all]) => {
     const best = bestOf(all);

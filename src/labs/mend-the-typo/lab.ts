@@ -2,9 +2,8 @@ import { ALL_APART, boardScript, countText, whileWriting } from '../../lab-kit/b
 import { anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
 import { eventually } from '../../lab-kit/property.ts';
 import { mending, pairOf, TYPO, type LabTypes } from './mending.ts';
-import { concept, story } from './story.ts';
+import { concept, story, MENDED } from './story.ts';
 
-const MENDED = 'Hello';
 const TOO_MANY = 'Helllo, or worse';
 const TOGETHER = { always: 'Yes, in every CRDT', depends: 'Only in some CRDTs', never: 'No, in none' };
 
@@ -79,7 +78,7 @@ export default {
     const { edits = 0, kept = TYPO, latest = TYPO, pairs = 0, torn = 0, tornInFugue = 0 } = reported;
     if (edits === 0) return 'Nobody changed anything.';
     if (isTypo(settings))
-      return `The CRDT kept ${edits === 1 ? 'your edit' : `all ${edits} edits`}, and wrote ‘${kept}’. ‘Last write wins’ wrote ‘${latest}’.`;
+      return `${edits} of you mended ‘${TYPO}’. Keeping every edit wrote ‘${kept}’. ‘Last write wins’ wrote ‘${latest}’.`;
     if (pairs === 0) return 'Nobody added both words.';
     return `Automerge kept every word, but tore ${torn} of ${countText(pairs, 'pair')} apart. Fugue tore ${tornInFugue || 'none'} apart.`;
   },

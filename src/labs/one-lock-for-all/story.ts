@@ -1,4 +1,14 @@
-import type { Concept, Group, Past, Story, StoryBuilder } from '../../lab-kit/lab.ts';
+import {
+  type Concept,
+  type Group,
+  type Past,
+  type Story,
+  type StoryBuilder,
+  type Report,
+  sumOf,
+} from '../../lab-kit/lab.ts';
+import { holdings, marked, missing, plain, row, withBar, wrong, shownAt } from '../../lab-kit/holdings.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { LabTypes } from './queue.ts';
 
 type Settings = LabTypes['settings'];
@@ -7,10 +17,11 @@ const SOMEBODY_LEFT = 'Somebody who was next in line has left the class. Play it
 
 /** Shows which nodes are notified when a lock is released, or when somebody crashes. */
 export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTypes> | string =>
-  settings.about === 'one lock' ? passed(past, settings) : crashed(all, past, settings);
+  settings.about === 'one lock' ? passed(all, past, settings) : crashed(all, past, settings);
 
 /** The lock passes from the first node to the second, while others wait. */
-function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Story<LabTypes> | string {
+function passed(all: Group<LabTypes>, past: Past<LabTypes>, { watches }: Settings): Story<LabTypes> | string {
+  const { reports, nameOf } = past;
   const [first, after] = reports.filter(({ reported }) => reported.hasHad);
   if (!first || !after) return 'The round ended before two of you had had the lock. Play it again.';
   const next = reports.find(({ id, reported }) => reported.holds && id === after.id);
@@ -23,6 +34,7 @@ function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Sto
   return {
     who: [...new Set([first.id, next.id, third.id, ...woken.slice(0, 3)])],
     messages: [],
+    diagram: wakeUpsDiagram(all, past, isHerd),
     shows: (_id, { holds, hasHad, flashes }) =>
       holds ? 'has the lock' : hasHad ? 'done' : flashes ? 'notified' : null,
     moments: isHerd
@@ -30,10 +42,14 @@ function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Sto
           [
             first.id,
             first.at,
-            `${a} releases the lock. All ${woken.length + 1} who are waiting are notified${woken.length > 1 ? `; next time ${woken.length}, then ${woken.length - 1}, and so on` : ''}.`,
+            `${a} releases the lock. All ${woken.length + 1} who are waiting are notified, and wake up.`,
           ],
-          [next.id, next.at, `${b} is the fastest and gets it.`],
-          [third.id, (next.at + after.at) / 2, `${c} was notified for nothing, like all the others.`],
+          [next.id, next.at, `Only one can have the lock. ${b} is the fastest, and gets it.`],
+          [
+            third.id,
+            (next.at + after.at) / 2,
+            `${c} woke up for nothing, like all the others. The same happens at every release.`,
+          ],
         ]
       : [
           [first.id, first.at, `${a} releases the lock. Only ${b}, the next in line, is notified.`],
@@ -41,6 +57,52 @@ function passed({ reports, nameOf }: Past<LabTypes>, { watches }: Settings): Sto
           [third.id, third.at, `${b} has released it, and only ${c} is notified.`],
         ],
   };
+}
+
+/** The diagram has a row for this many releases, and one for all later ones. */
+const MAX_RELEASES = 3;
+
+/** For each release of the lock: how many were notified, and who got it. */
+function wakeUpsDiagram(all: Group<LabTypes>, { reports, nameOf }: Past<LabTypes>, isHerd: boolean): Diagram {
+  const releases = reports.filter(
+    (report) => report === reports.find(({ id, reported }) => id === report.id && reported.hasHad),
+  );
+  const notifiedBefore = (time: number) =>
+    sumOf(
+      all.map(({ id }) => reports.findLast((report) => report.id === id && report.at < time)?.reported.flashes ?? 0),
+    );
+  const total = sumOf(all.map(({ reported }) => reported.flashes ?? 0));
+  const laterCount = total - notifiedBefore(releases[MAX_RELEASES]?.at ?? Infinity);
+  const rowOf = (
+    name: string,
+    count: number,
+    takers: readonly Report<LabTypes>[],
+    [woke, got]: readonly [number, number],
+  ) => {
+    const inVain = count - takers.length;
+    return row(
+      name,
+      shownAt(woke, withBar(marked(`${count}`), count, Math.max(all.length, laterCount))),
+      shownAt(got, plain(takers.length === 1 ? nameOf(takers[0]!.id) : `${takers.length} of you`)),
+      shownAt(2, inVain > 0 ? wrong(`${inVain}`) : missing('none')),
+    );
+  };
+
+  const rows = releases.slice(1, MAX_RELEASES + 1).map((taker, nth) => {
+    const release = releases[nth]!;
+    const count = notifiedBefore(taker.at) - (nth === 0 ? 0 : notifiedBefore(release.at));
+    return rowOf(`${nameOf(release.id)} releases it`, count, [taker], nth === 0 ? [0, 1] : [2, 2]);
+  });
+  const later = releases.slice(MAX_RELEASES + 1);
+  return holdings({
+    title: `${all.length} of you take turns with one lock`,
+    columns: ['Notified', 'Gets the lock', 'Woke up for nothing'],
+    rows: later.length > 0 ? [...rows, rowOf('Later releases', laterCount, later, [2, 2])] : rows,
+    totals: [`${total} in all`, '', ''],
+    verdict: isHerd
+      ? 'Each release wakes everybody who waits, although only one can get the lock.'
+      : 'Each release only wakes the next in line.',
+  });
 }
 
 /** The node that crashes is the leader, or one of several baristas. */

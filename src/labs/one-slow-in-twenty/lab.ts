@@ -54,10 +54,9 @@ export default {
   result: ([all], settings) => {
     const { asked = 0, waited = 0 } = all[0].reported;
     if (asked === 0) return 'The first request was still waiting for replies.';
-    const [seen, expected] = [Math.round((100 * waited) / asked), percent(waits(settings, all[0].group.length))];
-    const theory =
-      seen === expected ? ', as theory expects' : `. With many more requests, it would be about ${expected}%`;
-    return `${requestsOf(all)} took a second: ${seen}%${theory}.`;
+    const surprise =
+      waited / asked > settings.slow ? `, although only ${percent(settings.slow)}% of replies were slow` : '';
+    return `${requestsOf(all)} took a second${surprise}.`;
   },
   outcome: ([all], settings) => {
     const distance = (answer: Question['answers'][number]) =>

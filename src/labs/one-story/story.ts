@@ -1,6 +1,8 @@
 import { collisionStory } from '../../lab-kit/board-lab.ts';
-import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { holdings, marked, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import type { Concept, Group, Report, Story, StoryBuilder } from '../../lab-kit/lab.ts';
+import { shortened } from '../../lab-kit/label.ts';
+import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import { UNITS, type Unit } from './losses.ts';
 import type { LabTypes } from './typing.ts';
 
@@ -53,15 +55,30 @@ export const story: StoryBuilder<LabTypes> = (all, past, { delayS }): Story<LabT
     shows: (_id, { ownTyped, ownLost }) => (ownLost ? `${ownLost} lost` : ownTyped ? `${ownTyped} typed` : null),
     says: () => [
       `${loser} typed ‘${firstLoss.words}’, which took ${delayS === 1 ? 'a second' : `${delayS} seconds`} to arrive.`,
-      `${rival} didn’t have it yet, and saved a whole text without it.`,
-      `Only one version could stay, and it wasn’t ${loser}’s.`,
+      `${rival} didn’t have those words yet, and saved the whole text without them.`,
+      `Only the last version of the text stayed, so ${loser}’s words vanished.`,
     ],
-    diagram: holdings({
-      title: '',
-      columns: [`Lost of your ${all[0].reported.typed ?? 0} letters`, 'Two real authors*', 'Bytes in a write'],
-      rows,
-      verdict: '',
-    }),
+    draws: () => {
+      const words = `‘${shortened(firstLoss.words)}’`;
+      return holdings(
+        {
+          title: '',
+          columns: ['The whole text'],
+          rows: [
+            row(`${loser} saves`, shownAt(0, marked(`with ${words}`))),
+            row(`${rival} saves`, shownAt(1, plain(`without ${words}`))),
+            row('The last write wins', shownAt(2, wrong(`${words} is gone`))),
+          ],
+          verdict: '',
+        },
+        shownAt(WITH_VERDICT, {
+          title: 'What one write replaces',
+          columns: [`Lost of your ${all[0].reported.typed ?? 0} letters`, 'Two real authors*', 'Bytes in a write'],
+          rows,
+          verdict: 'A write also replaces what others have just typed there. The less it replaces, the less is lost.',
+        }),
+      );
+    },
   });
 };
 

@@ -58,18 +58,17 @@ function runToShow(all: Group<LabTypes>) {
   return endless ? { label: 'Watch a run that didn’t finish', number: endless.reported.endlessRun! } : null;
 }
 
-/** Both promises of the algorithm, and in how many runs it kept each. */
+/** Both promises of the algorithm, and in how many runs it broke each. */
 function summary(all: Group<LabTypes>, assumed: Assumptions): Diagram {
-  const [bad, good] = PROMISES[assumed.algorithm];
   const runs = sum(all, 'runs');
-  const keptIn = (count: number) => withBar((count < runs ? wrong : marked)(`${count} of ${runs}`), count, runs);
+  const brokenIn = (count: number) => withBar((count > 0 ? wrong : marked)(`${count} of ${runs}`), count, runs);
   const blamesDelays = (sum(all, 'safe') < runs ? isSafe : isLive)({ ...assumed, delays: 'bounded' });
   return holdings({
-    title: `${assumed.algorithm}, ${PURPOSES[assumed.algorithm]}, makes two promises`,
-    columns: ['Simulated classes in which it kept them'],
+    title: `${assumed.algorithm}, ${PURPOSES[assumed.algorithm]}`,
+    columns: ['Simulated classes'],
     rows: [
-      row(`Safety: never ${bad}`, keptIn(sum(all, 'safe'))),
-      row(`Liveness: in the end, ${good}`, keptIn(sum(all, 'live'))),
+      row('Went wrong (safety)', brokenIn(runs - sum(all, 'safe'))),
+      row('Never reached its goal (liveness)', brokenIn(runs - sum(all, 'live'))),
     ],
     verdict: blamesDelays
       ? `${DELAY_TEXTS[assumed.delays]} So nobody can tell a slow node from a dead one.`

@@ -1,6 +1,6 @@
 import type { Concept, Message, Story, StoryBuilder, Labels, PlayerView, Report } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './fencing.ts';
-import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { holdings, marked, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
 
@@ -78,13 +78,20 @@ function filesDiagram(
   const overwritten = wrong(`accepted: ${other}’s work is lost`);
   return holdings({
     title: '',
-    columns: ['A file that accepts any write', 'A file that checks lock numbers'],
+    columns: ['', 'A file that accepts any write', 'A file that checks lock numbers'],
     rows: [
-      row(`${other} writes, with lock number ${newer}`, plain('saved'), plain(`saved, and remembers ${newer}`)),
+      row(name, shownAt(0, plain(`falls asleep with number ${old}`)), null, null),
       row(
-        `${name} wakes up and writes, with lock number ${old}`,
-        overwritten,
-        checkedLate ? overwritten : marked(`rejected: ${old} is lower than ${newer}`),
+        other,
+        ...[plain(`writes with number ${newer}`), plain('saved'), plain('saved')].map((item) => shownAt(1, item)),
+      ),
+      row(
+        name,
+        ...[
+          plain(`wakes up, writes with number ${old}`),
+          overwritten,
+          checkedLate ? overwritten : marked(`rejected: ${old} is lower than ${newer}`),
+        ].map((item) => shownAt(2, item)),
       ),
     ],
     verdict: `${name} couldn’t know that its lock was gone. Only the file can notice that a number is too old.`,

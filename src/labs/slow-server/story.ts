@@ -1,7 +1,16 @@
-import type { Concept, Group, Past, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import {
+  type Concept,
+  type Group,
+  type Past,
+  type PlayerView,
+  type Story,
+  type StoryBuilder,
+  type Labels,
+  meanOf,
+} from '../../lab-kit/lab.ts';
 import { RUSH, type LabTypes, WORKERS, WORK_MS } from './calls.ts';
-import { holdings, marked, plain, row, withBar } from '../../lab-kit/holdings.ts';
-import type { Diagram, HoldingsItem } from '../../room/lesson/diagram.ts';
+import { holdings, plain, row, withBar, missing, shownAt, wrong } from '../../lab-kit/holdings.ts';
+import { type Diagram, WITH_VERDICT } from '../../room/lesson/diagram.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -30,7 +39,9 @@ function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, ref
   const call = reply.cause;
   if (!call) return 'Some messages weren’t recorded, so nobody knows how long a call waited.';
   const askedAt = call.sentAt;
-  const { waiting } = reports.findLast(({ id, at }) => id === server.id && at <= askedAt)?.reported ?? {};
+
+  const lengths = reports.flatMap(({ id, reported }) => (id === server.id ? (reported.waiting ?? []) : []));
+  const queued = meanOf(lengths) / WORKERS || 0;
   const refusal = refuses
     ? messages.find(({ type, to, sentAt }) => type === 'refusal' && to !== usual.id && sentAt > askedAt)
     : undefined;
@@ -38,18 +49,18 @@ function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, ref
   const shown: Story<LabTypes> = {
     who: [usual.id, [server.id, 'the server'], ...(refusal ? [refusal.to] : [])],
     messages: [call, reply, ...(refusal && refused ? [refused, refusal] : [])],
-    diagram: refuses ? undefined : loadsDiagram(load, meanMs / 1_000),
+    diagram: refuses ? undefined : queuesDiagram(load, queued, meanMs / 1_000),
     shows: (_id, reported) => (reported.waiting === undefined ? null : `${reported.waiting} calls`),
     moments: [
       [
         usual.id,
         call.sentAt,
-        `${name} called the server. ${waiting ?? 'Many'} calls were waiting for its ${WORKERS} workers.`,
+        `${name} called a server that was ${100 * load}% busy, and joined a queue. On average, it held ${callsText(queued)}.`,
       ],
       [
         usual.id,
         reply.arrivesAt!,
-        `The reply took ${(usual.reported.newestMs / 1_000).toFixed(1)} seconds: ${name}’s call mostly waited in a queue.`,
+        `${name} had to wait for every call ahead. On average, a reply took ${(meanMs / 1_000).toFixed(1)} seconds.`,
       ],
     ],
   };
@@ -68,23 +79,37 @@ export const LOADS = [0.5, 0.8, 0.95] as const;
 /** How long a reply takes in theory, if no call is refused: an M/M/1 queue. */
 export const secondsAt = (load: number) => WORK_MS / 1_000 / (1 - load);
 
-/** This round, below what theory says for each load. */
-function loadsDiagram(load: number, seconds: number): Diagram {
+const callsText = (count: number) => (Math.round(count) === 1 ? '1 call' : `${Math.round(count)} calls`);
+
+/** A longer queue doesn't fit into a cell. */
+const MAX_DOTS = 24;
+
+const dotsOf = (count: number) =>
+  `${'●'.repeat(Math.max(0, Math.min(MAX_DOTS, Math.round(count))))}${count > MAX_DOTS ? '…' : ''}`;
+
+/** A worker's queue in this round, with a dot for each call, and what theory says for the other loads. */
+function queuesDiagram(load: number, queued: number, seconds: number): Diagram {
   const longest = Math.max(seconds, ...LOADS.map(secondsAt));
-  const rowOf = (name: string, busy: number, took: HoldingsItem, amount: number) =>
-    row(name, plain(`${Math.round(100 * (1 - busy))}%`), withBar(took, amount, longest));
-  const inWords = (amount: number) => `${Number(amount.toFixed(1))} s`;
+  const queueOf = (count: number, look: typeof plain) => look(`${dotsOf(count)} ${Math.round(count)}`);
+  const timeOf = (amount: number, look: typeof plain) =>
+    withBar(look(`${Number(amount.toFixed(1))} s`), amount, longest);
+  const inTheory = (busy: number) =>
+    row(
+      `${100 * busy}% busy, in theory`,
+      shownAt(WITH_VERDICT, queueOf(busy / (1 - busy), plain)),
+      shownAt(WITH_VERDICT, timeOf(secondsAt(busy), plain)),
+    );
   return holdings({
     title: '',
-    columns: ['Spare time to catch up', 'A reply takes, on average'],
+    columns: ['Calls ahead in the queue', 'A reply takes'],
     rows: [
-      ...LOADS.map((busy) =>
-        rowOf(`${100 * busy}% busy, in the long run`, busy, plain(inWords(secondsAt(busy))), secondsAt(busy)),
-      ),
-      rowOf(`${100 * load}% busy, in this round`, load, marked(inWords(seconds)), seconds),
+      row(`${100 * load}% busy, this round`, shownAt(0, queueOf(queued, wrong)), shownAt(1, timeOf(seconds, wrong))),
+      ...LOADS.filter((busy) => busy !== load)
+        .toReversed()
+        .map(inTheory),
+      row('Only the work', missing('none'), timeOf(WORK_MS / 1_000, plain)),
     ],
-    verdict:
-      'By chance, calls come in bunches and form a queue. The less spare time the server has, the longer that queue stays.',
+    verdict: 'Calls come in bunches, by chance. A server with little spare time hardly ever catches up.',
   });
 }
 

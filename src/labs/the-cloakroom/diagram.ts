@@ -1,6 +1,6 @@
 import { type Diagram, MAX_RING_POINTS } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { holdings, marked, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import type { Group, PlayerView } from '../../lab-kit/lab.ts';
 import { type LabTypes, TICKETS } from './hashing.ts';
 
@@ -32,21 +32,17 @@ export function remaindersDiagram(
   if (tickets.length === 0) return undefined;
   const rows = tickets.map((ticket) => {
     const [was, is] = [before[ticket % before.length]!, after[ticket % after.length]!];
-    const fate = was === leaver.id ? marked('had to move') : wrong('needless');
+    const fate = was === leaver.id ? marked('had to move') : wrong('moved needlessly');
     return row(
       `Coat ${ticket}`,
-      plain(`${ticket % before.length}: ${nameOf(was)}`),
-      plain(`${ticket % after.length}: ${nameOf(is)}`),
-      fate,
+      shownAt(0, plain(`${ticket % before.length}: ${nameOf(was)}`)),
+      shownAt(1, plain(`${ticket % after.length}: ${nameOf(is)}`)),
+      shownAt(2, fate),
     );
   });
   return holdings({
-    title: 'Some of the coats that moved',
-    columns: [
-      `Before: the remainder of ÷ ${before.length}, and who has it`,
-      `After: the remainder of ÷ ${after.length}, and who has it`,
-      '',
-    ],
+    title: 'Which of you keeps a coat',
+    columns: [`Remainder of ÷ ${before.length}`, `Remainder of ÷ ${after.length}`, ''],
     rows,
     verdict: 'The remainder says who keeps a coat. Divide by another number, and nearly every remainder changes.',
   });

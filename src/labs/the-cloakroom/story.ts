@@ -20,6 +20,11 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
     others.flatMap(({ id }) => (moves.some(({ from, to }) => from === giver.id && to === id) ? id : []));
   const end = Math.max(began.sentAt + 50, ...moves.map(({ arrivesAt }) => arrivesAt ?? 0));
   const name = nameOf(leaver.id);
+  const size = leaver.group.length;
+  const opening =
+    rule === 'remainder'
+      ? `You divided each coat’s number by ${size}, and the remainder said which of you kept it.`
+      : `${name} had ${coats(leaver.reported.had)}, and went home.`;
   const storyWith = (who: readonly NodeId[], ...laterMoments: Story<LabTypes>['moments']): Story<LabTypes> => ({
     who: [leaver.id, ...who],
     messages: moves,
@@ -30,18 +35,18 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
       if (rule === 'remainder') return moved === undefined ? coats(had) : `${had - moved || 'none'} kept`;
       return coats(has);
     },
-    moments: [[leaver.id, began.sentAt, `${name} had ${coats(leaver.reported.had)}, and went home.`], ...laterMoments],
+    moments: [[leaver.id, began.sentAt, opening], ...laterMoments],
   });
 
   if (rule === 'remainder') {
     const giver = mostOf(others, 'moved');
-    const { had, moved = 0 } = giver.reported;
+
     const gaveAt = moves.find(({ from }) => from === giver.id)?.sentAt ?? end;
     const total = all.reduce((sum, { reported }) => sum + (reported.moved ?? 0), 0);
     return storyWith(
       [giver.id, ...takersFrom(giver).slice(0, 3)],
-      [giver.id, gaveAt, `${nameOf(giver.id)} stayed, but gave away ${moved} of ${coats(had)}.`],
-      [giver.id, end, `It was the same for all of you: ${total} coats changed hands.`],
+      [giver.id, gaveAt, `${name} went home, so you divided by ${size - 1} instead. Most remainders changed.`],
+      [giver.id, end, `So ${total} coats changed hands, although only ${name}’s ${coats(leaver.reported.had)} had to.`],
     );
   }
 

@@ -1,6 +1,6 @@
 import { type Diagram, MAX_HOLDERS } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { holdings, marked, missing, plain, row } from '../../lab-kit/holdings.ts';
+import { holdings, marked, missing, plain, row, shownAt } from '../../lab-kit/holdings.ts';
 import { shortened } from '../../lab-kit/label.ts';
 import { bodyOf, type Message, type Past } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './paxos.ts';
@@ -10,12 +10,14 @@ import type { LabTypes } from './paxos.ts';
  * never got that far.
  *
  * @param accepts the messages in which the first proposer asked to accept the colour that was chosen
+ * @param askedAt the moment at which the rival's majority appears
  */
 export function majoritiesDiagram(
   acceptors: readonly NodeId[],
   accepts: readonly Message<LabTypes>[],
   rival: NodeId,
   { messages, nameOf }: Past<LabTypes>,
+  askedAt: number,
 ): Diagram | undefined {
   const chosen = bodyOf(accepts[0], 'accept');
   const adoption = messages.find(
@@ -50,8 +52,11 @@ export function majoritiesDiagram(
     const told = promises.get(id);
     return row(
       nameOf(id),
-      haveAccepted.has(id) ? look(`accepts ${colour}`) : missing('–'),
-      told === undefined ? missing('–') : look(told === null ? 'nothing yet' : `I have ${shortened(told)}`),
+      shownAt(0, haveAccepted.has(id) ? look(`accepts ${colour}`) : missing('–')),
+      shownAt(
+        askedAt,
+        told === undefined ? missing('–') : look(told === null ? 'nothing yet' : `I have ${shortened(told)}`),
+      ),
     );
   });
   const totalOf = (count: number) =>
@@ -59,10 +64,7 @@ export function majoritiesDiagram(
   const [name, other] = [nameOf(accepts[0]!.from), nameOf(rival)];
   return holdings({
     title: '',
-    columns: [
-      `${name} asks first (ballot ${chosen.ballot}): ‘Accept ${colour}!’`,
-      `${other} asks later (ballot ${ballot}): ‘What have you accepted?’`,
-    ],
+    columns: [`First ${name}: ‘Accept ${colour}!’`, `Then ${other}: ‘What have you accepted?’`],
     rows,
     totals: [totalOf(haveAccepted.size), totalOf(promises.size)],
     verdict: `Two majorities always have somebody in common, such as ${nameOf(inBoth[0])}. So ${other} couldn’t miss ${colour}.`,

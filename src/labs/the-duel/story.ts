@@ -1,5 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
 import { type Concept, type Past, type Story, type StoryBuilder, type Labels, bodyOf } from '../../lab-kit/lab.ts';
+import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import { type LabTypes, PROPOSERS } from './paxos.ts';
 import { majoritiesDiagram } from './diagram.ts';
 import { shortened } from '../../lab-kit/label.ts';
@@ -78,8 +79,14 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
   const wanted = all.find((each) => each.id === other)?.reported.wants;
   const wish =
     wanted === colour ? `happens to want ${colour}, too` : `wants ${shortened(wanted ?? 'a colour of its own')}`;
-  const learnt = `${nameOf(other)} ${wish}. But first it must ask a majority, and adopt any colour that it hears of. So it proposes ${colour}.`;
-  const diagram = majoritiesDiagram(one.group.slice(PROPOSERS + settings.saboteurs), accepts, other, past);
+  const learnt = `${nameOf(other)} ${wish}. It must first ask a majority, hears of ${colour}, and has to adopt it.`;
+  const diagram = majoritiesDiagram(
+    one.group.slice(PROPOSERS + settings.saboteurs),
+    accepts,
+    other,
+    past,
+    commonAcceptor ? 1 : WITH_VERDICT,
+  );
   return {
     who: who(id, [acceptor]),
     messages: commonAcceptor

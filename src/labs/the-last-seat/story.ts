@@ -1,6 +1,7 @@
 import { collisionStory, timesText } from '../../lab-kit/board-lab.ts';
-import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
-import type { Concept, Group, Story, StoryBuilder } from '../../lab-kit/lab.ts';
+import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
+import type { Concept, Group, Story, StoryBuilder, PlayerView } from '../../lab-kit/lab.ts';
+import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import { STAY_APART_MS, type LabTypes } from './booking.ts';
 
 /** The last third of a group, so that the others are a majority. */
@@ -14,7 +15,7 @@ export const ownersOf = (all: Group<LabTypes>): string[] => [
 export const secondsText = (ms: number): string => (ms / 1_000).toFixed(ms < 100 ? 2 : 1);
 
 /** The diagram has room for this many passengers. */
-const MAX_ROWS = 3;
+export const MAX_ROWS = 3;
 
 /** Two who got the seat from their boards, if possible on different sides. */
 export const story: StoryBuilder<LabTypes> = (all, past, { apart }): Story<LabTypes> | string => {
@@ -24,37 +25,41 @@ export const story: StoryBuilder<LabTypes> = (all, past, { apart }): Story<LabTy
     return 'It takes two who book without having heard of each other. Play it again.';
   const { sold = 0, seatsLeft = 0 } = all[0].reported;
   const raftBuyers = all.filter(({ id, reported }) => reported.owner === id);
-  const shown = [...new Set([one, other, ...raftBuyers, ...buyers])].slice(0, MAX_ROWS);
+  const shown = [...new Set([one, other, ...raftBuyers, ...buyers, ...all])].slice(0, MAX_ROWS);
   // Teams are only split among themselves, so there the smaller side may still reach the class's Raft.
-  const rows = shown.map(({ id, place, group, reported: { gotFromBoard, owner, waitedMs = 0 } }) =>
+  const rowOf = (
+    { id, place, group, reported: { gotFromBoard, owner, waitedMs = 0 } }: PlayerView<LabTypes>,
+    moment: number,
+  ) =>
     row(
       `${past.nameOf(id)}${(apart === 'everybody' || isCutOff(place, group.length)) && waitedMs >= STAY_APART_MS ? ', cut off' : ''}`,
-      gotFromBoard ? wrong('It’s yours') : plain('Sold out'),
-      owner === undefined
-        ? missing('no answer')
-        : [owner === id ? marked('It’s yours') : plain('Sold out'), missing(`after ${secondsText(waitedMs)} s`)],
-    ),
-  );
+      shownAt(moment, gotFromBoard ? wrong('It’s yours') : plain('Sold out')),
+      (owner === undefined
+        ? [missing('no answer')]
+        : [owner === id ? marked('It’s yours') : plain('Sold out'), missing(`after ${secondsText(waitedMs)} s`)]
+      ).map((item) => shownAt(WITH_VERDICT, item)),
+    );
   const unshown = sold - shown.filter((each) => buyers.includes(each)).length;
   return collisionStory(past, {
     writers: [one, other],
     hasWritten: ({ reported }) => reported.gotFromBoard === true,
     shows: (_id, reported) => (reported.seatsLeft === undefined ? null : `${reported.seatsLeft} left`),
     says: (first, second) => [
-      `${first}’s copy of the board had 1 seat left, so ${first} booked it.`,
+      `The class was split. ${first}’s copy of the board had 1 seat left, so ${first} booked it.`,
       `${second}’s board hadn’t heard of that, so ${second} booked it, too.`,
-      `The boards merged. They all agree that ${String(seatsLeft).replace('-', '−')} seats are left.`,
+      `The boards merged and kept every booking. Now they all say: ${String(seatsLeft).replace('-', '−')} seats left.`,
     ],
-    diagram: holdings({
-      title: '',
-      columns: ['Their own copy said at once', 'Raft waits until a majority can answer, and said'],
-      rows,
-      totals: [
-        `Sold ${timesText(sold)}${unshown > 0 ? ` (${unshown} not shown)` : ''}`,
-        `Sold ${timesText(ownersOf(all).length)}`,
-      ],
-      verdict: '',
-    }),
+    draws: (first, second) =>
+      holdings({
+        title: '',
+        columns: ['Their own board said at once', 'Asking a majority first (Raft) said'],
+        rows: [first, second, ...shown.slice(2)].map(rowOf),
+        totals: [
+          `Sold ${timesText(sold)}${unshown > 0 ? ` (${unshown} not shown)` : ''}`,
+          `Sold ${timesText(ownersOf(all).length)}`,
+        ],
+        verdict: 'No merge can take back a ‘yes’. To sell a seat only once, you must ask the others first, and wait.',
+      }),
   });
 };
 

@@ -1,6 +1,6 @@
 import type { HoldingsItem, HoldingsPanel } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { marked, missing, plain, row, withBar, wrong } from '../../lab-kit/holdings.ts';
+import { marked, missing, plain, row, withBar, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import { shortened } from '../../lab-kit/label.ts';
 import { bodyOf, type Group, type Message, type Report } from '../../lab-kit/lab.ts';
 import { dishesOf, type LabTypes } from './messages.ts';
@@ -33,30 +33,44 @@ const PHASE_NAMES = [
   'Everyone confirms it to everyone',
 ];
 
-export function costPanel(phases: Phases): HoldingsPanel {
+/** @param momentOf when each phase appears */
+export function costPanel(phases: Phases, momentOf: (phase: number) => number): HoldingsPanel {
   const counts = phases.map(({ length }) => length);
   return {
     title: 'What one order costs',
     columns: ['Messages'],
     rows: counts.map((count, phase) =>
-      row(PHASE_NAMES[phase]!, withBar(marked(`${count}`), count, Math.max(...counts))),
+      row(PHASE_NAMES[phase]!, shownAt(momentOf(phase), withBar(marked(`${count}`), count, Math.max(...counts)))),
     ),
     verdict: `${counts.join(' + ')} = ${phases.flat().length} messages, because nobody takes the leader’s word for it.`,
   };
 }
 
-/** What the leader told each of the others once it had begun to lie, and how their lists ended. */
+/** What the leader told each of the others once it had begun to lie, and what they told each other about it. */
 export function liePanel(
   [leader, ...others]: Group<LabTypes>,
   messages: Messages,
   lied: Report<LabTypes>,
   nameOf: (id: NodeId) => string,
 ): HoldingsPanel {
-  const toldTo = (id: NodeId): HoldingsItem => {
-    const proposal = messages.find(
-      ({ type, from, to, sentAt }) => type === 'propose' && from === leader.id && to === id && sentAt >= lied.at,
+  const proposalTo = (id: NodeId) =>
+    bodyOf(
+      messages.find(
+        ({ type, from, to, sentAt }) => type === 'propose' && from === leader.id && to === id && sentAt >= lied.at,
+      ),
+      'propose',
     );
-    const order = bodyOf(proposal, 'propose')?.order;
+  /** An honest node passes on what it was told, unless that is no valid new order. */
+  const passedOnBy = (id: NodeId): HoldingsItem => {
+    const told = proposalTo(id);
+    const hasPassedOn = messages.some((message) => {
+      const body = bodyOf(message, 'prepare');
+      return message.from === id && message.sentAt >= lied.at && body?.view === 0 && body.order === told?.order;
+    });
+    return told && hasPassedOn ? marked(`‘I heard ${dishOf(told.order)}’`) : missing('nothing to confirm');
+  };
+  const toldTo = (id: NodeId): HoldingsItem => {
+    const order = proposalTo(id)?.order;
     if (order === undefined) return wrong('nothing');
     const isOwn = dishesOf([order])[0]?.by === leader.id;
     if (lied.reported.lie === 'all too late') return wrong(`${dishOf(order)}, too late`);
@@ -65,14 +79,10 @@ export function liePanel(
   };
   return {
     title: `When ${nameOf(leader.id)} cheats`,
-    columns: ['Was told', 'List in the end'],
-    rows: others.map(({ id, reported: { list = [] } }) => {
-      const dishes = list.slice(0, MAX_DISHES).map(({ dish }) => shortened(dish));
-      return row(nameOf(id), toldTo(id), dishes.length > 0 ? marked(dishes.join(', ')) : missing('empty'));
-    }),
-    verdict: 'An order only counts once 3 of the 4 confirm the same one. One liar can’t fake that.',
+    columns: ['Hears from the leader', 'Tells the others'],
+    rows: others.map(({ id }) => row(nameOf(id), shownAt(1, toldTo(id)), shownAt(2, passedOnBy(id)))),
+    verdict:
+      'They compare what they heard. An order only counts once 3 of the 4 confirm it, and one liar can’t fake that.',
+    moment: 1,
   };
 }
-
-/** One for each of the four, and two that the leader has slipped in. */
-const MAX_DISHES = 6;

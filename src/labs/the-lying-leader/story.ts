@@ -42,10 +42,18 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
         ({ type, from, sentAt }) => type === 'lead' || (type === 'propose' && from === leader && sentAt > lied.at),
       ),
       wrongMessages: messages.filter(({ from, sentAt }) => from === leader && sentAt > lied.at),
-      diagram: holdings(costPanel(phases), liePanel(all, messages, lied, nameOf)),
+      diagram: holdings(
+        costPanel(phases, () => 0),
+        liePanel(all, messages, lied, nameOf),
+      ),
       shows,
       moments: [
-        [last.id, last.at, `After ${sent} messages, the first order is on all lists.`],
+        // The leader may begin to cheat before the last node has the first order.
+        [
+          last.id,
+          Math.min(last.at, lied.at),
+          `Four of you keep one list of food orders. To agree on the first one takes ${sent} messages.`,
+        ],
         [
           leader,
           lied.at,
@@ -54,7 +62,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
         [
           end.id,
           end.at,
-          `The others ${next ? `notice it and make ${nameOf(next)} their leader` : 'compare what they heard'}. All their lists are the same.`,
+          `The others compare what they heard${next ? `, and make ${nameOf(next)} their leader` : ''}. Their lists stay the same.`,
         ],
       ],
     };
@@ -65,7 +73,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
   return {
     who: [[leader, 'the leader'], ...others.map(({ id }) => id)],
     messages: phases.flat(),
-    diagram: holdings(costPanel(phases)),
+    diagram: holdings(costPanel(phases, (phase) => phase)),
     shows,
     moments: [
       [leader, proposal.sentAt, `${name} tells the others about an order: ${proposed.length} messages.`],

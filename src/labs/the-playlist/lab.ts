@@ -87,7 +87,7 @@ export default {
     const { edits = 0, inYjs = 0, inMovable = 0 } = all[0].reported;
     if (edits === 0) return 'Nobody moved anything.';
     if (isSong(settings))
-      return `Merged by Yjs, ${SONG} plays ${timesText(inYjs)}. With real moves, as in Loro, it plays ${timesText(inMovable)}.`;
+      return `After the merge, the song ${SONG} plays ${timesText(inYjs)}. In a list with real moves, it plays ${timesText(inMovable)}.`;
     if (isCycle(all)) return `Yjs kept both moves. Each folder is now inside the other, and ${ROOT} is empty.`;
     const folder = movedFolder(all);
     return folder

@@ -1,6 +1,7 @@
-import { collisionStory } from '../../lab-kit/board-lab.ts';
-import { holdings, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { collisionStory, timesText } from '../../lab-kit/board-lab.ts';
+import { holdings, missing, plain, row, wrong, marked, shownAt } from '../../lab-kit/holdings.ts';
 import type { Concept, Group, Past, PlayerView, Report, Story, StoryBuilder } from '../../lab-kit/lab.ts';
+import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import { folderOf, FOLDERS, otherThan, ROOT, SONG, type Folder, type LabTypes } from './moves.ts';
 
 export const PLACES = ['first', 'second', 'third'];
@@ -18,17 +19,37 @@ function doubled(all: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes> | 
   const [one, ...others] = all.filter(({ reported }) => reported.hasMoved);
   const other = others.find(({ reported }) => reported.to !== one?.reported.to) ?? others[0];
   if (!one || !other) return 'It takes two who move the song while they’re cut off. Play it again.';
-  const placeOf = (name: string) => PLACES[(name === past.nameOf(one.id) ? one : other).reported.to ?? 0] ?? 'sooner';
-  const { edits = 0, inYjs = 0 } = all[0].reported;
+  const { edits = 0, inYjs = 0, inMovable = 0 } = all[0].reported;
   return collisionStory(past, {
     writers: [one, other],
     hasWritten,
     shows: (_id, reported) => (reported.inYjs === undefined ? null : `${reported.inYjs} × ${SONG}`),
     says: (first, second) => [
-      `${first} wanted ${SONG} ${placeOf(first)}. Yjs deleted it, and inserted a copy there.`,
-      `${second} couldn’t see that, and got a copy of their own.${edits > 2 ? ` So did ${edits - 2} more.` : ''}`,
-      `The lists merged. The original was deleted once, and all ${inYjs} copies stayed.`,
+      `${first} moved the song ${SONG} up. The app can’t move: it deleted the original, and inserted a copy.`,
+      `${second} was cut off, and did the same.${edits > 2 ? ` So did ${edits - 2} more.` : ''}`,
+      `The lists merged. You had all deleted the same original, but all ${inYjs} copies stayed.`,
     ],
+    draws: (first, second) => {
+      const moveOf = (name: string, moment: number, inserted: string) =>
+        row(name, shownAt(moment, plain('the original')), shownAt(moment, marked(inserted)));
+      const copyOf = ({ reported }: typeof first) => `a copy, to play ${PLACES[reported.to ?? 0] ?? 'sooner'}`;
+      return holdings({
+        title: `Moving ${SONG} up`,
+        columns: ['Deleted', 'Inserted'],
+        rows: [
+          moveOf(past.nameOf(first.id), 0, copyOf(first)),
+          moveOf(past.nameOf(second.id), 1, copyOf(second)),
+          ...(edits > 2 ? [moveOf(`${edits - 2} more`, 1, 'a copy each')] : []),
+          row('Merged', shownAt(2, plain('1 original')), shownAt(2, wrong(`${inYjs} copies`))),
+          row(
+            'With real moves',
+            shownAt(WITH_VERDICT, missing('nothing')),
+            shownAt(WITH_VERDICT, missing(`nothing: it plays ${timesText(inMovable)}`)),
+          ),
+        ],
+        verdict: 'A song can only be deleted once, but every copy is new. So the merge keeps one for each move.',
+      });
+    },
   });
 }
 
@@ -54,17 +75,22 @@ function cycle(all: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes> | st
       `On the other side, ${move(second)}.`,
       'Each move was fine alone, and Yjs saw no conflict. Together, they make a cycle.',
     ],
-    diagram: holdings({
-      title: '',
-      columns: [`Reached from ${ROOT}`, 'Out of reach'],
-      rows: [
-        ...[one, other].map((mover) =>
-          row(`${past.nameOf(mover.id)}’s side`, pathTo(movedBy(mover)), missing('nothing')),
-        ),
-        row('After the merge', missing('nothing'), wrong('Photos › Trips › Photos › …')),
-      ],
-      verdict: '',
-    }),
+    draws: (...movers) =>
+      holdings({
+        title: '',
+        columns: [`Reached from ${ROOT}`, 'Out of reach'],
+        rows: [
+          ...movers.map((mover, moment) =>
+            row(
+              `${past.nameOf(mover.id)}’s side`,
+              shownAt(moment, pathTo(movedBy(mover))),
+              shownAt(moment, missing('nothing')),
+            ),
+          ),
+          row('After the merge', shownAt(2, missing('nothing')), shownAt(2, wrong('Photos › Trips › Photos › …'))),
+        ],
+        verdict: 'The two moves changed different folders, so the merge kept both.',
+      }),
   });
 }
 

@@ -108,10 +108,18 @@ function stampsDiagram(
         event: eventOf(kept),
         at: lostStamp + kept.at - lost.at,
         reads: keptStamp,
-        note: `${AHEAD_MS / 1_000} s fast, so it’s kept`,
+        note: `clock ${AHEAD_MS / 1_000} s fast`,
         isWrong: true,
+        moment: Number(kept.at > lost.at),
       },
-      { event: eventOf(lost), at: lostStamp, reads: lostStamp, note: 'looks older, so it vanishes', isWrong: false },
+      {
+        event: eventOf(lost),
+        at: lostStamp,
+        reads: lostStamp,
+        note: 'clock right',
+        isWrong: false,
+        moment: Number(kept.at <= lost.at),
+      },
     ],
     verdict:
       kept.at < lost.at

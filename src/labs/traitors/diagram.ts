@@ -1,8 +1,15 @@
 import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import { bodyOf, type Group, type Message, type PlayerView } from '../../lab-kit/lab.ts';
 import type { LabTypes } from './terms.ts';
+
+/** When loyal members' orders appear, when the traitor's do, and when the decisions do. */
+export interface Moments {
+  readonly truth: number;
+  readonly lie: number;
+  readonly decision: number;
+}
 
 /** What each loyal member of a group with one traitor has heard, and what it did. */
 export function heardDiagram(
@@ -11,6 +18,7 @@ export function heardDiagram(
   messages: readonly Message<LabTypes>[],
   nameOf: (id: NodeId) => string,
   isSigned: boolean,
+  moments: Moments,
 ): Diagram {
   const [commander] = group;
   const loyal = group.filter((member) => member !== traitor);
@@ -21,24 +29,28 @@ export function heardDiagram(
       'order',
     );
     const says = `${nameOf(sender.id)}: ${order === undefined ? 'nothing' : order.attack ? 'attack' : 'stay'}`;
-    return sender === traitor ? wrong(says) : plain(says);
+    return sender === traitor ? shownAt(moments.lie, wrong(says)) : shownAt(moments.truth, plain(says));
   };
   const rows = loyal.map((member) => {
     const heard = group.flatMap((sender) => (sender === member ? [] : heardFrom(sender, member)));
     const did = (isSplit ? wrong : marked)(member.reported.attacks ? 'attacks' : 'stays');
-    return row(nameOf(member.id), member === commander ? missing('gave the order') : heard, did);
+    return row(
+      nameOf(member.id),
+      member === commander ? shownAt(moments.truth, missing('gave the order')) : heard,
+      shownAt(moments.decision, did),
+    );
   });
   const isThree = group.length === 3;
   const verdictOf = () => {
     if (isSigned) return 'Nobody can fake the commander’s signature, so a lie is found out.';
-    if (!isThree) return 'Of three voices, only one can be the traitor’s. The majority is the same for all.';
+    if (!isThree) return 'Among four, two honest voices outvote the traitor’s.';
     return isSplit
-      ? 'One word against another: nobody can tell who is lying.'
-      : 'They were lucky. If a traitor passes on a false order, it’s one word against another, and they can’t tell who is lying.';
+      ? 'Among three, it’s one word against another: nobody can tell who is lying.'
+      : 'These three agreed. But it can be one word against another, and then nobody can tell who is lying.';
   };
   return holdings({
-    title: `${isThree ? 'Three' : 'Four'}, and ${nameOf(traitor.id)}${traitor === commander ? ', who gives the order,' : ''} is the traitor`,
-    columns: ['Heard', 'So it'],
+    title: `A group of ${isThree ? 'three' : 'four'}, with ${nameOf(traitor.id)} as the traitor`,
+    columns: ['Heard', 'Decision'],
     rows,
     verdict: verdictOf(),
   });

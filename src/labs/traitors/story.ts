@@ -1,6 +1,7 @@
 import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import type { LabTypes } from './terms.ts';
-import { heardDiagram } from './diagram.ts';
+import { heardDiagram, type Moments } from './diagram.ts';
 
 const did = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacked' : 'stayed');
 
@@ -67,7 +68,7 @@ export const story: StoryBuilder<LabTypes> = (
     };
   }
 
-  const diagram = heardDiagram(group, traitor, messages, nameOf, signed);
+  const diagramWith = (moments: Moments) => heardDiagram(group, traitor, messages, nameOf, signed, moments);
   if (traitor === commander) {
     const order = messages.find(({ from }) => from === commander.id);
     if (!order) return 'The traitor was the commander and gave no orders, so nobody else attacked.';
@@ -88,7 +89,7 @@ export const story: StoryBuilder<LabTypes> = (
       who: [[commander.id, 'the traitor'], ...loyal.map(({ id }) => id)],
       messages,
       wrongMessages: isTwoFaced ? messages.filter(({ from }) => from === commander.id) : [],
-      diagram,
+      diagram: diagramWith({ lie: 0, truth: 1, decision: ends.length }),
       shows,
       moments: [
         [
@@ -110,7 +111,7 @@ export const story: StoryBuilder<LabTypes> = (
     return {
       who: group.map(({ id }) => (id === traitor.id ? [id, 'the traitor'] : id)),
       messages,
-      diagram,
+      diagram: diagramWith({ truth: 0, lie: 0, decision: WITH_VERDICT }),
       shows,
       moments: [
         [traitor.id, order.arrivesAt ?? order.sentAt, `${liar}, the traitor, passed on the true order this time.`],
@@ -133,10 +134,18 @@ export const story: StoryBuilder<LabTypes> = (
     ],
     messages: messages.filter((one) => one === order || one.to === victim.id),
     wrongMessages: lied ? [lied] : [],
-    diagram,
+    diagram: diagramWith(group.length > 3 ? { lie: 0, truth: 1, decision: 1 } : { truth: 0, lie: 1, decision: 2 }),
     shows,
     moments: [
-      ...(group.length > 3 ? [] : [[commander.id, order.sentAt, `${commanderName} ordered: ${truth}.`] as const]),
+      ...(group.length > 3
+        ? []
+        : [
+            [
+              commander.id,
+              order.sentAt,
+              `${commanderName}, the commander, ordered the other two to ${truth}.`,
+            ] as const,
+          ]),
       lied
         ? [traitor.id, lied.sentAt, `${liar}, the traitor, told ${name} the opposite: ${lie}.`]
         : [traitor.id, order.arrivesAt ?? order.sentAt, `${liar}, the traitor, heard it and said nothing.`],

@@ -32,7 +32,7 @@ export const story: StoryBuilder<LabTypes> = (
         [
           first.id,
           first.at,
-          `${a} has paid out €${first.reported.paid}. €${ACCOUNT - first.reported.paid!} should be left.`,
+          `${a}, one of two cash machines, has paid out €${first.reported.paid} of €${ACCOUNT}. €${ACCOUNT - first.reported.paid!} should be left.`,
         ],
         [second.id, second.at, `${b} can’t hear what ${a} paid, and has paid out €${second.reported.paid}, too.`],
         [end.id, end.at, `They’re connected again. Together, they paid out €${ACCOUNT - left} of €${ACCOUNT}.`],

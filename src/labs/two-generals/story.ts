@@ -46,7 +46,7 @@ export const story: StoryBuilder<LabTypes> = (
   const says = {
     0:
       isLost && hasty.length === 0
-        ? `They had planned to attack after message ${last}. So both stayed at home. Had only that last one been caught, its sender would have attacked alone.`
+        ? `Without message ${last}, both stayed at home. Had only that one been caught, its sender would have attacked alone.`
         : 'Both stayed at home.',
     1:
       attackers[0] === sender && isLost && (number === last || !hasty.includes(sender))

@@ -1,8 +1,9 @@
 import type { Milliseconds } from '../../vocabulary.ts';
-import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from '../../lab-kit/lab.ts';
+import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { holdings, row, withBar, shownAt, plain, marked, wrong } from '../../lab-kit/holdings.ts';
 import type { LabTypes } from './commit-wait.ts';
 import { minutesAndSeconds } from '../../lab-kit/label.ts';
-import type { Diagram } from '../../room/lesson/diagram.ts';
+import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 
 /** Two writers in turn whose clocks disagreed most, and whether the wait between them was enough. */
 export const story: StoryBuilder<LabTypes> = (
@@ -35,36 +36,34 @@ export const story: StoryBuilder<LabTypes> = (
     laterMs > 0
       ? `Thanks to the wait, ${other}’s write got a later time.`
       : `${other} wrote later, but got a time ${seconds(laterMs)} earlier than ${name}’s.`;
-  const stamp = bodyOf(chalk, 'chalk')?.at;
-  const readingOf = (writer: typeof next, firstStamp: Milliseconds) => {
-    const at = firstStamp - before.fastBy + writer.at - before.at;
-    const event = `${nameOf(writer.id)} writes ${writer === before ? 'first' : 'second'}`;
-    return {
-      event,
-      at,
-      reads: at + writer.fastBy,
-      note: `clock ${clockOf(writer)}`,
-      uncertaintyMs: errorMs,
-      isWrong: writer === before && laterMs <= 0,
-    };
-  };
-  const diagram: Diagram | undefined =
-    stamp === undefined
-      ? undefined
-      : {
-          kind: 'clocks',
-          belief: 'What their clocks say',
-          readings: [readingOf(before, stamp), readingOf(next, stamp)],
-          verdict: `Each clock may be ${seconds(errorMs)} fast or slow (the bars), so two may be ${seconds(2 * errorMs)} apart. Only a wait of ${seconds(2 * errorMs)} is always enough.`,
-        };
+  const enoughMs = 2 * errorMs;
+  const spanOf = (look: typeof plain, ms: Milliseconds) => withBar(look(seconds(ms)), Math.abs(ms), enoughMs);
+  const diagram = holdings({
+    title: '',
+    columns: [''],
+    rows: [
+      row(`${name}’s clock is ahead of ${other}’s by`, shownAt(0, spanOf(plain, worst.apartMs))),
+      row(`${name}’s wait, until ${other} writes`, shownAt(1, spanOf(plain, next.at - before.at))),
+      row(
+        `${other}’s write looks ${laterMs > 0 ? 'later' : 'earlier'} by`,
+        shownAt(2, spanOf(laterMs > 0 ? marked : wrong, laterMs)),
+      ),
+      row('A wait that is always enough', shownAt(WITH_VERDICT, spanOf(marked, enoughMs))),
+    ],
+    verdict: `One clock may be ${seconds(errorMs)} fast, and the next ${seconds(errorMs)} slow. Only a wait of ${seconds(enoughMs)} covers both.`,
+  });
   return {
     who: [before, next].map((one) => [one.id, `clock ${clockOf(one)}`] as const),
     messages: [chalk],
     diagram,
     shows: (id, { holds }) => (holds && id === before.id && before.reported.wait ? 'waiting' : null),
     moments: [
-      [before.id, before.at, `${name} wrote. ${name}’s clock was ${clockOf(before)}.`],
-      [before.id, chalk.sentAt, `${name} ${waited}. Then it was ${other}’s turn.`],
+      [
+        before.id,
+        before.at,
+        `${name} wrote, with a clock that was ${clockOf(before)}. ${other}, the next writer, had one that was ${clockOf(next)}.`,
+      ],
+      [before.id, chalk.sentAt, `${name} ${waited}, and passed the turn to ${other}.`],
       [next.id, next.at, end],
     ],
   };

@@ -61,6 +61,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
               reads: askedAt,
               note: `${name}’s clock is ${clockOf(asker)}`,
               isWrong: true,
+              moment: 0,
             },
             {
               event: `${other} answers`,
@@ -68,6 +69,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
               reads: answeredAt,
               note: `${other}’s clock is ${clockOf(answerer)}`,
               isWrong: false,
+              moment: 1,
             },
           ],
           verdict:

@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Concept, Group, Message, Past, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { replicasOf, type LabTypes, RELOADS } from './quorum.ts';
-import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
 
 /** Nodes whose posts are kept by others that are all still here. */
@@ -154,9 +154,9 @@ function replicasDiagram(
 ): Diagram {
   const hasPost = (id: NodeId) => writes.some(({ to }) => to === id);
   const lacking = replicas.filter((id) => !hasPost(id)).length;
-  const answerOf = (id: NodeId, { had, lacked }: Reload) => {
-    if (had.includes(id)) return marked('asked: yes');
-    return lacked.includes(id) ? wrong('asked: no') : null;
+  const answerOf = (id: NodeId, { had, lacked }: Reload, moment: number) => {
+    if (had.includes(id)) return shownAt(moment, marked('asked: yes'));
+    return lacked.includes(id) ? shownAt(moment, wrong('asked: no')) : null;
   };
   return holdings({
     title: '',
@@ -164,8 +164,8 @@ function replicasDiagram(
     rows: replicas.map((id) =>
       row(
         nameOf(id),
-        hasPost(id) ? plain('has it') : missing('not yet'),
-        ...reloads.map((reload) => answerOf(id, reload)),
+        shownAt(0, hasPost(id) ? plain('has it') : missing('not yet')),
+        ...reloads.map((reload, nth) => answerOf(id, reload, nth + 1)),
       ),
     ),
     totals: [

@@ -1,6 +1,6 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { ME, type LabTypes, CAKE, CLEANING } from './chat.ts';
-import { holdings, marked, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { holdings, marked, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import type { Diagram, HoldingsItem } from '../../room/lesson/diagram.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 
@@ -58,9 +58,13 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order
       diagram: chatsDiagram(nameOf(asker.id), name, other, question.arrivesAt! - call.arrivesAt!),
       shows,
       moments: [
-        [caller.id, call.sentAt, `${name} wants the cake, and says so.`],
-        [reader.id, call.arrivesAt!, `${other} hasn’t heard of any cake. There, ‘Me!’ stands under ‘Who cleans up?’`],
-        [reader.id, reader.at.sends!, `So ${other} sends ${name} to clean up.`],
+        [caller.id, call.sentAt, `${nameOf(asker.id)} asks who wants cake, and ${name} answers ‘${ME}’`],
+        [
+          reader.id,
+          call.arrivesAt!,
+          `On ${other}’s phone, that ‘Me!’ arrives first, and stands under ‘Who cleans up?’`,
+        ],
+        [reader.id, reader.at.sends!, `So ${other} sends ${name} to clean up. The question about cake comes too late.`],
       ],
     };
   return {
@@ -101,11 +105,11 @@ function chatsDiagram(asker: string, caller: string, reader: string, lateMs: Mil
     verdict,
   });
   return holdings(
-    chatOf(caller, [plain(cleaning), plain(cake), marked(call)], `Here, ${caller} wants the cake.`),
+    chatOf(caller, [plain(cleaning), shownAt(0, plain(cake)), shownAt(0, marked(call))], ''),
     chatOf(
       reader,
-      [plain(cleaning), marked(call), wrong(cake)],
-      `Here, ${caller} offers to clean up: the question was slow, and came ${Math.round(lateMs / 1_000)} seconds after its answer.`,
+      [plain(cleaning), shownAt(1, marked(call)), shownAt(2, wrong(cake))],
+      `The question about cake was slow. It reached ${reader} ${Math.round(lateMs / 1_000)} seconds after its answer.`,
     ),
   );
 }

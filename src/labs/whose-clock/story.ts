@@ -99,7 +99,7 @@ function roundTripDiagram(
     kind: 'clocks',
     belief: `What ${name} assumes`,
     readings: [
-      { event: `${name} asks`, at: askedAt, reads: askedAt, note: '', isWrong: false },
+      { event: `${name} asks`, at: askedAt, reads: askedAt, note: '', isWrong: false, moment: 0 },
       {
         event: 'The other clock is read',
         at: readAt,
@@ -107,10 +107,11 @@ function roundTripDiagram(
         note: `halfway: ${ms(Math.abs(backMs - thereMs) / 2)} wrong`,
         uncertaintyMs: halfMs,
         isWrong: true,
+        moment: 1,
       },
-      { event: 'The reply arrives', at: heardAt, reads: heardAt, note: '', isWrong: false },
+      { event: 'The reply arrives', at: heardAt, reads: heardAt, note: '', isWrong: false, moment: 0 },
     ],
-    verdict: `The other clock was read at some point of the round trip (the bar). ${name} can’t know when, and guesses the middle.`,
+    verdict: `${name} can’t know when in the round trip (the bar) the other clock was read, and guesses the middle.`,
   };
 }
 

@@ -26,6 +26,7 @@ import type { Assumptions } from '../../lab-kit/system-models.ts';
 import { endingOf } from '../models/run.ts';
 import { storyOfRun } from '../models/story.ts';
 import { Random, RandomByLabel } from '../../runtime/random.ts';
+import { withSummary } from '../../lab-kit/run-summary.ts';
 import type { RecordedIncarnation } from './recorded-round.ts';
 import { type SentMessage, Steering, type SteeringOptions } from './steering.ts';
 import { TraceHash } from '../trace-hash.ts';
@@ -278,10 +279,10 @@ class SimulatedLesson {
     const simulator = lab.uses?.simulator;
     const run = first && simulator?.runToShow(first);
     if (run)
-      return {
-        ...storyOfRun(settings as Assumptions, this.runNumber(run.number)),
-        diagram: simulator!.summary(first, settings),
-      };
+      return withSummary(
+        storyOfRun(settings as Assumptions, this.runNumber(run.number)),
+        simulator!.summary(first, settings),
+      );
     const byKey = new Map(messages.map((message) => [message.key, message]));
     const simulated = ({ from, send, message }: Flight) => byKey.get(`${from}.${send.incarnation}.${message}`)!;
     return storyOf({ lab, settings, trace, rules, nameOf, simulated, number: this.round!.number }, groups);

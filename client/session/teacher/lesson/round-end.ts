@@ -7,6 +7,7 @@ import { lessonStorySchema } from '#src/room/lesson/lesson-schema.ts';
 import type { Ending, Lesson } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import { examplesFirst, teamsOf } from '#src/lab-kit/endings.ts';
+import { withSummary } from '#src/lab-kit/run-summary.ts';
 import { resultOf } from './lead-view.ts';
 
 /** What the teacher's page knows about a round at the moment when it ends. */
@@ -73,7 +74,7 @@ async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): P
     const simulator = round.lab.uses?.simulator;
     const run = simulator?.runToShow(groups[0]);
     const story = run
-      ? { ...(await round.storyOfRun(run.number)), diagram: simulator!.summary(groups[0], settings) }
+      ? withSummary(await round.storyOfRun(run.number), simulator!.summary(groups[0], settings))
       : storyOf({ ...round, number, settings }, groups);
     return v.parse(lessonStorySchema, story);
   } catch (error) {

@@ -4,7 +4,7 @@ import { clockLayoutOf } from '#client/views/story/diagrams/clock-layout.ts';
 import { ringLayoutOf } from '#client/views/story/diagrams/ring-layout.ts';
 import { layoutOf } from '#client/views/story/story-layout.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import { startingSettings, sumOf } from '#src/lab-kit/lab.ts';
 import { labelOf, recordedBody } from '#src/lab-kit/label.ts';
 import type { Diagram } from '#src/room/lesson/diagram.ts';
 import { storySchema } from '#src/room/lesson/story.ts';
@@ -99,14 +99,36 @@ describe('LAB-22 a diagram shows the cause, in the numbers of the headline', () 
   });
 
   test('a clock’s uncertainty includes the true time', async () => {
-    const diagrams = [
-      ...(await diagramsOf('clocks', 'wait-out-the-doubt')),
-      ...(await diagramsOf('clocks', 'whose-clock')),
-    ];
+    const diagrams = await diagramsOf('clocks', 'whose-clock');
     const uncertain = diagrams.flatMap(({ diagram }) => diagram.readings.filter(({ uncertaintyMs }) => uncertaintyMs));
-    expect(uncertain.length).toBeGreaterThan(diagrams.length);
+    expect(uncertain).toHaveLength(diagrams.length);
     for (const { at, reads, uncertaintyMs } of uncertain)
       expect(Math.abs(reads - at)).toBeLessThanOrEqual(uncertaintyMs!);
+  });
+
+  test('a write looks earlier by as much as the wait fell short of the clocks’ difference', async () => {
+    for (const { diagram } of await diagramsOf('holdings', 'wait-out-the-doubt')) {
+      const [apart, waited, earlier, enough] = diagram.panels[0]!.rows.map(({ cells }) =>
+        parseFloat(cells[0]![0]!.says),
+      );
+      expect(apart! - waited!).toBeCloseTo(earlier!, 1);
+      expect(enough).toBeGreaterThanOrEqual(apart!);
+    }
+  });
+
+  test('the notifications of all releases add up to those in the headline', async () => {
+    for (const { diagram, result } of await diagramsOf('holdings', 'one-lock-for-all')) {
+      const counts = diagram.panels[0]!.rows.map(({ cells }) => Number(cells[0]![0]!.says));
+      expect(sumOf(counts)).toBe(numberIn(result, /took (\d+) notifications/));
+      expect(counts[0]).toBe(7);
+    }
+  });
+
+  test('the fast clock wins, although it wrote first', async () => {
+    for (const { diagram } of await diagramsOf('clocks', 'the-vanished-write')) {
+      const { byTruth, byClock } = clockLayoutOf(diagram);
+      expect(byClock).toEqual(byTruth.toReversed());
+    }
   });
 
   test('the captain in the headline is the one with the highest timestamp', async () => {
@@ -141,7 +163,7 @@ describe('LAB-22 a diagram shows the cause, in the numbers of the headline', () 
     const titles = (await diagramsOf('holdings', 'traitors')).map(({ diagram }) =>
       diagram.panels.map(({ title }) => title.split(',')[0]).sort(),
     );
-    expect(new Set(titles.map(String))).toEqual(new Set(['Four,Three']));
+    expect(new Set(titles.map(String))).toEqual(new Set(['A group of four,A group of three']));
   });
 
   test('the euro crosses the inspector’s cut', async () => {
