@@ -511,6 +511,11 @@ export interface Lab<T extends LabTypes> {
   readonly outcome: (groups: Groups<T>, settings: T['settings']) => string;
   /** Why the round ended as it did, or a sentence that says why this one can't show it. */
   readonly story: StoryBuilder<T>;
+  /**
+   * If `result` has numbers that the story's picture doesn't show: a sentence that says how much of them it does.
+   * @param shown the nodes of the story that are still here
+   */
+  readonly leavesOut?: (groups: Groups<T>, shown: readonly PlayerView<T>[], settings: T['settings']) => string | null;
   readonly labels?: Labels<T>;
   /** The idea that the lab teaches. Only a question that the teacher has written has none. */
   readonly concept?: (settings: T['settings']) => Concept;

@@ -3,7 +3,7 @@ import { MAX_ARROWS, MAX_STATES, type StoryView } from '../room/lesson/story.ts'
 import type { Flight } from '../trace/messages.ts';
 import type { NoteEvent, TraceIndex } from '../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Story } from './lab.ts';
+import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Story, Groups } from './lab.ts';
 import { CAUSE, causeOf } from './cause.ts';
 import { REPORT_NOTE, reportIn } from './report.ts';
 import { BODY, labelOf, recordedBody } from './label.ts';
@@ -60,7 +60,9 @@ export function storyOf(round: TracedRound, groups: readonly Group<AnyLabTypes>[
   const others = groups.flat().filter(({ id }) => !rowsOf(story).includes(id)).length;
   const otherSize = lab.groups && reported.find((each) => each.group.length !== group.length)?.story;
   const diagram = sideBySide(story.diagram, typeof otherSize === 'object' ? otherSize.diagram : undefined);
-  return { ...drawStory(round, group, past, { ...story, diagram }), others };
+  const shown = group.filter(({ id }) => rowsOf(story).includes(id));
+  const leavesOut = lab.leavesOut?.(groups as Groups<AnyLabTypes>, shown, settings);
+  return { ...drawStory(round, group, past, { ...story, diagram }), ...(leavesOut && { leavesOut }), others };
 }
 
 /** A lab with groups of two sizes is about their difference, so its diagram shows one group of each. */

@@ -90,6 +90,14 @@ export default {
   /** Somebody may already have paid, and you can't know that. So it's never safe to back out. */
   outcome: () => 'No',
   story,
+  leavesOut: ([all], shown) => {
+    const [count, size, blocked] = [paid(all).length, all.length - 1, secondsBlocked(all)];
+    const rest =
+      count < size
+        ? `${size - count} didn’t`
+        : `${blocked.length} had to wait, for ${Math.round(meanOf(blocked) || 0)} seconds on average`;
+    return `The picture shows ${shown.length - 1} of the ${size} participants. In all, ${count} paid, and ${rest}.`;
+  },
   labels,
   concept,
   personalResult: ({ place, reported, at, downAt }, all) => {

@@ -119,6 +119,8 @@ export default {
     return ANSWERS[times < 1.5 ? 0 : times < 3 ? 1 : 2];
   },
   story,
+  leavesOut: ([all]) =>
+    `The picture shows the first few of ${THINGS} requests (${meanOf(all, 'latency').toFixed(1)} s in all), and not the single one for everything (${meanOf(all, 'oneCall').toFixed(1)} s).`,
   labels,
   concept,
   personalResult: ({ reported: { named = 0, guessed } }) =>

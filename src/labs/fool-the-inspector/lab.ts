@@ -130,6 +130,10 @@ export default {
     return ANSWERS[Number(isLow) + 2 * Number(isHigh)]!;
   },
   story,
+  leavesOut: ([all]) =>
+    isComplete(all)
+      ? `The picture shows two of you. Of everybody’s €${moneyOf(all)}, €${missedBy(all)} was missed and €${twiceBy(all)} counted twice: that makes €${totalOf(all)}.`
+      : null,
   labels,
   concept,
   personalResult: ({ reported: { counted, onTheWay = 0, twice = 0 } }) => {

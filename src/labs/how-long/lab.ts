@@ -1,4 +1,14 @@
-import { meanOf, anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import {
+  meanOf,
+  anyOf,
+  between,
+  oneOf,
+  right,
+  type Group,
+  type Lab,
+  type PlayerView,
+  sumOf,
+} from '../../lab-kit/lab.ts';
 import { BEAT_MS, heartbeats, LEARNING, PAUSES, TIMEOUTS, type LabTypes } from './heartbeats.ts';
 import { concept, noticedAfter, story, timeoutOf, labels } from './story.ts';
 
@@ -92,6 +102,8 @@ export default {
     return best ? timeoutOf(best) : NONE;
   },
   story,
+  leavesOut: ([all]) =>
+    `The picture shows 2 of the ${watchers(all).length} watchers. Together, all of them raised ${falseAlarms(sumOf(watchers(all).map(alarmsOf)))}.`,
   labels,
   concept,
   personalResult: (self, all) => {

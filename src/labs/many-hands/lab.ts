@@ -89,6 +89,8 @@ export default {
   },
   outcome: ([all]) => answerFor(all[0].reported.seconds ?? Infinity),
   story,
+  leavesOut: ([all], shown) =>
+    `The picture shows ${shown.length - 1} of the ${all.length - 1} phones that counted ${boxesOf(all)} boxes in ${secondsOf(all)} seconds.`,
   labels,
   concept,
   personalResult: ({ place, secret, reported: { boxes = 0, box }, at }, all) => {

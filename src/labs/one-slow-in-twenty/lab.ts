@@ -70,6 +70,13 @@ export default {
     );
   },
   story,
+  leavesOut: ([
+    [
+      {
+        reported: { asked = 0, waited = 0 },
+      },
+    ],
+  ]) => `The picture shows 1 of the ${asked} requests${waited > 1 ? `, and so 1 of the ${waited} slow ones` : ''}.`,
   labels,
   concept,
   personalResult: ({ place, reported: { slow = 0 } }, all) => {

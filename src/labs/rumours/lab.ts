@@ -163,6 +163,8 @@ export default {
     return last <= quick ? low! : last < slow ? middle! : most === undefined || last <= size - 2 ? high : most;
   },
   story,
+  leavesOut: ([all], shown) =>
+    `The picture shows ${shown.length} of the ${all.length} of you, and those of the ${callsOf(all)} calls that went between them.`,
   labels,
   concept,
   personalResult: (self, all) => {

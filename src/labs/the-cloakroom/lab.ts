@@ -145,6 +145,10 @@ export default {
     return moved - coats / 2 < coats - COATS_EACH - moved ? b! : c!;
   },
   story,
+  leavesOut: ([all], _shown, { rule }) =>
+    rule === 'remainder'
+      ? `The picture shows a few of the ${movedBy(all)} coats that moved. There were ${sumOf(hadBy(all))} in all.`
+      : null,
   labels,
   concept,
   personalResult: ({ reported: { had = 0, coats = 0, moved = 0, isHome } }) => {

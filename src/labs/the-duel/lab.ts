@@ -102,6 +102,8 @@ export default {
   },
   outcome: ([all], { retry }) => (retry === 'at once' ? (chosen(all).size > 1 ? 'Yes' : 'No') : `${chosen(all).size}`),
   story,
+  leavesOut: ([all]) =>
+    chosen(all).size === 0 ? `The picture shows 3 of the ${burned(all)} times that one outbid the other.` : null,
   labels,
   concept,
   personalResult: ({ place, reported, downAt }) => {

@@ -2,7 +2,7 @@ import { ALL_APART, boardScript, haveMerged, timesText, whileWriting, type Fault
 import { oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
 import { always, eventually } from '../../lab-kit/property.ts';
 import { booking, type LabTypes } from './booking.ts';
-import { concept, isCutOff, ownersOf, secondsText, story } from './story.ts';
+import { concept, isCutOff, ownersOf, secondsText, story, MAX_ROWS } from './story.ts';
 
 const ANSWERS = { nobody: 'Nobody', one: 'One of you', several: 'Two or more of you' };
 
@@ -64,6 +64,7 @@ export default {
   },
   outcome: ([all]) => (soldOf(all) === 0 ? ANSWERS.nobody : soldOf(all) === 1 ? ANSWERS.one : ANSWERS.several),
   story,
+  leavesOut: ([all]) => (all.length > MAX_ROWS ? `The picture shows ${MAX_ROWS} of the ${all.length} boards.` : null),
   concept,
   personalResult: ({ id, reported: { gotFromBoard, owner, waitedMs = 0 } }) =>
     owner === undefined

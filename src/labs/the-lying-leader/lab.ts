@@ -89,6 +89,7 @@ export default {
   },
   outcome: (groups) => `${messagesBy(groups[0])}`,
   story,
+  leavesOut: (groups) => (groups.length > 1 ? `The picture shows 1 of the ${groups.length} groups.` : null),
   labels,
   concept,
   personalResult: (self, all) => {

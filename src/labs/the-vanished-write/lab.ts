@@ -116,6 +116,10 @@ export default {
     return CAPTAIN_ANSWERS[lostOf(all) === 0 ? 3 : isAheadKept(all) ? 2 : 0]!;
   },
   story,
+  leavesOut: ([all], _shown, { merge }) =>
+    merge === 'the last write wins'
+      ? `The picture shows 1 of the ${all.filter(({ reported }) => reported.lost).length} of you whose writes vanished.`
+      : null,
   labels,
   concept,
   personalResult: ({ secret, reported: { lost, hasPaid } }, all) => {

@@ -132,6 +132,12 @@ export default {
     return agree[1] ? 'Groups of four' : 'Neither';
   },
   story,
+  leavesOut: (groups) => {
+    const [threes, fours] = [3, 4].map((size) => groups.filter(({ length }) => length === size).length);
+    return threes && fours && groups.length > 2
+      ? `The picture shows one group of each size. In all, ${threes} had three members, and ${fours} had four.`
+      : null;
+  },
   labels,
   concept,
   personalResult: ({ secret, reported }, group) => {

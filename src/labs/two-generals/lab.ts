@@ -69,6 +69,12 @@ export default {
   outcome: (pairs, { messages, loss }) =>
     pairs.some((pair) => attacking(pair) < 2) ? NONE : loss === 0 ? '1' : `${messages}`,
   story,
+  leavesOut: (pairs) => {
+    const [neither, one, both] = [0, 1, 2].map((count) => pairs.filter((pair) => attacking(pair) === count).length);
+    return pairs.length > 1
+      ? `The picture shows 1 of the ${pairs.length} pairs. Both attacked in ${both}, only one in ${one}, and neither in ${neither}.`
+      : null;
+  },
   labels,
   concept,
   personalResult: ({ reported }, pair) => {

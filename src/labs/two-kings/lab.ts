@@ -201,6 +201,11 @@ export default {
     return leaders.length > 1 ? 'Both' : isOld ? 'The old leader' : 'A new one';
   },
   story,
+  leavesOut: ([all], shown, { breaks, asks }) => {
+    if (breaks !== 'the class' || asks === ASKS_LOG || shown.length === all.length) return null;
+    const sides = [...leadersOf(all), null].map((id) => followersOf(all, id)).filter((count) => count > 0);
+    return `The picture shows ${shown.length} of you. The whole sides had ${sides.sort((a, b) => b - a).join(' and ')}.`;
+  },
   labels,
   concept,
   personalResult: ({ id, reported, at }, all) => {

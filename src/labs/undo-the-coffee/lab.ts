@@ -86,6 +86,12 @@ export default {
   /** Everyone can see half an order as soon as one step is done and the next one isn’t. */
   outcome: () => 'Half an order',
   story,
+  leavesOut: (teams) => {
+    const completed = teams.filter((team) => count(team, 'done') === team.length).length;
+    return teams.length > 1
+      ? `The picture shows 1 of the ${teams.length} orders. The customers got ${completed || 'none'} of them.`
+      : null;
+  },
   labels,
   concept,
   personalResult: ({ reported: { state } }, team) => {

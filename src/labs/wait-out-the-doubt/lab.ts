@@ -99,6 +99,13 @@ export default {
   /** A wait is enough if it’s as long as two clocks are apart. */
   outcome: ([all], settings) => seconds(settings.errorMs * (apartMs(all, settings) > settings.errorMs ? 2 : 1)),
   story,
+  leavesOut: ([all]) => {
+    const hasty = laterWriters(all).filter(({ reported }) => reported.waited !== 2);
+    const early = hasty.filter(({ reported }) => !reported.isLater);
+    return early.length > 0
+      ? `The picture shows one write. ${hasty.length} came after a short wait, and ${early.length} of those got an earlier time.`
+      : null;
+  },
   labels,
   concept,
   personalResult: ({ place, reported }, all) => {

@@ -22,10 +22,10 @@ export const story: StoryBuilder<LabTypes> = (
     const laterMs = next.at + next.fastBy - before.at - before.fastBy;
     return [{ before, next, chalk, laterMs, apartMs: before.fastBy - next.fastBy }];
   });
-  const wrong = pairs.filter(({ next }) => next.reported.isLater === false);
+  const overtaken = pairs.filter(({ next }) => next.reported.isLater === false);
   // Without the wait, they would have been wrong.
   const saved = pairs.filter(({ next, chalk, apartMs }) => apartMs > next.at - chalk.sentAt);
-  const [worst] = (wrong.length > 0 ? wrong : saved).sort((a, b) => b.apartMs - a.apartMs);
+  const [worst] = (overtaken.length > 0 ? overtaken : saved).sort((a, b) => b.apartMs - a.apartMs);
   if (!worst) return 'By chance, nobody’s clock was much slower than that of the writer before. Play it again.';
 
   const { before, next, chalk, laterMs } = worst;

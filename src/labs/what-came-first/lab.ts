@@ -114,6 +114,10 @@ export default {
     return Object.entries(SHARES).sort((a, b) => distance(a) - distance(b))[0]![0];
   },
   story,
+  leavesOut: ([all]) => {
+    const answers = reversed(all, 'byWall');
+    return `The picture shows 1 of the ${answers.filter(Boolean).length} answers that seem too early. There were ${answers.length} in all.`;
+  },
   labels,
   concept,
   personalResult: ({ reported: { guess, order } }) =>

@@ -161,6 +161,10 @@ export default {
     return `${Math.round(meanOf(holdersOf(all)))}`;
   },
   story,
+  leavesOut: ([all], _shown, { reloads }) =>
+    reloads === 'ask any'
+      ? `The picture shows one post. Of all ${sumOf(all.map(reloadsOf))} reloads, ${sumOf(all.map(missesOf))} missed theirs.`
+      : null,
   labels,
   concept,
   personalResult: (self) =>

@@ -100,6 +100,10 @@ export default {
     return owners(all) === all.filter(({ reported }) => reported.called).length ? ALL : '2';
   },
   story,
+  leavesOut: ([all]) =>
+    wrong(all) > 0
+      ? `The picture shows 1 ‘${ME}’ of ${all.filter(({ reported }) => reported.called).length}, and 1 misled phone of ${wrong(all)}.`
+      : null,
   labels,
   concept,
   personalResult: ({ id, place, reported }, all) => {

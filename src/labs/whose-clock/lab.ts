@@ -149,6 +149,10 @@ export default {
     return texts.sort((a, b) => off(a) - off(b))[0]!;
   },
   story,
+  leavesOut: ([all], _shown, { measures }) =>
+    measures === 'how wrong it is'
+      ? `The picture shows 1 of the ${errorsOf(all).length} askers. The mean of all is ${ms(meanOf(errorsOf(all)))} off, with replies ${SLOWER_MS} ms slower.`
+      : null,
   labels,
   concept,
   personalResult: (self) => {

@@ -64,6 +64,8 @@ export const storySchema = v.strictObject({
   cut: v.optional(v.strictObject({ says: text, at: v.pipe(v.array(v.nullable(time)), v.maxLength(MAX_ROWS)) })),
   /** If there is one, pages show it first, and the timeline on request. */
   diagram: v.optional(diagramSchema),
+  /** One line below the picture, if the headline counts more than it shows: ‘The picture shows 1 of the 6 buyers.’ */
+  leavesOut: v.optional(text),
   /** How many nodes played, but aren't in the picture. */
   others: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_CAPACITY)),
 });
