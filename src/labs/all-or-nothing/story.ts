@@ -40,7 +40,7 @@ export const story: StoryBuilder<LabTypes> = (
         ? [
             backedOut.id,
             backedOut.at,
-            `${nameOf(backedOut.id)} has promised to pay, but is tired of waiting, and backs out.${paid.at < backedOut.at ? ` ${firstPayer} has already paid.` : ''}`,
+            `${nameOf(backedOut.id)} has promised to pay if all do, but is tired of waiting, and backs out.${paid.at < backedOut.at ? ` ${firstPayer} has already paid.` : ''}`,
           ]
         : [
             waiting.id,

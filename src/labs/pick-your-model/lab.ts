@@ -106,7 +106,7 @@ export default {
     const [bad, good] = PROMISES[assumed.algorithm];
     const truth = answerFor(isSafe(assumed), isLive(assumed));
     return {
-      setup: `${assumed.algorithm} is ${PURPOSES[assumed.algorithm]}.  ${DELAY_TEXTS[assumed.delays]} ${FAILURE_TEXTS[assumed.failures]} Safety: never ${bad}. Liveness: in the end, ${good}.`,
+      setup: `${assumed.algorithm} is ${PURPOSES[assumed.algorithm]}. ${DELAY_TEXTS[assumed.delays]} ${FAILURE_TEXTS[assumed.failures]} Safety: never ${bad}. Liveness: in the end, ${good}.`,
       question: 'What does the algorithm guarantee?',
       answers: ANSWERS.map((text) => (text === truth ? right(text) : text)),
     };
