@@ -13,7 +13,7 @@ const LATENCY_MS = 200;
 const SLOW_REPLY_MS = 1_200;
 
 /**
- * One class of seven in eight would happen to lose no reply. So the first buyer's link loses nothing and is slow instead,
+ * In a class of seven, one round in eight would happen to sell no second ticket. So the first buyer's link loses nothing and is slow instead,
  * which makes it ask exactly twice. A smaller group has too few buyers to spare one.
  */
 const hasSlowLink = ({ loss, falls }: LabTypes['settings'], size: number) => loss > 0 && !falls && size > 4;

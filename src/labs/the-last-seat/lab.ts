@@ -43,6 +43,9 @@ export default {
   }),
   links: (all, { apart }) => whileWriting(all, apart === 'everybody' ? ALL_APART : A_THIRD_APART),
   choices: { book: { label: () => 'Book the seat', classmate: () => true } },
+  // Often only two get the seat. If one of them leaves, there's no second booking to show.
+  needsEverybody: true,
+
   script: () => [
     ...boardScript<LabTypes>('The class is split. Book the seat', 'You’re connected again, and the boards merge'),
     { label: 'Raft, which asks a majority first, answers those who had to wait', until: haveAnswers },

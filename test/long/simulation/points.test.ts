@@ -20,8 +20,8 @@ const HEAVY = new Set([
 ]);
 const HEAVY_CLASSES = 20;
 
-/** Labs that can't reach the bar, and the share that they must reach instead. `src/labs/README.md` says why. */
-const EXCEPTIONS: { readonly [lab: string]: number } = { rumours: 0.65 };
+/** Labs that can't reach the bar in a class of some size, and the share that they must reach instead. `src/labs/README.md` says why. */
+const EXCEPTIONS = new Map([['rumours with 7', 0.7]]);
 
 const TIMEOUT_MS = 900_000;
 
@@ -31,7 +31,9 @@ test.each(LABS.flatMap((lab) => CLASS_SIZES.map((nodes) => ({ ...lab, nodes })))
     const seeds = HEAVY.has(name) ? HEAVY_CLASSES : CLASSES;
     const misses = missesOf((await load()).default, { nodes, firstSeed: 1, seeds });
     const share = (seeds - misses.length) / seeds;
-    expect(share, JSON.stringify(misses)).toBeGreaterThanOrEqual(EXCEPTIONS[name] ?? MIN_POINT_SHARE);
+    expect(share, JSON.stringify(misses)).toBeGreaterThanOrEqual(
+      EXCEPTIONS.get(`${name} with ${nodes}`) ?? MIN_POINT_SHARE,
+    );
   },
   TIMEOUT_MS,
 );
