@@ -417,7 +417,7 @@ export interface UsedServices<T extends LabTypes> {
   readonly simulator?: {
     /** The simulated class whose story is told instead of the round's. Null if none is worth watching. */
     readonly runToShow: (group: Group<T>) => { readonly label: string; readonly number: number } | null;
-    /** A diagram of what all runs together have shown. Pages show it as the diagram of the story. */
+    /** A diagram of what all runs together have shown. Pages show it beside that of the story. */
     readonly summary: (group: Group<T>, settings: T['settings']) => Diagram;
   };
 }
@@ -485,6 +485,8 @@ export interface Lab<T extends LabTypes> {
    * The lab must still have a result without them, because a round doesn't start over for ever.
    */
   readonly needsEverybody?: true;
+  /** With `needsEverybody`: a node that is still here, but has lost its part in the round, such as its place in a queue. */
+  readonly hasDroppedOut?: (self: PlayerView<T>) => boolean;
   /** One secret for each node of the group. It must depend on `random`, or anyone could work it out. */
   readonly secrets?: (
     group: readonly NodeId[],
@@ -512,6 +514,11 @@ export interface Lab<T extends LabTypes> {
   readonly outcome: (groups: Groups<T>, settings: T['settings']) => string;
   /** Why the round ended as it did, or a sentence that says why this one can't show it. */
   readonly story: StoryBuilder<T>;
+  /**
+   * If `result` has numbers that the story's picture doesn't show: a sentence that says how much of them it does.
+   * @param shown the nodes of the story that are still here
+   */
+  readonly leavesOut?: (groups: Groups<T>, shown: readonly PlayerView<T>[], settings: T['settings']) => string | null;
   readonly labels?: Labels<T>;
   /** The idea that the lab teaches. Only a question that the teacher has written has none. */
   readonly concept?: (settings: T['settings']) => Concept;

@@ -19,10 +19,13 @@ export default {
   settings: {
     keepsDisk: oneOf('The coordinator keeps its disk', [true, false], true),
     givesUp: oneOf('Simulated students who back out', [0, 0.05, 0.5], 0),
+    // A single ‘no’ ends the round before anybody is blocked, and most classes have somebody who tries it.
+    mayVoteNo: oneOf('You may vote no', [false, true], false),
   },
   variants: {
     'The coordinator loses its disk': { keepsDisk: false },
     'Some of you back out': { givesUp: 0.05 },
+    'You may vote no': { mayVoteNo: true },
   },
   question: () => ({
     setup: 'Everyone pays, or nobody does. You voted yes. Then the coordinator crashes before you hear the outcome.',
@@ -38,6 +41,9 @@ export default {
       classmate: (_from, random, { givesUp }) => (random() < givesUp ? true : undefined),
     },
   },
+  // If somebody leaves without a vote, the coordinator aborts, and nobody is blocked.
+  needsEverybody: true,
+
   script: ({ keepsDisk }) => [
     {
       label: 'The coordinator asks everyone, tells one of you to pay, and crashes',
@@ -86,6 +92,14 @@ export default {
   /** Somebody may already have paid, and you can't know that. So it's never safe to back out. */
   outcome: () => 'No',
   story,
+  leavesOut: ([all], shown) => {
+    const [count, size, blocked] = [paid(all).length, all.length - 1, secondsBlocked(all)];
+    const rest =
+      count < size
+        ? `${size - count} didn’t`
+        : `${blocked.length} had to wait, for ${Math.round(meanOf(blocked) || 0)} seconds on average`;
+    return `The picture shows ${shown.length - 1} of the ${size} participants. In all, ${count} paid, and ${rest}.`;
+  },
   labels,
   concept,
   personalResult: ({ place, reported, at, downAt }, all) => {

@@ -1,5 +1,6 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { messagesBetween } from '../../lab-kit/story.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import type { LabTypes } from './ticket-shop.ts';
 
 /** A buyer who got no reply, and therefore bought again. */
@@ -14,7 +15,9 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
     const reply = messages.find(({ cause }) => cause === sale);
     return [{ id, messages, sale, reply, retry, second }];
   });
-  const [simplest] = cases.sort((a, b) => a.messages.length - b.messages.length);
+  // A reply that was lost is easier to see than one that was late.
+  const isLate = ({ reply }: (typeof cases)[number]) => Number(reply?.arrivesAt !== null);
+  const [simplest] = cases.sort((a, b) => isLate(a) - isLate(b) || a.messages.length - b.messages.length);
   if (!simplest) return 'Nobody’s request reached the shop twice this time. Play it again.';
   const { id, messages, sale, reply, retry, second } = simplest;
   const name = past.nameOf(id);
@@ -56,7 +59,7 @@ export const concept = ({ remembers }: LabTypes['settings']): Concept =>
 const READ = {
   read: 'Reliable messaging',
   href: 'https://en.wikipedia.org/wiki/Reliable_messaging',
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  source: ddiaChapter(8),
 };
 
 export const labels: Labels<LabTypes> = { buy: ({ attempt }) => (attempt > 1 ? 'buy, again' : 'buy') };

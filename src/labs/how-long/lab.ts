@@ -1,4 +1,14 @@
-import { meanOf, anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
+import {
+  meanOf,
+  anyOf,
+  between,
+  oneOf,
+  right,
+  type Group,
+  type Lab,
+  type PlayerView,
+  sumOf,
+} from '../../lab-kit/lab.ts';
 import { haveReported } from '../../lab-kit/live.ts';
 import { BEAT_MS, heartbeats, LEARNING, PAUSES, TIMEOUTS, type LabTypes } from './heartbeats.ts';
 import { concept, noticedAfter, story, timeoutOf, labels } from './story.ts';
@@ -59,7 +69,8 @@ export default {
     {
       label: 'The node crashes',
       does: (room, [sender]) => room.crash(sender.id, DEAD_MS, { keepDisk: true }),
-      until: ([sender]) => sender.downAt !== null,
+      // An earlier reload of its page isn't this crash.
+      until: ([sender]) => sender.downAt !== null && sender.downAt >= (sender.at.isSteady ?? 0),
     },
     {
       label: 'Everyone notices, sooner or later',
@@ -86,13 +97,15 @@ export default {
     if (after.length === 0) return `The class raised ${alarms}, and nobody detected the crash.`;
     const best = bestOf(all);
     const claim = best ? `This time, ${timeoutOf(best)} was quick and right` : 'No timeout was both quick and right';
-    return `${claim}. The class raised ${alarms}, and needed up to ${after.at(-1)!.toFixed(1)} seconds to detect the crash.`;
+    return `${claim}. You raised ${alarms}, and took up to ${after.at(-1)!.toFixed(1)} seconds to notice the crash.`;
   },
   outcome: ([all]) => {
     const best = bestOf(all);
     return best ? timeoutOf(best) : NONE;
   },
   story,
+  leavesOut: ([all]) =>
+    `The picture shows 2 of the ${watchers(all).length} watchers. Together, all of them raised ${falseAlarms(sumOf(watchers(all).map(alarmsOf)))}.`,
   labels,
   concept,
   personalResult: (self, all) => {

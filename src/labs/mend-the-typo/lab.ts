@@ -3,9 +3,8 @@ import { anyOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts'
 import { totalReported } from '../../lab-kit/live.ts';
 import { eventually } from '../../lab-kit/property.ts';
 import { mending, pairOf, TYPO, type LabTypes } from './mending.ts';
-import { concept, story } from './story.ts';
+import { concept, story, MENDED } from './story.ts';
 
-const MENDED = 'Hello';
 const TOO_MANY = 'Helllo, or worse';
 const TOGETHER = { always: 'Yes, in every CRDT', depends: 'Only in some CRDTs', never: 'No, in none' };
 
@@ -52,13 +51,13 @@ export default {
   question: (settings) =>
     isTypo(settings)
       ? {
-          setup: `The board says ‘${TYPO}’. You’re all cut off from each other, and each of you adds the missing l. Then a CRDT merges your boards, and keeps every edit.`,
+          setup: `The board says ‘${TYPO}’. You’re all cut off from each other, and each of you adds the missing l. Then your boards merge as a CRDT: a data type that keeps every edit.`,
           question: 'What does the board say then?',
           answers: [TYPO, MENDED, right(TOO_MANY)],
         }
       : {
           setup:
-            'You’re all cut off from each other. Each of you adds two words to the top of a list: first ‘apples’, say, and then ‘red’ above it. Then CRDTs merge your lists, and keep every word.',
+            'You’re all cut off from each other. Each of you adds two words to the top of a list: first ‘apples’, say, and then ‘red’ above it. Then your lists merge as CRDTs: data types that keep every edit.',
           question: 'Do your two words still stand together?',
           answers: [TOGETHER.always, right(TOGETHER.depends), TOGETHER.never],
         },
@@ -81,7 +80,7 @@ export default {
     const { edits = 0, kept = TYPO, latest = TYPO, pairs = 0, torn = 0, tornInFugue = 0 } = reported;
     if (edits === 0) return 'Nobody changed anything.';
     if (isTypo(settings))
-      return `The CRDT kept ${edits === 1 ? 'your edit' : `all ${edits} edits`}, and wrote ‘${kept}’. ‘Last write wins’ wrote ‘${latest}’.`;
+      return `${edits} of you mended ‘${TYPO}’. Keeping every edit wrote ‘${kept}’. ‘Last write wins’ wrote ‘${latest}’.`;
     if (pairs === 0) return 'Nobody added both words.';
     return `Automerge kept every word, but tore ${torn} of ${countText(pairs, 'pair')} apart. Fugue tore ${tornInFugue || 'none'} apart.`;
   },

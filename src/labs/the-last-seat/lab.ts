@@ -3,7 +3,7 @@ import { oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
 import { haveReported } from '../../lab-kit/live.ts';
 import { always, eventually } from '../../lab-kit/property.ts';
 import { booking, type LabTypes } from './booking.ts';
-import { concept, isCutOff, ownersOf, secondsText, story } from './story.ts';
+import { concept, isCutOff, ownersOf, secondsText, story, MAX_ROWS } from './story.ts';
 
 const ANSWERS = { nobody: 'Nobody', one: 'One of you', several: 'Two or more of you' };
 
@@ -38,15 +38,18 @@ export default {
   settings: { apart: oneOf('Who is cut off', ['a third of you', 'everybody'], 'a third of you') },
   variants: { 'You’re all cut off from each other': { apart: 'everybody' } },
   question: ({ apart }) => ({
-    setup: `One seat is left, and you all want it. Your phone only books it if its own board says that it’s free. ${apart === 'everybody' ? 'You’re all cut off from each other' : 'A third of you are cut off'} for a moment. Then a CRDT merges the boards, and they all agree.`,
+    setup: `One seat is left, and you all want it. Your phone only books it if its own board says that it’s free. ${apart === 'everybody' ? 'You’re all cut off from each other' : 'A third of you are cut off'} for a moment. Then the boards merge, keep every edit, and all agree.`,
     question: 'How many of you have booked the seat?',
     answers: [ANSWERS.nobody, ANSWERS.one, right(ANSWERS.several)],
   }),
   links: (all, { apart }) => whileWriting(all, apart === 'everybody' ? ALL_APART : A_THIRD_APART),
   choices: { book: { label: () => 'Book the seat', classmate: () => true } },
+  // Often only two get the seat. If one of them leaves, there's no second booking to show.
+  needsEverybody: true,
+
   script: () => [
     ...boardScript<LabTypes>('The class is split. Book the seat', 'You’re connected again, and the boards merge'),
-    { label: 'Raft answers those who had to wait', until: haveAnswers },
+    { label: 'Raft, which asks a majority first, answers those who had to wait', until: haveAnswers },
   ],
   live: (all) => [haveReported(all, 'gotFromBoard'), 'have booked the seat'],
   role: ({ id, reported: { seatsLeft = 1, gotFromBoard, owner } }) => {
@@ -55,7 +58,7 @@ export default {
       title: 'A passenger',
       text:
         gotFromBoard === undefined
-          ? `Seats left on your board: ${seatsLeft}\nOne tap books in two ways: on your board, and through the class’s Raft.`
+          ? `Seats left on your board: ${seatsLeft}\nOne tap books in two ways: on your board, and through Raft, which asks a majority first.`
           : `Your board: ${answer(gotFromBoard)}\nRaft: ${owner === undefined ? 'No answer yet.' : answer(owner === id)}`,
     };
   },
@@ -66,6 +69,7 @@ export default {
   },
   outcome: ([all]) => (soldOf(all) === 0 ? ANSWERS.nobody : soldOf(all) === 1 ? ANSWERS.one : ANSWERS.several),
   story,
+  leavesOut: ([all]) => (all.length > MAX_ROWS ? `The picture shows ${MAX_ROWS} of the ${all.length} boards.` : null),
   concept,
   personalResult: ({ id, reported: { gotFromBoard, owner, waitedMs = 0 } }) =>
     owner === undefined

@@ -55,12 +55,12 @@ export default {
   question: (settings) =>
     isSong(settings)
       ? {
-          setup: `${SONG} is the last song of your playlist. You’re all cut off from each other, and each of you moves it up. Then Yjs, a popular CRDT library, merges your lists.`,
+          setup: `${SONG} is the last song of your playlist. You’re all cut off from each other, and each of you moves it up. Then Yjs, a popular library for shared editing, merges your lists.`,
           question: `How often will ${SONG} play?`,
           answers: [SONG_ANSWERS.never, SONG_ANSWERS.once, right(SONG_ANSWERS.often)],
         }
       : {
-          setup: `${ROOT} has two folders, Photos and Trips. The class is split. One side moves Photos into Trips, and the other moves Trips into Photos. Then Yjs, a popular CRDT library, merges both moves.`,
+          setup: `${ROOT} has two folders, Photos and Trips. The class is split. One side moves Photos into Trips, and the other moves Trips into Photos. Then Yjs, a popular library for shared editing, merges both moves.`,
           question: 'Where are the two folders then?',
           answers: [FOLDER_ANSWERS.home, FOLDER_ANSWERS.nested, right(FOLDER_ANSWERS.gone)],
         },
@@ -89,7 +89,7 @@ export default {
     const { edits = 0, inYjs = 0, inMovable = 0 } = all[0].reported;
     if (edits === 0) return 'Nobody moved anything.';
     if (isSong(settings))
-      return `Merged by Yjs, ${SONG} plays ${timesText(inYjs)}. With real moves, as in Loro, it plays ${timesText(inMovable)}.`;
+      return `After the merge, the song ${SONG} plays ${timesText(inYjs)}. In a list with real moves, it plays ${timesText(inMovable)}.`;
     if (isCycle(all)) return `Yjs kept both moves. Each folder is now inside the other, and ${ROOT} is empty.`;
     const folder = movedFolder(all);
     return folder

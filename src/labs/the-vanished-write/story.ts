@@ -1,4 +1,5 @@
 import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import { AHEAD_MS, sideOf, type LabTypes } from './notebook.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
@@ -71,7 +72,7 @@ export const concept = ({ merge }: LabTypes['settings']): Concept =>
       name: 'last write wins',
       read: 'Eventual consistency',
       href: 'https://en.wikipedia.org/wiki/Eventual_consistency',
-      source: 'Kleppmann, Designing Data-Intensive Applications, chapter 5',
+      source: ddiaChapter(5),
     },
     'keep both': {
       name: 'keeping siblings',
@@ -107,10 +108,18 @@ function stampsDiagram(
         event: eventOf(kept),
         at: lostStamp + kept.at - lost.at,
         reads: keptStamp,
-        note: `${AHEAD_MS / 1_000} s fast, so it’s kept`,
+        note: `clock ${AHEAD_MS / 1_000} s fast`,
         isWrong: true,
+        moment: Number(kept.at > lost.at),
       },
-      { event: eventOf(lost), at: lostStamp, reads: lostStamp, note: 'looks older, so it vanishes', isWrong: false },
+      {
+        event: eventOf(lost),
+        at: lostStamp,
+        reads: lostStamp,
+        note: 'clock right',
+        isWrong: false,
+        moment: Number(kept.at <= lost.at),
+      },
     ],
     verdict:
       kept.at < lost.at

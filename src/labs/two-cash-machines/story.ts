@@ -1,5 +1,6 @@
 import type { NodeId } from '../../vocabulary.ts';
 import type { Concept, Report, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import { ACCOUNT, WANTED, type LabTypes } from './account.ts';
 
 /** Two machines that spent the same money, or a customer that both turned down although some was left. */
@@ -31,7 +32,7 @@ export const story: StoryBuilder<LabTypes> = (
         [
           first.id,
           first.at,
-          `${a} has paid out €${first.reported.paid}. €${ACCOUNT - first.reported.paid!} should be left.`,
+          `${a}, one of two cash machines, has paid out €${first.reported.paid} of €${ACCOUNT}. €${ACCOUNT - first.reported.paid!} should be left.`,
         ],
         [second.id, second.at, `${b} can’t hear what ${a} paid, and has paid out €${second.reported.paid}, too.`],
         [end.id, end.at, `They’re connected again. Together, they paid out €${ACCOUNT - left} of €${ACCOUNT}.`],
@@ -70,7 +71,7 @@ export const concept = ({ limit }: LabTypes['settings']): Concept => ({
   ...(limit > 0 && { more: 'a limit for each machine is called escrow' }),
   read: 'CAP theorem',
   href: 'https://en.wikipedia.org/wiki/CAP_theorem',
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 9',
+  source: ddiaChapter(9),
 });
 
 export const labels: Labels<LabTypes> = {

@@ -61,6 +61,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
               reads: askedAt,
               note: `${name}’s clock is ${clockOf(asker)}`,
               isWrong: true,
+              moment: 0,
             },
             {
               event: `${other} answers`,
@@ -68,6 +69,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
               reads: answeredAt,
               note: `${other}’s clock is ${clockOf(answerer)}`,
               isWrong: false,
+              moment: 1,
             },
           ],
           verdict:
@@ -92,6 +94,7 @@ export const concept = (): Concept => ({
   more: 'logical clocks avoid it, because they count events instead of seconds',
   read: 'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978',
   href: 'https://lamport.azurewebsites.net/pubs/time-clocks.pdf',
+  source: 'Fidge, 1988, and Mattern, 1989, for vector clocks',
 });
 
 export const labels: Labels<LabTypes> = {

@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Concept, Group, Message, Past, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
-import { replicasOf, type LabTypes } from './quorum.ts';
-import { holdings, marked, missing, plain, row, wrong } from '../../lab-kit/holdings.ts';
+import { replicasOf, type LabTypes, RELOADS } from './quorum.ts';
+import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
 
 /** Nodes whose posts are kept by others that are all still here. */
@@ -90,8 +90,11 @@ export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: way }):
     const scene = SCENES[way]({ name: nameOf(id), reloads, of, lacked, nameOf });
     const [post, shown] = [writes[0], scene[0]?.[0]];
     if (!post || !shown) return [];
-    // The best example comes soon, and asks few.
-    const rank = reloads.indexOf(shown) + shown.messages.length;
+    // The best example comes soon. If it's a miss, it has asked as many as a miss can, and otherwise few.
+    const rank =
+      shown.had.length === 0
+        ? reloads.indexOf(shown) - RELOADS * shown.lacked.length
+        : reloads.indexOf(shown) + shown.messages.length;
     return [
       {
         id,
@@ -151,9 +154,9 @@ function replicasDiagram(
 ): Diagram {
   const hasPost = (id: NodeId) => writes.some(({ to }) => to === id);
   const lacking = replicas.filter((id) => !hasPost(id)).length;
-  const answerOf = (id: NodeId, { had, lacked }: Reload) => {
-    if (had.includes(id)) return marked('asked: yes');
-    return lacked.includes(id) ? wrong('asked: no') : null;
+  const answerOf = (id: NodeId, { had, lacked }: Reload, moment: number) => {
+    if (had.includes(id)) return shownAt(moment, marked('asked: yes'));
+    return lacked.includes(id) ? shownAt(moment, wrong('asked: no')) : null;
   };
   return holdings({
     title: '',
@@ -161,8 +164,8 @@ function replicasDiagram(
     rows: replicas.map((id) =>
       row(
         nameOf(id),
-        hasPost(id) ? plain('has it') : missing('not yet'),
-        ...reloads.map((reload) => answerOf(id, reload)),
+        shownAt(0, hasPost(id) ? plain('has it') : missing('not yet')),
+        ...reloads.map((reload, nth) => answerOf(id, reload, nth + 1)),
       ),
     ),
     totals: [
@@ -176,24 +179,24 @@ function replicasDiagram(
   });
 }
 
-const DYNAMO = {
-  read: 'DeCandia et al., Dynamo, section 4.5, 2007',
+const dynamoSection = (section: string) => ({
+  read: `DeCandia et al., Dynamo, section ${section}, 2007`,
   href: 'https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf',
-};
+});
 
 export const concept = ({ reloads }: LabTypes['settings']): Concept =>
   ({
     'ask any': {
       name: 'a stale read',
       more: 'asking enough to be sure is called a quorum',
-      ...DYNAMO,
+      ...dynamoSection('4.5'),
     },
     'ask the same': {
       name: 'monotonic reads',
       read: 'Consistency models, by Jepsen',
       href: 'https://jepsen.io/consistency/models/monotonic-reads',
     },
-    repair: { name: 'read repair', ...DYNAMO },
+    repair: { name: 'read repair', ...dynamoSection('5') },
   })[reloads];
 
 export const labels: Labels<LabTypes> = {

@@ -64,6 +64,9 @@ export default {
     cake: { label: () => ME, classmate: anyOf },
     cleaner: { label: (id, nameOf) => `${nameOf(id)} cleans up`, classmate: anyOf },
   },
+  // In a small class, a single ‘Me!’ may be all that there is to see.
+  needsEverybody: true,
+
   script: () => [
     { label: 'Somebody asks about cake', until: ([first]) => first.reported.knows === true },
     {
@@ -99,6 +102,10 @@ export default {
     return owners(all) === all.filter(({ reported }) => reported.called).length ? ALL : '2';
   },
   story,
+  leavesOut: ([all]) =>
+    wrong(all) > 0
+      ? `The picture shows 1 ‘${ME}’ of ${all.filter(({ reported }) => reported.called).length}, and 1 misled phone of ${wrong(all)}.`
+      : null,
   labels,
   concept,
   personalResult: ({ id, place, reported }, all) => {

@@ -8,6 +8,7 @@ import {
   bodyOf,
 } from '../../lab-kit/lab.ts';
 import { messagesBetween } from '../../lab-kit/story.ts';
+import { ddiaChapter } from '../../lab-kit/sources.ts';
 import { SET_BACK_MS, type LabTypes } from './clocks.ts';
 import { minutesAndSeconds } from '../../lab-kit/label.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
@@ -98,7 +99,7 @@ function roundTripDiagram(
     kind: 'clocks',
     belief: `What ${name} assumes`,
     readings: [
-      { event: `${name} asks`, at: askedAt, reads: askedAt, note: '', isWrong: false },
+      { event: `${name} asks`, at: askedAt, reads: askedAt, note: '', isWrong: false, moment: 0 },
       {
         event: 'The other clock is read',
         at: readAt,
@@ -106,10 +107,11 @@ function roundTripDiagram(
         note: `halfway: ${ms(Math.abs(backMs - thereMs) / 2)} wrong`,
         uncertaintyMs: halfMs,
         isWrong: true,
+        moment: 1,
       },
-      { event: 'The reply arrives', at: heardAt, reads: heardAt, note: '', isWrong: false },
+      { event: 'The reply arrives', at: heardAt, reads: heardAt, note: '', isWrong: false, moment: 0 },
     ],
-    verdict: `The other clock was read at some point of the round trip (the bar). ${name} can’t know when, and guesses the middle.`,
+    verdict: `${name} can’t know when in the round trip (the bar) the other clock was read, and guesses the middle.`,
   };
 }
 
@@ -130,7 +132,7 @@ const CONCEPTS: { readonly [measures in LabTypes['settings']['measures']]: Conce
 
 export const concept = ({ measures }: LabTypes['settings']): Concept => ({
   ...CONCEPTS[measures],
-  source: 'Kleppmann, Designing Data-Intensive Applications, chapter 8',
+  source: ddiaChapter(8),
 });
 
 export const labels: Labels<LabTypes> = {
