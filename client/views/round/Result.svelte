@@ -145,14 +145,14 @@
     {:else if picture}
       <div class="own-picture">
         {#if timeline?.diagram}
-          <Diagram diagram={timeline.diagram} moments={timeline.moments} />
+          <Diagram diagram={timeline.diagram} story={timeline} />
         {:else if timeline}
           <Moments moments={timeline.moments} />
         {/if}
         {@render picture(shownEnding?.team ?? 0)}
       </div>
     {:else if timeline?.diagram}
-      <Diagram diagram={timeline.diagram} moments={timeline.moments} />
+      <Diagram diagram={timeline.diagram} story={timeline} />
     {:else if typeof story === 'string'}
       <p class="none">{story}</p>
     {/if}

@@ -5,6 +5,7 @@
   import Boundary from '../../ui/Boundary.svelte';
   import Fitted from '../../ui/Fitted.svelte';
   import Diagram from '../story/diagrams/Diagram.svelte';
+  import { leftOutOf } from '../story/left-out.ts';
   import Moments from '../story/Moments.svelte';
   import StoryPicture from '../story/StoryPicture.svelte';
   import { alikeTeams } from './alike-teams.ts';
@@ -87,12 +88,13 @@
     </div>
     <Boundary what="the story">
       {#if story?.diagram}
-        {@const { diagram, moments } = story}
-        <Fitted maxPx={step.kind === 'whole' ? 24 : 30}><Diagram {diagram} {moments} {at} isFitted /></Fitted>
+        {@const { diagram } = story}
+        <Fitted maxPx={step.kind === 'whole' ? 24 : 30}><Diagram {diagram} {story} {at} isFitted /></Fitted>
       {:else if story}
         <div class="timeline" bind:clientWidth={width}>
           {#if at === undefined}<Moments moments={story.moments} />{/if}
           <div class="rows" style:zoom><StoryPicture {story} hasCaptions={false} at={at ?? Infinity} /></div>
+          {#if at === undefined}<p class="left-out dim">{leftOutOf(story)}</p>{/if}
         </div>
       {:else}
         <Fitted maxPx={28}><p>{told.story}</p></Fitted>
@@ -177,6 +179,10 @@
     flex-direction: column;
     min-height: 0;
     font-size: 1.45rem;
+  }
+
+  .left-out {
+    font-size: 1.15rem;
   }
 
   .rows {

@@ -3,6 +3,7 @@
   import { ticksOf } from '../spacetime/clock.ts';
   import Diamond from '../what-if/Diamond.svelte';
   import type { Mark } from '../what-if/marks.svelte.ts';
+  import { leftOutOf } from './left-out.ts';
   import { layoutOf, MARK, NEAR_MS } from './story-layout.ts';
 
   /** Why it happened: a row for each node, time from left to right, and captions for the key moments. */
@@ -40,6 +41,8 @@
   const viewBox = $derived(`0 0 ${width} ${height}`);
   const { half, captions, isNarrow } = $derived(layout);
   const first = $derived(captions[0]?.at.x ?? 0);
+
+  const leftOut = $derived(leftOutOf(story));
 
   /** The story is told up to this time. What has begun by then is drawn on until the next moment. */
   const toldUntil = $derived(told !== undefined && story.moments[told + 1] ? story.moments[told]!.at : Infinity);
@@ -196,9 +199,7 @@
     </svg>
   </div>
   {#if hasCaptions && isNarrow}{@render texts()}{/if}
-  {#if story.others > 0}
-    <figcaption class="dim small">{story.others} more of you played; they aren’t shown.</figcaption>
-  {/if}
+  {#if told === undefined && leftOut}<figcaption class="dim small">{leftOut}</figcaption>{/if}
 </figure>
 
 <style>
@@ -270,7 +271,7 @@
   }
 
   .fitted {
-    grid-template-rows: minmax(0, 1fr) auto;
+    grid-template-rows: minmax(0, 1fr);
   }
 
   .fitted .picture {

@@ -80,7 +80,7 @@
         {#if typeof lesson.story === 'string'}
           <p>{lesson.story}</p>
         {:else if lesson.story?.diagram}
-          <Diagram diagram={lesson.story.diagram} moments={lesson.story.moments} />
+          <Diagram diagram={lesson.story.diagram} story={lesson.story} />
           <details>
             <summary>Timeline</summary>
             <StoryPicture story={withYou(lesson.story, lesson.self)} />

@@ -10,13 +10,14 @@
   /** A story in the picture that books use for its idea: what happened, the picture, and the cause in a sentence. */
   interface Props {
     diagram: Diagram;
-    moments: StoryView['moments'];
+    story: Pick<StoryView, 'moments' | 'leavesOut'>;
     /** Only draws what has happened up to this moment. The page then says the sentences. */
     at?: number | undefined;
     /** Takes the size of its text from the page, instead of from its own width. */
     isFitted?: boolean;
   }
-  const { diagram, moments, at, isFitted = false }: Props = $props();
+  const { diagram, story, at, isFitted = false }: Props = $props();
+  const { moments, leavesOut } = $derived(story);
   const hasSentences = $derived(at === undefined);
 
   /** Verdicts are told one after the other, so a panel that comes with its own waits for those before it. */
@@ -46,6 +47,7 @@
         {/if}
         {#if hasSentences}<p class="verdict">{diagram.verdict}</p>{/if}
       {/if}
+      {#if hasSentences && leavesOut}<p class="left-out dim">{leavesOut}</p>{/if}
     </div>
   </div>
 </figure>
@@ -87,6 +89,10 @@
   .verdict {
     font-size: max(1.1rem, 1em);
     font-weight: 700;
+  }
+
+  .left-out {
+    font-size: max(min(1em, 1rem), 0.8em);
   }
 
   /* It keeps its place, so nothing moves when it appears. */
