@@ -46,7 +46,7 @@ export default {
       until: ([asker]) => asker.reported.asked === TIMES,
     },
   ],
-  live: ([{ reported }]) => [`${reported.waited ?? 0} of ${reported.asked ?? 0}`, 'requests were slow'],
+  live: ([{ reported }]) => [reported.waited ?? 0, 'requests were slow'],
   role: ({ place }) =>
     place === 0
       ? { title: 'The asker', text: 'You ask everyone, and need every reply.' }

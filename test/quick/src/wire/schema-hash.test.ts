@@ -81,7 +81,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 35, signaling.SIGNALING_VERSION, 'f783c56ec4b5ff27'] as const),
+    ...(['signaling', 36, signaling.SIGNALING_VERSION, 'f783c56ec4b5ff27'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],
