@@ -6,7 +6,6 @@ import type { Diagram } from '../room/lesson/diagram.ts';
 import type { Cancel } from '../runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Lane } from '../wire/lane.ts';
-import type { LiveValue } from './live.ts';
 
 /**
  * What a lab consists of. Each has its own folder: a protocol, which reads like the pseudocode in a
@@ -380,6 +379,9 @@ export interface Concept {
   /** A book or a paper that has no such link. */
   readonly source?: string;
 }
+
+/** The one number that a team's card shows while it plays, such as ‘3 of 7’ and ‘know the rumour’. */
+export type LiveValue = readonly [value: number | string, label: string];
 
 export interface Dot {
   readonly x: number;

@@ -1,7 +1,6 @@
 import type { LabTypes, PlayerView } from './lab.ts';
 
-/** The one number that a team's card shows while it plays, such as ‘3 of 7’ and ‘know the rumour’. */
-export type LiveValue = readonly [value: number | string, label: string];
+/** Counts for a lab's `live` value. */
 
 /** How many of these players have reported this field, with anything but `false` or `null`. */
 export function haveReported<T extends LabTypes>(players: readonly PlayerView<T>[], field: keyof T['reported']) {

@@ -122,7 +122,7 @@
       {#each soFar(story.splits) as { is, from, to }, i (i)}
         {@const y = layout.splitY(is)}
         <path class="split" d="M{layout.x(from)} {y}H{layout.x(to)}" />
-        <text class="cut" text-anchor="end" x={Math.max(36, layout.x(from) - 14)} y={y + 5}>split</text>
+        <text class="cut" text-anchor="end" x={Math.max(52, layout.x(from) - 14)} y={y + 5}>cut off</text>
       {/each}
       {#if story.cut && layout.cutName && horizon === Infinity}
         <polyline class="snapshot" points={layout.cutPoints.map(({ x, y }) => `${x},${y}`).join(' ')} />

@@ -18,6 +18,8 @@ interface Frame {
   readonly half: number;
   /** The heights of the lines that show splits. */
   readonly splits: readonly number[];
+  /** Other texts between the rows. */
+  readonly texts: readonly Pick<ArrowLabel, 'x' | 'y' | 'width'>[];
 }
 
 interface LabelledArrow extends Pick<Arrow, 'begin' | 'end' | 'color'> {
@@ -47,9 +49,9 @@ export function arrowLabelsOf(arrows: readonly LabelledArrow[], frame: Frame): r
   const isFree = ({ x, y, width }: ArrowLabel) =>
     x >= frame.left &&
     x + width <= frame.right &&
-    labels.every(
-      (other) => Math.abs(other.y - y) >= LINE_HEIGHT || other.x > x + width + GAP || x > other.x + other.width + GAP,
-    );
+    frame.texts.every((other) => isApart({ x, y, width }, other, LINE_HEIGHT)) &&
+    // Two labels right above each other would be read as one sentence.
+    labels.every((other) => isApart({ x, y, width }, other, 2 * LINE_HEIGHT));
   const crossings = ({ x, y, width }: ArrowLabel) =>
     arrows.filter((arrow) => isAlongside(arrow, y) && xAt(arrow, y) > x && xAt(arrow, y) < x + width).length;
 
@@ -80,6 +82,11 @@ export function arrowLabelsOf(arrows: readonly LabelledArrow[], frame: Frame): r
   }
   return labels;
 }
+
+type Box = Frame['texts'][number];
+
+const isApart = (one: Box, other: Box, minHeight: number) =>
+  Math.abs(other.y - one.y) >= minHeight || other.x > one.x + one.width + GAP || one.x > other.x + other.width + GAP;
 
 const isAlongside = ({ begin, end }: LabelledArrow, y: number) =>
   y >= Math.min(begin.y, end.y) - LINE_HEIGHT && y <= Math.max(begin.y, end.y) + LINE_HEIGHT;

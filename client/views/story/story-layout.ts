@@ -109,10 +109,6 @@ export function layoutOf(
     return { ...arrow, weight: isKey ? ('bold' as const) : ('quiet' as const), color };
   });
   const arrows = arrowsOf(messages, layout, MARK);
-  const messageNames = arrowLabelsOf(
-    arrows.filter(({ weight }) => weight === 'bold'),
-    { left, right: width, rows: rows.map((_row, row) => y(row)), half, splits: splitRows.map(splitY) },
-  );
 
   /** The points of the line that shows a cut, from above the first row that it passes to below the last. */
   const cutPoints = (story.cut?.at ?? []).flatMap((at, row) =>
@@ -159,6 +155,16 @@ export function layoutOf(
       return { x: start, is, from, isInside: false };
     });
   };
+
+  const texts = rows.flatMap((_row, row) =>
+    labels(row).flatMap(({ x: start, is, isInside }) =>
+      isInside ? [] : { x: start, y: y(row) + half + 9, width: SMALL_LETTER_PX * is.length },
+    ),
+  );
+  const messageNames = arrowLabelsOf(
+    arrows.filter(({ weight }) => weight === 'bold'),
+    { left, right: width, rows: rows.map((_row, row) => y(row)), half, splits: splitRows.map(splitY), texts },
+  );
 
   /** Each caption is above its moment, as far as its neighbours leave room. */
   const maxCaptionPx = Math.min(MAX_CAPTION_PX, (width - CAPTION_GAP_PX * (moments.length - 1)) / moments.length);

@@ -1,5 +1,4 @@
-import type { Concept, BoardFocus } from '#src/lab-kit/lab.ts';
-import type { LiveValue } from '#src/lab-kit/live.ts';
+import type { Concept, BoardFocus, LiveValue } from '#src/lab-kit/lab.ts';
 import type { ResultStep, ToldRound } from '#src/lesson/unfolding.ts';
 import type { Ending, Lesson, Measurement, Phase as LessonPhase } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';

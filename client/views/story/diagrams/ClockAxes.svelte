@@ -20,12 +20,17 @@
 <div class="axes">
   <p class="axis">What really happened <span aria-hidden="true">→</span></p>
   <ol class="truth">
-    {#each byTruth as { event, isWrong, moment }, nth (nth)}<li
-        class={revealOf(moment, at)}
+    {#each byTruth as { event, truth, isWrong, moment }, nth (nth)}
+      {@const isOnRight = truth.x > 0.6}
+      <li
+        class={[revealOf(moment, at), { 'on-right': isOnRight }]}
         style:color={colorOf(isWrong)}
+        style:--from-edge={percent(isOnRight ? 1 - truth.x : truth.x)}
+        style:--lines-below={byTruth.length - 1 - nth}
       >
         <b>{event}</b>
-      </li>{/each}
+      </li>
+    {/each}
   </ol>
   <svg height={HEIGHT} aria-hidden="true">
     <line class="time" x1="0" x2="100%" y1={TRUTH_Y} y2={TRUTH_Y} />
@@ -33,7 +38,7 @@
     {#each byTruth as { truth, belief, range, isWrong, moment }, nth (nth)}
       {@const rangeY = BELIEF_Y + RANGE_STEP * (nth + 1.5)}
       <g class={revealOf(moment, at)} style:color={colorOf(isWrong)}>
-        <line class="pointer" x1={percent(truth.textX)} y1="0" x2={percent(truth.x)} y2={TRUTH_Y} />
+        <line class="pointer" x1={percent(truth.x)} y1="0" x2={percent(truth.x)} y2={TRUTH_Y} />
         <line class="pointer" x1={percent(belief.textX)} y1={HEIGHT} x2={percent(belief.x)} y2={BELIEF_Y} />
         {#if range}<line class="range" x1={percent(range.from)} x2={percent(range.to)} y1={rangeY} y2={rangeY} />{/if}
         <line class="reading" x1={percent(truth.x)} y1={TRUTH_Y} x2={percent(belief.x)} y2={BELIEF_Y} />
@@ -64,18 +69,38 @@
     color: var(--ink-2);
   }
 
-  ol {
+  .belief {
     display: grid;
     grid-auto-flow: column;
     grid-auto-columns: minmax(0, 1fr);
     text-align: center;
   }
 
-  .truth {
-    align-items: end;
+  /* Each event has a line of its own, like a flag whose pole stands on its point. */
+  .truth li {
+    position: relative;
+    margin-inline-start: var(--from-edge);
+    padding-inline: 0.3em;
+    line-height: 1.3;
   }
 
-  li {
+  .truth li::before {
+    content: '';
+    position: absolute;
+    inset: 0 auto calc(-1.3em * var(--lines-below)) -1px;
+    border-inline-start: 2px solid;
+  }
+
+  .truth .on-right {
+    margin-inline: 0 var(--from-edge);
+    text-align: end;
+  }
+
+  .truth .on-right::before {
+    inset-inline: auto -1px;
+  }
+
+  .belief li {
     display: grid;
     align-content: start;
     padding: 2px var(--gap-1);
@@ -112,7 +137,7 @@
   }
 
   .pointer {
-    stroke-dasharray: 2 4;
+    stroke-width: 2;
   }
 
   .range {

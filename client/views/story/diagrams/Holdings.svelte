@@ -1,9 +1,16 @@
 <script lang="ts">
-  import type { HoldingsPanel } from '#src/room/lesson/diagram.ts';
+  import type { HoldingsItem, HoldingsPanel } from '#src/room/lesson/diagram.ts';
   import { revealOf } from './reveal.ts';
 
   /** Who holds or has heard what: a row for each, and a column for each question. */
   const { panel, at }: { panel: HoldingsPanel; at: number | undefined } = $props();
+
+  /** A name of up to this many letters stays in one line. */
+  const MAX_UNBROKEN = 20;
+
+  /** A row's name appears with its first item, because it may give the ending away. */
+  const isToCome = (items: readonly HoldingsItem[]) =>
+    items.length > 0 && items.every(({ moment }) => revealOf(moment, at) === 'to-come');
 
   /** A sum appears with the last item of its column. */
   const lastMomentOf = (column: number) =>
@@ -21,7 +28,7 @@
   <tbody>
     {#each panel.rows as { name, cells }, row (row)}
       <tr>
-        <th scope="row">{name}</th>
+        <th scope="row" class:to-come={isToCome(cells.flat())} class:short={name.length <= MAX_UNBROKEN}>{name}</th>
         {#each cells as items, column (column)}
           <td class:amount={items.some(({ bar }) => bar !== undefined)}>
             <div>
@@ -88,8 +95,8 @@
   }
 
   @container (min-width: 760px) {
-    tbody th {
-      min-width: 6em;
+    .short {
+      white-space: nowrap;
     }
   }
 
@@ -130,9 +137,8 @@
     outline-offset: 1px;
   }
 
-  b.pointed-at {
+  td b {
     padding-inline: 0.2em;
-    margin-inline: -0.2em;
   }
 
   .plain,

@@ -15,7 +15,7 @@ const TIME_OF_DAY = new Intl.DateTimeFormat('en-GB', {
 
 /**
  * Where the readings are drawn, as shares of the width. Both axes have the same scale, so the line of a clock that
- * is right goes straight down. Texts stand in equal columns, in the order of their points, so they never overlap.
+ * is right goes straight down. The readings' texts stand in equal columns, in the order of their points, so they never overlap.
  */
 export function clockLayoutOf({ readings }: ClocksDiagram) {
   const times = readings.flatMap(({ at, reads, uncertaintyMs = 0 }) => [
@@ -29,13 +29,16 @@ export function clockLayoutOf({ readings }: ClocksDiagram) {
   const byClock = readings.toSorted((a, b) => a.reads - b.reads);
   const middleOf = (column: number) => (column + 0.5) / readings.length;
   const truthXs = byTruth.map(({ at }) => xOf(at));
+  // A wrong clock's line is slanted anyway, so it's the one that makes room.
+  for (let nth = 1; nth < truthXs.length; nth++)
+    if (byTruth[nth]!.isWrong) truthXs[nth] = Math.min(1, Math.max(truthXs[nth]!, truthXs[nth - 1]! + MIN_GAP));
   for (let nth = truthXs.length - 2; nth >= 0; nth--)
     truthXs[nth] = Math.min(truthXs[nth]!, truthXs[nth + 1]! - MIN_GAP);
   const lines = byTruth.map((reading, nth) => {
     const { reads, uncertaintyMs } = reading;
     return {
       ...reading,
-      truth: { x: truthXs[nth]!, textX: middleOf(nth) },
+      truth: { x: truthXs[nth]! },
       belief: { x: xOf(reads), textX: middleOf(byClock.indexOf(reading)) },
       range: uncertaintyMs === undefined ? null : { from: xOf(reads - uncertaintyMs), to: xOf(reads + uncertaintyMs) },
       timeOfDay: TIME_OF_DAY.format(reads),
