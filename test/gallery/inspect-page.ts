@@ -67,6 +67,8 @@ function pageFaults(): Fault[] {
 }
 
 function isSeen(element: Element): boolean {
+  // This is how a text is left to screen readers.
+  if (getComputedStyle(element).clipPath === 'inset(50%)') return false;
   return element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest('.unseen');
 }
 
