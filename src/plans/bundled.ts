@@ -280,7 +280,7 @@ export const TOPICS = named({
       {
         lab: 'one-story',
         notes:
-          'Words vanish without any split. A class that really types loses more than simulated students, who add a few words every twelve seconds. The comparison with real writing is the trace ‘clownschool’ of Joseph Gentle’s editing-traces.',
+          'Words vanish without any split. A class that really types loses more than simulated students, who add a few words every twelve seconds. Two real authors lose 43% of their letters with the whole text, and 0.7% with paragraphs (the trace ‘clownschool’ of Joseph Gentle’s editing-traces).',
       },
       { example: 'two-paragraphs', notes: 'Small values are why real products get away with last write wins.' },
     ],

@@ -2,15 +2,12 @@ import { meanOf, oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts
 import { haveReported } from '../../lab-kit/live.ts';
 import { always, sometimes } from '../../lab-kit/property.ts';
 import { commit, type LabTypes } from './commit.ts';
-import { concept, story, labels } from './story.ts';
+import { concept, secondsBlocked, story, labels } from './story.ts';
 
 /** How long the coordinator is down. */
 const DOWN_MS = 10_000;
 
 const paid = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.commits);
-/** For each node that had to wait for the coordinator. */
-const secondsBlocked = ([{ downAt }, ...others]: Group<LabTypes>) =>
-  others.map(({ at }) => ((at.commits ?? 0) - (downAt ?? Infinity)) / 1_000).filter((seconds) => seconds >= 0.5);
 
 export default {
   name: 'all-or-nothing',
@@ -28,7 +25,8 @@ export default {
     'You may vote no': { mayVoteNo: true },
   },
   question: () => ({
-    setup: 'Everyone pays, or nobody does. You voted yes. Then the coordinator crashes before you hear the outcome.',
+    setup:
+      'Everyone pays, or nobody does. A coordinator collects the votes, and you promise to pay. Then it crashes before you hear the outcome.',
     question: 'May you back out?',
     answers: ['Yes', 'Yes, if everyone you can reach agrees', right('No')],
   }),
@@ -92,13 +90,13 @@ export default {
   /** Somebody may already have paid, and you can't know that. So it's never safe to back out. */
   outcome: () => 'No',
   story,
-  leavesOut: ([all], shown) => {
+  leavesOut: ([all]) => {
     const [count, size, blocked] = [paid(all).length, all.length - 1, secondsBlocked(all)];
     const rest =
       count < size
         ? `${size - count} didn’t`
         : `${blocked.length} had to wait, for ${Math.round(meanOf(blocked) || 0)} seconds on average`;
-    return `The picture shows ${shown.length - 1} of the ${size} participants. In all, ${count} paid, and ${rest}.`;
+    return `In all, ${count} of ${size} paid, and ${rest}.`;
   },
   labels,
   concept,

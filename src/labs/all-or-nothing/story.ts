@@ -1,6 +1,12 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { holdings, marked, missing, plain, row, shownAt, wrong } from '../../lab-kit/holdings.ts';
+import type { HoldingsItem } from '../../room/lesson/diagram.ts';
 import { ddiaChapter } from '../../lab-kit/sources.ts';
 import type { LabTypes } from './commit.ts';
+
+/** For each node that had to wait for the coordinator. */
+export const secondsBlocked = ([{ downAt }, ...others]: Group<LabTypes>) =>
+  others.map(({ at }) => ((at.commits ?? 0) - (downAt ?? Infinity)) / 1_000).filter((seconds) => seconds >= 0.5);
 
 /** One node heard the outcome before the coordinator crashed. The others had promised to wait for it. */
 export const story: StoryBuilder<LabTypes> = (
@@ -22,7 +28,33 @@ export const story: StoryBuilder<LabTypes> = (
   const backedOut = ends.findLast(({ at, reported }) => reported.votes && !reported.commits && at < upAt);
   const waiting = late.find(({ id }) => id !== backedOut?.id && id !== paid.id) ?? last;
   const hasTold = paid.at <= downAt;
+  const quitters = others.filter(({ at, reported }) => reported.commits === false && (at.commits ?? Infinity) < upAt);
+  const blocked = others.filter((one) => one.id !== paid.id && !quitters.includes(one));
+  const payers = blocked.filter(({ reported }) => reported.commits);
+  const namesOf = (some: readonly PlayerView<LabTypes>[]) =>
+    some.length === 1 ? nameOf(some[0]!.id) : `${some.length} others`;
+  const rowOf = (some: readonly PlayerView<LabTypes>[], meanwhile: string, end: HoldingsItem) =>
+    some.length > 0
+      ? [row(namesOf(some), shownAt(0, plain('promised')), shownAt(1, wrong(meanwhile)), shownAt(2, end))]
+      : [];
+  const diagram = holdings({
+    title: '',
+    columns: ['Before the crash', `While ${name} is down`, `When ${name} is back`],
+    rows: [
+      row(firstPayer, shownAt(0, plain('promised')), shownAt(0, marked('paid')), shownAt(2, marked('paid'))),
+      ...rowOf(quitters, 'backed out', missing('didn’t pay')),
+      ...rowOf(payers, 'had to wait', marked('paid')),
+      ...rowOf(
+        blocked.filter((one) => !payers.includes(one)),
+        'had to wait',
+        missing('didn’t pay'),
+      ),
+    ],
+    verdict: 'While you wait, somebody may already have paid. If you back out, it’s no longer everyone or nobody.',
+  });
+  const meanwhile = Math.min(last.at, Math.max(downAt, backedOut?.at ?? (downAt + upAt) / 2));
   return {
+    diagram,
     who: [[coordinator, 'the coordinator'], ...new Set([paid.id, backedOut?.id ?? waiting.id, waiting.id, last.id])],
     messages: messages.filter(({ type }) => type === 'prepare-answer' || type === 'outcome-answer'),
     keyMessages: messages.filter(({ type }) => type === 'outcome-answer'),
@@ -39,20 +71,20 @@ export const story: StoryBuilder<LabTypes> = (
       backedOut
         ? [
             backedOut.id,
-            backedOut.at,
-            `${nameOf(backedOut.id)} has promised to pay if all do, but is tired of waiting, and backs out.${paid.at < backedOut.at ? ` ${firstPayer} has already paid.` : ''}`,
+            meanwhile,
+            `${nameOf(backedOut.id)} had promised to pay, but got tired of waiting, and backed out.${paid.at < backedOut.at ? ` ${firstPayer} had already paid.` : ''}`,
           ]
         : [
             waiting.id,
-            (downAt + upAt) / 2,
-            `${nameOf(waiting.id)} hears nothing. It can’t pay, as somebody may have said no, or back out, as somebody may have paid.`,
+            meanwhile,
+            'The others heard nothing. They couldn’t know whether everyone had promised, so they had to wait.',
           ],
       [
         last.id,
         last.at,
         keepsDisk
-          ? `${name} is back and tells the others to pay.`
-          : `${name} is back, but has lost its disk. It doesn’t remember, and says no.`,
+          ? `${name} came back, and told the others to pay.`
+          : `${name} came back without its disk. It didn’t remember, and said no.`,
       ],
     ],
   };
@@ -60,7 +92,7 @@ export const story: StoryBuilder<LabTypes> = (
 
 export const concept = (): Concept => ({
   name: 'two-phase commit',
-  more: 'as long as you wait, you are in doubt',
+  more: 'first everyone promises, and then the coordinator tells them the outcome',
   read: 'Two-phase commit protocol',
   href: 'https://en.wikipedia.org/wiki/Two-phase_commit_protocol',
   source: ddiaChapter(9),

@@ -115,6 +115,7 @@ export default {
     return stuckOf(all) === TILLS ? NOBODY : stuckOf(all) > 0 ? 'They wait a little' : 'Nothing';
   },
   story,
+  leavesOut: () => 'The picture doesn’t show every customer.',
   labels,
   concept,
   personalResult: ({ place, reported: { bought = 0, isServed, pays } }, all) => {

@@ -1,5 +1,7 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from '../../lab-kit/lab.ts';
+import { holdings, marked, plain, row, shownAt, wrong } from '../../lab-kit/holdings.ts';
+import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import { TILL_WAITS_MS, TILLS, type LabTypes } from './tills.ts';
 
 /** Events in the same step have almost the same time. */
@@ -35,8 +37,8 @@ export const story: StoryBuilder<LabTypes> = (
   const [a, b] = [nameOf(card.id), cashPayer === undefined ? '' : nameOf(cashPayer)];
   const [whatTillsDid, whatCashDid] = {
     none: [
-      `After two more card payments, all ${TILLS} tills were stuck.`,
-      `${b} had cash, but every till was waiting for a bank that ${b} didn’t need.`,
+      `After two more card payments, all ${TILLS} tills were waiting for the bank.`,
+      `${b} had cash and didn’t need the bank, but no till was free.`,
     ],
     'a till for cards': [
       'The till for cards was stuck. The others never need the bank.',
@@ -50,24 +52,44 @@ export const story: StoryBuilder<LabTypes> = (
   return {
     who: [[bank.id, 'the bank'], [shop.id, 'the shop'], card.id, ...(cashPayer === undefined ? [] : [cashPayer])],
     messages: [buy(card.id, charge.sentAt), charge, buy(cashPayer, at), (isGuarded && sale) || []].flat(),
+    diagram: isGuarded ? undefined : tillsDiagram(cashPayer === undefined ? WITH_VERDICT : 2),
     shows: (id, reported) => {
       if (id === shop.id)
         return reported.hasSign ? 'cash only' : reported.stuck ? `${reported.stuck} of ${TILLS} stuck` : null;
       return reported.isServed === false ? 'not served' : null;
     },
     moments: [
-      [shop.id, charge.sentAt, `${a} paid by card, and the bank didn’t answer.`],
+      [shop.id, charge.sentAt, `${a} paid by card. The till asked the bank, and waited for an answer that never came.`],
       [shop.id, stuck.at, whatTillsDid],
       ...(cashPayer === undefined ? [] : [[cashPayer, at, whatCashDid] as const]),
     ],
   };
 };
 
+/** @param refusedAt the moment at which somebody with cash isn't served */
+function tillsDiagram(refusedAt: number) {
+  const waits = wrong('waits for the bank');
+  const tills = Array.from({ length: TILLS }, (_, till) =>
+    row(`Till ${till + 1}`, shownAt(0, till === 0 ? waits : plain('works')), shownAt(1, waits)),
+  );
+  return holdings({
+    title: '',
+    columns: ['After 1 card payment', `After ${TILLS} card payments`],
+    rows: [
+      ...tills,
+      row('Customers with cash', shownAt(0, marked('are served')), shownAt(refusedAt, wrong('aren’t served'))),
+    ],
+    verdict:
+      'A till that waits for the bank serves nobody else, and it never gives up. So each card blocks one more till.',
+  });
+}
+
 const NYGARD = 'Nygard, Release It!, chapter 5, 2018';
 
 const CONCEPTS: { readonly [guard in LabTypes['settings']['guard']]: Concept } = {
   none: {
     name: 'a cascading failure',
+    more: 'one part fails, and takes down the parts that wait for it',
     read: 'Site Reliability Engineering, chapter 22, 2016',
     href: 'https://sre.google/sre-book/addressing-cascading-failures/',
   },
@@ -80,6 +102,7 @@ const CONCEPTS: { readonly [guard in LabTypes['settings']['guard']]: Concept } =
   },
   'a sign': {
     name: 'a circuit breaker',
+    more: 'for a while, you stop asking a service that doesn’t answer',
     read: 'Fowler, Circuit Breaker, 2014',
     href: 'https://martinfowler.com/bliki/CircuitBreaker.html',
     source: NYGARD,

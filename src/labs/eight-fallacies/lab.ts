@@ -3,7 +3,7 @@ import { anyOf, between, outOf, right, type Group, type Lab, type PlayerView } f
 import { totalReported } from '../../lab-kit/live.ts';
 import { FALLACIES, SUM, THINGS, type Fallacy, type LabTypes } from './fallacies.ts';
 import { shopping } from './shopping.ts';
-import { concept, story, labels } from './story.ts';
+import { concept, meanOf, story, labels } from './story.ts';
 
 const FALLACY_LABELS: { readonly [fallacy in Fallacy]: string } = {
   reliable: 'Messages get lost',
@@ -40,12 +40,6 @@ const symptomsOf = ({ reported, group }: PlayerView<LabTypes>, nameOf: (id: Play
     reported.other === true && `${nameOf(group[0]!)} didn’t reply, so you asked ${nameOf(group[1]!)}.`,
   ]);
 
-/** The mean of all customers; NaN if none has finished. */
-const meanOf = (all: Group<LabTypes>, field: 'latency' | 'oneCall') => {
-  const each = customers(all).flatMap(({ reported }) => reported[field] ?? []);
-  return each.reduce((sum, one) => sum + one, 0) / each.length;
-};
-
 const ANSWERS = ['No longer', 'Twice as long', 'Many times as long'] as const;
 
 export default {
@@ -55,7 +49,7 @@ export default {
   settings: {},
   variants: {},
   question: () => ({
-    setup: `You fetch a list of ${THINGS} items from a shop. Each reply takes a twentieth of a second.`,
+    setup: `You fetch a list of ${THINGS} items from a shop, one after the other. Each reply takes a twentieth of a second.`,
     question: `How much longer do ${THINGS} requests take than a single one for all items?`,
     answers: [ANSWERS[0], ANSWERS[1], right(ANSWERS[2])],
   }),
@@ -111,7 +105,7 @@ export default {
   result: ([all]) => {
     const [each, single] = [meanOf(all, 'latency'), meanOf(all, 'oneCall')];
     if (single > 0)
-      return `${THINGS} small requests took ${each.toFixed(1)} seconds. One request for all ${THINGS} items took only ${single.toFixed(1)}.`;
+      return `${THINGS} small requests took ${each.toFixed(1)} seconds. One request for all ${THINGS} items took only ${single.toFixed(2)} seconds.`;
     const best = Math.max(...customers(all).map(({ reported }) => reported.named ?? 0));
     const shown = Math.max(...customers(all).map(({ reported }) => reported.guessed ?? 0));
     return `The best of you spotted ${best} of ${faults(shown)}.`;
@@ -121,8 +115,7 @@ export default {
     return ANSWERS[times < 1.5 ? 0 : times < 3 ? 1 : 2];
   },
   story,
-  leavesOut: ([all]) =>
-    `The picture shows the first few of ${THINGS} requests (${meanOf(all, 'latency').toFixed(1)} s in all), and not the single one for everything (${meanOf(all, 'oneCall').toFixed(1)} s).`,
+  leavesOut: () => 'The times are averages of all customers.',
   labels,
   concept,
   personalResult: ({ reported: { named = 0, guessed } }) =>

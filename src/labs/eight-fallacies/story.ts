@@ -1,11 +1,18 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import type { Concept, Group, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../lab-kit/holdings.ts';
 import { THINGS, type LabTypes } from './fallacies.ts';
+
+/** The mean of all customers; NaN if none has finished. */
+export const meanOf = (all: Group<LabTypes>, field: 'latency' | 'oneCall') => {
+  const each = all.slice(2).flatMap(({ reported }) => reported[field] ?? []);
+  return each.reduce((sum, one) => sum + one, 0) / each.length;
+};
 
 /** How many requests are drawn. After three, everyone knows how it goes on. */
 const SHOWN = 3;
 
 /** A customer that only asks for the next item when the last one is there, while each message takes time. */
-export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, { messages, reports }): Story<LabTypes> | string => {
   const [shop, , ...customers] = all;
   const measured = customers.find(({ reported }) => reported.latency && reported.oneCall);
   const end = reports.find(({ id, reported }) => id === measured?.id && reported.was === 'latency')?.at ?? -Infinity;
@@ -21,32 +28,44 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
   if (!measured || !first || !second || !third)
     return 'Nobody measured both ways to fetch the list this time. Play it again.';
   const { id } = measured;
-  const name = nameOf(id);
+  const [each, single] = [meanOf(all, 'latency'), meanOf(all, 'oneCall')];
   return {
     who: [
       [id, 'a customer'],
       [shop.id, 'the shop'],
     ],
     messages: trips.flatMap(({ get, reply }) => [get, reply]),
+    diagram: holdings({
+      title: '',
+      columns: ['Waits for a reply', 'Time in all'],
+      rows: [
+        row(
+          `${THINGS} small requests`,
+          shownAt(0, plain(`${THINGS} times`)),
+          shownAt(0, withBar(wrong(`${each.toFixed(1)} s`), each, each)),
+        ),
+        row(
+          'One request for all',
+          shownAt(1, plain('once')),
+          shownAt(1, withBar(marked(`${single.toFixed(2)} s`), single, each)),
+        ),
+      ],
+      verdict: 'Every request has to travel to the shop and back, however little it asks for. These waits add up.',
+    }),
     moments: [
       [
         id,
         first.get.sentAt,
-        `${name} requested the first item, and waited for the reply: ${Math.round((1_000 * measured.reported.latency!) / THINGS)} ms on average.`,
+        `You asked for one item, waited for the reply, and only then asked for the next: ${THINGS} times.`,
       ],
-      [id, second.get.sentAt, `Then ${name} requested the next item, and waited again.`],
-      [
-        id,
-        third.get.sentAt,
-        `And so on, ${THINGS} times. With a single request for all items, ${name} would have waited only once.`,
-      ],
+      [id, third.get.sentAt, `With one request for all ${THINGS} items, you waited only once.`],
     ],
   };
 };
 
 export const concept = (): Concept => ({
   name: 'latency',
-  more: 'ignoring it is one of the eight fallacies of distributed computing',
+  more: 'it’s the time that a message takes to arrive, however small it is',
   read: 'Fallacies of distributed computing',
   href: 'https://en.wikipedia.org/wiki/Fallacies_of_distributed_computing',
 });

@@ -3,7 +3,7 @@ import { isComplete, anyOf, between, oneOf, right, type Group, type Lab, type Qu
 import { haveReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
 import { CASH, COUNTING_MS, PAYS_EVERY_MS, snapshot, type LabTypes } from './snapshot.ts';
-import { concept, story, labels } from './story.ts';
+import { concept, missedBy, moneyOf, story, sumOf, totalOf, twiceBy, labels } from './story.ts';
 
 type Settings = LabTypes['settings'];
 
@@ -33,15 +33,6 @@ const question = ({ count }: Settings): Question => ({
   question: 'Everyone tells the truth. Can the sum be wrong?',
   answers: ANSWERS.map((answer) => (answer === TRUTH[count] ? right(answer) : answer)),
 });
-
-const sumOf = (all: Group<LabTypes>, field: 'twice' | 'onTheWay') =>
-  all.reduce((sum, { reported }) => sum + (reported[field] ?? 0), 0);
-
-const moneyOf = (all: Group<LabTypes>) => CASH * all[0].group.length;
-const totalOf = ([inspector]: Group<LabTypes>) => inspector.reported.total ?? 0;
-/** Students' own protocols may not report every euro that is counted twice. */
-const twiceBy = (all: Group<LabTypes>) => Math.max(sumOf(all, 'twice'), totalOf(all) - moneyOf(all));
-const missedBy = (all: Group<LabTypes>) => moneyOf(all) + twiceBy(all) - totalOf(all);
 
 /** Theory is about random payments, not those that the class steers. With marks, they make no difference. */
 const isUnsteered = (all: Group<LabTypes>, { count }: Settings) =>
@@ -134,7 +125,7 @@ export default {
   story,
   leavesOut: ([all]) =>
     isComplete(all)
-      ? `The picture shows two of you. Of everybody’s €${moneyOf(all)}, €${missedBy(all)} was missed and €${twiceBy(all)} counted twice: that makes €${totalOf(all)}.`
+      ? `The picture shows examples. Of everybody’s €${moneyOf(all)}, €${missedBy(all)} was missed and €${twiceBy(all)} counted twice: that makes €${totalOf(all)}.`
       : null,
   labels,
   concept,

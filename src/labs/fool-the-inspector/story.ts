@@ -1,17 +1,34 @@
 import type { NodeId } from '../../vocabulary.ts';
-import type { Concept, Story, StoryBuilder, Labels, Message, Report } from '../../lab-kit/lab.ts';
+import {
+  type Concept,
+  type Group,
+  type Story,
+  type StoryBuilder,
+  type Labels,
+  type Message,
+  type Report,
+  isComplete,
+} from '../../lab-kit/lab.ts';
+import { holdings, marked, plain, row, shownAt, wrong } from '../../lab-kit/holdings.ts';
 import { type LabTypes, CASH } from './snapshot.ts';
+
+export const sumOf = (all: Group<LabTypes>, field: 'twice' | 'onTheWay') =>
+  all.reduce((sum, { reported }) => sum + (reported[field] ?? 0), 0);
+
+export const moneyOf = (all: Group<LabTypes>) => CASH * all[0].group.length;
+export const totalOf = ([inspector]: Group<LabTypes>) => inspector.reported.total ?? 0;
+/** Students' own protocols may not report every euro that is counted twice. */
+export const twiceBy = (all: Group<LabTypes>) => Math.max(sumOf(all, 'twice'), totalOf(all) - moneyOf(all));
+export const missedBy = (all: Group<LabTypes>) => moneyOf(all) + twiceBy(all) - totalOf(all);
 
 const CUT_LABEL = 'when each was counted';
 
-const shows: NonNullable<Story<LabTypes>['shows']> = (_id, { counted }) => (counted === undefined ? null : 'counted');
+const shows: NonNullable<Story<LabTypes>['shows']> = (_id, { counted }) =>
+  counted === undefined ? null : 'count is done';
 
-/** A euro that was counted twice, missed, or found on its way: whatever happened most. */
-export const story: StoryBuilder<LabTypes> = (
-  [{ id: inspector, group, reported }],
-  past,
-  { count },
-): Story<LabTypes> | string => {
+/** A euro that was counted twice and one that was missed, or else the one kind that there was. */
+export const story: StoryBuilder<LabTypes> = (all, past, { count }): Story<LabTypes> | string => {
+  const [{ id: inspector, group, reported }] = all;
   const { messages, reports, nameOf } = past;
   const countOf = (id: NodeId) => reports.find((one) => one.id === id && one.reported.counted !== undefined);
   const cases = messages.flatMap((euro) => {
@@ -25,9 +42,8 @@ export const story: StoryBuilder<LabTypes> = (
     const spreadMs = Math.abs(payer.at - payee.at) + Math.abs(payer.at + payee.at - sentAt - arrivesAt);
     return isTwice || isLate ? [{ euro, arrivesAt, payer, payee, isTwice, spreadMs }] : [];
   });
-  // Two errors that cancel out only explain a sum that is right by luck.
   const surplus = (reported.total ?? 0) - CASH * group.length;
-  const both = count === 'one by one' && surplus === 0 && bothWays(cases, inspector, nameOf);
+  const both = count === 'one by one' && bothWays(all, cases, nameOf);
   if (both) return both;
   const isMostlyTwice = cases.some(({ isTwice }) => isTwice) && (surplus > 0 || cases.every(({ isTwice }) => isTwice));
   const [shown] = cases.filter(({ isTwice }) => isTwice === isMostlyTwice).sort((a, b) => a.spreadMs - b.spreadMs);
@@ -94,45 +110,58 @@ interface Crossing {
   readonly isTwice: boolean;
 }
 
-/** Two nodes that paid each other between their counts: one euro is in the sum twice, and the other not at all. */
+/** Two euros that were paid between two counts: one is in the sum twice, and the other not at all. */
 function bothWays(
+  all: Group<LabTypes>,
   crossings: readonly Crossing[],
-  inspector: NodeId,
   nameOf: (id: NodeId) => string,
 ): Story<LabTypes> | null {
-  const pairs = crossings.flatMap((twice) => {
-    const isBack = ({ euro, isTwice }: Crossing) =>
-      !isTwice && euro.from === twice.euro.to && euro.to === twice.euro.from && euro.sentAt > twice.payer.at;
-    const missed = twice.isTwice && crossings.find(isBack);
-    return missed ? { twice, missed, apartMs: Math.abs(twice.euro.sentAt - missed.euro.sentAt) } : [];
+  const misses = crossings.filter(({ euro, payee, isTwice }) => !isTwice && payee.at < euro.sentAt);
+  const doubles = crossings.filter(({ isTwice }) => isTwice);
+  const wayBack = ({ euro: { from, to } }: Crossing) => misses.find(({ euro }) => euro.from === to && euro.to === from);
+  // Two names are easier to follow than four.
+  const twice = doubles.find(wayBack) ?? doubles[0];
+  const missed = twice && (wayBack(twice) ?? misses[0]);
+  if (!twice || !missed) return null;
+  const both = [twice, missed].sort((a, b) => a.euro.sentAt - b.euro.sentAt);
+  const counts = [...new Set(both.flatMap(({ payer, payee }) => [payer, payee]))].sort((a, b) => a.at - b.at);
+  const [from, to] = [counts[0]!.at, counts.at(-1)!.at];
+  const margin = (to - from) / 5;
+  const rows = both.map(({ euro, isTwice }, moment) => {
+    const [payer, payee] = [nameOf(euro.from), nameOf(euro.to)];
+    const counted = (name: string) => plain(`${name} is counted ${isTwice ? 'with' : 'without'} it`);
+    const cells = [
+      counted(isTwice ? payer : payee),
+      marked(`${payer} pays it to ${payee}`),
+      counted(isTwice ? payee : payer),
+      wrong(isTwice ? 'counted twice' : 'missed'),
+    ];
+    return row(moment === 0 ? 'One euro' : 'Another', ...cells.map((cell) => shownAt(moment, cell)));
   });
-  // Arrows that are far apart are the easiest to read.
-  const [best] = pairs.sort((a, b) => b.apartMs - a.apartMs);
-  if (!best) return null;
-  const { twice, missed } = best;
-  const [early, late] = [twice.payer, twice.payee];
-  const [a, b] = [nameOf(early.id), nameOf(late.id)];
-  const margin = (late.at - early.at) / 5;
+  const sum = ` In all, €${moneyOf(all)} − €${missedBy(all)} missed + €${twiceBy(all)} counted twice = €${totalOf(all)}.`;
   return {
-    who: [early.id, late.id].map((id) => (id === inspector ? [id, 'the inspector'] : id)),
-    messages: [twice.euro, missed.euro],
-    wrongMessages: [twice.euro, missed.euro],
-    cut: { says: CUT_LABEL, at: [early, late].map(({ id, at }) => [id, at]) },
-    span: { from: early.at - margin, to: late.at + margin },
+    who: counts.map(({ id }) => (id === all[0].id ? [id, 'the inspector'] : id)),
+    messages: both.map(({ euro }) => euro),
+    wrongMessages: both.map(({ euro }) => euro),
+    cut: { says: CUT_LABEL, at: counts.map(({ id, at }) => [id, at]) },
+    span: { from: from - margin, to: to + margin },
+    diagram: holdings({
+      title: '',
+      columns: ['First', 'Then', 'Later', 'So it’s'],
+      rows,
+      verdict: `Money moved while the inspector counted.${isComplete(all) ? sum : ''}`,
+    }),
     shows,
-    moments: [
-      [
-        early.id,
-        early.at,
-        `${a}’s money is counted now, and ${b}’s only ${Math.round((late.at - early.at) / 1_000)} seconds later.`,
-      ],
-      [early.id, twice.euro.sentAt, `${a} pays ${b} €1. It was counted with ${a}, and is counted again with ${b}.`],
-      [
-        late.id,
-        missed.euro.sentAt,
-        `${b} pays ${a} €1. It leaves before ${b}’s count, and comes after ${a}’s: it’s missed.`,
-      ],
-    ],
+    moments: both.map(({ euro, isTwice }) => {
+      const [payer, payee] = [nameOf(euro.from), nameOf(euro.to)];
+      return [
+        euro.from,
+        euro.sentAt,
+        isTwice
+          ? `${payer} was counted, and then paid €1 to ${payee}, who was counted later. That euro is in the sum twice.`
+          : `${payee} was counted, and then got €1 from ${payer}, who was counted later. That euro was missed.`,
+      ];
+    }),
   };
 }
 
@@ -146,7 +175,7 @@ export const concept = ({ count }: LabTypes['settings']): Concept =>
     ? { name: 'a consistent snapshot', ...READ }
     : {
         name: 'an inconsistent cut',
-        more: 'a consistent snapshot counts each euro exactly once, even those on the way',
+        more: 'the answers don’t fit together, so their sum describes a state that never existed',
         ...READ,
       };
 

@@ -85,13 +85,12 @@ export default {
   result: ([all]) => {
     const [seconds, counted, boxes] = [secondsOf(all), all[0].reported.boxes ?? 0, boxesOf(all)];
     if (seconds === undefined) return `You counted ${counted} of ${boxes} boxes.`;
-    const alone = seconds > boxes ? ` One of you alone would have needed ${boxes}.` : '';
+    const alone = seconds > boxes ? ` One of you alone would have needed ${boxes} seconds.` : '';
     return `It took ${seconds} seconds to count ${boxes} boxes, ${seconds < SLOWLY_S ? 'although' : 'because'} one phone was slow.${alone}`;
   },
   outcome: ([all]) => answerFor(all[0].reported.seconds ?? Infinity),
   story,
-  leavesOut: ([all], shown) =>
-    `The picture shows ${shown.length - 1} of the ${all.length - 1} phones that counted ${boxesOf(all)} boxes in ${secondsOf(all)} seconds.`,
+  leavesOut: ([all]) => `In all, ${all.length - 1} phones counted ${boxesOf(all)} boxes in ${secondsOf(all)} seconds.`,
   labels,
   concept,
   personalResult: ({ place, secret, reported: { boxes = 0, box }, at }, all) => {

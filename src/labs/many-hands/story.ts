@@ -1,5 +1,6 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../lab-kit/holdings.ts';
 import { BOXES, SLOWLY_MS, type LabTypes } from './count-votes.ts';
 
 export const boxesFor = (size: number) => BOXES * (size - 1);
@@ -69,7 +70,19 @@ export const story: StoryBuilder<LabTypes> = (
   const last = others.findLast(({ reported, at }) => reported.box === null && at < endOfWait.at - 1_000);
   const first = ofSlow.find(({ reported }) => reported.boxes === 1);
   if (!last) return 'Nobody had to wait this time. Play it again.';
+  const [quick, total] = [Math.round((last.at - began.at) / 1_000), secondsOf(all)!];
+  const diagram = holdings({
+    title: '',
+    columns: ['One box', `All ${BOXES} boxes`],
+    rows: [
+      row('Each of the others', shownAt(0, plain('1 s')), shownAt(0, withBar(marked(`${quick} s`), quick, total))),
+      row(name, shownAt(1, wrong(`${SLOWLY_MS / 1_000} s`)), shownAt(2, withBar(wrong(`${total} s`), total, total))),
+    ],
+    verdict:
+      'The count is only done when the last box is. With equal shares, the slowest phone decides how long it takes.',
+  });
   return {
+    diagram: gives === 'equal shares' && first && !copy ? diagram : undefined,
     ...picture(copy?.id ?? last.id),
     moments: [
       [
@@ -96,7 +109,7 @@ export const story: StoryBuilder<LabTypes> = (
 };
 
 const NAMES: { readonly [gives in LabTypes['settings']['gives']]: Pick<Concept, 'name' | 'more'> } = {
-  'equal shares': { name: 'a straggler' },
+  'equal shares': { name: 'a straggler', more: 'it’s the one slow worker that everybody else has to wait for' },
   'one at a time': { name: 'dynamic load balancing' },
   'the last ones twice': {
     name: 'speculative execution',
@@ -110,4 +123,4 @@ export const concept = ({ gives }: LabTypes['settings']): Concept => ({
   href: 'https://research.google/pubs/mapreduce-simplified-data-processing-on-large-clusters/',
 });
 
-export const labels: Labels<LabTypes> = { count: ({ box }) => `box ${box + 1}`, 'count-answer': 'votes' };
+export const labels: Labels<LabTypes> = { count: ({ box }) => `box ${box + 1}`, 'count-answer': 'done' };

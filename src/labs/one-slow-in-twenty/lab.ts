@@ -57,7 +57,11 @@ export default {
     if (asked === 0) return 'The first request was still waiting for replies.';
     const surprise =
       waited / asked > settings.slow ? `, although only ${percent(settings.slow)}% of replies were slow` : '';
-    return `${requestsOf(all)} took a second${surprise}.`;
+    const average =
+      settings.copies === 1
+        ? ` On average, about ${percent(waits(settings, all[0].group.length))}% of requests do.`
+        : '';
+    return `${requestsOf(all)} took a second${surprise}.${average}`;
   },
   outcome: ([all], settings) => {
     const distance = (answer: Question['answers'][number]) =>
@@ -77,7 +81,7 @@ export default {
         reported: { asked = 0, waited = 0 },
       },
     ],
-  ]) => `The picture shows 1 of the ${asked} requests${waited > 1 ? `, and so 1 of the ${waited} slow ones` : ''}.`,
+  ]) => `The picture shows one request. In all, ${waited} of ${asked} were slow.`,
   labels,
   concept,
   personalResult: ({ place, reported: { slow = 0 } }, all) => {

@@ -1,4 +1,5 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../lab-kit/holdings.ts';
 import { SLOW_MS, type LabTypes } from './ask-all.ts';
 
 /** Rounds to 5%, except near 0% and 100%: nobody guesses 69 rather than 70. */
@@ -41,11 +42,23 @@ export const story: StoryBuilder<LabTypes> = (
   const soon = messages.filter(({ sentAt }) => sentAt >= began && sentAt < Math.min(end.at, began + SOON_MS));
   const quick = others.filter(({ id }) => id !== slow && soon.some(({ from }) => from === id));
   const [name, other] = [nameOf(asker.id), nameOf(slow)];
-  const often = percent(waits({ slow: slowShare, copies }, asker.group.length));
-  const odds = `Only ${percent(slowShare)}% of replies are slow. But among ${others.length} replies, one is slow ${often}% of the time.`;
+  const alsoSlow = others.length - quick.length - 1;
+  const late = alsoSlow > 0 ? `${other} and ${alsoSlow} more` : other;
+  const odds = `Each reply has a ${percent(slowShare)}% chance of being slow. The more replies you need, the likelier it is that one is.`;
+  const request = {
+    title: 'One request',
+    columns: ['Time'],
+    rows: [
+      row(`${quick.length} of you`, shownAt(0, plain('replied at once'))),
+      row(late, shownAt(1, wrong('took a second'))),
+      row(`${name}, the asker`, shownAt(1, wrong('waited a second'))),
+    ],
+    verdict: '',
+  };
   return {
     who: [asker.id, ...quick.slice(0, reply ? 3 : 0).map(({ id }) => id), slow],
     messages: reply ? [...soon, reply] : soon,
+    diagram: reply && copies === 1 ? holdings(request, oddsPanel(slowShare, asker.group.length - 1)) : undefined,
     keyMessages: reply ? [reply] : [],
     // The asker only counts a request when all replies have arrived.
     shows: (id, { asked }) => (id === asker.id && asked === (end.reported.asked ?? 0) - 1 ? 'waits for replies' : null),
@@ -56,7 +69,7 @@ export const story: StoryBuilder<LabTypes> = (
             began,
             `${name} asked all ${others.length} others${copies > 1 ? ' twice' : ''}. ${quick.length} replied at once.`,
           ],
-          [slow, reply.sentAt, `${other} took a second. ${name} needed every reply, so ${name} had to wait.`],
+          [slow, reply.sentAt, `${late} took a second. ${name} needed every reply, so ${name} had to wait.`],
           ...(copies > 1 ? [] : [[asker.id, end.at, odds] as const]),
         ]
       : [
@@ -66,9 +79,28 @@ export const story: StoryBuilder<LabTypes> = (
   };
 };
 
+/** How the chance of a slow request grows with the number of replies. */
+function oddsPanel(slow: number, replies: number) {
+  const chanceWith = (count: number) => percent(waits({ slow, copies: 1 }, count + 1));
+  const [often, quick] = [chanceWith(replies), 100 - percent(slow)];
+  return shownAt(2, {
+    title: 'The chance of waiting',
+    columns: ['On average'],
+    rows: [...new Set([1, Math.ceil(replies / 2), replies])].map((count) => {
+      const look = count === replies ? marked : plain;
+      const chance = chanceWith(count);
+      return row(count === 1 ? '1 reply' : `${count} replies`, withBar(look(`${chance}%`), chance, often));
+    }),
+    verdict:
+      replies === 1
+        ? 'With only one reply, a request is slow as often as that reply is.'
+        : `All ${replies} replies are quick in only ${quick}% × ${quick}%${replies > 2 ? ' × …' : ''} ≈ ${100 - often}% of requests. The other ${often}% have to wait.`,
+  });
+}
+
 export const concept = ({ copies }: LabTypes['settings']): Concept => ({
   name: 'tail latency',
-  ...(copies > 1 && { more: 'asking twice is one cure' }),
+  more: copies > 1 ? 'asking twice is one cure' : 'the rare, slowest replies decide how long you wait',
   read: 'Dean and Barroso, The Tail at Scale, 2013',
   href: 'https://research.google/pubs/the-tail-at-scale/',
 });

@@ -6,13 +6,7 @@ import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import { UNITS, type Unit } from './losses.ts';
 import type { LabTypes } from './typing.ts';
 
-export const UNIT_NAMES = { text: 'The whole text', paragraph: 'Each paragraph', letter: 'Each letter (CRDT)' };
-
-/**
- * The share of letters that the same engines lose of two people's real writing: the trace ‘clownschool’ of Joseph Gentle's
- * editing-traces (CC BY 4.0), with 22,737 letters. `npm run bench -- losses FILE` measures it.
- */
-const REAL_WRITING = { text: 0.432, paragraph: 0.0067, letter: 0 };
+export const UNIT_NAMES = { text: 'The whole text', paragraph: 'Each paragraph', letter: 'Each letter' };
 
 export function shareLost([{ reported }]: Group<LabTypes>, unit: Unit): number {
   const { typed = 0, losses } = reported;
@@ -40,12 +34,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { delayS }): Story<LabT
   const typedAt = past.reports.find((report) => hasTyped(report, firstLoss.own))?.at ?? Infinity;
   const rows = UNITS.map((unit) => {
     const share = shareLost(all, unit);
-    return row(
-      UNIT_NAMES[unit],
-      (share > 0 ? wrong : marked)(percentText(share)),
-      plain(percentText(REAL_WRITING[unit])),
-      plain(`${all[0].reported.losses?.[unit].bytes ?? 0}`),
-    );
+    return row(UNIT_NAMES[unit], (share > 0 ? wrong : marked)(percentText(share)));
   });
   return collisionStory(past, {
     writers: [pair.loser, pair.rival],
@@ -73,7 +62,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { delayS }): Story<LabT
         },
         shownAt(WITH_VERDICT, {
           title: 'What one write replaces',
-          columns: [`Lost of your ${all[0].reported.typed ?? 0} letters`, 'Two real authors*', 'Bytes in a write'],
+          columns: [`Lost of your ${all[0].reported.typed ?? 0} letters`],
           rows,
           verdict: 'A write also replaces what others have just typed there. The less it replaces, the less is lost.',
         }),
@@ -87,5 +76,4 @@ export const concept = (): Concept => ({
   more: 'it says how much one write replaces',
   read: 'Optimistic replication',
   href: 'https://en.wikipedia.org/wiki/Optimistic_replication',
-  source: 'Joseph Gentle’s editing-traces (* two authors, ‘clownschool’)',
 });

@@ -165,8 +165,11 @@ export default {
     return last <= quick ? low! : last < slow ? middle! : most === undefined || last <= size - 2 ? high : most;
   },
   story,
-  leavesOut: ([all], shown) =>
-    `The picture shows ${shown.length} of the ${all.length} of you, and those of the ${callsOf(all)} calls that went between them.`,
+  leavesOut: ([all], shown, { way }) => {
+    if (way === 'tell' && unaware(all) === 0)
+      return shown.length < all.length ? `The numbers count all ${all.length} of you.` : null;
+    return `The picture shows ${shown.length} of the ${all.length} of you, and those of the ${callsOf(all)} calls that went between them.`;
+  },
   labels,
   concept,
   personalResult: (self, all) => {

@@ -1,4 +1,14 @@
-import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import {
+  type Concept,
+  type Group,
+  type PlayerView,
+  type Story,
+  type StoryBuilder,
+  type Labels,
+  sumOf,
+} from '../../lab-kit/lab.ts';
+import { holdings, marked, missing, plain, row, shownAt, withBar, wrong } from '../../lab-kit/holdings.ts';
+import { MAX_HOLDERS } from '../../room/lesson/diagram.ts';
 import { CALLS, type LabTypes } from './gossip.ts';
 
 export const heardIn = ({ reported }: PlayerView<LabTypes>) => reported.heardIn ?? Infinity;
@@ -39,7 +49,10 @@ export const story: StoryBuilder<LabTypes> = (
   const lastCall = calls.at(-1);
   if (!lastCall) return 'No call was recorded, so nobody knows how the rumour spread. Play it again.';
   const half = inOrder.find(
-    (one) => heardIn(one) > 1 && heardIn(one) < heardIn(last) && 2 * knownBy(all, heardIn(one)) >= all.length,
+    (one) =>
+      heardIn(one) > heardIn(second) &&
+      heardIn(one) < Math.min(heardIn(last), MAX_HOLDERS) &&
+      2 * knownBy(all, heardIn(one)) >= all.length,
   );
 
   const shows = (_id: string, { heardIn: round, now }: Partial<LabTypes['reported']>) =>
@@ -69,22 +82,25 @@ export const story: StoryBuilder<LabTypes> = (
   const chain = [last];
   for (let { from } = last.reported; from && chain.length < all.length; from = chain.at(-1)!.reported.from)
     chain.push(all.find(({ id }) => id === from) ?? first);
-  const shown = [...new Set([last, first, second, half ?? last, ...chain, ...inOrder])].slice(0, 6);
+  const shown = [...new Set([last, first, second, half ?? last, ...chain, ...inOrder])].slice(0, MAX_HOLDERS);
   const name = nameOf(last.id);
   const wasted = callsOf(all) - (all.length - 1);
   const says = {
-    tell: `${wasted === 0 ? 'Every call' : wasted === 1 ? 'One call' : `${wasted} calls`} ${loss > 0 && wasted > 0 ? 'got lost or ' : ''}reached somebody who ${wasted === 0 ? 'didn’t know yet' : 'already knew'}. ${name} only heard it in round ${heardIn(last)}.`,
+    tell: `${wasted <= 0 ? 'No call was wasted' : `${wasted === 1 ? 'One call was' : `${wasted} calls were`} ${loss > 0 ? 'lost, or ' : ''}wasted on somebody who already knew`}. ${name}, the last, heard it in round ${heardIn(last)}.`,
     'tell twice': `${name} was the last to hear it, in round ${heardIn(last)}.`,
     compare: `Those who didn’t know it called and asked, too. So ${name}, the last, heard it in round ${heardIn(last)}.`,
     tree: `Nobody was told twice. ${name} was the last to hear it, in round ${heardIn(last)}.`,
   }[way];
+  const hasSecond = second !== last && heardIn(second) !== Infinity;
+  const told = [...(hasSecond ? [second] : []), ...(half ? [half] : []), last].map(heardIn);
   return {
+    diagram: way === 'tell' && unaware === 0 ? roundsDiagram(all, told) : undefined,
     who: inOrder.filter((one) => shown.includes(one)).map(({ id }) => id),
     messages: calls.filter(({ sentAt }) => sentAt <= end),
     keyMessages: all.flatMap((one) => firstReportOf(one)?.cause ?? []),
     shows,
     moments: [
-      ...(second === last || heardIn(second) === Infinity
+      ...(!hasSecond
         ? []
         : [[second.id, heardAt(second) ?? end, `${nameOf(first.id)} told ${nameOf(second.id)}. ${HOW[way]}`] as const]),
       ...(half
@@ -107,10 +123,46 @@ export const story: StoryBuilder<LabTypes> = (
   };
 };
 
+/**
+ * Each round's calls, if everyone who knows the rumour makes one. The last row sums up the rounds that don't fit.
+ *
+ * @param told the round that each moment of the story is about
+ */
+function roundsDiagram(all: Group<LabTypes>, told: readonly number[]) {
+  const last = lastHeard(all);
+  const length = Math.max(1, Math.min(MAX_HOLDERS, Math.floor(last)));
+  const rows = Array.from({ length }, (_, before) => {
+    const round = before + 1 === length ? last : before + 1;
+    const calls = sumOf(all.map((one) => Math.max(0, round - Math.max(before, heardIn(one)))));
+    const known = knownBy(all, round);
+    const wasted = calls - (known - knownBy(all, before));
+    const moment =
+      round === last
+        ? told.length - 1
+        : Math.max(
+            0,
+            told.findIndex((each) => each >= round),
+          );
+    return row(
+      round > before + 1 ? `Rounds ${before + 1}–${round}` : `Round ${round}`,
+      shownAt(moment, plain(`${calls}`)),
+      shownAt(moment, wasted > 0 ? wrong(`${wasted}`) : missing('0')),
+      shownAt(moment, withBar(marked(`${known}`), known, all.length)),
+    );
+  });
+  return holdings({
+    title: '',
+    columns: ['Calls', 'Of these, wasted', 'Know the rumour'],
+    rows,
+    totals: [`${callsOf(all)} in all`, `${Math.max(0, callsOf(all) - (all.length - 1))} in all`, `all ${all.length}`],
+    verdict: 'The number who know can double in each round. But the more of you know, the likelier a call is wasted.',
+  });
+}
+
 const NAMES: { readonly [way in LabTypes['settings']['way']]: Pick<Concept, 'name' | 'more'> } = {
-  tell: { name: 'gossip' },
+  tell: { name: 'gossip', more: 'news reaches everyone through random calls, without any plan' },
   'tell twice': { name: 'rumour mongering', more: 'it’s cheap, but may miss somebody' },
-  compare: { name: 'anti-entropy' },
+  compare: { name: 'anti-entropy', more: 'nodes keep comparing what they know, and fill each other’s gaps' },
   tree: { name: 'a broadcast tree', more: 'it’s fast, but one lost message cuts off a branch' },
 };
 

@@ -48,14 +48,17 @@ export function majoritiesDiagram(
   const first = Math.max(0, Math.min(inOrder.indexOf(inBoth[0]) - 2, inOrder.length - MAX_HOLDERS));
   const colour = shortened(chosen.colour);
   const rows = inOrder.slice(first, first + MAX_HOLDERS).map((id) => {
-    const look = inBoth.includes(id) ? marked : plain;
     const told = promises.get(id);
     return row(
       nameOf(id),
-      shownAt(0, haveAccepted.has(id) ? look(`accepts ${colour}`) : missing('–')),
+      shownAt(0, haveAccepted.has(id) ? marked(`accepts ${colour}`) : missing('hasn’t accepted')),
       shownAt(
         askedAt,
-        told === undefined ? missing('–') : look(told === null ? 'nothing yet' : `I have ${shortened(told)}`),
+        told === undefined
+          ? missing('no reply yet')
+          : told === null
+            ? plain('‘Nothing’')
+            : (told === chosen.colour ? marked : plain)(`‘I accepted ${shortened(told)}’`),
       ),
     );
   });

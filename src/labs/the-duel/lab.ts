@@ -33,7 +33,8 @@ export default {
     '30% of messages get lost': { retry: 'after a while', loss: 0.3 },
   },
   question: ({ retry, loss, saboteurs }, size) => {
-    const setup = 'Two of you each propose a colour. A colour is chosen once a majority of the others accepts it.';
+    const setup =
+      'Two of you want different colours. A colour is chosen once a majority accepts it. Before you propose one, you must ask a majority what they have accepted.';
     if (retry === 'at once') return { setup, question: 'Can two colours be chosen?', answers: ['Yes', right('No')] };
     const also = [
       'A refused proposer waits for a random time before it tries again.',

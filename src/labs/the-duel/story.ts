@@ -50,7 +50,14 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
       ],
     };
   }
-  const { id, accepts, since, colour } = first;
+  const { colour } = first;
+  const acceptors = one.group.slice(PROPOSERS + settings.saboteurs);
+  const owner = [one, two].find(({ reported }) => reported.wants === colour)?.id;
+  // A ballot can win although its proposer is refused. Then the rival, who has adopted its colour, finishes first.
+  const unnoticed =
+    owner !== undefined && owner !== first.id ? winningAccepts(owner, colour, acceptors.length, past) : [];
+  const accepts = unnoticed[0] && unnoticed[0].sentAt < first.since ? unnoticed : first.accepts;
+  const { from: id, sentAt: since } = accepts[0]!;
   const other = rival(id);
   const lastTry = failures.findLast((one) => one.id === other)?.at ?? 0;
   // Any two majorities have an acceptor in common. It accepted the colour before
@@ -76,17 +83,16 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
   const failure =
     failures.findLast(({ at }) => at < since) ??
     failures.find(({ at }) => commonAcceptor && at < commonAcceptor.reply.arrivesAt!);
-  const wanted = all.find((each) => each.id === other)?.reported.wants;
-  const wish =
-    wanted === colour ? `happens to want ${colour}, too` : `wants ${shortened(wanted ?? 'a colour of its own')}`;
-  const learnt = `${nameOf(other)} ${wish}. It must first ask a majority, hears of ${colour}, and has to adopt it.`;
-  const diagram = majoritiesDiagram(
-    one.group.slice(PROPOSERS + settings.saboteurs),
-    accepts,
-    other,
-    past,
-    commonAcceptor ? 1 : WITH_VERDICT,
-  );
+  const wishOf = (proposer: NodeId) =>
+    shortened(all.find((each) => each.id === proposer)?.reported.wants ?? 'another colour');
+  const hasAdopted = owner === other;
+  const chose = hasAdopted
+    ? `${nameOf(id)} wants ${wishOf(id)}, but hears that some have accepted ${colour}. It must propose ${colour}, and a majority accepts.`
+    : `${nameOf(id)} asks everyone to accept ${colour}. A majority does, so ${colour} is chosen.`;
+  const learnt = hasAdopted
+    ? `${nameOf(other)} must first ask a majority, too. It hears of ${colour}, so it can’t propose anything else.`
+    : `${nameOf(other)} wants ${wishOf(other)}, but must first ask a majority. It hears of ${colour}, so it must propose ${colour} instead.`;
+  const diagram = majoritiesDiagram(acceptors, accepts, other, past, commonAcceptor ? 1 : WITH_VERDICT);
   return {
     who: who(id, [acceptor]),
     messages: commonAcceptor
@@ -97,15 +103,22 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
       reported.colour ? `agreed on ${reported.colour}` : reported.has ? `accepted ${reported.has}` : null,
     moments: [
       ...(failure && !diagram ? [failureMoment(failure)] : []),
-      [
-        id,
-        commonAcceptor?.accept.sentAt ?? since,
-        `${nameOf(id)} asks everyone to accept ${colour}. A majority does, so ${colour} is chosen.`,
-      ],
+      [id, commonAcceptor?.accept.sentAt ?? since, chose],
       ...(commonAcceptor ? [[other, commonAcceptor.reply.arrivesAt!, learnt] as const] : []),
     ],
   };
 };
+
+/** The messages of a proposer's first ballot in which a majority accepted this colour. Empty if there was none. */
+function winningAccepts(proposer: NodeId, colour: string, acceptors: number, { messages }: Past<LabTypes>) {
+  const own = messages.filter((message) => message.from === proposer && bodyOf(message, 'accept')?.colour === colour);
+  const ballotOf = (message: (typeof own)[number]) => bodyOf(message, 'accept')?.ballot;
+  const won = [...new Set(own.map(ballotOf))].find((ballot) => {
+    const replies = messages.filter((reply) => bodyOf(reply, 'accept-answer')?.accepted?.ballot === ballot);
+    return 2 * new Set(replies.map(({ from }) => from)).size > acceptors;
+  });
+  return own.filter((message) => ballotOf(message) === won);
+}
 
 /** When a proposer was refused, the earliest first. */
 const failuresOf = ({ reports }: Past<LabTypes>) =>
@@ -116,7 +129,10 @@ const failuresOf = ({ reports }: Past<LabTypes>) =>
 
 export const concept = ({ retry }: LabTypes['settings']): Concept => ({
   name: 'Paxos',
-  more: retry === 'at once' ? 'a duel without end is a livelock' : 'a random wait ends the duel',
+  more:
+    retry === 'at once'
+      ? 'it lets a group choose one value, and never two, even if several are proposed'
+      : 'a random wait ends the duel',
   read: 'Lamport, Paxos Made Simple, 2001',
   href: 'https://lamport.azurewebsites.net/pubs/paxos-simple.pdf',
 });

@@ -1,12 +1,15 @@
 import type { HoldingsItem, HoldingsPanel } from '../../room/lesson/diagram.ts';
 import type { NodeId } from '../../vocabulary.ts';
-import { marked, missing, plain, row, withBar, wrong, shownAt } from '../../lab-kit/holdings.ts';
+import { marked, plain, row, withBar, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import { shortened } from '../../lab-kit/label.ts';
 import { bodyOf, type Group, type Message, type Report } from '../../lab-kit/lab.ts';
 import { dishesOf, type LabTypes } from './messages.ts';
 
 type Messages = readonly Message<LabTypes>[];
 type Phases = readonly [proposed: Messages, prepared: Messages, committed: Messages];
+
+/** More than a round has. Reported lists can have any length. */
+const MAX_DISHES = 6;
 
 export const dishOf = (order: string) => shortened(dishesOf([order])[0]?.dish || 'nonsense');
 
@@ -46,7 +49,7 @@ export function costPanel(phases: Phases, momentOf: (phase: number) => number): 
   };
 }
 
-/** What the leader told each of the others once it had begun to lie, and what they told each other about it. */
+/** What the leader told each of the others once it had begun to lie, and the lists that they ended with. */
 export function liePanel(
   [leader, ...others]: Group<LabTypes>,
   messages: Messages,
@@ -60,29 +63,34 @@ export function liePanel(
       ),
       'propose',
     );
-  /** An honest node passes on what it was told, unless that is no valid new order. */
-  const passedOnBy = (id: NodeId): HoldingsItem => {
-    const told = proposalTo(id);
-    const hasPassedOn = messages.some((message) => {
-      const body = bodyOf(message, 'prepare');
-      return message.from === id && message.sentAt >= lied.at && body?.view === 0 && body.order === told?.order;
-    });
-    return told && hasPassedOn ? marked(`‘I heard ${dishOf(told.order)}’`) : missing('nothing to confirm');
-  };
   const toldTo = (id: NodeId): HoldingsItem => {
     const order = proposalTo(id)?.order;
     if (order === undefined) return wrong('nothing');
     const isOwn = dishesOf([order])[0]?.by === leader.id;
     if (lied.reported.lie === 'all too late') return wrong(`${dishOf(order)}, too late`);
     if (lied.reported.lie === 'old news') return wrong('old orders, again');
-    return isOwn || lied.reported.lie === 'nonsense' ? wrong(dishOf(order)) : plain(dishOf(order));
+    if (lied.reported.lie === 'nonsense') return wrong('a fake order');
+    return (isOwn ? wrong : plain)(dishOf(order));
   };
   return {
     title: `When ${nameOf(leader.id)} cheats`,
-    columns: ['Hears from the leader', 'Tells the others'],
-    rows: others.map(({ id }) => row(nameOf(id), shownAt(1, toldTo(id)), shownAt(2, passedOnBy(id)))),
-    verdict:
-      'They compare what they heard. An order only counts once 3 of the 4 confirm it, and one liar can’t fake that.',
+    columns: [`Hears from ${nameOf(leader.id)}`, 'List in the end'],
+    rows: others.map(({ id, reported: { list = [] } }) =>
+      row(
+        nameOf(id),
+        shownAt(1, toldTo(id)),
+        shownAt(
+          2,
+          marked(
+            list
+              .slice(0, MAX_DISHES)
+              .map(({ dish }) => shortened(dish))
+              .join(', ') || 'empty',
+          ),
+        ),
+      ),
+    ),
+    verdict: 'An order only goes on the list once 3 of the 4 confirm it. One liar can’t fake that.',
     moment: 1,
   };
 }

@@ -52,7 +52,7 @@ export default {
   settings: { leader: oneOf('The first leader', ['lies', 'is honest'], 'lies') },
   variants: { 'An honest leader': { leader: 'is honest' } },
   question: () => ({
-    setup: `Four of you keep one list of orders. If all are honest, each order takes ${2 * (SIZE - 1)} messages: the leader asks the others, and they reply.`,
+    setup: `Four of you keep one list of food orders. If you could trust each other, an order would take ${2 * (SIZE - 1)} messages: the leader tells the others, and they reply.`,
     question: 'How many messages does an order take if one of you may lie?',
     answers: ['6', '12', right(`${messagesFor(SIZE)}`), '48'],
   }),

@@ -8,7 +8,7 @@ const LIES: { readonly [lie in Lie]: string } = {
   'two stories': 'tells some of you one order, and the others another one',
   'old news': 'repeats old messages as if they were new',
   'all too late': 'says everything 4 seconds too late',
-  nonsense: 'talks nonsense',
+  nonsense: 'sends fake orders that nobody placed',
 };
 
 /** How a leader lied, and what came of it; or how many messages it takes while everybody is honest. */
@@ -52,7 +52,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
         [
           last.id,
           Math.min(last.at, lied.at),
-          `Four of you keep one list of food orders. To agree on the first one takes ${sent} messages.`,
+          `Any of you might lie, so you check every order with each other. That takes ${sent} messages.`,
         ],
         [
           leader,
@@ -62,7 +62,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
         [
           end.id,
           end.at,
-          `The others compare what they heard${next ? `, and make ${nameOf(next)} their leader` : ''}. Their lists stay the same.`,
+          `The others only list orders that pass the check${next ? `, and go on without ${name}` : ''}. Their lists match.`,
         ],
       ],
     };
@@ -85,6 +85,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
 
 export const concept = (): Concept => ({
   name: 'Byzantine fault tolerance',
+  more: 'the honest members still agree, even if one member lies',
   read: 'Castro and Liskov, Practical Byzantine Fault Tolerance, 1999',
   href: 'https://pmg.csail.mit.edu/papers/osdi99.pdf',
 });

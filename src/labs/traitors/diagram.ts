@@ -33,7 +33,7 @@ export function heardDiagram(
   };
   const rows = loyal.map((member) => {
     const heard = group.flatMap((sender) => (sender === member ? [] : heardFrom(sender, member)));
-    const did = (isSplit ? wrong : marked)(member.reported.attacks ? 'attacks' : 'stays');
+    const did = member.reported.attacks ? marked('attacks') : plain('stays');
     return row(
       nameOf(member.id),
       member === commander ? shownAt(moments.truth, missing('gave the order')) : heard,

@@ -66,9 +66,9 @@ export default {
     const truth = allAgree ? 'Both' : 'Groups of four';
     const believes = signed
       ? 'only believe what the commander has signed'
-      : `go with the majority${ties === 'obey' ? ', and in a tie with the commander' : ''}`;
+      : `go with the majority, and ${ties === 'obey' ? 'obey the commander' : 'stay'} in a tie`;
     return {
-      setup: `Each group has one traitor, who may say anything to anyone. The others ${believes}.`,
+      setup: `A commander orders ‘attack’ or ‘stay’, and everybody passes the order on. One in each group is a traitor, maybe the commander. The others ${believes}.`,
       question: 'In which groups do all loyal members agree?',
       answers: ['Groups of three', 'Groups of four', 'Both', 'Neither'].map((answer) =>
         answer === truth ? right(answer) : answer,

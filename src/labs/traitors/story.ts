@@ -124,7 +124,7 @@ export const story: StoryBuilder<LabTypes> = (
     ? `${name} only believed what ${commanderName} had signed, and ${did(victim)}.`
     : group.length > 3
       ? `The majority told ${name} to ${truth}. So ${name} ${did(victim)}, like ${commanderName}.`
-      : `${lied ? `${name} couldn’t tell who was lying` : `One ‘${truth}’ was no majority`}, so ${name} ${ties === 'obey' ? `obeyed ${commanderName}` : did(victim)}. ${isAlone ? `${commanderName} ${did(commander)} alone.` : `Both ${did(victim)}.`}`;
+      : `${lied ? 'It was a tie, and either could be the liar' : `One ‘${truth}’ was no majority`}, so ${name} ${ties === 'obey' ? `obeyed ${commanderName}` : did(victim)}. ${isAlone ? `${commanderName} ${did(commander)} alone.` : `Both ${did(victim)}.`}`;
   return {
     who: [
       [commander.id, 'the commander'],
@@ -147,7 +147,7 @@ export const story: StoryBuilder<LabTypes> = (
             ] as const,
           ]),
       lied
-        ? [traitor.id, lied.sentAt, `${liar}, the traitor, told ${name} the opposite: ${lie}.`]
+        ? [traitor.id, lied.sentAt, `${liar}, the traitor, passed the order on to ${name}, but lied: ‘${lie}’.`]
         : [traitor.id, order.arrivesAt ?? order.sentAt, `${liar}, the traitor, heard it and said nothing.`],
       [victim.id, victim.at.attacks!, why],
     ],
@@ -162,7 +162,7 @@ export const concept = ({ signed, ties, traitors }: LabTypes['settings']): Conce
       ? { more: 'with signatures, nobody can change somebody else’s order' }
       : ties === 'obey'
         ? { more: 'obeying helps unless the commander lies' }
-        : {}),
+        : { more: 'loyal members must agree, although they don’t know who is lying' }),
   read: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, 1982',
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',
 });

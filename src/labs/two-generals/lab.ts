@@ -7,6 +7,9 @@ const attacking = (pair: Group<LabTypes>) => pair.filter(({ reported }) => repor
 
 const NONE = 'No number is enough';
 
+const together = (pairs: readonly Group<LabTypes>[]) =>
+  `${pairs.filter((pair) => attacking(pair) === 2).length} of ${pairs.length} pairs attacked together`;
+
 const alone = (pairs: readonly Group<LabTypes>[]) => {
   const count = pairs.filter((pair) => attacking(pair) === 1).length;
   return count === 0 ? 'nobody' : count === 1 ? '1 general' : `${count} generals`;
@@ -30,7 +33,7 @@ export default {
   question: ({ loss, isLate }) => {
     const isSafe = loss === 0 && !isLate;
     return {
-      setup: `You win only if you and your partner both attack. ${loss === 0 ? 'No messenger is' : `${100 * loss}% of messengers are`} caught${isLate ? ', but one may be late' : ''}.`,
+      setup: `You win only if you and your partner both attack. You confirm the plan back and forth by messenger. ${loss === 0 ? 'No messenger is' : `${100 * loss}% of messengers are`} caught${isLate ? ', but one may be late' : ''}.`,
       question: 'How many messages must arrive before it is safe to attack?',
       answers: [isSafe ? right('1') : '1', '2', '4', '8', isSafe ? NONE : right(NONE)],
     };
@@ -64,18 +67,18 @@ export default {
     };
   },
   badge: ({ attacks }) => (attacks ? 'sword' : null),
-  result: (pairs, { messages, loss }) =>
-    `With ${messages} ${messages === 1 ? 'message' : 'messages'}, ${pairs.filter((pair) => attacking(pair) === 2).length} of ${pairs.length} pairs attacked together, and ${alone(pairs)} attacked alone${loss > 0 && alone(pairs) === 'nobody' ? ', by luck' : ''}.`,
+  result: (pairs, { loss }) =>
+    loss > 0 && alone(pairs) === 'nobody'
+      ? `${together(pairs)}. One lost message could have left a general to attack alone.`
+      : `${together(pairs)}, and ${alone(pairs)} attacked alone.`,
   /** If every pair attacked together, the round shows nothing that speaks against the plan. */
   outcome: (pairs, { messages, loss }) =>
     pairs.some((pair) => attacking(pair) < 2) ? NONE : loss === 0 ? '1' : `${messages}`,
   story,
-  leavesOut: (pairs) => {
-    const [neither, one, both] = [0, 1, 2].map((count) => pairs.filter((pair) => attacking(pair) === count).length);
-    return pairs.length > 1
-      ? `The picture shows 1 of the ${pairs.length} pairs. Both attacked in ${both}, only one in ${one}, and neither in ${neither}.`
-      : null;
-  },
+  leavesOut: (pairs) =>
+    pairs.length > 1
+      ? `The picture shows one pair. In all, ${together(pairs)}${alone(pairs) === 'nobody' ? '' : `, and ${alone(pairs)} alone`}.`
+      : null,
   labels,
   concept,
   personalResult: ({ reported }, pair) => {

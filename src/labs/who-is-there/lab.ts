@@ -48,7 +48,7 @@ export default {
       };
     if (settings.cut === 'one way')
       return {
-        setup: `${before} ${some} can’t hear the leader; all else arrives.`,
+        setup: `${before} ${some} can’t hear the leader; all else arrives. If a majority declares it dead, it must step down.`,
         question: 'What does the leader think?',
         answers: ['I’m cut off', `Those ${count} are dead`, right('All is well')],
       };
@@ -65,6 +65,7 @@ export default {
     return leads === false ? 'Those who can still hear it' : 'Nobody';
   },
   story,
+  leavesOut: ([all]) => `The numbers count all ${all.length - 1} of you besides the leader.`,
   labels,
   concept,
   links: (all, settings) =>

@@ -1,11 +1,12 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { holdings, marked, plain, row, shownAt, wrong } from '../../lab-kit/holdings.ts';
 import type { LabTypes } from './beliefs.ts';
 
-/** A follower that can't hear the leader, and how the leader learnt what the majority had decided. */
+/** Who could hear the leader, whom the leader could hear, and what the majority decided. */
 export const story: StoryBuilder<LabTypes> = (
   [leader, ...others],
   { messages, reports, nameOf },
-  { cut },
+  { cut, deaf: share },
 ): Story<LabTypes> | string => {
   const against = others.filter(({ reported }) => reported.isDead);
   const quit = reports.find(({ id, reported }) => id === leader.id && reported.leads === false);
@@ -19,32 +20,59 @@ export const story: StoryBuilder<LabTypes> = (
   const lost = beats.filter(({ from, to, arrivesAt }) => from === leader.id && to === deaf?.id && arrivesAt === null);
   if (!deaf || !lost[0]) return 'Everybody heard the leader this time. Play it again.';
 
-  const [name, one, teller] = [nameOf(leader.id), nameOf(deaf.id), nameOf(news?.from ?? deaf.id)];
-  const verdict = deaf.reported.isDead
-    ? `${one} heard nothing, and declared ${name} dead.`
-    : `${one} heard nothing, but still said that ${name} was alive.`;
-  const last = Math.max(...others.map(({ at }) => at.isDead ?? 0));
-  const ends =
-    cut === 'both ways'
-      ? `${teller} could still reach ${name} and passed on the decision, so ${name} stepped down.`
-      : `${name} still heard everybody, and noticed nothing, until ${teller} passed on the vote. Then it had to step down.`;
+  const name = nameOf(leader.id);
+  const isOneWay = cut === 'one way';
+  const endedAt = Math.max(lost[0].sentAt, quit?.at ?? Math.max(...others.map(({ at }) => at.isDead ?? 0)));
+  // Votes of those who have left counted in the round, but aren't known here.
+  const who = quit && 2 * against.length <= others.length ? 'Several' : `${against.length} of ${others.length}`;
+  const ends = quit
+    ? `That’s a majority. When they told ${name}, it had to step down.`
+    : `That’s no majority, so ${name} stayed the leader.`;
+  const rows = [true, false].flatMap((isSilent) => {
+    const some = others.filter(({ reported }) => reported.isSilent === isSilent);
+    const votes = [true, false].flatMap((isDead) => {
+      const { length } = some.filter(({ reported }) => reported.isDead === isDead);
+      const says = `${length < some.length ? `${length}: ` : ''}‘${name} is ${isDead ? 'dead' : 'alive'}’`;
+      return length > 0 ? shownAt(2, (isDead ? wrong : plain)(says)) : [];
+    });
+    const hears = (does: boolean) => (does ? marked('yes') : wrong('no'));
+    return some.length > 0
+      ? row(`${some.length} of you`, shownAt(0, hears(!isSilent)), shownAt(1, hears(isOneWay || !isSilent)), votes)
+      : [];
+  });
+  const verdict =
+    share === 'half'
+      ? 'Silence doesn’t show who has failed. So it takes more than half to declare a leader dead.'
+      : isOneWay
+        ? `Messages got lost in one direction only. Hearing the others didn’t tell ${name} whether they heard it.`
+        : `Only some links were cut. So the decision could still reach ${name}, through those who heard it.`;
   return {
     who: [...new Set([deaf.id, leader.id, news?.from ?? leader.id])],
     messages: [...lost, ...(news ? [news] : [])],
+    diagram: holdings({
+      title: '',
+      columns: [`Do they hear ${name}?`, `Does ${name} hear them?`, 'They say'],
+      rows,
+      verdict,
+    }),
     shows: (id, { leads, isDead }) => {
       if (id === leader.id) return leads ? 'leads' : 'steps down';
-      return isDead === undefined ? null : `says: ${name} is ${isDead ? 'dead' : 'alive'}`;
+      return isDead === undefined ? null : `says ‘${isDead ? 'dead' : 'alive'}’`;
     },
     moments: [
-      [leader.id, lost[0].sentAt, `Every second, ${name}, the leader, said ‘I’m here’. ${one} couldn’t hear it.`],
-      [deaf.id, deaf.at.isDead!, `${verdict} In all, ${against.length} of ${others.length} said ‘dead’.`],
-      quit
-        ? [leader.id, quit.at, ends]
-        : [
-            leader.id,
-            last,
-            `${cut === 'one way' ? `${name} still heard everybody, and noticed nothing. ` : ''}Without a majority against it, ${name} stayed the leader.`,
-          ],
+      [
+        leader.id,
+        lost[0].sentAt,
+        `Every second, ${name}, the leader, said ‘I’m here’. ${unheard.length} of you couldn’t hear it.`,
+      ],
+      [
+        leader.id,
+        (lost[0].sentAt + endedAt) / 2,
+        isOneWay
+          ? `${name} still heard everybody, so it thought that all was well.`
+          : `${name} couldn’t hear them either.`,
+      ],
+      [leader.id, endedAt, `${who} declared ${name} dead. ${ends}`],
     ],
   };
 };
@@ -55,12 +83,16 @@ export const concept = ({ deaf, cut }: LabTypes['settings']): Concept => {
   if (deaf === 'half') return { name: 'a quorum', more: 'fewer than half can’t decide anything', read, href };
   return {
     name: cut === 'one way' ? 'an asymmetric partition' : 'a partial partition',
+    more:
+      cut === 'one way'
+        ? 'messages get through in one direction, but not in the other'
+        : 'two nodes can’t reach each other, but others can reach both',
     read,
     href,
   };
 };
 
 export const labels: Labels<LabTypes> = {
-  beat: ({ against }) => (against > 0 ? 'news of the vote' : 'I’m here'),
+  beat: ({ against }) => (against > 0 ? `${against} say you’re dead` : 'I’m here'),
   vote: ({ isDead }) => (isDead ? 'it’s dead' : 'it’s alive'),
 };
