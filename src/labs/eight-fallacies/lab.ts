@@ -49,7 +49,7 @@ export default {
   settings: {},
   variants: {},
   question: () => ({
-    setup: `You fetch a list of ${THINGS} items from a shop, one after the other. Each reply takes a twentieth of a second.`,
+    setup: `You fetch a list of ${THINGS} items from a shop, one after the other. Each reply takes a fraction of a second.`,
     question: `How much longer do ${THINGS} requests take than a single one for all items?`,
     answers: [ANSWERS[0], ANSWERS[1], right(ANSWERS[2])],
   }),
@@ -105,7 +105,7 @@ export default {
   result: ([all]) => {
     const [each, single] = [meanOf(all, 'latency'), meanOf(all, 'oneCall')];
     if (single > 0)
-      return `${THINGS} small requests took ${each.toFixed(1)} seconds. One request for all ${THINGS} items took only ${single.toFixed(2)} seconds.`;
+      return `${THINGS} small requests took ${each.toFixed(1)} seconds. One request for all ${THINGS} items took only ${single.toFixed(1)} seconds.`;
     const best = Math.max(...customers(all).map(({ reported }) => reported.named ?? 0));
     const shown = Math.max(...customers(all).map(({ reported }) => reported.guessed ?? 0));
     return `The best of you spotted ${best} of ${faults(shown)}.`;

@@ -45,9 +45,9 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports }): Story
           shownAt(0, withBar(wrong(`${each.toFixed(1)} s`), each, each)),
         ),
         row(
-          'One request for all',
+          'One large request',
           shownAt(1, plain('once')),
-          shownAt(1, withBar(marked(`${single.toFixed(2)} s`), single, each)),
+          shownAt(1, withBar(marked(`${single.toFixed(1)} s`), single, each)),
         ),
       ],
       verdict: 'Every request has to travel to the shop and back, however little it asks for. These waits add up.',

@@ -39,6 +39,8 @@ export function majoritiesDiagram(
         : [];
     }),
   );
+  // An acceptor may also have the colour from another ballot.
+  for (const [id, told] of promises) if (told === chosen.colour) haveAccepted.add(id);
   const inBoth = acceptors.filter((id) => haveAccepted.has(id) && promises.has(id));
   if (inBoth[0] === undefined) return undefined;
 

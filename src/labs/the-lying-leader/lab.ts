@@ -87,7 +87,7 @@ export default {
     const differ = groups.filter(isSplit).length;
     const cost = `Each order took ${Math.max(...groups.map(messagesBy))} messages`;
     if (differ > 0) return `${cost}, but lists differ in ${differ} of ${groups.length} groups.`;
-    return `${cost}. In return, all honest lists are the same${leader === 'lies' ? ', although the leader lied' : ''}.`;
+    return `${cost}. In return, all honest lists are the same${leader === 'lies' ? ', although the leader cheated' : ''}.`;
   },
   outcome: (groups) => `${messagesBy(groups[0])}`,
   story,

@@ -62,7 +62,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
         [
           end.id,
           end.at,
-          `The others only list orders that pass the check${next ? `, and go on without ${name}` : ''}. Their lists match.`,
+          `${hasProposed && lied.reported.lie !== 'nothing' ? 'The others only list orders that pass the check' : 'The others notice that orders are missing'}${next ? `, and go on without ${name}` : ''}. Their lists match.`,
         ],
       ],
     };

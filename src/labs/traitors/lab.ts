@@ -66,7 +66,7 @@ export default {
     const truth = allAgree ? 'Both' : 'Groups of four';
     const believes = signed
       ? 'only believe what the commander has signed'
-      : `go with the majority, and ${ties === 'obey' ? 'obey the commander' : 'stay'} in a tie`;
+      : `go with the majority. In a tie, they ${ties === 'obey' ? 'obey the commander' : 'stay'}`;
     return {
       setup: `A commander orders ‘attack’ or ‘stay’, and everybody passes the order on. One in each group is a traitor, maybe the commander. The others ${believes}.`,
       question: 'In which groups do all loyal members agree?',

@@ -85,7 +85,7 @@ export const story: StoryBuilder<LabTypes> = (
       ? 'No messenger can be caught, so the sender knows that a message will arrive. One is enough.'
       : showsPoint
         ? 'The sender of the last message never knows whether it arrived. One more message would have the same problem.'
-        : `If only the last message is caught, ${name} can’t know, and attacks alone. One more would have the same problem.`,
+        : `If only the last message is caught, ${name} can’t know, and attacks alone. One more message has the same problem.`,
   });
 
   return {
