@@ -57,15 +57,18 @@ export default {
   },
   question: ({ counts, alone }) => {
     const mayBeStale = counts === 'at once';
-    const before = `Two clerks share a price list. Cake gets dearer, bread doesn’t.${mayBeStale ? '' : ' A new price counts only once both clerks have it.'} Then the line between them is cut.`;
+    const change = mayBeStale
+      ? 'Then the baker raises the price of cake, but not of bread.'
+      : 'Then the baker wants more for cake, but a new price counts only once both clerks have it.';
+    const before = `Two clerks each have a copy of a price list. The line between them is cut. ${change}`;
     return alone === 'each decides'
       ? {
-          setup: `${before} Each can refuse to answer, or use the old list.`,
+          setup: `${before} Each clerk can refuse to answer, or use the old list.`,
           question: 'What must they do so that nobody complains?',
           answers: marked(REMEDY_ANSWERS, 3),
         }
       : {
-          setup: `${before} One refuses to answer, the other uses the old list.`,
+          setup: `${before} One clerk refuses to answer, the other uses the old list.`,
           question: 'Whom would you rather ask?',
           answers: marked(BETTER_CLERK_ANSWERS, mayBeStale ? 2 : 0),
         };

@@ -66,7 +66,9 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
       [
         cut.id,
         cut.at,
-        `The line between two clerks is cut. ${nameOf(one.id)} ${does}, ${does === doesOther ? `and so does ${nameOf(other.id)}` : `${nameOf(other.id)} ${doesOther}`}.`,
+        (other.reported.cake ?? PRICE) < newest
+          ? `The line between the clerks is cut, so ${nameOf(other.id)} doesn’t hear that the baker has raised the price of cake.`
+          : `The line between two clerks is cut. ${nameOf(one.id)} ${does}, ${does === doesOther ? `and so does ${nameOf(other.id)}` : `${nameOf(other.id)} ${doesOther}`}.`,
       ],
       ...answers.map(({ at, says }) => [best.id, at, says] as const),
     ],
@@ -99,7 +101,7 @@ function pricesDiagram(
     columns: ['What does cake cost?', 'What does bread cost?'],
     rows: [
       row(
-        'The true price',
+        'The baker’s price',
         shownAt(cutMoment, plain(`€${newest}${newest > PRICE ? ', just raised' : ''}`)),
         shownAt(cutMoment, plain(`€${PRICE}, as always`)),
       ),
@@ -111,7 +113,7 @@ function pricesDiagram(
 
 export const concept = (): Concept => ({
   name: 'the CAP theorem',
-  more: 'PACELC is its longer form, and adds what copies cost while the line works',
+  more: 'while copies are cut off from each other, they can’t both always answer and always be right',
   read: 'Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, 2012',
   href: 'https://www.cs.umd.edu/~abadi/papers/abadi-pacelc.pdf',
 });

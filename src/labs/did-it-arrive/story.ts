@@ -26,14 +26,21 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
     : reply.arrivesAt === null
       ? 'but the reply was lost'
       : 'but the reply was late';
+  const lengthMs = second.arrivesAt! - sale.sentAt;
+  const lastReplyAt = messages.find(({ cause }) => cause === second)?.arrivesAt ?? 0;
   return {
+    // Long enough to read the second sale, and to see its ticket arrive.
+    span: {
+      from: sale.sentAt - 0.15 * lengthMs,
+      to: Math.max(second.arrivesAt! + 0.7 * lengthMs, lastReplyAt + 0.1 * lengthMs),
+    },
     who: [[shop.id, 'the ticket shop'], id],
     messages,
     shows: (one, { sold, hasTicket }, rows) => {
-      if (one !== shop.id) return hasTicket ? 'has one' : 'no ticket yet';
+      if (one !== shop.id) return hasTicket ? 'has a ticket' : 'no ticket yet';
       const buyer = buyers.find((each) => rows.includes(each.id));
       const count = buyer ? (sold?.[buyer.place] ?? 0) : 0;
-      return count === 0 ? null : `${count} sold to ${past.nameOf(buyer!.id)}`;
+      return count === 0 ? null : `${count} sold`;
     },
     moments: [
       [shop.id, reply?.sentAt ?? sale.arrivesAt!, `The shop sold ${name} a ticket, ${whatFollowed}.`],
@@ -49,10 +56,16 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
 
 export const concept = ({ remembers }: LabTypes['settings']): Concept =>
   remembers
-    ? { name: 'idempotence', ...READ, read: 'Idempotence', href: 'https://en.wikipedia.org/wiki/Idempotence' }
+    ? {
+        name: 'idempotence',
+        more: 'repeating a request changes nothing',
+        ...READ,
+        read: 'Idempotence',
+        href: 'https://en.wikipedia.org/wiki/Idempotence',
+      }
     : {
         name: 'at-least-once delivery',
-        more: 'it does no harm if repeating a request changes nothing, which is called idempotence',
+        more: 'you repeat a request until you get a reply, so it may arrive more than once',
         ...READ,
       };
 

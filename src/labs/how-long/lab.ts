@@ -1,17 +1,7 @@
-import {
-  meanOf,
-  anyOf,
-  between,
-  oneOf,
-  right,
-  type Group,
-  type Lab,
-  type PlayerView,
-  sumOf,
-} from '../../lab-kit/lab.ts';
+import { meanOf, anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
 import { haveReported } from '../../lab-kit/live.ts';
 import { BEAT_MS, heartbeats, LEARNING, PAUSES, TIMEOUTS, type LabTypes } from './heartbeats.ts';
-import { concept, noticedAfter, story, timeoutOf, labels } from './story.ts';
+import { concept, noticedAfter, QUICK_S, story, timeoutOf, labels, watchersWith } from './story.ts';
 
 /** How long the sender is down: longer than any timeout. */
 const DEAD_MS = 8_000;
@@ -33,9 +23,6 @@ const falseAlarms = (count: number) => `${count} false ${count === 1 ? 'alarm' :
 
 const NONE = 'None of them';
 
-/** Detecting a crash within this time would be quick. */
-const QUICK_S = 1;
-
 /** Somebody whose timeout detected the crash quickly, without a false alarm. */
 const bestOf = (all: Group<LabTypes>) =>
   choosers(all).find((self) => alarmsOf(self) === 0 && (noticedAfter(all[0], self) ?? Infinity) <= QUICK_S);
@@ -47,7 +34,7 @@ export default {
   settings: { link: oneOf('Link', ['calm', 'congested'], 'calm') },
   variants: { 'Over a congested link': { link: 'congested' } },
   question: ({ link }) => ({
-    setup: `A node sends ${1_000 / BEAT_MS} heartbeats (‘I’m alive’) a second. ${link === 'calm' ? '' : `Each takes up to ${(2 * LATE_MS) / 1_000} seconds to arrive. `}Sometimes the node stalls for up to ${Math.max(...PAUSES) / 1_000} seconds; finally it crashes.`,
+    setup: `A node sends ${1_000 / BEAT_MS} heartbeats (‘I’m alive’) a second. ${link === 'calm' ? '' : `Each takes up to ${(2 * LATE_MS) / 1_000} seconds to arrive. `}Sometimes the node stalls for up to ${Math.max(...PAUSES) / 1_000} seconds. Finally, it crashes. After a silence as long as your timeout, you declare it dead.`,
     question: 'Which timeout detects the crash within a second, without false alarms?',
     answers: [...TIMEOUTS.map((ms) => `${ms / 1_000} s`), right(NONE)],
   }),
@@ -92,20 +79,21 @@ export default {
   badge: ({ suspects }) => (suspects ? 'red' : null),
   hasResult: (all) => noticed(all).length > 0,
   result: ([all]) => {
-    const alarms = falseAlarms(watchers(all).reduce((sum, self) => sum + alarmsOf(self), 0));
-    const after = noticed(all).sort((a, b) => a - b);
-    if (after.length === 0) return `The class raised ${alarms}, and nobody detected the crash.`;
+    if (noticed(all).length === 0) return 'Nobody detected the crash.';
     const best = bestOf(all);
-    const claim = best ? `This time, ${timeoutOf(best)} was quick and right` : 'No timeout was both quick and right';
-    return `${claim}. You raised ${alarms}, and took up to ${after.at(-1)!.toFixed(1)} seconds to notice the crash.`;
+    return best ? `This time, ${timeoutOf(best)} was quick and right.` : 'No timeout was both quick and right.';
   },
   outcome: ([all]) => {
     const best = bestOf(all);
     return best ? timeoutOf(best) : NONE;
   },
   story,
-  leavesOut: ([all]) =>
-    `The picture shows 2 of the ${watchers(all).length} watchers. Together, all of them raised ${falseAlarms(sumOf(watchers(all).map(alarmsOf)))}.`,
+  leavesOut: ([all]) => {
+    const unused = TIMEOUTS.filter((ms) => watchersWith(all, ms).length === 0).map((ms) => `${ms / 1_000} s`);
+    return unused.length > 0
+      ? `Nobody chose ${unused.join(' or ')}. There, the table shows what would have happened.`
+      : 'The table shows the timeouts that you could choose.';
+  },
   labels,
   concept,
   personalResult: (self, all) => {

@@ -1,14 +1,6 @@
-import {
-  type Concept,
-  type Group,
-  type Past,
-  type Story,
-  type StoryBuilder,
-  type Report,
-  sumOf,
-} from '../../lab-kit/lab.ts';
-import { holdings, marked, missing, plain, row, withBar, wrong, shownAt } from '../../lab-kit/holdings.ts';
-import type { Diagram } from '../../room/lesson/diagram.ts';
+import { type Concept, type Group, type Past, type Story, type StoryBuilder, sumOf } from '../../lab-kit/lab.ts';
+import { holdings, marked, missing, row, withBar, wrong, shownAt } from '../../lab-kit/holdings.ts';
+import { type Diagram, MAX_HOLDERS } from '../../room/lesson/diagram.ts';
 import type { LabTypes } from './queue.ts';
 
 type Settings = LabTypes['settings'];
@@ -42,28 +34,28 @@ function passed(all: Group<LabTypes>, past: Past<LabTypes>, { watches }: Setting
           [
             first.id,
             first.at,
-            `${a} releases the lock. All ${woken.length + 1} who are waiting are notified, and wake up.`,
+            `${all.length} of you take turns. ${a} releases the lock, and all ${woken.length + 1} who are waiting are notified.`,
           ],
-          [next.id, next.at, `Only one can have the lock. ${b} is the fastest, and gets it.`],
-          [
-            third.id,
-            (next.at + after.at) / 2,
-            `${c} woke up for nothing, like all the others. The same happens at every release.`,
-          ],
+          [next.id, next.at, `Only ${b} gets the lock. The others woke up for nothing.`],
+          [third.id, (next.at + after.at) / 2, 'The same happens at every release, with one fewer waiting each time.'],
         ]
       : [
-          [first.id, first.at, `${a} releases the lock. Only ${b}, the next in line, is notified.`],
+          [
+            first.id,
+            first.at,
+            `${all.length} of you take turns. ${a} releases the lock. Only ${b}, the next in line, is notified.`,
+          ],
           [next.id, next.at, `${b} gets it. Nobody was notified for nothing.`],
           [third.id, third.at, `${b} has released it, and only ${c} is notified.`],
         ],
   };
 }
 
-/** The diagram has a row for this many releases, and one for all later ones. */
-const MAX_RELEASES = 3;
+/** If there are too many releases for a row each, the diagram shows this many, and one row for all later ones. */
+const FIRST_RELEASES = 4;
 
-/** For each release of the lock: how many were notified, and who got it. */
-function wakeUpsDiagram(all: Group<LabTypes>, { reports, nameOf }: Past<LabTypes>, isHerd: boolean): Diagram {
+/** For each release of the lock: how many were notified, and how many of them for nothing. */
+function wakeUpsDiagram(all: Group<LabTypes>, { reports }: Past<LabTypes>, isHerd: boolean): Diagram {
   const releases = reports.filter(
     (report) => report === reports.find(({ id, reported }) => id === report.id && reported.hasHad),
   );
@@ -72,33 +64,28 @@ function wakeUpsDiagram(all: Group<LabTypes>, { reports, nameOf }: Past<LabTypes
       all.map(({ id }) => reports.findLast((report) => report.id === id && report.at < time)?.reported.flashes ?? 0),
     );
   const total = sumOf(all.map(({ reported }) => reported.flashes ?? 0));
-  const laterCount = total - notifiedBefore(releases[MAX_RELEASES]?.at ?? Infinity);
-  const rowOf = (
-    name: string,
-    count: number,
-    takers: readonly Report<LabTypes>[],
-    [woke, got]: readonly [number, number],
-  ) => {
-    const inVain = count - takers.length;
+  const shown = releases.length - 1 < MAX_HOLDERS ? releases.length - 1 : FIRST_RELEASES;
+  const wasted = (count: number) => (count > 0 ? wrong(`${count}`) : missing('none'));
+  const rows = releases.slice(1, shown + 1).map((taker, nth) => {
+    const count = notifiedBefore(taker.at) - (nth === 0 ? 0 : notifiedBefore(releases[nth]!.at));
     return row(
-      name,
-      shownAt(woke, withBar(marked(`${count}`), count, Math.max(all.length, laterCount))),
-      shownAt(got, plain(takers.length === 1 ? nameOf(takers[0]!.id) : `${takers.length} of you`)),
-      shownAt(2, inVain > 0 ? wrong(`${inVain}`) : missing('none')),
+      `Release ${nth + 1}`,
+      shownAt(nth === 0 ? 0 : 2, withBar(marked(`${count}`), count, all.length)),
+      shownAt(nth === 0 ? 1 : 2, wasted(count - 1)),
     );
-  };
-
-  const rows = releases.slice(1, MAX_RELEASES + 1).map((taker, nth) => {
-    const release = releases[nth]!;
-    const count = notifiedBefore(taker.at) - (nth === 0 ? 0 : notifiedBefore(release.at));
-    return rowOf(`${nameOf(release.id)} releases it`, count, [taker], nth === 0 ? [0, 1] : [2, 2]);
   });
-  const later = releases.slice(MAX_RELEASES + 1);
+  const later = releases.length - 1 - shown;
+  if (later > 0) {
+    const count = total - notifiedBefore(releases[shown]!.at);
+    rows.push(
+      row(`${later} more releases, together`, shownAt(2, marked(`${count}`)), shownAt(2, wasted(count - later))),
+    );
+  }
   return holdings({
-    title: `${all.length} of you take turns with one lock`,
-    columns: ['Notified', 'Gets the lock', 'Woke up for nothing'],
-    rows: later.length > 0 ? [...rows, rowOf('Later releases', laterCount, later, [2, 2])] : rows,
-    totals: [`${total} in all`, '', ''],
+    title: '',
+    columns: ['Notified', 'Woke up for nothing'],
+    rows,
+    totals: [`${total} in all`, ''],
     verdict: isHerd
       ? 'Each release wakes everybody who waits, although only one can get the lock.'
       : 'Each release only wakes the next in line.',
@@ -149,6 +136,6 @@ export const concept = ({ about, watches }: Settings): Concept => {
   const href = 'https://www.usenix.org/legacy/event/atc10/tech/full_papers/Hunt.pdf';
   if (about !== 'one lock') return { name: about === 'a leader' ? 'leader election' : 'service discovery', read, href };
   return watches === 'the lock'
-    ? { name: 'the thundering herd', more: 'in a queue, each node only wakes the next one', read, href }
+    ? { name: 'the thundering herd', more: 'a whole crowd is woken for something that only one can have', read, href }
     : { name: 'a queue', more: 'it avoids the thundering herd', read, href };
 };

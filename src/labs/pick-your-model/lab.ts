@@ -21,7 +21,7 @@ const DELAY_TEXTS: { readonly [name in Assumptions['delays']]: string } = {
 };
 
 const FAILURE_TEXTS: { readonly [name in Assumptions['failures']]: string } = {
-  stop: 'Fewer than half of the nodes stop for good.',
+  stop: 'Some nodes may crash for good, but fewer than half.',
   'come back': 'Nodes crash, and restart with their disks.',
   'come back empty': 'Nodes crash, and restart with amnesia: their disks are empty.',
   lie: 'One node is Byzantine: it lies.',
@@ -37,9 +37,18 @@ const PURPOSES: { readonly [name in Assumptions['algorithm']]: string } = {
   'Lock with tokens': 'a way to take turns',
 };
 
-const answerFor = (safe: boolean, live: boolean) =>
-  safe ? (live ? 'Both' : 'Only safety') : live ? 'Only liveness' : 'Neither';
-const ANSWERS = ['Both', 'Only safety', 'Only liveness', 'Neither'];
+/** What must never happen, in a few words. */
+const harmOf = ({ algorithm }: Assumptions) =>
+  algorithm === 'Raft' ? 'two winners of one election' : PROMISES[algorithm][0];
+
+const answersFor = (assumed: Assumptions) => [
+  `Only safety: never ${harmOf(assumed)}`,
+  `Only liveness: in the end, ${PROMISES[assumed.algorithm][1]}`,
+  'Both',
+  'Neither',
+];
+const answerFor = (assumed: Assumptions, safe: boolean, live: boolean) =>
+  answersFor(assumed)[safe ? (live ? 2 : 0) : live ? 1 : 3]!;
 
 const sum = (all: Group<LabTypes>, field: 'runs' | 'safe' | 'live') =>
   all.reduce((total, { reported }) => total + (reported[field] ?? 0), 0);
@@ -64,16 +73,21 @@ function summary(all: Group<LabTypes>, assumed: Assumptions): Diagram {
   const runs = sum(all, 'runs');
   const brokenIn = (count: number) => withBar((count > 0 ? wrong : marked)(`${count} of ${runs}`), count, runs);
   const blamesDelays = (sum(all, 'safe') < runs ? isSafe : isLive)({ ...assumed, delays: 'bounded' });
+  const isStuckRaft = assumed.algorithm === 'Raft' && sum(all, 'safe') === runs;
+  const lateness = isStuckRaft
+    ? 'Only one node can get a majority, so two never win. But if votes are late, nobody wins.'
+    : `${DELAY_TEXTS[assumed.delays]} So nobody can tell a slow node from a dead one.`;
   return holdings({
-    title: `${assumed.algorithm}, ${PURPOSES[assumed.algorithm]}`,
-    columns: ['Simulated classes'],
+    title: 'All simulated classes',
+    columns: [''],
     rows: [
-      row('Went wrong (safety)', brokenIn(runs - sum(all, 'safe'))),
-      row('Never reached its goal (liveness)', brokenIn(runs - sum(all, 'live'))),
+      row(`Had ${isStuckRaft ? harmOf(assumed) : PROMISES[assumed.algorithm][0]}`, brokenIn(runs - sum(all, 'safe'))),
+      row(
+        PROMISES[assumed.algorithm][3].replace(/^./, (letter) => letter.toUpperCase()),
+        brokenIn(runs - sum(all, 'live')),
+      ),
     ],
-    verdict: blamesDelays
-      ? `${DELAY_TEXTS[assumed.delays]} So nobody can tell a slow node from a dead one.`
-      : `${FAILURE_TEXTS[assumed.failures]} It isn’t made for that.`,
+    verdict: blamesDelays ? lateness : `${FAILURE_TEXTS[assumed.failures]} It isn’t made for that.`,
   });
 }
 
@@ -104,12 +118,11 @@ export default {
     },
   },
   question: (assumed) => {
-    const [bad, good] = PROMISES[assumed.algorithm];
-    const truth = answerFor(isSafe(assumed), isLive(assumed));
+    const truth = answerFor(assumed, isSafe(assumed), isLive(assumed));
     return {
-      setup: `${assumed.algorithm} is ${PURPOSES[assumed.algorithm]}. ${DELAY_TEXTS[assumed.delays]} ${FAILURE_TEXTS[assumed.failures]} Safety: never ${bad}. Liveness: in the end, ${good}.`,
+      setup: `${assumed.algorithm} is ${PURPOSES[assumed.algorithm]}. ${DELAY_TEXTS[assumed.delays]} ${FAILURE_TEXTS[assumed.failures]}`,
       question: 'What does the algorithm guarantee?',
-      answers: ANSWERS.map((text) => (text === truth ? right(text) : text)),
+      answers: answersFor(assumed).map((text) => (text === truth ? right(text) : text)),
     };
   },
   script: () => [
@@ -132,14 +145,14 @@ export default {
     const [bad, , , stuck] = PROMISES[algorithm];
     const classes = `${runs} simulated classes`;
     if (safe < runs) return `${algorithm} wasn’t safe: ${runs - safe} of ${classes} ended with ${bad}.`;
-    if (live < runs) return `${algorithm} never did anything wrong. But ${runs - live} of ${classes} ${stuck}.`;
+    if (live < runs) return `${algorithm} never had ${harmOf(assumed)}. But ${runs - live} of ${classes} ${stuck}.`;
     const proof = isSafe(assumed) ? '' : ' That’s no proof: others could go wrong.';
     return `${algorithm} finished in all ${classes}, and never did anything wrong.${proof}`;
   },
   /** Runs can refute a guarantee, but never prove one. */
   outcome: ([all], assumed) => {
     const hold = (field: 'safe' | 'live') => sum(all, field) === sum(all, 'runs');
-    return answerFor(isSafe(assumed) && hold('safe'), isLive(assumed) && hold('live'));
+    return answerFor(assumed, isSafe(assumed) && hold('safe'), isLive(assumed) && hold('live'));
   },
   story,
   concept,
@@ -164,5 +177,5 @@ export default {
   chart: { kind: 'table', rows: 'algorithm', columns: ['delays', 'failures'] },
 
   explanation:
-    'Safety means that nothing bad ever happens, and liveness that something good finally does. What an algorithm guarantees depends on what you assume. If messages may take any time, a node that works can seem dead, so the others may start over for ever.',
+    'Safety means that nothing bad ever happens, and liveness that something good finally does. What an algorithm guarantees depends on what you assume, the system model. If messages may take any time, a node that works can seem dead, so the others may start over for ever.',
 } satisfies Lab<LabTypes>;

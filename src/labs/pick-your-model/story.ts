@@ -1,5 +1,5 @@
 import type { Concept, Story, StoryBuilder } from '../../lab-kit/lab.ts';
-import { PROMISES } from '../../lab-kit/system-models.ts';
+import { type Assumptions, isLive, isSafe, PROMISES } from '../../lab-kit/system-models.ts';
 import { ddiaChapter } from '../../lab-kit/sources.ts';
 import type { LabTypes } from './trials.ts';
 
@@ -7,9 +7,13 @@ import type { LabTypes } from './trials.ts';
 export const story: StoryBuilder<LabTypes> = (_all, _past, { algorithm }): Story<LabTypes> | string =>
   `Every run reached its goal: ${PROMISES[algorithm][1]}.`;
 
-export const concept = (): Concept => ({
-  name: 'a system model',
-  more: 'it’s what you assume about delays and failures',
+export const concept = (assumed: Assumptions): Concept => ({
+  ...(isSafe(assumed) && !isLive(assumed)
+    ? { name: 'safety without liveness', more: 'nothing bad ever happens, but the goal may never be reached' }
+    : {
+        name: 'a system model',
+        more: 'it’s the delays and failures that you assume, and guarantees only hold within it',
+      }),
   read: 'Safety and liveness properties',
   href: 'https://en.wikipedia.org/wiki/Safety_and_liveness_properties',
   source: ddiaChapter(8),

@@ -75,7 +75,7 @@ export default {
       return hasWoken(all)
         ? 'Nobody else had written yet, so the sleeper’s write was saved.'
         : 'The round ended before anybody woke up and wrote.';
-    return `A lock’s holder overslept. One file accepted the late write. One that checks lock numbers ${checkedLate === 0 ? 'rejected it' : 'accepted it, too'}.`;
+    return `One file accepted the late write. One that checks lock numbers ${checkedLate === 0 ? 'rejected it' : 'accepted it, too'}.`;
   },
   outcome: ([[{ reported }]]) =>
     (reported.uncheckedLate ?? 0) > (reported.checkedLate ?? 0) ? ANSWERS.depends : ANSWERS.saved,

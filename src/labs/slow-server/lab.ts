@@ -72,7 +72,7 @@ const question = (settings: Settings): Question => {
     };
   return {
     setup: `You all call one server. ${load === 0.5 ? `Each call is ${WORK_S} seconds of work.` : `When it is 50% busy, a reply takes ${2 * WORK_S} seconds on average.`}`,
-    question: `How long does a reply take when the server is ${percent(load)} busy?`,
+    question: `About how long does a reply take when the server is ${percent(load)} busy?`,
     answers: choose(inSeconds(secondsFor(settings)), '0.4 s', '0.5 s', '1 s', '4 s'),
   };
 };
@@ -134,12 +134,13 @@ export default {
     if (newestMs === 0) return null;
     return newestMs === null ? 'red' : inSeconds(newestMs / 1_000);
   },
-  result: ([all]) => {
+  result: ([all], { load, refuses }) => {
     if (all[0].reported.last)
       return `${SECONDS - LAST_SECONDS - RUSH.to} seconds after the load spike, ${lateShareOf(all) > 0.5 ? `${percent(lateShareOf(all))} of the replies still came too late` : `${percent(1 - lateShareOf(all))} of the replies came in time again`}.`;
     if (timesOf(all[0]).length === 0) return 'The server was still busy.';
     const refusals = refusedShareOf(all) > 0 ? ` The server refused ${percent(refusedShareOf(all))} of the calls.` : '';
-    return `On average, a reply took ${averageOf(all).toFixed(1)} seconds. Only ${WORK_S} seconds of that was work.${refusals}`;
+    const theory = refuses ? '' : ` Theory says ${Number(secondsAt(load).toFixed(1))}.`;
+    return `In this round, a reply took ${averageOf(all).toFixed(1)} seconds on average.${theory}${refusals}`;
   },
   outcome: ([all], settings) => {
     if (settings.callers !== 'wait') return lateShareOf(all) > 0.5 ? 'Never' : SOON;

@@ -9,7 +9,7 @@ import {
   meanOf,
 } from '../../lab-kit/lab.ts';
 import { RUSH, type LabTypes, WORKERS, WORK_MS } from './calls.ts';
-import { holdings, plain, row, withBar, missing, shownAt, wrong } from '../../lab-kit/holdings.ts';
+import { holdings, plain, row, withBar, shownAt, wrong } from '../../lab-kit/holdings.ts';
 import { type Diagram, WITH_VERDICT } from '../../room/lesson/diagram.ts';
 
 type Settings = LabTypes['settings'];
@@ -35,7 +35,6 @@ function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, ref
   );
   if (!usual?.reported.newestMs || !reply) return 'The server answered nobody. Play it again.';
 
-  const name = nameOf(usual.id);
   const call = reply.cause;
   if (!call) return 'Some messages weren’t recorded, so nobody knows how long a call waited.';
   const askedAt = call.sentAt;
@@ -55,12 +54,12 @@ function replyStory([server]: Group<LabTypes>, past: Past<LabTypes>, { load, ref
       [
         usual.id,
         call.sentAt,
-        `${name} called a server that was ${100 * load}% busy, and joined a queue. On average, it held ${callsText(queued)}.`,
+        `The server was ${100 * load}% busy. On average, a new call found ${callsText(queued)} ahead of it in the queue.`,
       ],
       [
         usual.id,
         reply.arrivesAt!,
-        `${name} had to wait for every call ahead. On average, a reply took ${(meanMs / 1_000).toFixed(1)} seconds.`,
+        `Each call is only about ${WORK_MS / 1_000} seconds of work, but it has to wait for all those ahead.`,
       ],
     ],
   };
@@ -81,16 +80,10 @@ export const secondsAt = (load: number) => WORK_MS / 1_000 / (1 - load);
 
 const callsText = (count: number) => (Math.round(count) === 1 ? '1 call' : `${Math.round(count)} calls`);
 
-/** A longer queue doesn't fit into a cell. */
-const MAX_DOTS = 24;
-
-const dotsOf = (count: number) =>
-  `${'●'.repeat(Math.max(0, Math.min(MAX_DOTS, Math.round(count))))}${count > MAX_DOTS ? '…' : ''}`;
-
-/** A worker's queue in this round, with a dot for each call, and what theory says for the other loads. */
+/** A worker's queue in this round, and what theory says for this load and for the lowest one. */
 function queuesDiagram(load: number, queued: number, seconds: number): Diagram {
   const longest = Math.max(seconds, ...LOADS.map(secondsAt));
-  const queueOf = (count: number, look: typeof plain) => look(`${dotsOf(count)} ${Math.round(count)}`);
+  const queueOf = (count: number, look: typeof plain) => look(callsText(count));
   const timeOf = (amount: number, look: typeof plain) =>
     withBar(look(`${Number(amount.toFixed(1))} s`), amount, longest);
   const inTheory = (busy: number) =>
@@ -104,10 +97,7 @@ function queuesDiagram(load: number, queued: number, seconds: number): Diagram {
     columns: ['Calls ahead in the queue', 'A reply takes'],
     rows: [
       row(`${100 * load}% busy, this round`, shownAt(0, queueOf(queued, wrong)), shownAt(1, timeOf(seconds, wrong))),
-      ...LOADS.filter((busy) => busy !== load)
-        .toReversed()
-        .map(inTheory),
-      row('Only the work', missing('none'), timeOf(WORK_MS / 1_000, plain)),
+      ...[...new Set([load, LOADS[0]])].map(inTheory),
     ],
     verdict: 'Calls come in bunches, by chance. A server with little spare time hardly ever catches up.',
   });
@@ -155,7 +145,12 @@ export const concept = ({ callers, refuses }: Settings): Concept => {
   if (refuses) return { name: 'load shedding', read, href };
   if (callers === 'seldom ask again') return { name: 'a retry budget', read, href };
   return callers === 'wait'
-    ? { name: 'queueing', read: 'Queueing theory', href: 'https://en.wikipedia.org/wiki/Queueing_theory' }
+    ? {
+        name: 'queueing',
+        more: 'the closer a server gets to 100% busy, the faster the wait grows',
+        read: 'Queueing theory',
+        href: 'https://en.wikipedia.org/wiki/Queueing_theory',
+      }
     : {
         name: 'a metastable failure',
         read: 'Bronson et al., Metastable Failures in Distributed Systems, 2021',

@@ -78,8 +78,12 @@ const READ = {
 
 export const concept = ({ rule }: LabTypes['settings']): Concept =>
   ({
-    remainder: { name: 'rebalancing', more: 'consistent hashing needs much less of it', ...READ },
-    clock: { name: 'consistent hashing', ...READ },
+    remainder: { name: 'rebalancing', more: 'when a node leaves or joins, data has to move to other nodes', ...READ },
+    clock: {
+      name: 'consistent hashing',
+      more: 'nodes and data share one ring, so when a node leaves, only its own data moves',
+      ...READ,
+    },
     'clock, 20 places each': { name: 'consistent hashing with virtual nodes', ...READ },
   })[rule];
 

@@ -40,7 +40,7 @@ export default {
   },
   variants: { 'You’re all cut off from each other': { apart: 'everybody' } },
   question: ({ apart }) => ({
-    setup: `You share a board with a captain, a list of snacks and a score. ${apart === 'two sides' ? 'The class is split, and both sides' : 'You’re all cut off from each other, and'} keep writing. Then the boards merge, in several ways at once.`,
+    setup: `You all edit one board: your team’s list of snacks, its score and its captain’s name. ${apart === 'two sides' ? 'The class is split, and both sides' : 'You’re all cut off from each other, and'} keep writing. Then the copies are merged.`,
     question: 'Which way of merging loses some of your edits?',
     answers: [right(CORRECT_ANSWER), 'Keeping both versions', 'Merging every edit', 'None of them'],
   }),
@@ -78,6 +78,10 @@ export default {
   },
   outcome: ([{ 0: first }]) => (first.reported.lww ? CORRECT_ANSWER : 'None of them'),
   story,
+  leavesOut: ([all]) => {
+    const { lww, edits = 0 } = all[0].reported;
+    return `The picture shows one example. In all, ${lww ?? 0} of your ${edits} edits were lost like this.`;
+  },
   concept,
   personalResult: ({ reported: { ownLost } }) => {
     if (ownLost === undefined) return null;

@@ -10,6 +10,8 @@ const lost = v.nullable(v.number());
 const lostBy = { lww: lost, siblings: lost, crdt: lost, yjs: lost, automerge: lost };
 type LostBy = Reported<typeof lostBy>;
 
+const SNACKS = ['apples', 'bread', 'cake', 'dates', 'grapes', 'nuts'];
+
 const reports = {
   hasBegun: v.boolean(),
   /** Of the three edits that it was asked for: how many it has made or let pass, and how many it has made. */
@@ -20,6 +22,9 @@ const reports = {
   shows: v.array(v.string()),
   /** How many of its own edits are lost if the last write wins. */
   ownLost: v.number(),
+  /** The snack that it added, if any, and whether that is one of them. */
+  snack: v.nullable(v.picklist(SNACKS)),
+  isSnackLost: v.boolean(),
   ...lostBy,
 };
 
@@ -35,7 +40,6 @@ export type LabTypes = {
 
 /** Each student gets two options, which fit on a phone. Neighbours get different ones, so they disagree. */
 const CAPTAINS = ['Ada', 'Ben', 'Leo', 'Mia', 'Noor', 'Tom'];
-const SNACKS = ['apples', 'bread', 'cake', 'dates', 'grapes', 'nuts'];
 const offered = (all: readonly string[], place: number) => [0, 1].map((i) => all[(2 * place + i) % all.length]!);
 
 /** Everyone edits one board, which spreads edits by itself. This protocol says when to write, and counts. */
@@ -78,17 +82,26 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     const opening = persisted.opening as EditId;
     const lost: LostBy = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
     let [edits, ownLost] = [0, 0];
+    let snack: string | null = null;
+    let isSnackLost = false;
     for (const [engine, { entries }] of board.ledger()) {
       const ofRound = entries.filter(({ edit }) => knowsId(edit.seen, opening));
       // Of two captains, a register has to choose one. That isn't counted as a loss.
       const gone = ofRound.filter(({ fate, edit }) => fate === 'lost' && edit.action.do !== 'set');
       if (engine in lost) lost[engine as keyof LostBy] = gone.length;
       edits = ofRound.length;
-      if (engine === 'lww') ownLost = gone.filter(({ edit }) => edit.author.node === self).length;
+      if (engine !== 'lww') continue;
+      ownLost = gone.filter(({ edit }) => edit.author.node === self).length;
+      for (const { edit, fate } of ofRound) {
+        const { author, action } = edit;
+        if (author.node !== self || action.do !== 'insert' || action.key !== 'snacks') continue;
+        const name = SNACKS.find((each) => each === action.item);
+        if (name) [snack, isSnackLost] = [name, fate === 'lost'];
+      }
     }
     const shows = board.engineNames.map((name) => stateMark(board.engine(name)!.engine.value()));
     const { lww, siblings, crdt, yjs, automerge } = lost;
-    host.report({ edits, ownLost, shows });
+    host.report({ edits, ownLost, snack, isSnackLost, shows });
     host.report({ lww, siblings, crdt, yjs, automerge });
   };
 

@@ -1,5 +1,5 @@
-import { type Concept, type PlayerView, type Story, type StoryBuilder, type Group, sumOf } from '../../lab-kit/lab.ts';
-import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
+import { type Concept, type PlayerView, type Story, type StoryBuilder } from '../../lab-kit/lab.ts';
+import { holdings, marked, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import { type Diagram, WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import type { LabTypes } from './sharing.ts';
 
@@ -8,14 +8,23 @@ const side = ({ place, group }: PlayerView<LabTypes>) => 2 * place < group.lengt
 
 /** Somebody whose edits are lost if the last write wins, and somebody who wrote on the other side. */
 export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart }): Story<LabTypes> | string => {
-  const loser = [...all].reduce((a, b) => (lostBy(b) > lostBy(a) ? b : a));
+  const areApart = (a: PlayerView<LabTypes>, b: PlayerView<LabTypes>) =>
+    apart === 'everybody' ? a !== b : side(a) !== side(b);
+  const withSnack = all.filter(({ reported }) => reported.snack);
+  const [example] = withSnack.flatMap((lost) =>
+    withSnack
+      .filter((kept) => lost.reported.isSnackLost && !kept.reported.isSnackLost)
+      .filter((kept) => areApart(lost, kept) && lost.reported.snack !== kept.reported.snack)
+      .map((kept) => ({ lost, kept })),
+  );
+  const loser = example?.lost ?? [...all].reduce((a, b) => (lostBy(b) > lostBy(a) ? b : a));
   const { ownLost, written, edits } = loser.reported;
   if (!ownLost) return 'Nobody wrote in the same place at the same time, so nothing was lost. Play it again.';
   const doneBy = (id: string) => reports.find((one) => one.id === id && one.reported.written === written);
   const mine = doneBy(loser.id);
-  const [other] = all
+  const [other] = (example ? [example.kept] : all)
     .filter(({ reported }) => (reported.made ?? reported.written ?? 0) > 0)
-    .filter((one) => (apart === 'everybody' ? one !== loser : side(one) !== side(loser)))
+    .filter((one) => areApart(one, loser))
     .flatMap(({ id }) => doneBy(id) ?? [])
     .sort((a, b) => b.at - a.at);
   const merged = reports.find(
@@ -23,13 +32,16 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart 
   );
   if (!mine || !other || !merged) return 'Somebody left before the boards merged. Play it again.';
   const [first, second] = mine.at < other.at ? [mine, other] : [other, mine];
-  const partyOf = ({ id }: typeof first) => {
-    const writer = all.find((one) => one.id === id)!;
-    if (apart === 'everybody') return { name: nameOf(id), members: [writer] };
-    return { name: `${nameOf(id)}’s side`, members: all.filter((one) => side(one) === side(writer)) };
-  };
+  const writerOf = ({ id }: typeof first): Writer => ({
+    name: nameOf(id),
+    snack: all.find((one) => one.id === id)?.reported.snack ?? '',
+    isLost: id === loser.id,
+  });
+  const [a, b] = [writerOf(first), writerOf(second)];
+  const writes = ({ name, snack }: Writer) =>
+    `${name} ${example ? `adds ${snack} to the list of snacks` : 'writes on the board'}`;
   return {
-    diagram: lossesDiagram(all, [partyOf(first), partyOf(second)]),
+    diagram: example && snacksDiagram([a, b]),
     who: [mine.id, other.id],
     messages: [],
     shows: (_id, reported) =>
@@ -43,51 +55,47 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart 
       [
         first.id,
         first.at,
-        `${apart === 'everybody' ? 'You’re all cut off' : 'The class is split in two'}. ${nameOf(first.id)} writes on the board.`,
+        `${apart === 'everybody' ? 'You’re all cut off' : 'The class is split in two'}. ${writes(a)}.`,
       ],
-      [second.id, second.at, `So does ${nameOf(second.id)}, who can’t see what ${nameOf(first.id)} wrote.`],
+      [second.id, second.at, `${writes(b)}, and can’t see what ${a.name} wrote.`],
       [
         merged.id,
         merged.at,
-        'The boards merge. ‘The last write wins’ only keeps the newest list of snacks, and the newest score.',
+        `The copies are merged. ‘The last write wins’ only keeps the newest ${example ? 'list' : 'list and score'}.`,
       ],
     ],
   };
 };
 
-interface Party {
+interface Writer {
   readonly name: string;
-  readonly members: readonly PlayerView<LabTypes>[];
+  readonly snack: string;
+  readonly isLost: boolean;
 }
 
-/** How many edits two parties made while they were apart, and how many of them each way of merging lost. */
-function lossesDiagram(all: Group<LabTypes>, parties: readonly [Party, Party]): Diagram {
-  const { edits = 0, lww, crdt } = all[0].reported;
-  const madeBy = ({ members }: Party) => sumOf(members.map(({ reported }) => reported.made ?? reported.written ?? 0));
-  const goneOf = ({ members }: Party) => sumOf(members.map(lostBy));
-  const lossOf = (count: number) => (count > 0 ? wrong(`${count} lost`) : plain('none lost'));
-  const kept = shownAt(WITH_VERDICT, crdt ? missing('–') : marked('none lost'));
-  const rest = { made: edits - sumOf(parties.map(madeBy)), gone: (lww ?? 0) - sumOf(parties.map(goneOf)) };
+/** Two snacks that were added apart, and what each way of merging makes of them. */
+function snacksDiagram(writers: readonly [Writer, Writer]): Diagram {
+  const kept = (says: string) => writers.map(() => shownAt(WITH_VERDICT, marked(says)));
+  const loser = writers.find(({ isLost }) => isLost)!;
   return holdings({
     title: '',
-    columns: ['Edits', 'If the last write wins', 'If every edit is merged'],
+    columns: writers.map(({ name }) => `${name}’s edit`),
     rows: [
-      ...parties.map((party, moment) =>
-        row(party.name, shownAt(moment, plain(`${madeBy(party)}`)), shownAt(2, lossOf(goneOf(party))), kept),
+      row('Before the merge', ...writers.map(({ snack }, moment) => shownAt(moment, plain(`adds ${snack}`)))),
+      row(
+        'The last write wins',
+        ...writers.map(({ snack, isLost }) => shownAt(2, isLost ? wrong(`${snack}: lost`) : marked(`${snack}: kept`))),
       ),
-      // The edit that opens the round is one of them.
-      ...(rest.made > 0
-        ? [row('Other edits', shownAt(1, plain(`${rest.made}`)), shownAt(2, lossOf(rest.gone)), kept)]
-        : []),
+      row('Keeping both versions', ...kept('kept, in its own list')),
+      row('Merging every edit', ...kept('kept, in one list')),
     ],
-    totals: [`${edits} in all`, `${lww ?? 0} lost`, `${crdt ?? 0} lost`],
-    verdict: 'The newest version replaces the whole list or score, with all that its writer hadn’t seen.',
+    verdict: `The newest list never had ${loser.name}’s ${loser.snack}, and it replaced the list that did.`,
   });
 }
 
 export const concept = (): Concept => ({
   name: 'conflict resolution',
-  more: 'CRDTs, data types whose copies merge by themselves, do it without losing edits',
+  more: 'it’s the rule for what to keep when two copies were changed separately',
   read: 'Kleppmann et al., Local-first Software, 2019',
   href: 'https://www.inkandswitch.com/local-first/',
 });

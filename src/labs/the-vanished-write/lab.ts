@@ -54,8 +54,8 @@ export default {
     'Merge the list and the money as CRDTs': { merge: 'a CRDT' },
   },
   question: ({ merge }, size) => {
-    const before =
-      'You all have a copy of one notebook. The class is split. You each name a captain, add €1 and tick off your name. Then the copies merge';
+    const writes = merge === 'a CRDT' ? 'name a captain, add €1 and tick off your name' : 'write in it who is captain';
+    const before = `You all have a copy of one notebook. The class is split. You each ${writes}. Then the copies merge`;
     if (merge === 'a CRDT')
       return {
         setup: `${before}. They add up the money and keep every tick, but of the captains, the last write wins.`,

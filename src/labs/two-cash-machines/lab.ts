@@ -30,7 +30,7 @@ export default {
   },
   question: ({ limit }, size) => {
     const count = requestsOf(size);
-    const setup = `Two cash machines share an account of €${ACCOUNT} but can’t reach each other. ${limit === 0 ? 'Until they can, neither pays out anything' : `Each may pay out €${limit} in total`}. Together you ask for €${WANTED} ${count} times.`;
+    const setup = `Two cash machines share an account of €${ACCOUNT} but can’t reach each other. ${limit === 0 ? 'Until they can, neither pays out anything' : `Each may pay out €${limit} in total`}. You make ${count} requests, for €${WANTED} each.`;
     const paid = paidAtMost(limit);
     return paid > ACCOUNT
       ? {
@@ -121,5 +121,5 @@ export default {
     },
   },
   explanation:
-    'A cut-off machine can pay and risk an overdraft, or refuse and lose the customer. A limit per machine caps the risk.',
+    'A cut-off machine can pay and risk an overdraft, or refuse and lose the customer. A limit per machine, called escrow, caps the risk.',
 } satisfies Lab<LabTypes>;

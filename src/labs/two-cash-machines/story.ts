@@ -1,6 +1,7 @@
 import type { NodeId } from '../../vocabulary.ts';
 import type { Concept, Report, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
 import { ddiaChapter } from '../../lab-kit/sources.ts';
+import { holdings, plain, row, shownAt, wrong } from '../../lab-kit/holdings.ts';
 import { ACCOUNT, WANTED, type LabTypes } from './account.ts';
 
 /** Two machines that spent the same money, or a customer that both turned down although some was left. */
@@ -28,13 +29,30 @@ export const story: StoryBuilder<LabTypes> = (
       who: machines.map((id) => [id, 'a cash machine']),
       messages: arrived.filter(({ type }) => type.startsWith('compare')),
       shows,
-      moments: [
-        [
-          first.id,
-          first.at,
-          `${a}, one of two cash machines, has paid out €${first.reported.paid} of €${ACCOUNT}. €${ACCOUNT - first.reported.paid!} should be left.`,
+      diagram: holdings({
+        title: '',
+        columns: ['In the account at first', 'Paid out', 'Left'],
+        rows: [
+          ...[first, second].map(({ id, reported: { paid = 0 } }, moment) =>
+            row(
+              `What ${nameOf(id)} knows`,
+              ...[ACCOUNT, paid, ACCOUNT - paid].map((euros) => shownAt(moment, plain(`€${euros}`))),
+            ),
+          ),
+          row(
+            'The truth',
+            ...[plain(`€${ACCOUNT}`), wrong(`€${ACCOUNT - left}`), wrong(`−€${-left}`)].map((item) => shownAt(2, item)),
+          ),
         ],
-        [second.id, second.at, `${b} can’t hear what ${a} paid, and has paid out €${second.reported.paid}, too.`],
+        verdict: 'Both machines kept paying while they were cut off, so both spent the same money.',
+      }),
+      moments: [
+        [first.id, first.at, `${a}, one of the two cash machines, pays out €${first.reported.paid}.`],
+        [
+          second.id,
+          second.at,
+          `${b}, the other one, can’t hear what ${a} paid. It pays out €${second.reported.paid}, too.`,
+        ],
         [end.id, end.at, `They’re connected again. Together, they paid out €${ACCOUNT - left} of €${ACCOUNT}.`],
       ],
     };
@@ -66,9 +84,9 @@ export const story: StoryBuilder<LabTypes> = (
   };
 };
 
-export const concept = ({ limit }: LabTypes['settings']): Concept => ({
+export const concept = (): Concept => ({
   name: 'the CAP theorem',
-  ...(limit > 0 && { more: 'a limit for each machine is called escrow' }),
+  more: 'while machines are cut off from each other, they can’t both always serve you and always be right',
   read: 'CAP theorem',
   href: 'https://en.wikipedia.org/wiki/CAP_theorem',
   source: ddiaChapter(9),

@@ -207,7 +207,7 @@ export default {
     if (breaks !== 'the class' || asks === ASKS_LOG || shown.length === all.length) return null;
     const sides = [...leadersOf(all), null].map((id) => followersOf(all, id)).filter((count) => count > 0);
     if (sides.length < 2) return null;
-    return `The picture shows ${shown.length} of you. In all, the sides had ${sides.sort((a, b) => b - a).join(' and ')} members.`;
+    return `The picture shows only some of you. In all, the sides had ${sides.sort((a, b) => b - a).join(' and ')} members.`;
   },
   labels,
   concept,

@@ -5,6 +5,9 @@ import type { LabTypes } from './member.ts';
 /** How long there have been two leaders when the picture says so. */
 const BOTH_LEAD_MS = 1_500;
 
+/** A class of up to this size fits into the picture. */
+const MAX_SHOWN = 7;
+
 /** Heartbeats to everyone leave together. */
 const AT_ONCE_MS = 5;
 
@@ -48,9 +51,12 @@ export const story: StoryBuilder<LabTypes> = (
     };
   }
   const witness = all.find(({ id }) => id !== old.id && id !== next.id);
+  const everyone = [old.id, ...follows(old.id), next.id, ...follows(next.id)];
   const sides = isCrash
     ? [old.id, next.id, ...(witness ? [witness.id] : [])]
-    : [old.id, ...follows(old.id).slice(0, 1), next.id, ...follows(next.id).slice(0, 2)];
+    : everyone.length <= MAX_SHOWN
+      ? everyone
+      : [old.id, ...follows(old.id).slice(0, 1), next.id, ...follows(next.id).slice(0, 2)];
   const quit = reports.find(({ id, at, reported }) => id === old.id && at > brokeAt && !reported.leads);
   const again = reports.find(
     ({ id, at, reported }) => id === next.id && at > (old.upAt ?? Infinity) && reported.leader === old.id,
@@ -118,7 +124,7 @@ export const concept = ({ by, breaks, asks }: LabTypes['settings']): Concept => 
     ? { name: 'a quorum', read, href: 'https://raft.github.io/raft.pdf' }
     : {
         name: 'split brain',
-        more: 'it can’t happen if a leader needs more than half of the votes, a quorum',
+        more: 'each side of a split has a leader, and each leader thinks that it’s the only one',
         read,
         href: 'https://raft.github.io/raft.pdf',
       };

@@ -38,9 +38,9 @@ export default {
     'The card is accepted': { refused: false },
   },
   question: ({ refused }) => ({
-    setup: `A café takes an order, makes the coffee, charges the card and delivers. The card is ${refused ? 'refused' : 'accepted'}.`,
-    question: 'What can the customer see in between?',
-    answers: ['Nothing', 'The old state', right('Half an order')],
+    setup: `In a café, four nodes do one step each: take the order, make the coffee, charge the card, deliver. The card is ${refused ? 'refused' : 'accepted'}.`,
+    question: 'What can a customer see who checks before the last step?',
+    answers: ['Nothing until it’s over', 'The whole order', right('Half an order')],
   }),
   groups: () => [4],
   choices: {
@@ -128,5 +128,5 @@ export default {
     },
   },
   explanation:
-    'Nothing is locked, so everyone can see an order that’s half done, even if nobody crashes. If a step fails, the earlier ones are undone in reverse order.',
+    'Nothing is locked, so everyone can see an order that’s half done, even if nobody crashes. If a step fails, the earlier ones are undone in reverse order. With one node in charge, that’s called orchestration, and otherwise choreography.',
 } satisfies Lab<LabTypes>;

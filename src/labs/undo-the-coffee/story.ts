@@ -1,4 +1,6 @@
-import type { Concept, Story, StoryBuilder, Labels, Message } from '../../lab-kit/lab.ts';
+import type { Concept, Group, Report, Story, StoryBuilder, Labels, Message } from '../../lab-kit/lab.ts';
+import { holdings, marked, missing, plain, row, shownAt, wrong } from '../../lab-kit/holdings.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 import type { LabTypes } from './saga.ts';
 
@@ -9,6 +11,43 @@ const STEPS = [
   { done: 'card charged', refused: 'no payment: card refused', undone: 'no payment: refunded' },
   { done: 'delivered', refused: 'not delivered', undone: 'not delivered' },
 ];
+
+const CELLS = [
+  { name: 'Order', done: 'taken', refused: 'refused', undone: 'cancelled' },
+  { name: 'Coffee', done: 'made', refused: 'no beans', undone: 'poured away' },
+  { name: 'Card', done: 'charged', refused: 'refused', undone: 'refunded' },
+  { name: 'Delivery', done: 'delivered', refused: 'failed', undone: 'taken back' },
+];
+const LOOKS = { done: marked, refused: wrong, undone: plain };
+
+/** The four steps at two times, and in the end. */
+function stepsDiagram(
+  team: Group<LabTypes>,
+  reports: readonly Report<LabTypes>[],
+  times: readonly Milliseconds[],
+): Diagram {
+  const columns = [...times, Infinity].map((time) =>
+    team.map(({ id }) => reports.findLast((one) => one.id === id && one.at <= time)?.reported.state),
+  );
+  return holdings({
+    title: '',
+    columns: ['At first', 'Then', 'In the end'],
+    rows: CELLS.map((step, place) =>
+      row(
+        step.name,
+        ...columns.map((states, moment) => {
+          const state = states[place];
+          return shownAt(moment, state ? LOOKS[state](step[state]) : missing('–'));
+        }),
+      ),
+    ),
+    totals: columns.map((states) => {
+      const done = states.filter((state) => state === 'done').length;
+      return done === 0 ? 'no order' : done === CELLS.length ? 'a whole order' : 'half an order';
+    }),
+    verdict: 'Each node does its step for real, without waiting to see if the later ones work. So everyone can see it.',
+  });
+}
 
 /** Messages are retried. One that arrived and one that was lost are enough. */
 const isFirstOfItsKind = (each: Message<LabTypes>, messages: readonly Message<LabTypes>[]) =>
@@ -48,11 +87,12 @@ export const story: StoryBuilder<LabTypes> = (
     const done = made ?? taken;
     return {
       ...picture((done.at + failed.at) / 2),
+      diagram: stepsDiagram(team, reports, [done.at, failed.at]),
       moments: [
         [
           done.id,
           done.at,
-          `Each step counts at once. ${made ? 'The coffee was made, but not delivered' : 'The order was taken, but there was no coffee'}: half an order.`,
+          `${made ? 'The coffee was made, but not delivered' : 'The order was taken, but there was no coffee'}: half an order.`,
         ],
         [
           failed.id,
@@ -63,44 +103,30 @@ export const story: StoryBuilder<LabTypes> = (
       ],
     };
   }
-  const hasCrashed = team[1].downAt !== null;
   const [cashier, maker] = [till!, barista!].map(nameOf);
   const undoes = {
-    works: ' and pours the coffee away. Then the order is cancelled.',
-    'comes twice': '. It’s told twice to undo the coffee, but pours it away once.',
-    'fails at first': '. Undoing the coffee fails once, then works.',
+    works: 'The earlier steps are undone: the coffee is poured away, and the order is cancelled.',
+    'comes twice': `${maker} is told twice to undo the coffee, but pours it away once. The order is cancelled.`,
+    'fails at first': 'Undoing the coffee fails once, then works. The order is cancelled.',
   }[undoing];
   return {
     ...picture((made.at + second.at) / 2),
+    diagram: stepsDiagram(team, reports, [made.at, second.at]),
     moments: [
-      [
-        made.id,
-        made.at,
-        `Each step counts at once. ${maker} has made the coffee and nobody has paid, so a customer sees half an order.`,
-      ],
+      [made.id, made.at, 'The coffee is made, but not paid for. A customer who checks now sees half an order.'],
       [
         second.id,
         second.at,
-        paid
-          ? `${cashier} charges the card.`
-          : `The card is refused. ${maker} has to undo the coffee${hasCrashed ? ', but has crashed' : ''}.`,
+        paid ? `${cashier} charges the card.` : 'The card is refused, but the coffee is already made.',
       ],
-      [
-        third.id,
-        third.at,
-        paid
-          ? `${nameOf(third.id)} delivers the coffee. Now the order is complete.`
-          : hasCrashed
-            ? `${maker} is back${undoes}`
-            : `${maker} pours the coffee away. Then the order is cancelled.`,
-      ],
+      [third.id, third.at, paid ? `${nameOf(third.id)} delivers the coffee. Now the order is complete.` : undoes],
     ],
   };
 };
 
 export const concept = ({ conductor }: LabTypes['settings']): Concept => ({
   name: 'a saga',
-  more: `with ${conductor ? 'one node in charge, it’s orchestration' : 'nobody in charge, it’s choreography'}`,
+  more: `it’s a chain of steps${conductor ? ', led by one node' : ''}: if one fails, the earlier ones are undone`,
   read: 'Garcia-Molina and Salem, Sagas, 1987',
   href: 'https://www.cs.cornell.edu/andru/cs711/2002fa/reading/sagas.pdf',
 });

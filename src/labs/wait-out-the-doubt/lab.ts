@@ -96,7 +96,7 @@ export default {
     if (hasty.length === 0) return `You waited ${enough} each, and every write got a later time than the one before.`;
     if (wrongOf(hasty) === 0)
       return `Every write got a later time than the one before. After waits of less than ${enough}, that was luck.`;
-    return `After a wait of less than ${enough}, ${wrongOf(hasty)} of ${hasty.length} writes got an earlier time than the one before.`;
+    return `Waiting less than ${enough} wasn’t enough: a later write got an earlier time.`;
   },
   /** A wait is enough if it’s as long as two clocks are apart. */
   outcome: ([all], settings) => seconds(settings.errorMs * (apartMs(all, settings) > settings.errorMs ? 2 : 1)),
@@ -104,9 +104,7 @@ export default {
   leavesOut: ([all]) => {
     const hasty = laterWriters(all).filter(({ reported }) => reported.waited !== 2);
     const early = hasty.filter(({ reported }) => !reported.isLater);
-    return early.length > 0
-      ? `The picture shows one write. ${hasty.length} came after a short wait, and ${early.length} of those got an earlier time.`
-      : null;
+    return early.length > 1 ? `The picture shows one of the ${early.length} writes that got an earlier time.` : null;
   },
   labels,
   concept,
@@ -127,5 +125,5 @@ export default {
     twice: overtaken(WAITS[2], 'In the wrong order, after a wait twice as long'),
   },
   explanation:
-    'Your clock may be fast and the next one slow: together, that’s twice the error. So wait that long, and your time is past on every clock. Better clocks mean shorter waits.',
+    'Your clock may be fast and the next one slow: together, that’s twice the error. So wait that long (a commit wait), and your time is past on every clock. Better clocks mean shorter waits.',
 } satisfies Lab<LabTypes>;

@@ -73,7 +73,7 @@ const seconds = (ms: Milliseconds) => `${Number(Math.abs(ms / 1_000).toFixed(2))
 
 export const concept = (): Concept => ({
   name: 'clock uncertainty',
-  more: 'with commit wait, you wait until no clock can show an earlier time',
+  more: 'you don’t know the exact time, only how far off your clock can be',
   read: 'Corbett et al., Spanner: Google’s Globally-Distributed Database, 2012',
   href: 'https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett',
 });

@@ -101,7 +101,7 @@ export default {
     if (answers.length === 0) return 'Somebody left, so nobody can say what the clocks did.';
     const misled = all.filter(({ reported }) => reported.byWall);
     const isFastOne = clocks === 'one ahead' && misled.length > 0 && misled.every(({ secret }) => secret.one > 0);
-    const which = isFastOne ? ': those to the node with the fast clock' : '';
+    const which = isFastOne ? '. All were answers to the node with the fast clock' : '';
     return `By timestamp, ${answers.filter(Boolean).length} of ${answers.length} answers came before their questions${which}.`;
   },
   outcome: ([all], { clocks }) => {

@@ -155,7 +155,7 @@ export default {
   story,
   leavesOut: ([all], _shown, { measures }) =>
     measures === 'how wrong it is'
-      ? `The picture shows 1 of the ${errorsOf(all).length} askers. The mean of all is ${ms(meanOf(errorsOf(all)))} off, with replies ${SLOWER_MS} ms slower.`
+      ? `The picture shows 1 of the ${errorsOf(all).length} askers. With replies ${SLOWER_MS} ms slower, you were ${ms(meanOf(errorsOf(all)))} off on average.`
       : null,
   labels,
   concept,

@@ -5,11 +5,11 @@ import {
   type Story,
   type StoryBuilder,
   type Labels,
-  bodyOf,
 } from '../../lab-kit/lab.ts';
 import { messagesBetween } from '../../lab-kit/story.ts';
 import { ddiaChapter } from '../../lab-kit/sources.ts';
 import { SET_BACK_MS, type LabTypes } from './clocks.ts';
+import { holdings, plain, row, shownAt, withBar, wrong } from '../../lab-kit/holdings.ts';
 import { minutesAndSeconds } from '../../lab-kit/label.ts';
 import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
@@ -48,12 +48,15 @@ export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<La
 
   const { question, reply } = used;
   const name = past.nameOf(asker.id);
-  const [there = 0, back = 0] = [question, reply].map(({ sentAt, arrivesAt }) => Math.round(arrivesAt! - sentAt));
+  const [thereMs = 0, backMs = 0] = [question, reply].map(({ sentAt, arrivesAt }) => arrivesAt! - sentAt);
+  // Round numbers, whose halves are round as well.
+  const there = 10 * Math.round(thereMs / 10);
+  const back = Math.max(0, there + 20 * Math.round((backMs - thereMs) / 20));
   return {
     who: [asker.id, [clock.id, 'the other clock']],
     messages: [question, reply],
     shows: () => null,
-    diagram: isStep ? undefined : roundTripDiagram(name, bodyOf(reply, 'time-answer')?.answered, there, back),
+    diagram: isStep ? undefined : roundTripDiagram(name, there, back),
     moments: isStep
       ? [
           [
@@ -71,53 +74,37 @@ export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<La
           [
             asker.id,
             question.sentAt,
-            `${name} asked for the time. The question took ${ms(there)}, the reply ${ms(back)}.`,
+            `${name} asked for the time. The question took about ${ms(there)}, the reply ${ms(back)}.`,
           ],
           [
             asker.id,
             reply.arrivesAt!,
-            `${name} only saw the total, ${ms(there + back)}, and assumed half each way. So ${name} was off by ${ms(Math.abs(back - there) / 2)}.`,
+            `${name} could only measure the total, ${ms(there + back)}, and assumed half each way.`,
           ],
         ],
   };
 };
 
-/**
- * A round trip as it was, and as its asker assumes it. The axes show the other clock's time.
- *
- * @param readAt what the other clock showed
- */
-function roundTripDiagram(
-  name: string,
-  readAt: Milliseconds | undefined,
-  thereMs: Milliseconds,
-  backMs: Milliseconds,
-): Diagram | undefined {
-  if (readAt === undefined) return undefined;
-  const [askedAt, heardAt, halfMs] = [readAt - thereMs, readAt + backMs, (thereMs + backMs) / 2];
-  return {
-    kind: 'clocks',
-    belief: `What ${name} assumes`,
-    readings: [
-      { event: `${name} asks`, at: askedAt, reads: askedAt, note: '', isWrong: false, moment: 0 },
-      {
-        event: 'The other clock is read',
-        at: readAt,
-        reads: askedAt + halfMs,
-        note: `halfway: ${ms(Math.abs(backMs - thereMs) / 2)} wrong`,
-        uncertaintyMs: halfMs,
-        isWrong: true,
-        moment: 1,
-      },
-      { event: 'The reply arrives', at: heardAt, reads: heardAt, note: '', isWrong: false, moment: 0 },
+/** A round trip as it was, and as its asker assumes it. */
+function roundTripDiagram(name: string, thereMs: Milliseconds, backMs: Milliseconds): Diagram {
+  const halfMs = (thereMs + backMs) / 2;
+  const spans = (moment: number, look: typeof plain, ...both: Milliseconds[]) =>
+    both.map((spanMs) => shownAt(moment, withBar(look(ms(spanMs)), spanMs, thereMs + backMs)));
+  return holdings({
+    title: '',
+    columns: ['The question took', 'The reply took'],
+    rows: [
+      row('Really', ...spans(0, plain, thereMs, backMs)),
+      row(`${name} assumed`, ...spans(1, wrong, halfMs, halfMs)),
     ],
-    verdict: `${name} can’t know when in the round trip (the bar) the other clock was read, and guesses the middle.`,
-  };
+    verdict: `The time in the reply was ${ms(backMs)} old, but ${name} took it to be ${ms(halfMs)} old. So ${name} was ${ms(Math.abs(backMs - halfMs))} off.`,
+  });
 }
 
 const CONCEPTS: { readonly [measures in LabTypes['settings']['measures']]: Concept } = {
   'how wrong it is': {
     name: 'clock synchronisation',
+    more: 'you set your clock by another one, and have to guess how long its reply took',
     read: 'Clock synchronization',
     href: 'https://en.wikipedia.org/wiki/Clock_synchronization',
   },

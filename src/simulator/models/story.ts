@@ -1,6 +1,8 @@
 import { type Algorithm, type Assumptions, isLive, isSafe, PROMISES } from '../../lab-kit/system-models.ts';
 import { PROPOSERS } from '../../labs/the-duel/paxos.ts';
 import type { AnyLabTypes, Message, Report, Story } from '../../lab-kit/lab.ts';
+import { holdings, plain, row, shownAt, wrong } from '../../lab-kit/holdings.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
 import { drawStory } from '../../lab-kit/story.ts';
 import { MAX_MOMENTS, type StoryView } from '../../room/lesson/story.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -78,6 +80,9 @@ const LATE_MS: Milliseconds = 500;
 
 const MAX_ROWS = 5;
 
+/** Enough failed elections to show that it goes on like this. */
+const MAX_ELECTIONS = 3;
+
 const seconds = (ms: Milliseconds) => `${(ms / 1_000).toFixed(1)} seconds`;
 
 /** Simulates one run under a system model, and draws a story of how it broke safety or never reached its goal. */
@@ -131,7 +136,9 @@ class RunStory {
 
   view(): StoryView {
     const { assumed, trace, ids, beliefs, nameOf, liar } = this.past;
-    const { moments, late } = this.past.broken ? this.explainViolation(this.past.broken) : this.explainNoProgress();
+    const { moments, late, diagram } = this.past.broken
+      ? this.explainViolation(this.past.broken)
+      : this.explainNoProgress();
     const causes = beliefs.flatMap(
       (one) => this.flights.find(({ to, arrivesAt }) => to === one.node && arrivesAt === one.at) ?? [],
     );
@@ -165,6 +172,7 @@ class RunStory {
       messages,
       wrongMessages: late ? messages.slice(0, 1) : [],
       moments,
+      diagram,
       shows: (_id, { is }) => (is as string | null) ?? null,
     };
     const round = { lab: {}, trace, rules: [], nameOf };
@@ -199,6 +207,8 @@ class RunStory {
     const deaths = this.deaths();
     const left = ids.filter((id) => !deaths.some(({ node }) => node === id));
     const { moment, late } = this.cause(isLive, BEGINS_AT, end, null);
+    const elections = late && liar === null ? this.explainElections() : null;
+    if (elections) return elections;
     const waits = beliefs.filter((one) => one.about === null && one.is !== null && left.includes(one.node));
     const hasLed = ({ node, at }: TimedBelief) =>
       beliefs.findLast((one) => one.node === node && one.at < at)?.is?.startsWith('leads');
@@ -227,6 +237,50 @@ class RunStory {
     };
   }
 
+  /** The last time that Raft's elections failed twice or more in a row. Null if they never did. */
+  private explainElections(): Explanation | null {
+    const { assumed, trace, nameOf, end } = this.past;
+    if (assumed.algorithm !== 'Raft') return null;
+    const roles = trace.between(BEGINS_AT, end).flatMap((event) => {
+      if (event.type !== 'note' || event.kind !== 'role') return [];
+      return { node: event.node, at: event.at, role: event.detail['role'], term: Number(event.detail['term']) };
+    });
+    const failedIn = (term: number) =>
+      roles.some((one) => one.term === term && one.role === 'leader')
+        ? undefined
+        : roles.find((one) => one.term === term && one.role === 'candidate');
+    const first = roles.findLast(
+      (one) => one === failedIn(one.term) && !failedIn(one.term - 1) && failedIn(one.term + 1),
+    );
+    if (!first) return null;
+    const failed = Array.from({ length: MAX_ELECTIONS }, (_, nth) => failedIn(first.term + nth) ?? []).flat();
+    const name = nameOf(first.node);
+    return {
+      moments: [
+        [first.node, first.at, `${name} hears from no leader in time, so it starts an election.`],
+        [
+          first.node,
+          failed[1]!.at,
+          `${name} needs votes from a majority. But messages are late, and it gives up waiting.`,
+        ],
+        [first.node, end, 'The next election fails, too. While messages are late, this can go on for ever.'],
+      ],
+      late: null,
+      diagram: holdings({
+        title: '',
+        columns: ['Started by', 'Winner'],
+        rows: failed.map(({ node }, nth) =>
+          row(
+            `Election ${nth + 1}`,
+            shownAt(nth === 0 ? 0 : 2, plain(nameOf(node))),
+            shownAt(nth === 0 ? 1 : 2, wrong('nobody')),
+          ),
+        ),
+        verdict: '',
+      }),
+    };
+  }
+
   /** A node that gave up on its leader while that leader's message was still on its way to it. */
   private overdue(waits: readonly TimedBelief[]): { readonly flight: Flight; readonly misled: TimedBelief } | null {
     const { beliefs, end } = this.past;
@@ -245,7 +299,7 @@ class RunStory {
   private lateMoment({ from, to, sentAt, arrivesAt }: Flight, until: Milliseconds): Moment {
     const { nameOf } = this.past;
     const takes = `${arrivesAt === null ? 'more than ' : ''}${seconds((arrivesAt ?? until) - sentAt)}`;
-    return [from, sentAt, `${nameOf(from)}’s message to ${nameOf(to)} takes ${takes}.`];
+    return [from, sentAt, `${nameOf(from)}’s message to ${nameOf(to)} takes ${takes}, far longer than expected.`];
   }
 
   /** Nodes that never came back. */
@@ -309,4 +363,6 @@ const momentOf = ({ node, at, says }: TimedBelief, nameOf: (id: NodeId) => strin
 interface Explanation {
   readonly moments: readonly Moment[];
   readonly late: Flight | null;
+  /** If there is none, the result shows what each node believed at each moment. */
+  readonly diagram?: Diagram;
 }

@@ -98,12 +98,14 @@ describe('LAB-22 a diagram shows the cause, in the numbers of the headline', () 
     }
   });
 
-  test('a clock’s uncertainty includes the true time', async () => {
-    const diagrams = await diagramsOf('clocks', 'whose-clock');
-    const uncertain = diagrams.flatMap(({ diagram }) => diagram.readings.filter(({ uncertaintyMs }) => uncertaintyMs));
-    expect(uncertain).toHaveLength(diagrams.length);
-    for (const { at, reads, uncertaintyMs } of uncertain)
-      expect(Math.abs(reads - at)).toBeLessThanOrEqual(uncertaintyMs!);
+  test('an asker assumes half of the round trip each way, and is off by what that misses of the reply', async () => {
+    for (const { diagram } of await diagramsOf('holdings', 'whose-clock')) {
+      const { rows, verdict } = diagram.panels[0]!;
+      const [real, assumed] = rows.map(({ cells }) => cells.map(([item]) => parseFloat(item!.says)));
+      const half = sumOf(real!) / 2;
+      expect(assumed).toEqual([half, half]);
+      expect(numberIn(verdict, /(\d+) ms off/)).toBe(real![1]! - half);
+    }
   });
 
   test('a write looks earlier by as much as the wait fell short of the clocks’ difference', async () => {
