@@ -17,7 +17,11 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
   });
   // A reply that was lost is easier to see than one that was late.
   const isLate = ({ reply }: (typeof cases)[number]) => Number(reply?.arrivesAt !== null);
-  const [simplest] = cases.sort((a, b) => isLate(a) - isLate(b) || a.messages.length - b.messages.length);
+  // If the first sale came from a retry, the picture would begin with ‘buy, again’.
+  const beginsLater = ({ messages, sale }: (typeof cases)[number]) => Number(messages[0] !== sale);
+  const [simplest] = cases.sort(
+    (a, b) => beginsLater(a) - beginsLater(b) || isLate(a) - isLate(b) || a.messages.length - b.messages.length,
+  );
   if (!simplest) return 'Nobody’s request reached the shop twice this time. Play it again.';
   const { id, messages, sale, reply, retry, second } = simplest;
   const name = past.nameOf(id);

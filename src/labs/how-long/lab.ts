@@ -91,7 +91,7 @@ export default {
   leavesOut: ([all]) => {
     const unused = TIMEOUTS.filter((ms) => watchersWith(all, ms).length === 0).map((ms) => `${ms / 1_000} s`);
     return unused.length > 0
-      ? `Nobody chose ${unused.join(' or ')}. There, the table shows what would have happened.`
+      ? `Nobody chose ${unused.join(' or ')}, so the table shows what would have happened.`
       : 'The table shows the timeouts that you could choose.';
   },
   labels,

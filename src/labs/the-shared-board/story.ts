@@ -11,12 +11,15 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart 
   const areApart = (a: PlayerView<LabTypes>, b: PlayerView<LabTypes>) =>
     apart === 'everybody' ? a !== b : side(a) !== side(b);
   const withSnack = all.filter(({ reported }) => reported.snack);
-  const [example] = withSnack.flatMap((lost) =>
+  const examples = withSnack.flatMap((lost) =>
     withSnack
       .filter((kept) => lost.reported.isSnackLost && !kept.reported.isSnackLost)
       .filter((kept) => areApart(lost, kept) && lost.reported.snack !== kept.reported.snack)
       .map((kept) => ({ lost, kept })),
   );
+  // It's easiest to follow if the snack that was kept was also added later.
+  const laterBy = ({ lost, kept }: (typeof examples)[number]) => (kept.at.made ?? 0) - (lost.at.made ?? 0);
+  const [example] = examples.sort((a, b) => laterBy(b) - laterBy(a));
   const loser = example?.lost ?? [...all].reduce((a, b) => (lostBy(b) > lostBy(a) ? b : a));
   const { ownLost, written, edits } = loser.reported;
   if (!ownLost) return 'Nobody wrote in the same place at the same time, so nothing was lost. Play it again.';
@@ -31,13 +34,12 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart 
     ({ id, reported }) => id === loser.id && reported.ownLost === ownLost && reported.edits === edits,
   );
   if (!mine || !other || !merged) return 'Somebody left before the boards merged. Play it again.';
-  const [first, second] = mine.at < other.at ? [mine, other] : [other, mine];
-  const writerOf = ({ id }: typeof first): Writer => ({
+  const writerOf = ({ id }: typeof mine): Writer => ({
     name: nameOf(id),
     snack: all.find((one) => one.id === id)?.reported.snack ?? '',
     isLost: id === loser.id,
   });
-  const [a, b] = [writerOf(first), writerOf(second)];
+  const [a, b] = [writerOf(mine), writerOf(other)];
   const writes = ({ name, snack }: Writer) =>
     `${name} ${example ? `adds ${snack} to the list of snacks` : 'writes on the board'}`;
   return {
@@ -53,11 +55,11 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart 
           : null,
     moments: [
       [
-        first.id,
-        first.at,
+        mine.id,
+        Math.min(mine.at, other.at),
         `${apart === 'everybody' ? 'You’re all cut off' : 'The class is split in two'}. ${writes(a)}.`,
       ],
-      [second.id, second.at, `${writes(b)}, and can’t see what ${a.name} wrote.`],
+      [other.id, Math.max(mine.at, other.at), `Meanwhile, ${writes(b)}, and can’t see what ${a.name} wrote.`],
       [
         merged.id,
         merged.at,

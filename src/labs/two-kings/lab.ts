@@ -204,10 +204,11 @@ export default {
   },
   story,
   leavesOut: ([all], shown, { breaks, asks }) => {
-    if (breaks !== 'the class' || asks === ASKS_LOG || shown.length === all.length) return null;
+    if (breaks !== 'the class' || asks === ASKS_LOG) return null;
     const sides = [...leadersOf(all), null].map((id) => followersOf(all, id)).filter((count) => count > 0);
     if (sides.length < 2) return null;
-    return `The picture shows only some of you. In all, the sides had ${sides.sort((a, b) => b - a).join(' and ')} members.`;
+    const some = shown.length < all.length ? 'The picture shows only some of you. ' : '';
+    return `${some}The sides had ${sides.sort((a, b) => b - a).join(' and ')} members.`;
   },
   labels,
   concept,

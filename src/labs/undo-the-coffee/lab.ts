@@ -39,7 +39,7 @@ export default {
   },
   question: ({ refused }) => ({
     setup: `In a café, four nodes do one step each: take the order, make the coffee, charge the card, deliver. The card is ${refused ? 'refused' : 'accepted'}.`,
-    question: 'What can a customer see who checks before the last step?',
+    question: 'What can a customer see halfway through?',
     answers: ['Nothing until it’s over', 'The whole order', right('Half an order')],
   }),
   groups: () => [4],

@@ -45,7 +45,7 @@ function stepsDiagram(
       const done = states.filter((state) => state === 'done').length;
       return done === 0 ? 'no order' : done === CELLS.length ? 'a whole order' : 'half an order';
     }),
-    verdict: 'Each node does its step for real, without waiting to see if the later ones work. So everyone can see it.',
+    verdict: 'No step waits to see if the later ones will work. So for a while, the order is really half done.',
   });
 }
 

@@ -263,7 +263,7 @@ class RunStory {
           failed[1]!.at,
           `${name} needs votes from a majority. But messages are late, and it gives up waiting.`,
         ],
-        [first.node, end, 'The next election fails, too. While messages are late, this can go on for ever.'],
+        [first.node, end, 'Election after election fails. While messages are late, this can go on for ever.'],
       ],
       late: null,
       diagram: holdings({
