@@ -21,7 +21,7 @@
   const missed = $derived(missedAnswerOf(lesson));
   const rightAnswers = $derived(lesson.answers.filter(({ isRight }) => isRight).map(({ text }) => text));
   const whose = $derived(
-    told.source === 'simulator' ? 'A simulated round, not yours' : told.team === null ? null : `Team ${told.team + 1}`,
+    told.source === 'simulator' ? 'Simulated: if you played again' : told.team === null ? null : `Team ${told.team + 1}`,
   );
 
   const sentence = $derived.by(() => {
@@ -52,7 +52,7 @@
   {#if step.kind === 'headline'}
     <Fitted maxPx={28}>
       <div role="status">
-        <h2>{missed === null ? '' : 'This round was an exception. '}{lesson.result}</h2>
+        <h2>{missed === null ? '' : 'This time was an exception. '}{lesson.result}</h2>
       </div>
       {#if lesson.endings[0]}
         <p class="dim">That was team {lesson.endings[0].team + 1}. {alikeTeams(lesson.endings, lesson.endings[0])}</p>
