@@ -51,7 +51,7 @@ export default {
     },
     { label: 'It wakes up and writes', until: (all) => hasWoken(all) || isOver(all) },
   ],
-  live: (all) => [Math.max(...all.map(({ reported }) => reported.token ?? 0)), 'is the newest lock number'],
+  live: (all) => [Math.max(...all.map(({ reported }) => reported.token ?? 0)), 'lock numbers were given out'],
   role: ({ place, reported }) => {
     if (place === 0)
       return {

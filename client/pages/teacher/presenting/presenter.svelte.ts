@@ -56,7 +56,8 @@ export class Presenter {
   }
 
   onKeydown(event: KeyboardEvent): void {
-    if (event.key === 'Tab') this.reach(null);
-    else if (clickerKey(event) !== null) this.putAway();
+    const isTyping = event.target instanceof Element && event.target.matches('.tool :is(input, textarea, select)');
+    if (clickerKey(event) !== null) this.putAway();
+    else if (event.key === 'Tab' || isTyping) this.reach(null);
   }
 }
