@@ -114,6 +114,9 @@ test('an old stored room keeps its election', () => {
 describe('a lab that a student has saved', () => {
   const saved = JSON.parse(oldText('saved-labs.json')) as { [lab: string]: { [file: string]: string } };
 
+  /** What labs have begun to report since that code was saved. Their stories also work without it. */
+  const REPORTED_SINCE: { [lab: string]: readonly string[] } = { 'the-shared-board': ['snack', 'isSnackLost'] };
+
   test.each(Object.entries(saved))('%s plays as ours does', async (name, files) => {
     const sources = Object.fromEntries(await sourcesOf(name));
     const reportsOf = (code: typeof sources) => {
@@ -122,7 +125,9 @@ describe('a lab that a student has saved', () => {
       expect(stuckAt).toBeNull();
       return groups.flat().map(({ reported }) => reported);
     };
-    expect(reportsOf({ ...sources, ...files })).toEqual(reportsOf(sources));
+    const isOld = ([field]: [string, unknown]) => !REPORTED_SINCE[name]?.includes(field);
+    const ours = reportsOf(sources).map((reported) => Object.fromEntries(Object.entries(reported).filter(isOld)));
+    expect(reportsOf({ ...sources, ...files })).toEqual(ours);
   });
 
   test.each([
