@@ -60,7 +60,7 @@ export default {
     const change = mayBeStale
       ? 'Then the baker raises the price of cake, but not of bread.'
       : 'Then the baker wants more for cake, but a new price counts only once both clerks have it.';
-    const before = `Two clerks each have a copy of a price list. The line between them is cut. ${change}`;
+    const before = `Two clerks each have a price list, and pass new prices on to each other. The line between them is cut. ${change}`;
     return alone === 'each decides'
       ? {
           setup: `${before} Each clerk can refuse to answer, or use the old list.`,
@@ -68,7 +68,7 @@ export default {
           answers: marked(REMEDY_ANSWERS, 3),
         }
       : {
-          setup: `${before} One clerk refuses to answer, the other uses the old list.`,
+          setup: `${before} One clerk refuses to answer customers, the other uses the old list.`,
           question: 'Whom would you rather ask?',
           answers: marked(BETTER_CLERK_ANSWERS, mayBeStale ? 2 : 0),
         };
@@ -133,7 +133,7 @@ export default {
     if (answer + refuse < 2) return 'The line between the clerks was never cut.';
     const isWrong = count(all, 'answer', 'cake') > 0;
     if (answer === 1)
-      return `The clerk who answered was ${isWrong ? 'wrong about cake, but right about bread' : 'always right'}. The other helped nobody.`;
+      return `The clerk who answered was ${isWrong ? 'wrong about cake, but right about bread' : 'always right'}. The other gave no price, so never a wrong one.`;
     const [cake, bread] = WARES.map((ware) => count(all, answer ? 'answer' : 'refuse', ware));
     return `Both clerks ${answer ? 'answered' : 'refused'}. Complaints: ${cake} about cake, ${bread} about bread.`;
   },

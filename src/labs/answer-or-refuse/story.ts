@@ -28,7 +28,6 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
   if (!cut) return 'The line between the clerks was never cut. Play it again.';
   if (!best) return 'No customer had finished asking. Play it again.';
 
-  const customer = nameOf(best.id);
   const answers = best.shown.flatMap((each) => {
     const nth = heardBy(best.reported).indexOf(each);
     const report = reports.find(({ id, reported }) => id === best.id && heardBy(reported).length > nth);
@@ -36,8 +35,8 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
     const name = nameOf(one.group[each.clerk]!);
     const answer = report.cause;
     const says = each.price
-      ? `${name} tells ${customer} that ${each.ware} costs €${each.price}${isOld(each) ? `. By now, it’s €${newest}` : ', which is right'}.`
-      : `${name} refuses to tell ${customer} what ${each.ware} costs${each.ware === 'bread' ? ', though that never changed' : ''}.`;
+      ? `${name} tells a customer that ${each.ware} costs €${each.price}${isOld(each) ? `. By now, it’s €${newest}` : ', which is right'}.`
+      : `${name} can’t check with the other clerk, so it won’t say what ${each.ware} costs. That’s no help, but it’s never wrong.`;
     return { at: report.at, clerk: each.clerk, says, messages: [answer?.cause ?? [], answer ?? []].flat() };
   });
   const [does, doesOther] = [one, other].map(({ reported }) =>
@@ -67,7 +66,7 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
         cut.id,
         cut.at,
         (other.reported.cake ?? PRICE) < newest
-          ? `The line between the clerks is cut, so ${nameOf(other.id)} doesn’t hear that the baker has raised the price of cake.`
+          ? `The baker tells one clerk, ${nameOf(one.id)}, that cake costs more. The line to the other clerk, ${nameOf(other.id)}, is cut.`
           : `The line between two clerks is cut. ${nameOf(one.id)} ${does}, ${does === doesOther ? `and so does ${nameOf(other.id)}` : `${nameOf(other.id)} ${doesOther}`}.`,
       ],
       ...answers.map(({ at, says }) => [best.id, at, says] as const),
@@ -85,16 +84,23 @@ function pricesDiagram(
 ): Diagram {
   const answering = clerks.filter(({ reported }) => reported.policy !== 'refuse');
   const isOutOfDate = answering.some(({ reported }) => (reported.cake ?? PRICE) < newest);
-  const rows = clerks.map((clerk) => {
-    const { cake = PRICE } = clerk.reported;
-    const rowOf = (does: string, ...items: HoldingsItem[]) =>
-      row(`${nameOf(clerk.id)} ${does}`, ...items.map((item) => shownAt(momentOf(clerk), item)));
-    if (!answering.includes(clerk)) return rowOf('refuses to answer', missing('no answer'), missing('no answer'));
-    const saysOfCake = cake < newest ? wrong(`€${cake}: out of date`) : marked(`€${cake}: right`);
-    return rowOf('answers from its own list', saysOfCake, marked(`€${PRICE}: right`));
-  });
+  const rows = clerks
+    .toSorted((a, b) => momentOf(a) - momentOf(b))
+    .map((clerk) => {
+      const { cake = PRICE } = clerk.reported;
+      const rowOf = (does: string, ...items: HoldingsItem[]) =>
+        row(`${nameOf(clerk.id)} ${does}`, ...items.map((item) => shownAt(momentOf(clerk), item)));
+      if (!answering.includes(clerk))
+        return rowOf(
+          'refuses',
+          (isOutOfDate ? marked : missing)('no answer, but no wrong price'),
+          missing('no answer'),
+        );
+      const saysOfCake = cake < newest ? wrong(`€${cake}: out of date`) : marked(`€${cake}: right`);
+      return rowOf('answers', saysOfCake, marked(`€${PRICE}: right`));
+    });
   const verdict = isOutOfDate
-    ? 'A clerk that is cut off can’t know what has changed. It either risks an old price, or helps nobody.'
+    ? 'A clerk that is cut off can’t know what has changed. It either risks a wrong price, or gives none.'
     : 'A clerk that is cut off can’t know whether a price has changed. If it refuses, it’s never wrong, and helps nobody.';
   return holdings({
     title: '',

@@ -24,8 +24,8 @@ const isUndisturbed = (all: Group<LabTypes>) =>
 
 const COUNTER_ROW: BoardFocus['rows'][number] = {
   engine: 'yjs',
-  name: 'An entry for each node',
-  explains: { kept: 'Each of you only changes your own entry. The score is their sum.' },
+  name: 'A count for each phone',
+  explains: { kept: 'Each of you only changes your own count. The score is their sum.' },
 };
 
 export default {
@@ -72,7 +72,7 @@ export default {
     ...(comeTwice(settings)
       ? [
           {
-            label: 'You compare your entries',
+            label: 'You compare your counts',
             until: (all: Group<LabTypes>) => all.every(({ reported }) => reported.hasSynced),
           },
         ]
@@ -86,9 +86,9 @@ export default {
   result: ([all], settings) => {
     const { taps = 0, overwritten = 0, counter = 0 } = all[0].reported;
     if (!comeTwice(settings))
-      return `${countText(taps, 'tap')} made ${overwritten} in one shared number. With an entry for each node, they made ${counter}.`;
+      return `${countText(taps, 'tap')} made ${overwritten} in one shared number. Adding up each phone’s own count of its taps made ${counter}.`;
     const [lowest, highest] = [Math.min(...eachOf(all, 'entries')), Math.max(...eachOf(all, 'entries'))];
-    return `${countText(taps, 'tap')} made up to ${highestAdded(all)} with ‘add 1’. With an entry for each node, they made ${lowest === highest ? `${lowest} on every phone` : `${lowest} to ${highest}`}.`;
+    return `${countText(taps, 'tap')} made up to ${highestAdded(all)} with ‘add 1’. Adding up each fan’s own count made ${lowest === highest ? `${lowest} on every phone` : `${lowest} to ${highest}`}.`;
   },
   outcome: ([all], settings) => {
     const { taps = 0, overwritten = 0 } = all[0].reported;
@@ -121,7 +121,7 @@ export default {
       mean: (all, settings) => (comeTwice(settings) ? eachOf(all, 'added') : undefined),
     },
     counter: {
-      label: 'The score with an entry for each node',
+      label: 'The score with a count for each phone',
       theory: () => TAPS,
       covers: isUndisturbed,
       mean: (all, settings) => (comeTwice(settings) ? eachOf(all, 'entries') : (all[0].reported.counter ?? 0)),
@@ -130,8 +130,8 @@ export default {
   chart: {
     kind: 'bars',
     label: 'The score',
-    of: { overwritten: 'one number', added: '‘add 1’', counter: 'an entry each' },
+    of: { overwritten: 'one number', added: '‘add 1’', counter: 'a count each' },
   },
   explanation:
-    'If two of you read the same score and add 1, one goal is overwritten. Sending ‘add 1’ mends that, until a message comes twice. An entry for each node survives both: nobody else writes yours, and hearing it again changes nothing.',
+    'If two of you read the same score and add 1, one goal is overwritten. Sending ‘add 1’ mends that, until a message comes twice. A count for each phone, a simple CRDT, survives both: nobody else writes yours, and hearing it again changes nothing.',
 } satisfies Lab<LabTypes>;

@@ -34,11 +34,11 @@ function overwritten(all: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes
         row(
           `${past.nameOf(id)} taps`,
           [shownAt(moment, read), shownAt(moment, plain(`writes ${score}`))],
-          shownAt(WITH_VERDICT, plain(`${past.nameOf(id)}’s entry: +1`)),
+          shownAt(WITH_VERDICT, plain(`${past.nameOf(id)}’s count: +1`)),
         );
       return holdings({
         title: '',
-        columns: ['One shared number', 'An entry for each node'],
+        columns: ['One shared number', 'Each phone counts its own taps'],
         rows: [
           tapOf(first, 0, plain(`reads ${score - 1}`)),
           tapOf(second, 1, wrong(`still reads ${score - 1}`)),
@@ -49,7 +49,8 @@ function overwritten(all: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes
             shownAt(WITH_VERDICT, marked(`make ${counter}`)),
           ),
         ],
-        verdict: 'If two read the same score, one goal is overwritten. With an entry each, nobody overwrites anybody.',
+        verdict:
+          'If each phone only counts its own taps, and the score is the sum of these counts, nothing is overwritten.',
       });
     },
   });
@@ -80,12 +81,12 @@ function repeated(all: Group<LabTypes>, { reports, messages, nameOf }: Past<LabT
       [
         id,
         Math.max(again.at, end.at),
-        `The repeat had the same number, so ${to}’s entry for ${from} stayed as it was.`,
+        `The repeat had the same number, so ${to}’s count for ${from} stayed as it was.`,
       ],
     ],
     diagram: holdings({
       title: '',
-      columns: ['Real taps', 'Add 1 for each message', 'Keep each node’s highest number'],
+      columns: ['Real taps', 'Add 1 for each message', 'Keep each fan’s highest number'],
       rows: phones.map((phone) =>
         row(
           `${nameOf(phone.id)}’s phone`,
@@ -107,4 +108,8 @@ const SOURCE = {
 export const concept = ({ messages }: LabTypes['settings']): Concept =>
   messages === 'come twice'
     ? { name: 'an idempotent merge', more: 'doing it twice is the same as doing it once', ...SOURCE }
-    : { name: 'a lost update', more: 'a CRDT, a data type whose copies merge by themselves, loses none', ...SOURCE };
+    : {
+        name: 'a lost update',
+        more: 'two of you change the same value at once, and one change overwrites the other',
+        ...SOURCE,
+      };

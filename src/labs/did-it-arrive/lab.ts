@@ -1,4 +1,4 @@
-import { anyOf, between, oneOf, right, type Group, type Lab, type PlayerView, sumOf } from '../../lab-kit/lab.ts';
+import { anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
 import { always, sometimes } from '../../lab-kit/property.ts';
 import { concept, story, labels } from './story.ts';
 import { ATTEMPTS, FATES, ticketShop, type Fate, type LabTypes } from './ticket-shop.ts';
@@ -135,8 +135,8 @@ export default {
     all ? `${buyersOf(all).length} of you wanted one ticket each. The shop sold ${allSold(all)}.` : '',
   outcome: ([all]) => answersFor(all[0].group.length - 1)[1 + Math.sign(allSold(all) - buyersOf(all).length)]!,
   story,
-  leavesOut: ([all], shown) =>
-    `The picture shows 1 of the ${buyersOf(all).length} buyers, who was sold ${sumOf(shown.map((one) => soldTo(all, one)))} of the ${allSold(all)} tickets.`,
+  leavesOut: ([all]) =>
+    `The picture shows 1 of the ${buyersOf(all).length} buyers. All of them together were sold ${allSold(all)} ${allSold(all) === 1 ? 'ticket' : 'tickets'}.`,
   labels,
   concept,
   personalResult: (self, all) => {

@@ -9,11 +9,11 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
   const cases = buyers.flatMap(({ id }) => {
     const messages = messagesBetween(past, shop.id, id);
     const requests = messages.filter(({ type }) => type === 'buy');
-    const [sale, second] = requests.filter(({ arrivesAt }) => arrivesAt !== null);
+    const [sale, second, third] = requests.filter(({ arrivesAt }) => arrivesAt !== null);
     const retry = requests[requests.indexOf(sale!) + 1];
     if (!sale || !second || !retry) return [];
     const reply = messages.find(({ cause }) => cause === sale);
-    return [{ id, messages, sale, reply, retry, second }];
+    return [{ id, messages, sale, reply, retry, second, third }];
   });
   // A reply that was lost is easier to see than one that was late.
   const isLate = ({ reply }: (typeof cases)[number]) => Number(reply?.arrivesAt !== null);
@@ -23,7 +23,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
     (a, b) => beginsLater(a) - beginsLater(b) || isLate(a) - isLate(b) || a.messages.length - b.messages.length,
   );
   if (!simplest) return 'Nobody’s request reached the shop twice this time. Play it again.';
-  const { id, messages, sale, reply, retry, second } = simplest;
+  const { id, messages, sale, reply, retry, second, third } = simplest;
   const name = past.nameOf(id);
   const whatFollowed = !reply
     ? 'then crashed before it could reply'
@@ -32,19 +32,20 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
       : 'but the reply was late';
   const lengthMs = second.arrivesAt! - sale.sentAt;
   const lastReplyAt = messages.find(({ cause }) => cause === second)?.arrivesAt ?? 0;
+  const endsAt = Math.max(second.arrivesAt! + 0.7 * lengthMs, lastReplyAt + 0.1 * lengthMs);
   return {
-    // Long enough to read the second sale, and to see its ticket arrive.
+    // Long enough to read the second sale, and to see its ticket arrive. A third sale would have no sentence.
     span: {
       from: sale.sentAt - 0.15 * lengthMs,
-      to: Math.max(second.arrivesAt! + 0.7 * lengthMs, lastReplyAt + 0.1 * lengthMs),
+      to: Math.max(second.arrivesAt! + 1, Math.min(endsAt, third?.arrivesAt ?? Infinity)),
     },
     who: [[shop.id, 'the ticket shop'], id],
-    messages,
+    messages: messages.filter(({ sentAt, cause }) => sentAt <= second.sentAt || cause === sale || cause === second),
     shows: (one, { sold, hasTicket }, rows) => {
       if (one !== shop.id) return hasTicket ? 'has a ticket' : 'no ticket yet';
       const buyer = buyers.find((each) => rows.includes(each.id));
       const count = buyer ? (sold?.[buyer.place] ?? 0) : 0;
-      return count === 0 ? null : `${count} sold`;
+      return count === 0 ? null : `sold: ${count}`;
     },
     moments: [
       [shop.id, reply?.sentAt ?? sale.arrivesAt!, `The shop sold ${name} a ticket, ${whatFollowed}.`],
@@ -52,7 +53,9 @@ export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<L
       [
         shop.id,
         second.arrivesAt!,
-        remembers ? `The shop recognised ${name} and sent the same ticket.` : `The shop sold ${name} a second ticket.`,
+        remembers
+          ? `The shop recognised ${name} and sent the same ticket.`
+          : `The shop can’t tell a retry from a new order, so it sold ${name} a second ticket.`,
       ],
     ],
   };

@@ -77,10 +77,9 @@ export default {
       ? { title: 'A proofreader', text: `Your board says ‘${kept}’.` }
       : { title: 'A shopper', text: `You need ${pairOf(place).join(' ')}.\nThe top of your list:\n${top.join('\n')}` },
   result: ([[{ reported }]], settings) => {
-    const { edits = 0, kept = TYPO, latest = TYPO, pairs = 0, torn = 0, tornInFugue = 0 } = reported;
+    const { edits = 0, kept = TYPO, pairs = 0, torn = 0, tornInFugue = 0 } = reported;
     if (edits === 0) return 'Nobody changed anything.';
-    if (isTypo(settings))
-      return `${edits} of you mended ‘${TYPO}’. Keeping every edit wrote ‘${kept}’. ‘Last write wins’ wrote ‘${latest}’.`;
+    if (isTypo(settings)) return `${edits} of you mended ‘${TYPO}’. The merge kept every edit, and wrote ‘${kept}’.`;
     if (pairs === 0) return 'Nobody added both words.';
     return `Automerge kept every word, but tore ${torn} of ${countText(pairs, 'pair')} apart. Fugue tore ${tornInFugue || 'none'} apart.`;
   },

@@ -16,7 +16,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { task }): Story<LabTyp
     hasWritten: ({ reported }: (typeof past.reports)[number]) => reported.made === editsEach,
   } as const;
   if (task === 'mend a typo') {
-    const { edits = 0, kept = TYPO, latest = TYPO } = all[0].reported;
+    const { edits = 0, kept = TYPO } = all[0].reported;
     const more = edits - 2;
     return collisionStory(past, {
       ...collision,
@@ -37,12 +37,7 @@ export const story: StoryBuilder<LabTypes> = (all, past, { task }): Story<LabTyp
             fixOf(a, 0, `${a}’s l`),
             fixOf(b, 1, `${b}’s l`),
             ...(more > 0 ? [fixOf(`${more} more`, 1, 'an l each')] : []),
-            row('Keeping every edit', shownAt(2, wrong(`${edits} different l’s`)), shownAt(2, wrong(shortened(kept)))),
-            row(
-              'Last write wins',
-              shownAt(WITH_VERDICT, plain('one l')),
-              shownAt(WITH_VERDICT, plain(shortened(latest))),
-            ),
+            row('After the merge', shownAt(2, wrong(`${edits} different l’s`)), shownAt(2, wrong(shortened(kept)))),
           ],
           verdict: 'A merge that keeps every edit can’t know that you all meant the same l.',
         });

@@ -1,7 +1,7 @@
 import { oneOf, right, textOf, type Group, type Lab, type Question } from '../../lab-kit/lab.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import { askAll, TIMES, type LabTypes } from './ask-all.ts';
-import { concept, story, labels, percent, waits } from './story.ts';
+import { concept, story, labels, oddsText, percent, waits } from './story.ts';
 
 const requestsOf = ([{ reported }]: Group<LabTypes>) => `${reported.waited ?? 0} of ${reported.asked ?? 0} requests`;
 
@@ -12,7 +12,7 @@ function question(settings: LabTypes['settings'], size: number): Question {
   const isFar = (other: number) => Math.abs(other - truth) > Math.max(6, Math.min(25, truth / 2));
   const wrong = new Set([slow, 0.2, 0.5, 0.9].map(percent).filter(isFar));
   return {
-    setup: `One of you asks ${size === 2 ? 'the other' : `the ${size - 1} others`}, and needs every reply. ${percent(slow)}% of replies take a second.${copies > 1 ? ' You are each asked twice; the faster reply counts.' : ''}`,
+    setup: `One of you sends each request to ${size === 2 ? 'the other' : `all ${size - 1} others`}, and needs every reply. ${percent(slow)}% of replies take a second.${copies > 1 ? ' You are each asked twice; the faster reply counts.' : ''}`,
     question: 'How often does the asker wait a second?',
     answers: [...wrong, truth].sort((a, b) => a - b).map((each) => (each === truth ? right(`${each}%`) : `${each}%`)),
   };
@@ -55,13 +55,12 @@ export default {
   result: ([all], settings) => {
     const { asked = 0, waited = 0 } = all[0].reported;
     if (asked === 0) return 'The first request was still waiting for replies.';
-    const surprise =
-      waited / asked > settings.slow ? `, although only ${percent(settings.slow)}% of replies were slow` : '';
-    const average =
-      settings.copies === 1
-        ? ` On average, about ${percent(waits(settings, all[0].group.length))}% of requests do.`
-        : '';
-    return `${requestsOf(all)} took a second${surprise}.${average}`;
+    const took = `${requestsOf(all)} took a second`;
+    if (settings.copies === 1)
+      return `${took}. On average, it’s about ${oddsText(waits(settings, all[0].group.length))}.`;
+    return waited / asked > settings.slow
+      ? `${took}, although only ${percent(settings.slow)}% of replies were slow.`
+      : `${took}.`;
   },
   outcome: ([all], settings) => {
     const distance = (answer: Question['answers'][number]) =>

@@ -8,6 +8,12 @@ export function percent(share: number): number {
   return step * Math.round((100 * share) / step);
 }
 
+/** The same rounded share as a fraction in its lowest terms, such as ‘1 in 4’. */
+export function oddsText(share: number): string {
+  const divisor = [100, 50, 25, 20, 10, 5, 4, 2].find((each) => percent(share) % each === 0) ?? 1;
+  return `${percent(share) / divisor} in ${100 / divisor}`;
+}
+
 /** The probability that a request has to wait for a slow reply. */
 export const waits = ({ slow, copies }: LabTypes['settings'], size: number) => 1 - (1 - slow ** copies) ** (size - 1);
 
@@ -67,7 +73,7 @@ export const story: StoryBuilder<LabTypes> = (
           [
             asker.id,
             began,
-            `${name} asked all ${others.length} others${copies > 1 ? ' twice' : ''}. ${quick.length} replied at once.`,
+            `${name} sent a request to all ${others.length} others${copies > 1 ? ', twice' : ''}. ${quick.length} replied at once.`,
           ],
           [slow, reply.sentAt, `${late} took a second. ${name} needed every reply, so ${name} had to wait.`],
           ...(copies > 1 ? [] : [[asker.id, end.at, odds] as const]),
@@ -81,7 +87,7 @@ export const story: StoryBuilder<LabTypes> = (
 
 /** How the chance of a slow request grows with the number of replies. */
 function oddsPanel(slow: number, replies: number) {
-  const chanceWith = (count: number) => percent(waits({ slow, copies: 1 }, count + 1));
+  const chanceWith = (count: number) => Math.round(100 * waits({ slow, copies: 1 }, count + 1));
   const [often, quick] = [chanceWith(replies), 100 - percent(slow)];
   return shownAt(2, {
     title: 'The chance of waiting',
@@ -93,8 +99,8 @@ function oddsPanel(slow: number, replies: number) {
     }),
     verdict:
       replies === 1
-        ? 'With only one reply, a request is slow as often as that reply is.'
-        : `All ${replies} replies are quick in only ${quick}% × ${quick}%${replies > 2 ? ' × …' : ''} ≈ ${100 - often}% of requests. The other ${often}% have to wait.`,
+        ? `With only one reply, a request is slow as often as that reply is: ${oddsText(slow)}.`
+        : `All ${replies} replies are quick in only ${quick}% × ${quick}%${replies > 2 ? ' × …' : ''} ≈ ${100 - often}% of requests. The other ${often}% wait: about ${oddsText(waits({ slow, copies: 1 }, replies + 1))}.`,
   });
 }
 

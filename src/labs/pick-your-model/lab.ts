@@ -17,7 +17,7 @@ import type { Diagram } from '../../room/lesson/diagram.ts';
 const DELAY_TEXTS: { readonly [name in Assumptions['delays']]: string } = {
   bounded: 'Messages always arrive in time.',
   'bounded in the end': 'Messages may be late for a while, then always arrive in time.',
-  'not bounded': 'Messages may take any time.',
+  'not bounded': 'Messages may take any time, even longer than nodes wait.',
 };
 
 const FAILURE_TEXTS: { readonly [name in Assumptions['failures']]: string } = {
@@ -40,6 +40,10 @@ const PURPOSES: { readonly [name in Assumptions['algorithm']]: string } = {
 /** What must never happen, in a few words. */
 const harmOf = ({ algorithm }: Assumptions) =>
   algorithm === 'Raft' ? 'two winners of one election' : PROMISES[algorithm][0];
+
+/** What became of a run that didn't finish. In the one that is shown, Raft may have had no leader at all. */
+const stuckTextOf = ({ algorithm }: Assumptions) =>
+  algorithm === 'Raft' ? 'never settled on a leader' : PROMISES[algorithm][3];
 
 const answersFor = (assumed: Assumptions) => [
   `Only safety: never ${harmOf(assumed)}`,
@@ -75,7 +79,7 @@ function summary(all: Group<LabTypes>, assumed: Assumptions): Diagram {
   const blamesDelays = (sum(all, 'safe') < runs ? isSafe : isLive)({ ...assumed, delays: 'bounded' });
   const isStuckRaft = assumed.algorithm === 'Raft' && sum(all, 'safe') === runs;
   const lateness = isStuckRaft
-    ? 'Only one node can get a majority, so two never win. But if votes are late, nobody wins.'
+    ? 'Two can’t both get a majority. But the simulator made messages slower than nodes wait, so often nobody got one.'
     : `${DELAY_TEXTS[assumed.delays]} So nobody can tell a slow node from a dead one.`;
   return holdings({
     title: 'All simulated classes',
@@ -83,7 +87,7 @@ function summary(all: Group<LabTypes>, assumed: Assumptions): Diagram {
     rows: [
       row(`Had ${isStuckRaft ? harmOf(assumed) : PROMISES[assumed.algorithm][0]}`, brokenIn(runs - sum(all, 'safe'))),
       row(
-        PROMISES[assumed.algorithm][3].replace(/^./, (letter) => letter.toUpperCase()),
+        stuckTextOf(assumed).replace(/^./, (letter) => letter.toUpperCase()),
         brokenIn(runs - sum(all, 'live')),
       ),
     ],
@@ -120,7 +124,7 @@ export default {
   question: (assumed) => {
     const truth = answerFor(assumed, isSafe(assumed), isLive(assumed));
     return {
-      setup: `${assumed.algorithm} is ${PURPOSES[assumed.algorithm]}. ${DELAY_TEXTS[assumed.delays]} ${FAILURE_TEXTS[assumed.failures]}`,
+      setup: `${assumed.algorithm} is ${PURPOSES[assumed.algorithm]}. ${DELAY_TEXTS[assumed.delays]} ${FAILURE_TEXTS[assumed.failures]} Your devices try it in ${RUNS} simulated classes.`,
       question: 'What does the algorithm guarantee?',
       answers: answersFor(assumed).map((text) => (text === truth ? right(text) : text)),
     };
@@ -142,10 +146,11 @@ export default {
   result: ([all], assumed) => {
     const [runs, safe, live] = [sum(all, 'runs'), sum(all, 'safe'), sum(all, 'live')];
     const { algorithm } = assumed;
-    const [bad, , , stuck] = PROMISES[algorithm];
+    const [bad] = PROMISES[algorithm];
     const classes = `${runs} simulated classes`;
     if (safe < runs) return `${algorithm} wasn’t safe: ${runs - safe} of ${classes} ended with ${bad}.`;
-    if (live < runs) return `${algorithm} never had ${harmOf(assumed)}. But ${runs - live} of ${classes} ${stuck}.`;
+    if (live < runs)
+      return `${algorithm} never had ${harmOf(assumed)}. But ${runs - live} of ${classes} ${stuckTextOf(assumed)}.`;
     const proof = isSafe(assumed) ? '' : ' That’s no proof: others could go wrong.';
     return `${algorithm} finished in all ${classes}, and never did anything wrong.${proof}`;
   },

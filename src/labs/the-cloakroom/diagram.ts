@@ -15,21 +15,18 @@ const ticketsOf = (all: Group<LabTypes>) =>
 
 const isOnClock = (at: number) => at >= 0 && at <= TICKETS;
 
-/** Of the coats that moved, those with the lowest numbers, which are the easiest to check by hand. */
-export function remaindersDiagram(
-  all: Group<LabTypes>,
-  leaver: Player,
-  nameOf: (id: NodeId) => string,
-): Diagram | undefined {
+/** The rule, with numbers that are easy to check by hand. Most real coats have four digits. */
+export function remaindersDiagram(leaver: Player, nameOf: (id: NodeId) => string): Diagram | undefined {
   const before = leaver.group;
   const after = before.filter((id) => id !== leaver.id);
-  const inOrder = ticketsOf(all).sort((a, b) => a - b);
-  const moves = (ticket: number) => before[ticket % before.length] !== after[ticket % after.length];
-  // Those after the leaver get new numbers, so a coat can also move with the same remainder. That needs more words.
-  const tickets = inOrder
-    .filter((ticket) => moves(ticket) && ticket % before.length !== ticket % after.length)
-    .slice(0, SAMPLE_COATS);
-  if (tickets.length === 0) return undefined;
+  if (after.length === 0) return undefined;
+  // One of the leaver's coats, and then some that move needlessly, each to another person.
+  const tickets = [before.length + before.indexOf(leaver.id)];
+  for (let ticket = before.length; ticket < before.length ** 2 && tickets.length < SAMPLE_COATS; ticket++) {
+    const [was, is] = [ticket % before.length, ticket % after.length];
+    const isNew = tickets.every((other) => other % before.length !== was && other % after.length !== is);
+    if (isNew && was !== is && before[was] !== after[is]) tickets.push(ticket);
+  }
   const rows = tickets.map((ticket) => {
     const [was, is] = [before[ticket % before.length]!, after[ticket % after.length]!];
     const fate = was === leaver.id ? marked('had to move') : wrong('moved needlessly');
@@ -41,7 +38,7 @@ export function remaindersDiagram(
     );
   });
   return holdings({
-    title: 'Which of you keeps a coat',
+    title: 'Who keeps a coat: some examples',
     columns: [`Remainder of ÷ ${before.length}`, `Remainder of ÷ ${after.length}`, ''],
     rows,
     verdict: 'The remainder says who keeps a coat. Divide by another number, and nearly every remainder changes.',

@@ -131,7 +131,11 @@ export default {
     const had = hadBy(all);
     const [least, most] = [Math.min(...had), Math.max(...had)];
     const moved = `${movedBy(all)} of ${sumOf(had)} coats changed hands`;
-    if (rule === 'remainder') return `One of you went home, and ${moved}. Only ${hadToMove(all) ?? COATS_EACH} had to.`;
+    const left = hadToMove(all);
+    if (rule === 'remainder')
+      return left === undefined || left >= movedBy(all)
+        ? `One of you went home, and ${moved}.`
+        : `The person who went home had ${left === 0 ? '' : 'only '}${inWords(left)}, but ${moved}.`;
     return rule === 'clock'
       ? `One of you went home, and only ${moved}. But somebody had ${most} coats, and somebody else ${least || 'none'}.`
       : `Nobody had more than ${most} coats. One of you went home, and only ${moved}.`;
@@ -149,7 +153,7 @@ export default {
   story,
   leavesOut: ([all], _shown, { rule }) =>
     rule === 'remainder'
-      ? `The picture shows a few of the ${movedBy(all)} coats that moved. There were ${sumOf(hadBy(all))} in all.`
+      ? `These are examples with small numbers. Of your ${sumOf(hadBy(all))} real coats, ${movedBy(all)} moved.`
       : null,
   labels,
   concept,

@@ -23,12 +23,12 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
   const size = leaver.group.length;
   const opening =
     rule === 'remainder'
-      ? `You divided each coat’s number by ${size}, and the remainder said which of you kept it.`
+      ? `You were numbered 0 to ${size - 1}. You divided each coat’s number by ${size}, and the remainder said who kept it.`
       : `${name} had ${coats(leaver.reported.had)}, and went home.`;
   const storyWith = (who: readonly NodeId[], ...laterMoments: Story<LabTypes>['moments']): Story<LabTypes> => ({
     who: [leaver.id, ...who],
     messages: moves,
-    diagram: (rule === 'remainder' ? remaindersDiagram : ringDiagram)(all, leaver, nameOf),
+    diagram: rule === 'remainder' ? remaindersDiagram(leaver, nameOf) : ringDiagram(all, leaver, nameOf),
     shows: (_id, { had, coats: has, moved }) => {
       if (had === undefined) return null;
       // Coats come and go so quickly that only those that stayed can be read.
@@ -43,10 +43,19 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { rule 
 
     const gaveAt = moves.find(({ from }) => from === giver.id)?.sentAt ?? end;
     const total = all.reduce((sum, { reported }) => sum + (reported.moved ?? 0), 0);
+    const needless = total - (leaver.reported.had ?? 0);
     return storyWith(
       [giver.id, ...takersFrom(giver).slice(0, 3)],
-      [giver.id, gaveAt, `${name} went home, so you divided by ${size - 1} instead. Most remainders changed.`],
-      [giver.id, end, `So ${total} coats changed hands, although only ${name}’s ${coats(leaver.reported.had)} had to.`],
+      [
+        giver.id,
+        gaveAt,
+        `${name} went home. The rest of you got new numbers, 0 to ${size - 2}, and divided by ${size - 1} instead.`,
+      ],
+      [
+        giver.id,
+        end,
+        `${name} had ${coats(leaver.reported.had)} to hand over.${needless > 0 ? ` But ${needless} more moved needlessly, between people who stayed.` : ''}`,
+      ],
     );
   }
 
@@ -78,10 +87,14 @@ const READ = {
 
 export const concept = ({ rule }: LabTypes['settings']): Concept =>
   ({
-    remainder: { name: 'rebalancing', more: 'when a node leaves or joins, data has to move to other nodes', ...READ },
+    remainder: {
+      name: 'rebalancing',
+      more: 'when somebody leaves or joins, the data (here, the coats) is shared out again',
+      ...READ,
+    },
     clock: {
       name: 'consistent hashing',
-      more: 'nodes and data share one ring, so when a node leaves, only its own data moves',
+      more: 'people and coats share one ring, so when somebody leaves, only that person’s coats move',
       ...READ,
     },
     'clock, 20 places each': { name: 'consistent hashing with virtual nodes', ...READ },

@@ -64,14 +64,14 @@ export function majoritiesDiagram(
       ),
     );
   });
-  const totalOf = (count: number) =>
-    `${count} of ${acceptors.length}${2 * count > acceptors.length ? ': a majority' : ''}`;
+  const totalOf = (count: number, did: string) =>
+    `${count} of ${acceptors.length} ${did}${2 * count > acceptors.length ? ': a majority' : ''}`;
   const [name, other] = [nameOf(accepts[0]!.from), nameOf(rival)];
   return holdings({
     title: '',
     columns: [`First ${name}: ‘Accept ${colour}!’`, `Then ${other}: ‘What have you accepted?’`],
     rows,
-    totals: [totalOf(haveAccepted.size), totalOf(promises.size)],
+    totals: [totalOf(haveAccepted.size, 'accepted'), totalOf(promises.size, 'replied')],
     verdict: `Two majorities always have somebody in common, such as ${nameOf(inBoth[0])}. So ${other} couldn’t miss ${colour}.`,
   });
 }

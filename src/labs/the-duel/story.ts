@@ -86,12 +86,16 @@ export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTyp
   const wishOf = (proposer: NodeId) =>
     shortened(all.find((each) => each.id === proposer)?.reported.wants ?? 'another colour');
   const hasAdopted = owner === other;
+  const hasHeardOfOther = messages.some((reply) => {
+    const heard = bodyOf(reply, 'prepare-answer')?.accepted?.colour ?? colour;
+    return reply.to === id && heard !== colour && (reply.arrivesAt ?? Infinity) <= since;
+  });
   const chose = hasAdopted
     ? `${nameOf(id)} wants ${wishOf(id)}, but hears that some have accepted ${colour}. It must propose ${colour}, and a majority accepts.`
-    : `${nameOf(id)} asks everyone to accept ${colour}. A majority does, so ${colour} is chosen.`;
+    : `${nameOf(id)} asks a majority first, ${hasHeardOfOther ? 'and then' : 'hears of no other colour, and'} proposes ${colour}. A majority accepts, so ${colour} is chosen.`;
   const learnt = hasAdopted
     ? `${nameOf(other)} must first ask a majority, too. It hears of ${colour}, so it can’t propose anything else.`
-    : `${nameOf(other)} wants ${wishOf(other)}, but must first ask a majority. It hears of ${colour}, so it must propose ${colour} instead.`;
+    : `${nameOf(other)} wants ${wishOf(other)}, but must ask a majority, too. It hears of ${colour}, so it must propose ${colour} instead.`;
   const diagram = majoritiesDiagram(acceptors, accepts, other, past, commonAcceptor ? 1 : WITH_VERDICT);
   return {
     who: who(id, [acceptor]),

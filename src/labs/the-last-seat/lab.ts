@@ -3,7 +3,7 @@ import { oneOf, right, type Group, type Lab } from '../../lab-kit/lab.ts';
 import { haveReported } from '../../lab-kit/live.ts';
 import { always, eventually } from '../../lab-kit/property.ts';
 import { booking, type LabTypes } from './booking.ts';
-import { concept, isCutOff, ownersOf, secondsText, story, MAX_ROWS } from './story.ts';
+import { concept, isCutOff, ownersOf, secondsText, story } from './story.ts';
 
 const ANSWERS = { nobody: 'Nobody', one: 'One of you', several: 'Two or more of you' };
 
@@ -65,11 +65,10 @@ export default {
   result: ([all]) => {
     const sold = soldOf(all);
     if (sold === 0) return 'Nobody booked the seat.';
-    return `All ${all.length} boards agree, ${sold > 1 ? 'but' : 'and'} they sold the last seat ${timesText(sold)}. Asking a majority first sold it ${timesText(ownersOf(all).length)}.`;
+    return `All ${all.length} boards agree, ${sold > 1 ? 'but' : 'and'} they sold the last seat ${timesText(sold)}.`;
   },
   outcome: ([all]) => (soldOf(all) === 0 ? ANSWERS.nobody : soldOf(all) === 1 ? ANSWERS.one : ANSWERS.several),
   story,
-  leavesOut: ([all]) => (all.length > MAX_ROWS ? `The picture shows ${MAX_ROWS} of the ${all.length} boards.` : null),
   concept,
   personalResult: ({ id, reported: { gotFromBoard, owner, waitedMs = 0 } }) =>
     owner === undefined

@@ -1,7 +1,6 @@
 import { collisionStory, timesText } from '../../lab-kit/board-lab.ts';
-import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
+import { holdings, plain, row, wrong, shownAt } from '../../lab-kit/holdings.ts';
 import type { Concept, Group, Story, StoryBuilder, PlayerView } from '../../lab-kit/lab.ts';
-import { WITH_VERDICT } from '../../room/lesson/diagram.ts';
 import { STAY_APART_MS, type LabTypes } from './booking.ts';
 
 /** The last third of a group, so that the others are a majority. */
@@ -14,9 +13,6 @@ export const ownersOf = (all: Group<LabTypes>): string[] => [
 
 export const secondsText = (ms: number): string => (ms / 1_000).toFixed(ms < 100 ? 2 : 1);
 
-/** The diagram has room for this many passengers. */
-export const MAX_ROWS = 3;
-
 /** Two who got the seat from their boards, if possible on different sides. */
 export const story: StoryBuilder<LabTypes> = (all, past, { apart }): Story<LabTypes> | string => {
   const buyers = all.filter(({ reported }) => reported.gotFromBoard);
@@ -24,41 +20,37 @@ export const story: StoryBuilder<LabTypes> = (all, past, { apart }): Story<LabTy
   if (!one || !other || one === other)
     return 'It takes two who book without having heard of each other. Play it again.';
   const { sold = 0, seatsLeft = 0 } = all[0].reported;
-  const raftBuyers = all.filter(({ id, reported }) => reported.owner === id);
-  const shown = [...new Set([one, other, ...raftBuyers, ...buyers, ...all])].slice(0, MAX_ROWS);
+  const more = sold - 2;
+  const left = `${String(seatsLeft).replace('-', '−')} seats left`;
   // Teams are only split among themselves, so there the smaller side may still reach the class's Raft.
-  const rowOf = (
-    { id, place, group, reported: { gotFromBoard, owner, waitedMs = 0 } }: PlayerView<LabTypes>,
-    moment: number,
-  ) =>
-    row(
-      `${past.nameOf(id)}${(apart === 'everybody' || isCutOff(place, group.length)) && waitedMs >= STAY_APART_MS ? ', cut off' : ''}`,
-      shownAt(moment, gotFromBoard ? wrong('It’s yours') : plain('Sold out')),
-      (owner === undefined
-        ? [missing('no answer')]
-        : [owner === id ? marked('It’s yours') : plain('Sold out'), missing(`after ${secondsText(waitedMs)} s`)]
-      ).map((item) => shownAt(WITH_VERDICT, item)),
-    );
-  const unshown = sold - shown.filter((each) => buyers.includes(each)).length;
+  const labelOf = ({ id, place, group, reported: { waitedMs = 0 } }: PlayerView<LabTypes>) =>
+    `${past.nameOf(id)}${(apart === 'everybody' || isCutOff(place, group.length)) && waitedMs >= STAY_APART_MS ? ', cut off' : ''}`;
+  const bookingOf = (name: string, moment: number) =>
+    row(name, shownAt(moment, plain('1 seat left')), shownAt(moment, plain('booked')));
   return collisionStory(past, {
     writers: [one, other],
     hasWritten: ({ reported }) => reported.gotFromBoard === true,
     shows: (_id, reported) => (reported.seatsLeft === undefined ? null : `${reported.seatsLeft} left`),
     says: (first, second) => [
       `The class was split. ${first}’s copy of the board had 1 seat left, so ${first} booked it.`,
-      `${second}’s board hadn’t heard of that, so ${second} booked it, too.`,
-      `The boards merged and kept every booking. Now they all say: ${String(seatsLeft).replace('-', '−')} seats left.`,
+      `${second}’s board hadn’t heard of that, so ${second} booked it, too.${more > 0 ? ` So did ${more} more.` : ''}`,
+      `The boards merged and kept every booking. Now they all say: ${left}.`,
     ],
     draws: (first, second) =>
       holdings({
         title: '',
-        columns: ['Their own board said at once', 'Asking a majority first (Raft) said'],
-        rows: [first, second, ...shown.slice(2)].map(rowOf),
-        totals: [
-          `Sold ${timesText(sold)}${unshown > 0 ? ` (${unshown} not shown)` : ''}`,
-          `Sold ${timesText(ownersOf(all).length)}`,
+        columns: ['The board says', 'The seat is'],
+        rows: [
+          bookingOf(labelOf(first), 0),
+          bookingOf(labelOf(second), 1),
+          ...(more > 0 ? [bookingOf(`${more} more`, 1)] : []),
+          row(
+            `All ${all.length} boards, merged`,
+            shownAt(2, wrong(left)),
+            shownAt(2, wrong(`sold ${timesText(sold)}`)),
+          ),
         ],
-        verdict: 'No merge can take back a ‘yes’. To sell a seat only once, you must ask the others first, and wait.',
+        verdict: 'No merge can take back a ‘yes’. To sell a seat only once, you must ask a majority first, and wait.',
       }),
   });
 };

@@ -1,6 +1,7 @@
 import { anyOf, oneOf, right, type Group, type Lab, type PlayerView } from '../../lab-kit/lab.ts';
 import { totalReported } from '../../lab-kit/live.ts';
 import { always } from '../../lab-kit/property.ts';
+import { honest, isSplit, listOf } from './lists.ts';
 import type { Lie, LabTypes } from './messages.ts';
 import { pbft } from './pbft.ts';
 import { concept, story, labels } from './story.ts';
@@ -21,24 +22,10 @@ const LIE_LABELS: { readonly [lie in Lie]: string } = {
   nonsense: 'Talk nonsense',
 };
 
-const honest = ([, ...others]: Group<LabTypes>) => others;
-const listOf = ({ reported }: PlayerView<LabTypes>) => reported.list ?? [];
 const dishes = (self: PlayerView<LabTypes>) => listOf(self).map(({ dish }) => dish);
 /** How many orders were served, except the first leader's own. */
 const served = (all: Group<LabTypes>, self: PlayerView<LabTypes>) =>
   listOf(self).filter(({ by }) => by !== all[0].id).length;
-
-/** Whether two honest nodes have, or once had, different orders at the same place. */
-const isSplit = (all: Group<LabTypes>) =>
-  honest(all).some(({ reported }) => reported.tookBack) ||
-  honest(all).some((a) =>
-    honest(all).some((b) => {
-      const other = listOf(b);
-      return listOf(a).some(
-        ({ by, dish }, place) => place < other.length && (other[place]!.by !== by || other[place]!.dish !== dish),
-      );
-    }),
-  );
 
 const isReplaced = (all: Group<LabTypes>) => honest(all).some(({ reported }) => (reported.view ?? 0) > 0);
 
@@ -49,8 +36,8 @@ export default {
   name: 'the-lying-leader',
   title: 'The lying leader',
   protocol: pbft,
-  settings: { leader: oneOf('The first leader', ['lies', 'is honest'], 'lies') },
-  variants: { 'An honest leader': { leader: 'is honest' } },
+  settings: { leader: oneOf('The first leader', ['tells two stories', 'lies', 'is honest'], 'tells two stories') },
+  variants: { 'An honest leader': { leader: 'is honest' }, 'The leader chooses how to lie': { leader: 'lies' } },
   question: () => ({
     setup: `Four of you keep one list of food orders. If you could trust each other, an order would take ${2 * (SIZE - 1)} messages: the leader tells the others, and they reply.`,
     question: 'How many messages does an order take if one of you may lie?',
@@ -67,7 +54,7 @@ export default {
       until: (all) => all.every((self) => served(all, self) > 0),
     },
     {
-      label: leader === 'lies' ? 'The others order, and the leader lies' : 'The others order',
+      label: leader !== 'is honest' ? 'The others order, and the leader lies' : 'The others order',
       until: (all) => honest(all).every((self) => served(all, self) >= ORDERS_WANTED),
     },
   ],
@@ -75,8 +62,11 @@ export default {
   role: (self, { leader }, nameOf) => {
     const { place, group, reported } = self;
     const list = `Your list: ${dishes(self).join(', ') || 'nothing yet'}.`;
-    if (place === 0 && leader === 'lies' && listOf(self).length > 0)
-      return { title: 'The lying leader', text: `Can you make the others’ lists differ? ${list}` };
+    if (place === 0 && leader !== 'is honest' && listOf(self).length > 0)
+      return {
+        title: 'The lying leader',
+        text: `${leader === 'lies' ? 'Can you make the others’ lists differ?' : 'You tell one of the others the true order, and two of them ‘cake’.'} ${list}`,
+      };
     const leads = nameOf(group[(reported.view ?? 0) % SIZE]!);
     return place === 0
       ? { title: 'The first leader', text: list }
@@ -85,9 +75,9 @@ export default {
   badge: ({ view }) => (view ? 'green' : null),
   result: (groups, { leader }) => {
     const differ = groups.filter(isSplit).length;
-    const cost = `Each order took ${Math.max(...groups.map(messagesBy))} messages`;
+    const cost = `An order normally took ${Math.max(...groups.map(messagesBy))} messages`;
     if (differ > 0) return `${cost}, but lists differ in ${differ} of ${groups.length} groups.`;
-    return `${cost}. In return, all honest lists are the same${leader === 'lies' ? ', although the leader cheated' : ''}.`;
+    return `${cost}. In return, all honest lists are the same${leader !== 'is honest' ? ', although the leader cheated' : ''}.`;
   },
   outcome: (groups) => `${messagesBy(groups[0])}`,
   story,
@@ -97,7 +87,7 @@ export default {
   personalResult: (self, all) => {
     const { place, id, reported } = self;
     const end = isSplit(all) ? 'the others’ lists differ' : 'the others’ lists are the same';
-    if (place === 0) return reported.lie ? `You chose ‘${LIE_LABELS[reported.lie]}’, and ${end}.` : null;
+    if (place === 0) return reported.lie ? `Your lie was ‘${LIE_LABELS[reported.lie]}’, and ${end}.` : null;
     const dish = listOf(self).find(({ by }) => by === id)?.dish;
     return dish ? `You ordered ${dish}, and it’s on your list.` : null;
   },

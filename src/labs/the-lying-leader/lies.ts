@@ -8,13 +8,14 @@ const LATE_MS: Milliseconds = 4_000;
 /** Longer than the others' patience. Until its student chooses a lie, the leader says nothing. */
 const CHOOSE_WITHIN_MS = 15_000;
 
-/** A leader that's honest until the first order is served. Then it cheats as its student chooses. */
+/** A leader that's honest until the first order is served. Then it tells two stories, or cheats as its student chooses. */
 export function lying(host: LabHost<LabTypes>): LabHost<LabTypes> {
   let lie: Lie | null = null;
   /** Functions that each send one of its earlier messages again. */
   const old: (() => void)[] = [];
 
   const begin = (): void => {
+    if (host.settings.leader === 'tells two stories') return host.report({ lie: (lie = 'two stories') });
     lie = 'nothing';
     host.choose('lie', LIES, (choice) => host.report({ lie: (lie = choice) }), {
       withinMs: CHOOSE_WITHIN_MS,

@@ -47,7 +47,7 @@ export const reports = {
 };
 
 export type LabTypes = {
-  settings: { leader: 'lies' | 'is honest' };
+  settings: { leader: 'tells two stories' | 'lies' | 'is honest' };
   choices: { order: string; lie: Lie };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;

@@ -24,7 +24,7 @@ export const pbft: LabProtocol<m.LabTypes> = {
   messages: m.messages,
   reports: m.reports,
 
-  create: (host) => replica(host.self === host.group[0] && host.settings.leader === 'lies' ? lying(host) : host),
+  create: (host) => replica(host.self === host.group[0] && host.settings.leader !== 'is honest' ? lying(host) : host),
 };
 
 function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {

@@ -1,14 +1,39 @@
-import type { Concept, Story, StoryBuilder, Labels } from '../../lab-kit/lab.ts';
+import { bodyOf, type Concept, type Story, type StoryBuilder, type Labels } from '../../lab-kit/lab.ts';
 import type { Lie, LabTypes } from './messages.ts';
 import { dishOf, liePanel, costPanel, phasesOf } from './diagram.ts';
-import { holdings } from '../../lab-kit/holdings.ts';
+import { holdings, marked, plain, wrong } from '../../lab-kit/holdings.ts';
+import { isSplit } from './lists.ts';
 
-const LIES: { readonly [lie in Lie]: string } = {
-  nothing: 'keeps new orders to itself',
-  'two stories': 'tells some of you one order, and the others another one',
-  'old news': 'repeats old messages as if they were new',
-  'all too late': 'says everything 4 seconds too late',
-  nonsense: 'sends fake orders that nobody placed',
+/** For each lie: what the leader does, and how the others notice, each as a sentence and as a cell of the diagram. */
+const LIES: { readonly [lie in Lie]: { does: string; heard?: string; notice: string; noticed: string } } = {
+  nothing: {
+    does: 'doesn’t pass new orders on',
+    notice: 'Everybody knows that an order is waiting, so the others tell each other that the leader is stuck.',
+    noticed: 'an order is overdue',
+  },
+  'two stories': {
+    does: 'tells the others different orders',
+    notice: 'The other 3 tell everyone what they heard. So they all see that the orders don’t match.',
+    noticed: 'sees both orders',
+  },
+  'old news': {
+    does: 'repeats old messages among the new ones',
+    heard: 'old messages, again',
+    notice: 'Each order has a number, so the others recognise the repeats, and only compare what is new.',
+    noticed: 'ignores the repeats',
+  },
+  'all too late': {
+    does: 'says everything 4 seconds too late',
+    heard: 'nothing in time',
+    notice: 'The others only wait for 3 seconds. Then they tell each other that the leader is stuck.',
+    noticed: 'an order is overdue',
+  },
+  nonsense: {
+    does: 'sends fake orders that nobody placed',
+    heard: 'a fake order',
+    notice: 'A real order is signed by the one who placed it. These aren’t, so nobody passes them on.',
+    noticed: 'ignores the fake',
+  },
 };
 
 /** How a leader lied, and what came of it; or how many messages it takes while everybody is honest. */
@@ -24,45 +49,65 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
     return count === 0 ? null : `${count} on the list`;
   };
 
-  const sent = all.reduce((sum, { reported }) => sum + (reported.sent ?? 0), 0);
   const phases = phasesOf(messages);
   const [proposed, prepared, committed] = phases;
   const lied = reports.find(({ reported }) => reported.lie);
   if (lied?.reported.lie) {
-    // Until its student has chosen a lie, the leader says nothing. The others may have replaced it by then.
-    const hasProposed = messages.some(
+    const lies = messages.filter(
       ({ type, from, sentAt }) => type === 'propose' && from === leader && sentAt >= lied.at,
     );
+    // Until its student has chosen a lie, the leader says nothing. The others may have replaced it by then.
+    const lie = lies.length > 0 ? lied.reported.lie : 'nothing';
     const next = messages.find(({ type, from }) => type === 'lead' && from !== leader)?.from;
     const end = reports.findLast(({ id, reported }) => id === (next ?? others[0]!.id) && reported.list?.length);
-    if (!end) return 'The round ended before the others could react to the lie. Play it again.';
+    const differ = isSplit(all);
+    if (!end || (!next && !differ && lie !== 'old news'))
+      return 'The round ended before the others could react to the lie. Play it again.';
+
+    const { does, heard, notice, noticed } = LIES[lie];
+    const told = others.map(({ id }) => {
+      const order = bodyOf(
+        lies.find(({ to }) => to === id),
+        'propose',
+      )?.order;
+      return { name: nameOf(id), dish: order === undefined ? 'nothing' : `‘${dishOf(order)}’` };
+    });
+    const stories = [...new Set(told.map(({ dish }) => dish))].map(
+      (dish) => `${told.flatMap((one) => (one.dish === dish ? one.name : [])).join(' and ')} ${dish}`,
+    );
+    const cheats = lie === 'two stories' && stories.length === 2 ? `tells ${stories.join(', but ')}` : does;
+    const reaction =
+      lie === 'two stories'
+        ? `Neither gets more than 2, so they replace ${name}`
+        : next
+          ? 'They get those with a new leader'
+          : 'Repeats don’t count';
+    const liedAt = Math.min(lies[0]?.sentAt ?? last.at, end.at);
+    const check = messages.find(
+      ({ type, from, sentAt }) => (type === 'prepare' || type === 'change') && from !== leader && sentAt > liedAt,
+    );
+    const list = differ ? wrong('the lists differ') : marked('ends with the same list');
     return {
       who: [[leader, 'the liar'], ...others.map(({ id }) => id)],
-      messages: messages.filter(
-        ({ type, from, sentAt }) => type === 'lead' || (type === 'propose' && from === leader && sentAt > lied.at),
-      ),
-      wrongMessages: messages.filter(({ from, sentAt }) => from === leader && sentAt > lied.at),
+      messages: messages.filter((message) => message.type === 'lead' || lies.includes(message)),
+      wrongMessages: lies,
       diagram: holdings(
-        costPanel(phases, () => 0),
-        liePanel(all, messages, lied, nameOf),
+        liePanel(
+          name,
+          phases,
+          told.map((one) => [one.name, wrong(`hears ${heard ?? one.dish}`), plain(noticed), list]),
+        ),
       ),
       shows,
       moments: [
-        // The leader may begin to cheat before the last node has the first order.
-        [
-          last.id,
-          Math.min(last.at, lied.at),
-          `Any of you might lie, so you check every order with each other. That takes ${sent} messages.`,
-        ],
-        [
-          leader,
-          lied.at,
-          `${name}, the leader, starts to cheat: it ${LIES[hasProposed ? lied.reported.lie : 'nothing']}.`,
-        ],
+        [leader, liedAt, `${name}, the leader, cheats: it ${cheats}.`],
+        [check?.from ?? end.id, Math.min(check?.sentAt ?? end.at, end.at), notice],
         [
           end.id,
           end.at,
-          `${hasProposed && lied.reported.lie !== 'nothing' ? 'The others only list orders that pass the check' : 'The others notice that orders are missing'}${next ? `, and go on without ${name}` : ''}. Their lists match.`,
+          differ
+            ? 'But they listed orders that too few had confirmed, so their lists differ.'
+            : `An order needs 3 confirmations to be listed. ${reaction}. Their lists match.`,
         ],
       ],
     };
@@ -73,7 +118,7 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports, nameOf }
   return {
     who: [[leader, 'the leader'], ...others.map(({ id }) => id)],
     messages: phases.flat(),
-    diagram: holdings(costPanel(phases, (phase) => phase)),
+    diagram: holdings(costPanel(phases)),
     shows,
     moments: [
       [leader, proposal.sentAt, `${name} tells the others about an order: ${proposed.length} messages.`],

@@ -30,23 +30,27 @@ export const story: StoryBuilder<LabTypes> = (
 
   const { before, next, chalk, laterMs } = worst;
   const [name, other] = [nameOf(before.id), nameOf(next.id)];
-  const clockOf = ({ fastBy }: typeof next) => `${seconds(fastBy)} ${fastBy < 0 ? 'slow' : 'fast'}`;
-  const waited = before.reported.wait ? `waited ${seconds(before.reported.wait * errorMs)}` : 'didn’t wait';
+  // Everything is rounded first, so that the numbers in the picture add up. A close call needs another digit.
+  const stepMs = Math.abs(laterMs) < 20 ? 1 : 10;
+  const rounded = (ms: Milliseconds) => stepMs * Math.round(ms / stepMs);
+  const apartMs = rounded(before.fastBy) - rounded(next.fastBy);
+  const gapMs = rounded(next.at - before.at);
+  const clockOf = ({ fastBy }: typeof next) => `${seconds(rounded(fastBy))} ${fastBy < 0 ? 'slow' : 'fast'}`;
   const end =
     laterMs > 0
-      ? `Thanks to the wait, ${other}’s write got a later time.`
-      : `${other} wrote later, but got a time ${seconds(laterMs)} earlier than ${name}’s.`;
+      ? `The wait was longer than the clocks were apart, so ${other}’s write got a later time.`
+      : `The wait was too short: ${seconds(apartMs)} − ${seconds(gapMs)} = ${seconds(apartMs - gapMs)}. ${other}’s later write looked that much earlier.`;
   const enoughMs = 2 * errorMs;
   const spanOf = (look: typeof plain, ms: Milliseconds) => withBar(look(seconds(ms)), Math.abs(ms), enoughMs);
   const diagram = holdings({
     title: '',
     columns: [''],
     rows: [
-      row(`${name}’s clock is ahead of ${other}’s by`, shownAt(0, spanOf(plain, worst.apartMs))),
-      row(`${name}’s wait, until ${other} writes`, shownAt(1, spanOf(plain, next.at - before.at))),
+      row(`${name}’s clock is ahead of ${other}’s by`, shownAt(0, spanOf(plain, apartMs))),
+      row(`${name}’s wait, until ${other} writes`, shownAt(1, spanOf(plain, gapMs))),
       row(
         `${other}’s write looks ${laterMs > 0 ? 'later' : 'earlier'} by`,
-        shownAt(2, spanOf(laterMs > 0 ? marked : wrong, laterMs)),
+        shownAt(2, spanOf(laterMs > 0 ? marked : wrong, apartMs - gapMs)),
       ),
       row('A wait that is always enough', shownAt(WITH_VERDICT, spanOf(marked, enoughMs))),
     ],
@@ -63,13 +67,17 @@ export const story: StoryBuilder<LabTypes> = (
         before.at,
         `${name} wrote, with a clock that was ${clockOf(before)}. ${other}, the next writer, had one that was ${clockOf(next)}.`,
       ],
-      [before.id, chalk.sentAt, `${name} ${waited}, and passed the turn to ${other}.`],
+      [
+        before.id,
+        chalk.sentAt,
+        `${name} ${before.reported.wait ? 'waited, and then passed the turn on' : 'passed the turn on at once'}. ${other} wrote ${seconds(gapMs)} after ${name}.`,
+      ],
       [next.id, next.at, end],
     ],
   };
 };
 
-const seconds = (ms: Milliseconds) => `${Number(Math.abs(ms / 1_000).toFixed(2))} s`;
+const seconds = (ms: Milliseconds) => `${Number(Math.abs(ms / 1_000).toFixed(3))} s`;
 
 export const concept = (): Concept => ({
   name: 'clock uncertainty',

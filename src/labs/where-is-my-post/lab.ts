@@ -210,5 +210,5 @@ export default {
     },
   },
   explanation:
-    'If 3 of 5 don’t have your post, you may happen to ask just those 3. Ask one more, and one of them must have it.',
+    'If 3 of 5 don’t have your post, you may happen to ask just those 3. Ask one more, and one of them must have it. Enough to be sure is called a quorum.',
 } satisfies Lab<LabTypes>;

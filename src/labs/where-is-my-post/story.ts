@@ -155,16 +155,19 @@ function replicasDiagram(
   const hasPost = (id: NodeId) => writes.some(({ to }) => to === id);
   const lacking = replicas.filter((id) => !hasPost(id)).length;
   const answerOf = (id: NodeId, { had, lacked }: Reload, moment: number) => {
-    if (had.includes(id)) return shownAt(moment, marked('asked: yes'));
-    return lacked.includes(id) ? shownAt(moment, wrong('asked: no')) : null;
+    if (had.includes(id)) return shownAt(moment, marked('has it'));
+    return lacked.includes(id) ? shownAt(moment, wrong('doesn’t have it')) : null;
   };
   return holdings({
     title: '',
-    columns: ['Has the post?', ...reloads.map((_reload, nth) => (nth === 0 ? 'One reload' : 'The next reload'))],
+    columns: [
+      'Has the post?',
+      ...reloads.map((_reload, nth) => (nth === 0 ? 'One reload asks' : 'The next reload asks')),
+    ],
     rows: replicas.map((id) =>
       row(
         nameOf(id),
-        shownAt(0, hasPost(id) ? plain('has it') : missing('not yet')),
+        shownAt(0, hasPost(id) ? plain('yes') : missing('not yet')),
         ...reloads.map((reload, nth) => answerOf(id, reload, nth + 1)),
       ),
     ),
@@ -188,7 +191,7 @@ export const concept = ({ reloads }: LabTypes['settings']): Concept =>
   ({
     'ask any': {
       name: 'a stale read',
-      more: 'asking enough to be sure is called a quorum',
+      more: 'you get an old answer, because the copies that you asked aren’t up to date yet',
       ...dynamoSection('4.5'),
     },
     'ask the same': {
