@@ -36,7 +36,7 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
     const answer = report.cause;
     const says = each.price
       ? `${name} tells a customer that ${each.ware} costs €${each.price}${isOld(each) ? `. By now, it’s €${newest}` : ', which is right'}.`
-      : `${name} can’t check with the other clerk, so it won’t say what ${each.ware} costs. That’s no help, but it’s never wrong.`;
+      : `For all ${name} knows, the other clerk may have a newer price by now. So it won’t say what ${each.ware} costs.`;
     return { at: report.at, clerk: each.clerk, says, messages: [answer?.cause ?? [], answer ?? []].flat() };
   });
   const [does, doesOther] = [one, other].map(({ reported }) =>
@@ -91,11 +91,7 @@ function pricesDiagram(
       const rowOf = (does: string, ...items: HoldingsItem[]) =>
         row(`${nameOf(clerk.id)} ${does}`, ...items.map((item) => shownAt(momentOf(clerk), item)));
       if (!answering.includes(clerk))
-        return rowOf(
-          'refuses',
-          (isOutOfDate ? marked : missing)('no answer, but no wrong price'),
-          missing('no answer'),
-        );
+        return rowOf('refuses', missing('no answer, so no wrong one'), missing('no answer, so no wrong one'));
       const saysOfCake = cake < newest ? wrong(`€${cake}: out of date`) : marked(`€${cake}: right`);
       return rowOf('answers', saysOfCake, marked(`€${PRICE}: right`));
     });

@@ -73,7 +73,7 @@ function question({ rule }: Settings, size: number): Question {
   return {
     setup: isClock
       ? `${clock} Then one of you goes home.`
-      : `You look after ${coats} coats. Divide a coat’s number by ${size}: the remainder says which of you has it. Then one of you goes home, so you divide by ${size - 1}.`,
+      : `You look after ${coats} coats with random numbers. Divide a coat’s number by ${size}: the remainder says which of you has it. Then one of you goes home, so you divide by ${size - 1}.`,
     question: `How many of the ${coats} coats change hands?`,
     answers: [isClock ? right(ONLY_THE_LEAVERS) : ONLY_THE_LEAVERS, `About ${coats / 2}`, isClock ? most : right(most)],
   };

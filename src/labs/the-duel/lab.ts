@@ -34,7 +34,7 @@ export default {
   },
   question: ({ retry, loss, saboteurs }, size) => {
     const setup =
-      'Two of you want different colours. A colour is chosen once a majority accepts it. Before you propose, you must ask a majority what they have accepted. If you hear of a colour, you must propose that one.';
+      'Two of you want different colours. A colour is chosen once a majority accepts it. Before you propose, you must ask a majority what they have accepted. If you hear of a colour, you must propose that one. Once a node has answered you, it refuses earlier askers.';
     if (retry === 'at once') return { setup, question: 'Can two colours be chosen?', answers: ['Yes', right('No')] };
     const also = [
       'A refused proposer waits for a random time before it tries again.',

@@ -75,7 +75,7 @@ export default {
   badge: ({ view }) => (view ? 'green' : null),
   result: (groups, { leader }) => {
     const differ = groups.filter(isSplit).length;
-    const cost = `An order normally took ${Math.max(...groups.map(messagesBy))} messages`;
+    const cost = `Checking an order took ${Math.max(...groups.map(messagesBy))} messages`;
     if (differ > 0) return `${cost}, but lists differ in ${differ} of ${groups.length} groups.`;
     return `${cost}. In return, all honest lists are the same${leader !== 'is honest' ? ', although the leader cheated' : ''}.`;
   },

@@ -39,7 +39,7 @@ export const story: StoryBuilder<LabTypes> = (
   const end =
     laterMs > 0
       ? `The wait was longer than the clocks were apart, so ${other}’s write got a later time.`
-      : `The wait was too short: ${seconds(apartMs)} − ${seconds(gapMs)} = ${seconds(apartMs - gapMs)}. ${other}’s later write looked that much earlier.`;
+      : `The clocks were ${seconds(apartMs)} apart, which is more than the wait. So ${other}’s later write got an earlier time.`;
   const enoughMs = 2 * errorMs;
   const spanOf = (look: typeof plain, ms: Milliseconds) => withBar(look(seconds(ms)), Math.abs(ms), enoughMs);
   const diagram = holdings({
@@ -65,7 +65,7 @@ export const story: StoryBuilder<LabTypes> = (
       [
         before.id,
         before.at,
-        `${name} wrote, with a clock that was ${clockOf(before)}. ${other}, the next writer, had one that was ${clockOf(next)}.`,
+        `${name} wrote first. ${name}’s clock was ${seconds(apartMs)} ahead of that of ${other}, the next writer.`,
       ],
       [
         before.id,
