@@ -21,7 +21,11 @@
   const missed = $derived(missedAnswerOf(lesson));
   const rightAnswers = $derived(lesson.answers.filter(({ isRight }) => isRight).map(({ text }) => text));
   const whose = $derived(
-    told.source === 'simulator' ? 'Simulated: if you played again' : told.team === null ? null : `Team ${told.team + 1}`,
+    told.source === 'simulator'
+      ? 'Simulated: if you played again'
+      : told.team === null
+        ? null
+        : `Team ${told.team + 1}`,
   );
 
   const sentence = $derived.by(() => {
