@@ -209,7 +209,8 @@ test('without the server, the page says what can’t be done, and the open lab a
   await page.getByRole('button', { name: 'Two messages' }).click();
   for (const button of ['Next: Show the answers', 'Next: Play'])
     await page.getByRole('button', { name: button, exact: true }).click();
-  expect((await playToTheEnd(teacher, [student])).result).toMatch('With 2 messages');
+  expect((await playToTheEnd(teacher, [student])).result).toMatch('attacked together');
+  expect((await teacher.observe()).choices.lesson!.settings).toMatchObject({ messages: 2 });
   await phoneShows('result');
   await page.getByRole('button', { name: 'Close the lab' }).click();
   await page.getByText('you can’t open one until it’s back').waitFor();
