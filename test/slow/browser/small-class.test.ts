@@ -132,6 +132,7 @@ describe('two tabs, some classmates and a teacher', () => {
       expect(others).toEqual([0, 0, 0]);
     }
     await teacher.page.getByText(result!).waitFor();
+    await teacher.page.getByRole('button', { name: 'Details' }).click();
     const snacks = teacher.page.getByRole('region', { name: 'snacks' });
     await pane(snacks, 'Last write wins').getByText('Lost:').waitFor();
     await pane(snacks, 'Our CRDTs').locator('.parts').waitFor();
