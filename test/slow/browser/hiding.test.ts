@@ -158,6 +158,8 @@ describe('the teacher stays in charge of the projector', () => {
       return readFile(await (await download).path(), 'utf8');
     };
     await press(projector, 'Lab');
+    await press(projector, 'Details');
+    await projector.getByText('Boring lab').first().waitFor();
     expect(await saved()).toMatch(/Poohead[^]*Boring lab/);
 
     await teacher.callConsole('hide', [rudeId]);
