@@ -9,6 +9,7 @@
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import LazyComponent from '../../ui/LazyComponent.svelte';
   import Help from '../../views/page/Help.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
@@ -26,7 +27,8 @@
   import LessonBar from './presenting/LessonBar.svelte';
   import { SECOND_WINDOW } from './presenting/presenter.svelte.ts';
   import RoundStatus from './lab/RoundStatus.svelte';
-  import QrDialog from './room/QrDialog.svelte';
+  import HowToJoin from './room/HowToJoin.svelte';
+  import PlanSlide from './plan/PlanSlide.svelte';
   import LabCover from './lab/LabCover.svelte';
   import SaveLesson from './saved-lesson/SaveLesson.svelte';
   import SelectionPanel from './network/SelectionPanel.svelte';
@@ -165,11 +167,13 @@
     <EmptyRoom {snapshot} {actions} {pageState} />
   </Boundary>{/snippet}
 
-{#snippet question()}
+{#snippet slide()}
   {#if lesson}
     <Boundary what="the lab">
       <LabCover {lesson} {cover} {classSnapshot} open={(settings) => actions.lesson.open(lesson.name, settings)} />
     </Boundary>
+  {:else if plan}
+    <Boundary what="the plan"><PlanSlide {plan} {snapshot} {pageState} /></Boundary>
   {/if}
 {/snippet}
 
@@ -265,7 +269,7 @@
           {toolbar}
           hasDiagram={!isPresenting || lesson === null || cover.isHidden}
           view={pageState.view === null ? null : view}
-          cover={cover.isShown ? question : exercise ? exercising : !hasNodes ? arrival : watched ? watch : null}
+          cover={cover.isShown ? slide : exercise ? exercising : !hasNodes ? arrival : watched ? watch : null}
         />
       </Boundary>
       {#if (!watched && !exercise) || lesson || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
@@ -363,14 +367,9 @@
   </Boundary>
   {#if pageState.qrOpen}
     <Boundary what="the QR code">
-      <QrDialog
-        joinUrl={pageState.joinUrl}
-        joinUrls={snapshot.joinUrls}
-        code={snapshot.code}
-        joined={snapshot.nodes.length}
-        onchoose={(url) => (pageState.joinUrl = url)}
-        onclose={() => (pageState.qrOpen = false)}
-      />
+      <Dialog title="Join this room" fullScreen onclose={() => (pageState.qrOpen = false)}>
+        <HowToJoin {snapshot} {pageState} />
+      </Dialog>
     </Boundary>
   {/if}
   {#if pageState.helpOpen}

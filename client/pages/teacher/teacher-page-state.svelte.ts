@@ -27,7 +27,10 @@ export class TeacherPageState extends StageState {
   /** `view`, if it's one of the four demonstrations in `WATCHES`. Otherwise null. */
   readonly watched = $derived(WATCHES.find((name) => name === this.view) ?? null);
   panel = $state<'lab' | 'plan' | 'class'>('lab');
-  readonly cover = new Cover(() => this.#snapshot().lesson);
+  readonly cover = new Cover(
+    () => this.#snapshot().lesson,
+    () => planSlideOf(this.#snapshot()),
+  );
   qrOpen = $state(false);
   helpOpen = $state(false);
   readonly presenter = new Presenter();
@@ -37,14 +40,16 @@ export class TeacherPageState extends StageState {
   readonly isPresenting = $derived.by(() => {
     const { lesson, plan } = this.#snapshot();
     const isRunning = lesson !== null || (plan !== null && plan.plan.steps[plan.at] !== undefined);
-    return isRunning && this.#isWide.current && !this.presenter.keepsTools;
+    return (isRunning || this.cover.isShown) && this.#isWide.current && !this.presenter.keepsTools;
   });
   readonly areToolsAway = $derived.by(() => {
+    // A plan that is about to begin has its steps beside the stage without being asked.
+    const isPanelAskedFor = this.panel === 'plan' ? this.#snapshot().plan?.at !== -1 : this.panel !== 'lab';
     const isInUse =
       this.networkTools.tool !== 'select' ||
       this.networkTools.problem !== null ||
       this.selection.current.kind !== 'nothing' ||
-      this.panel !== 'lab' ||
+      isPanelAskedFor ||
       (this.view !== null && this.watched === null) ||
       this.cover.closerLook !== null;
     return this.isPresenting && !this.presenter.isReaching && !isInUse;
@@ -212,6 +217,13 @@ export class TeacherPageState extends StageState {
     this.cover.lookCloser(null);
     if (this.watched === null) this.view = null;
   }
+}
+
+/** A plan has a slide before its first step and after its last, unless the class is busy with something else. */
+function planSlideOf({ plan, nodes, network: { choices } }: TeacherSnapshot): string | null {
+  const isBusy = choices.watching !== null || Boolean(choices.exercise);
+  if (plan === null || plan.plan.steps[plan.at] !== undefined || nodes.length === 0 || isBusy) return null;
+  return `${plan.at} ${plan.plan.title}`;
 }
 
 /** In a text field, Ctrl+Z belongs to the field. */

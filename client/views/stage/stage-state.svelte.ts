@@ -35,19 +35,23 @@ export class StageState {
 /** Up to this many players, the class can follow their messages in the mesh. More get a card for each team. */
 const MAX_PLAYERS_IN_MESH = 12;
 
-/** A lab's question, teams or result, which covers the class until the teacher hides it. Each new phase shows it again. */
+/**
+ * A lab's question, teams or result, or a plan's first or last slide. It covers the class until the teacher hides it.
+ * Each new phase shows it again.
+ */
 export class Cover {
   #hiddenInPhase = $state<string | null>(null);
   #closerLook = $state<{ readonly step: string; readonly at: CloserLook } | null>(null);
   readonly #lesson: () => TeacherLessonView | null;
+  readonly #planSlide: () => string | null;
   readonly #phase = $derived.by(() => {
     const lesson = this.#lesson();
-    return lesson && `${lesson.round} ${lesson.phase}`;
+    return lesson ? `${lesson.round} ${lesson.phase}` : this.#planSlide();
   });
   readonly #step = $derived.by(() => `${this.#phase} ${this.#lesson()?.unfolding?.index}`);
   readonly content = $derived.by(() => {
     const lesson = this.#lesson();
-    if (lesson === null) return null;
+    if (lesson === null) return this.#phase === null ? null : 'plan';
     if (lesson.phase !== 'play') return lesson.phase === 'result' ? 'result' : 'question';
     return lesson.players.length > 1 && lesson.players.flat().length > MAX_PLAYERS_IN_MESH ? 'teams' : null;
   });
@@ -57,8 +61,10 @@ export class Cover {
   /** What replaces the result's current step, until it goes to another one. */
   readonly closerLook = $derived(this.#closerLook?.step === this.#step ? this.#closerLook.at : null);
 
-  constructor(lesson: () => TeacherLessonView | null) {
+  /** @param planSlide names the slide of a plan that is about to begin, or is over; null if there is none */
+  constructor(lesson: () => TeacherLessonView | null, planSlide: () => string | null = () => null) {
     this.#lesson = lesson;
+    this.#planSlide = planSlide;
   }
 
   show(isShown: boolean): void {

@@ -1,39 +1,40 @@
 <script lang="ts">
-  import Dialog from '../../../ui/Dialog.svelte';
   import { site } from '../../../route.ts';
   import JoinHere from '../../../views/join/JoinHere.svelte';
   import OtherAddresses from '../../../views/join/OtherAddresses.svelte';
   import QrCode from '../../../views/join/QrCode.svelte';
+  import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
+  import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
   /** For the projector: large enough to read and scan from the back row. */
   interface Props {
-    joinUrl: string;
-    joinUrls: readonly string[];
-    code: string;
-    joined: number;
-    onchoose: (joinUrl: string) => void;
-    onclose: () => void;
+    snapshot: TeacherSnapshot;
+    pageState: TeacherPageState;
+    /** What the class has come for. */
+    title?: string;
   }
-  const { joinUrl, joinUrls, code, joined, onchoose, onclose }: Props = $props();
+  const { snapshot, pageState, title }: Props = $props();
+  const { code, joinUrls } = $derived(snapshot);
+  const { joinUrl } = $derived(pageState);
+  const joined = $derived(snapshot.nodes.length);
 </script>
 
-<Dialog title="Join this room" fullScreen {onclose}>
-  <div class="show beside wrap">
+<div class="show beside wrap">
+  {#if site.isShared}<div class="qr"><QrCode text={joinUrl} label="QR code of {joinUrl}" /></div>{/if}
+  <div class="words">
+    {#if title}<h2>{title}</h2>{/if}
     {#if site.isShared}
-      <div class="qr"><QrCode text={joinUrl} label="QR code of {joinUrl}" /></div>
-      <div class="words">
-        <p class="dim">Scan this, or open</p>
-        <p class="mono address">{joinUrl.replace(/^https?:\/\//, '')}</p>
-        <p class="dim">The code is</p>
-        <p class="code">{code}</p>
-        <p role="status"><b>{joined}</b> {joined === 1 ? 'has' : 'have'} joined</p>
-        <div class="others"><OtherAddresses {joinUrls} {joinUrl} {onchoose} /></div>
-      </div>
+      <p class="dim">Scan this, or open</p>
+      <p class="mono address">{joinUrl.replace(/^https?:\/\//, '')}</p>
+      <p class="dim">The code is</p>
+      <p class="code">{code}</p>
+      <p role="status"><b>{joined}</b> {joined === 1 ? 'has' : 'have'} joined</p>
+      <div class="others"><OtherAddresses {joinUrls} {joinUrl} onchoose={(url) => (pageState.joinUrl = url)} /></div>
     {:else}
-      <div class="words"><JoinHere {code} /></div>
+      <JoinHere {code} />
     {/if}
   </div>
-</Dialog>
+</div>
 
 <style>
   .show {
@@ -52,6 +53,13 @@
   .words {
     font-size: clamp(1.1rem, 2 * var(--vw), 2rem);
     max-width: calc(40 * var(--vw));
+  }
+
+  h2 {
+    margin-bottom: 0.6em;
+    font-size: 1.5em;
+    line-height: 1.15;
+    color: var(--ink);
   }
 
   .address {

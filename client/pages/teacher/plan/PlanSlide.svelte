@@ -1,0 +1,51 @@
+<script lang="ts">
+  import { titleOf } from '#src/plans/plan.ts';
+  import type { PlanView } from '../../../session/teacher/plan/plan-view.ts';
+  import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
+  import Fitted from '../../../ui/Fitted.svelte';
+  import HowToJoin from '../room/HowToJoin.svelte';
+  import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
+
+  /** What the class sees while it arrives, and once the plan is over. */
+  interface Props {
+    plan: PlanView;
+    snapshot: TeacherSnapshot;
+    pageState: TeacherPageState;
+  }
+  const { plan, snapshot, pageState }: Props = $props();
+  const { title, steps } = $derived(plan.plan);
+  const topics = $derived(new Set(steps.filter((step) => !('question' in step) && !('settings' in step)).map(titleOf)));
+</script>
+
+{#if plan.at < 0}
+  <section class="slide arrival" aria-label="How to join"><HowToJoin {snapshot} {pageState} {title} /></section>
+{:else}
+  <section class="slide" aria-labelledby="plan-is-over">
+    <Fitted maxPx={30}>
+      <h2 id="plan-is-over">That was ‘{title}’.</h2>
+      <ul>
+        {#each topics as topic (topic)}<li>{topic}</li>{/each}
+      </ul>
+    </Fitted>
+  </section>
+{/if}
+
+<style>
+  .arrival {
+    display: flex;
+  }
+
+  h2 {
+    margin-bottom: 0.6em;
+    font-size: 1.5em;
+    line-height: 1.15;
+    color: var(--ink);
+    font-weight: 700;
+  }
+
+  li {
+    padding-block: 0.3em;
+    border-top: 1px solid var(--line);
+    line-height: 1.2;
+  }
+</style>
