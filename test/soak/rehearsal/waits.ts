@@ -1,4 +1,4 @@
-import { nextMove } from '#src/lab-kit/director.ts';
+import { hasFinished, nextMove } from '#src/lab-kit/director.ts';
 import type { AnyLab } from '#src/lab-kit/lab.ts';
 import { RoundState } from '#src/lab-kit/round.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
@@ -62,7 +62,7 @@ export function roundStateOf(lab: AnyLab, lesson: Lesson, events: readonly Trace
 }
 
 /**
- * Which of the `absent` hold up a round. A player who sleeps while the others are busy holds up nobody.
+ * Which of the `absent` hold up a round. A player who sleeps while the others are busy, or whose team has finished, holds up nobody.
  *
  * @param isQuiet nobody has reported anything since the last look
  */
@@ -74,7 +74,11 @@ export function awaitedInRound(
   isQuiet: boolean,
 ): readonly NodeId[] {
   const state = roundStateOf(lab, lesson, events);
-  const players = absent.filter((id) => lesson.groups.flat().includes(id) && !state.gone.includes(id));
+  const finished = state.areReady
+    ? state.groups().filter((group) => hasFinished(lab, lesson.settings, lesson.step, group))
+    : [];
+  const done = new Set([...state.gone, ...finished.flat().map(({ id }) => id)]);
+  const players = absent.filter((id) => lesson.groups.flat().includes(id) && !done.has(id));
   if (players.length === 0) return [];
 
   const choosers = state.open.map(({ id }) => id);

@@ -8,7 +8,7 @@ import {
   type Groups,
   type PlayerView,
 } from '#src/lab-kit/lab.ts';
-import { scriptOf } from '#src/lab-kit/director.ts';
+import { hasFinished, scriptOf } from '#src/lab-kit/director.ts';
 import { brokenProperties } from '#src/lab-kit/property.ts';
 import { measured } from '#src/lab-kit/measure.ts';
 import type { RoundState } from '#src/lab-kit/round.ts';
@@ -62,7 +62,12 @@ export function leadView({
   const isOver = lesson.phase === 'result';
   const isAsleep = (id: NodeId) => nodeOf(id)?.state === 'asleep';
   const namesOf = (ids: readonly NodeId[]) => ids.map((id) => nodeOf(id)?.name ?? formerNameOf?.(id) ?? 'Somebody');
-  const players = lesson.phase === 'play' ? groups.flat().map(({ id }) => id) : [];
+  // A team that has done its part waits for nobody, and its members may sleep.
+  const isFinished = (group: Group<AnyLabTypes>) =>
+    lesson.question !== null && lesson.step > 0 && hasFinished(lab, lesson.settings, lesson.step, group);
+  const players = (lesson.phase === 'play' ? groups.filter((group) => !isFinished(group)) : [])
+    .flat()
+    .map(({ id }) => id);
   const cast = new Set(lesson.groups.flat());
   const choosers = lesson.phase === 'play' ? notes.open.filter(({ id }) => !isAsleep(id)) : [];
   const open = lesson.phase === 'ask' ? people.filter(({ id }) => !given.has(id)) : [];
@@ -72,7 +77,8 @@ export function leadView({
   const played = { ...lesson, isCounted };
   // A run in the simulator has no question and no script.
   const script = lesson.question ? scriptOf(lab, lesson.settings) : [];
-  const isAwaited = (id: NodeId) => isAsleep(id) || choosers.some((chooser) => chooser.id === id);
+  const isAwaited = (id: NodeId) =>
+    (isAsleep(id) && players.includes(id)) || choosers.some((chooser) => chooser.id === id);
   const cardOf = (group: Group<AnyLabTypes>) => ({
     name: teamNameOf(lesson.groups, group[0].id, lab.groups !== undefined),
     live: lab.live?.(group, lesson.settings) ?? null,

@@ -39,3 +39,31 @@ test('a round that the teacher ends early confirms no answer, and isn’t in the
     result: expect.stringMatching(/^Ended early\. 6 of you wanted one ticket each/),
   });
 });
+
+test('a team waits for its sleeper, unless it has finished', () => {
+  const settings = startingSettings(shop) as Lesson['settings'];
+  const { groups: finished } = playRound(shop, settings, 1, { nodes: 7, notesLost: 0 });
+  const begun = finished.map((group) => group.map((player) => ({ ...player, reported: {} })));
+  const ids = finished[0]!.map(({ id }) => id);
+  const nodes = ids.map(
+    (id, nth) => ({ id, name: `S${nth}`, isClassmate: false, state: nth ? 'joined' : 'asleep' }) as const,
+  );
+  const question = { title: '', before: '', ask: '', answers: [] };
+  const lesson: Lesson = {
+    ...NO_LESSON,
+    lab: shop.name,
+    phase: 'play',
+    step: 1,
+    size: 7,
+    groups: [ids],
+    settings,
+    question,
+  };
+  const awaitedBy = (groups: unknown) => {
+    const notes = { groups: () => groups, answers: () => new Map(), areReady: true, open: [] } as unknown as RoundState;
+    const { sleepers, cards } = leadView({ lab: shop, lesson, notes, nodes, rounds: [] });
+    return [sleepers, cards[0]!.waitingFor];
+  };
+  expect(awaitedBy(begun)).toEqual([['S0'], ['S0']]);
+  expect(awaitedBy(finished)).toEqual([[], []]);
+});
