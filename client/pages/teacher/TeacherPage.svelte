@@ -412,6 +412,11 @@
     opacity: 0;
   }
 
+  /* These leave their room to what the class looks at. */
+  .tools-away :global(.tool.gives-way) {
+    position: absolute;
+  }
+
   .tools-away .staged {
     position: relative;
     grid-template-columns: minmax(0, 1fr);

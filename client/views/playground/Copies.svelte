@@ -103,7 +103,7 @@
     </fieldset>
   {/if}
 
-  <div class="beside wrap">
+  <div class="beside wrap tool gives-way">
     {#if !playground.isMerged}
       <Button look="main" disabled={!hasEdits} onclick={() => (playground.isMerged = true)}>Merge</Button>
     {:else if next && onnext}

@@ -131,7 +131,7 @@
         <b>{taught.plan.title}</b>
         <span class="dim"
           >{taught.at < 0
-            ? 'Press Next, → or your clicker. If you are alone, simulated students join.'
+            ? '· Press Next, → or your clicker. If you are alone, simulated students join.'
             : 'is over.'}</span
         >
       {/if}

@@ -59,7 +59,7 @@
 </script>
 
 <div class="stack">
-  <div class="beside wrap">
+  <div class="beside wrap tool gives-way">
     <Choice label="What to compare" options={VIEWS} chosen={view} onchoose={(value) => (view = value)} />
     {#if view !== 'costs' && (isFolded || !folds)}
       <Button look="plain" onclick={() => (folds = !folds)}>{folds ? 'Show everything' : 'Show the differences'}</Button
