@@ -1,6 +1,6 @@
-import { getPublicKey, hashes, sign, verify } from '@noble/ed25519';
+import { hashes, Point, utils, verify } from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
-import { utf8ToBytes } from '@noble/hashes/utils.js';
+import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { makeNodeId, type NodeId } from '../vocabulary.ts';
 
 hashes.sha512 = sha512;
@@ -17,10 +17,30 @@ export interface Ed25519 {
 }
 
 /**
- * Ed25519 in plain JavaScript, because browsers have no `crypto.subtle` on plain http. Signing takes a millisecond, and
- * checking takes two.
+ * Ed25519 in plain JavaScript, because browsers have no `crypto.subtle` on plain http. Its `verify` decides which
+ * signatures are valid at every node: it follows ZIP 215, which leaves no odd case open. A page may put something faster
+ * in front of it (`client/platform/wasm/fast-signatures.ts`).
  */
-export const portableEd25519: Ed25519 = { getPublicKey, sign, verify };
+export const portableEd25519: Ed25519 = { getPublicKey: (secretKey) => expanded(secretKey).pointBytes, sign, verify };
+
+const expandedKeys = new WeakMap<Uint8Array, ReturnType<typeof utils.getExtendedPublicKey>>();
+
+function expanded(secretKey: Uint8Array) {
+  const key = expandedKeys.get(secretKey) ?? utils.getExtendedPublicKey(secretKey);
+  expandedKeys.set(secretKey, key);
+  return key;
+}
+
+/** RFC 8032, section 5.1.6. The library's own `sign` derives the public key each time, which doubles its cost. */
+function sign(message: Uint8Array, secretKey: Uint8Array): Uint8Array {
+  const { prefix, scalar, pointBytes } = expanded(secretKey);
+  const order = Point.CURVE().n;
+  const hashOf = (...parts: Uint8Array[]) => BigInt(`0x${bytesToHex(sha512(concatBytes(...parts)).reverse())}`) % order;
+  const nonce = hashOf(prefix, message);
+  const commitment = Point.BASE.multiply(nonce).toBytes();
+  const response = (nonce + hashOf(commitment, pointBytes, message) * scalar) % order;
+  return concatBytes(commitment, hexToBytes(response.toString(16).padStart(64, '0')).reverse());
+}
 
 export class KeyPair {
   readonly publicKey: Uint8Array;
