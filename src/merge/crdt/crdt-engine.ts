@@ -158,7 +158,7 @@ export class CrdtEngine extends MergeEngine {
       case 'erase':
       case 'drop':
         if (!first || !last) return false;
-        for (const element of sequence.between(first, last)) relocate(element, seen);
+        sequence.remove(first, last, seen);
         return true;
       case 'move':
         if (!first || !place) return false;

@@ -85,7 +85,8 @@ export class Sequence {
       }
       for (const element of elements) {
         if (!element.isVisible) continue;
-        if (from <= position && position < to) found.push(element);
+        if (position >= to) return found;
+        if (position >= from) found.push(element);
         position += 1;
       }
     }
@@ -100,16 +101,23 @@ export class Sequence {
     return this.insertedBy(edit)[index];
   }
 
-  /** Includes hidden ones. */
-  between(first: Element, last: Element): readonly Element[] {
-    if (first === last) return [first];
-    const blocks = this.blocks.slice(this.blocks.indexOf(first.block), this.blocks.indexOf(last.block) + 1);
-    return blocks.flatMap((block) =>
-      block.elements.slice(
-        block === first.block ? indexOf(first) : 0,
-        block === last.block ? indexOf(last) + 1 : Infinity,
-      ),
-    );
+  /** Removes the elements from one to another, as far as whoever has seen these edits knew them. */
+  remove(first: Element, last: Element, seen: Seen): void {
+    const [from, to] = [this.blocks.indexOf(first.block), this.blocks.indexOf(last.block)];
+    // Letters come in runs of one edit, so most needn't be looked up.
+    let known = { edit: '', isSeen: false };
+    for (const block of this.blocks.slice(from, to + 1)) {
+      const end = block === last.block ? indexOf(last) + 1 : block.elements.length;
+      for (let index = block === first.block ? indexOf(first) : 0; index < end; index++) {
+        const element = block.elements[index]!;
+        if (element.item !== null) relocate(element, seen);
+        else if (element.isVisible) {
+          const { edit } = element.id;
+          if (edit !== known.edit) known = { edit, isSeen: knowsId(seen, edit) };
+          if (known.isSeen) setVisible(element, false);
+        }
+      }
+    }
   }
 
   /** The place for inserting at a visible position. Past the end means the end. */
