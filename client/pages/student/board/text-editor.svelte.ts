@@ -11,6 +11,9 @@ const MAX_WAIT_MS: Milliseconds = 1_500;
 /** How long a word that nobody types on may keep others' words out of the input. Few people pause so long in a word. */
 const MAX_IDLE_COMPOSITION_MS: Milliseconds = 2_500;
 
+/** By then, even a slow phone has drawn the frame that follows an edit. */
+const DRAWN_WITHIN_MS: Milliseconds = 250;
+
 /** What the editor needs of a textarea. */
 export interface TextInput {
   readonly value: string;
@@ -65,8 +68,8 @@ export class TextEditor {
     this.canUndo = true;
     this.#cancelIdleTimer();
     clearTimeout(this.#pauseTimer);
-    this.#pauseTimer = setTimeout(() => this.#sendAndShow(), PAUSE_MS);
-    this.#deadlineTimer ??= setTimeout(() => this.#sendAndShow(), MAX_WAIT_MS);
+    this.#pauseTimer = setTimeout(() => this.#sendAndShowSoon(), PAUSE_MS);
+    this.#deadlineTimer ??= setTimeout(() => this.#sendAndShowSoon(), MAX_WAIT_MS);
   }
 
   compositionStarted(): void {
@@ -106,13 +109,16 @@ export class TextEditor {
     this.#draft.receive();
     revertDraft();
     this.canUndo = this.#draft.canUndo;
-    this.#sendAndShow();
+    this.#send();
+    this.#show();
     this.#input.revealCaret();
   }
 
-  #sendAndShow(): void {
+  /** An edit makes the page draw, and so call `receive`. Writing a long text takes too long to do it twice. */
+  #sendAndShowSoon(): void {
     this.#send();
-    this.#show();
+    clearTimeout(this.#showTimer);
+    this.#showTimer = setTimeout(() => this.#show(), DRAWN_WITHIN_MS);
   }
 
   #send(): void {
@@ -123,6 +129,7 @@ export class TextEditor {
   }
 
   #show(): void {
+    clearTimeout(this.#showTimer);
     const { text } = this.#draft;
     if (this.#isComposing) {
       if (text !== this.#value && this.#input.hasTouchKeyboard)

@@ -1,4 +1,3 @@
-import { simpleDiffString } from 'lib0/diff';
 import type { TextSelection } from './draft.ts';
 import type { TextInput } from './text-editor.svelte.ts';
 
@@ -67,13 +66,13 @@ export class TextareaInput implements TextInput {
   /** How many pixels lower the caret is in the new text. Layout is slow, so only changed paragraphs are measured. */
   #caretShift(text: string, caret: number): number {
     const { value, selectionEnd } = this.#area;
-    const { index, remove, insert } = simpleDiffString(value.slice(0, selectionEnd), text.slice(0, caret));
-    if (remove === 0 && insert === '') return 0;
-    const start = value.slice(0, index).lastIndexOf('\n') + 1;
-    const lineBreak = value.slice(0, selectionEnd).indexOf('\n', index + remove);
-    const unchanged = lineBreak === -1 ? 0 : selectionEnd - lineBreak;
-    const topIn = (whole: string, end: number) => this.#lineAt(whole.slice(start), end - unchanged - start).top;
-    return topIn(text, caret) - topIn(value, selectionEnd);
+    if (value.slice(0, selectionEnd) === text.slice(0, caret)) return 0;
+    const [before, after] = [partedAt(value, selectionEnd), partedAt(text, caret)];
+    const topIn = ({ above, ownParagraph, position }: PartedText, other: PartedText) => {
+      const changed = without(above, other.above).join('');
+      return this.#lineAt(changed + ownParagraph, changed.length + position).top;
+    };
+    return topIn(after, before) - topIn(before, after);
   }
 
   /** Where the line with this position is, in pixels. A textarea can't say that, so a copy of it is measured. */
@@ -91,4 +90,32 @@ export class TextareaInput implements TextInput {
     copy.remove();
     return { top, bottom };
   }
+}
+
+interface PartedText {
+  /** The paragraphs above the caret's, each with its line break. */
+  readonly above: readonly string[];
+  /** The text from the caret's paragraph on, and the caret's position in that. */
+  readonly ownParagraph: string;
+  readonly position: number;
+}
+
+function partedAt(text: string, caret: number): PartedText {
+  const start = text.slice(0, caret).lastIndexOf('\n') + 1;
+  return {
+    above: text.slice(0, start).match(/[^\n]*\n/g) ?? [],
+    ownParagraph: text.slice(start),
+    position: caret - start,
+  };
+}
+
+/** Leaves out each paragraph as often as `others` has it. */
+function without(paragraphs: readonly string[], others: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  for (const paragraph of others) counts.set(paragraph, (counts.get(paragraph) ?? 0) + 1);
+  return paragraphs.filter((paragraph) => {
+    const count = counts.get(paragraph) ?? 0;
+    counts.set(paragraph, count - 1);
+    return count <= 0;
+  });
 }
