@@ -140,7 +140,7 @@ export class Gossip implements Protocol<GossipMessage> {
   }
 
   neighbourUp(id: NodeId): void {
-    this.tree.neighbourUp();
+    this.tree.links.neighbourUp();
     this.antiEntropy.neighbourUp(id);
   }
 
@@ -160,7 +160,7 @@ export class Gossip implements Protocol<GossipMessage> {
 
   /** The neighbours that get an origin's broadcasts from this node. */
   eagerPeers(origin: NodeId): readonly NodeId[] {
-    return this.tree.eagerPeers(origin);
+    return this.tree.links.eagerPeers(origin);
   }
 
   inspect() {

@@ -1,11 +1,10 @@
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { ArrivalPath } from './causal.ts';
+import { EagerLinks } from './eager-links.ts';
 import {
   MAX_HOPS,
-  MAX_NAMED_RECIPIENTS,
   MAX_RUNS,
-  MAX_SOURCES,
   type GossipMessage,
   type Kind,
   type BroadcastRef,
@@ -15,12 +14,9 @@ import {
 import { idOf, runsOfAll, type Broadcast, type BroadcastStore } from './store.ts';
 
 /**
- * Plumtree, with one tree for each origin. Its links are eager: broadcasts go on over them at once. Where a copy comes
- * over a second link, one of the two leaves the tree (PRUNE). Links outside of the tree are lazy: they carry hints
- * (HAVE), and a node that misses what a hint names takes that link into the tree (GRAFT).
- *
- * Whenever it has changed, a push also names the neighbours that it goes to, so a full mesh has its trees with the
- * first broadcast. TREE-1 to TREE-11 are in README.md.
+ * Plumtree. Broadcasts go on over the eager links of their origin's tree (`eager-links.ts`). The other links are lazy:
+ * they carry hints (HAVE), and a node that misses what a hint names takes that link into the tree (GRAFT). TREE-1 to
+ * TREE-11 are in README.md.
  */
 
 /** Hints are batched for this long. An eager copy has usually arrived by then. */
@@ -41,30 +37,6 @@ export const NEXT_GRAFT_AFTER_MS: Milliseconds = 1_000;
 /** How many hinted broadcasts a node can wait for at once. */
 const MAX_WANTED = 1_024;
 
-/**
- * How many links are grafted to replace a lost parent. One isn't enough, because that neighbour may get the origin's
- * broadcasts from this node.
- */
-const GRAFTS_FOR_A_LOSS = 2;
-
-/**
- * The least time between two PRUNEs for the same link and origin. Copies that were in flight still arrive after the
- * first.
- */
-const PRUNE_AGAIN_AFTER_MS: Milliseconds = 1_000;
-
-/** One origin's spanning tree, as one node sees it. Links are eager unless they are known to be lazy. */
-interface Tree {
-  /** The neighbour that sent the origin's latest broadcast, if one is known. */
-  parent: NodeId | null;
-  /** Neighbours that get the origin's broadcasts from elsewhere. */
-  readonly lazy: Set<NodeId>;
-  /** Neighbours that were asked not to push them to this node, and when. */
-  readonly pruned: Map<NodeId, Milliseconds>;
-  /** Whether the neighbours know which other nodes this one pushes to. */
-  areRecipientsAnnounced: boolean;
-}
-
 /** A broadcast that a hint has named, and that hasn't arrived. */
 interface Wanted extends BroadcastRef {
   dueAt: Milliseconds;
@@ -83,9 +55,7 @@ interface TreeContext {
 
 export class Plumtree {
   private readonly context: TreeContext;
-  private readonly trees = new Map<NodeId, Tree>();
-  /** By neighbour: the origins for which it gets a PRUNE once the current message has been handled. */
-  private readonly pruning = new Map<NodeId, NodeId[]>();
+  readonly links: EagerLinks;
   private unhinted: Broadcast[] = [];
   private hintTurn = 0;
   private cancelHint: Cancel | null = null;
@@ -94,129 +64,45 @@ export class Plumtree {
 
   constructor(context: TreeContext) {
     this.context = context;
+    this.links = new EagerLinks(context.host);
   }
 
   /** Handles a new broadcast. `from` sent it (null if it's this node's own), and pushed it to `recipients` as well. */
   receiveNew(broadcast: Broadcast, how: ArrivalPath, from: NodeId | null, recipients: readonly NodeId[]): void {
-    const { host, push } = this.context;
     this.wanted.delete(idOf(broadcast));
     // A repaired broadcast isn't pushed on. The neighbours get it by anti-entropy too, so a push would mostly be a
     // duplicate.
     if (how === 'repair') return;
-    const tree = this.treeOf(broadcast.origin);
-    if (from !== null) tree.parent = from;
-    for (const id of recipients) if (host.neighbours().includes(id)) makeLazy(tree, id);
-    const eager = this.eagerPeers(broadcast.origin).filter((id) => id !== from);
-    const announcesRecipients =
-      !tree.areRecipientsAnnounced && eager.length > 1 && eager.length <= MAX_NAMED_RECIPIENTS;
-    push(broadcast, eager, announcesRecipients ? eager : []);
-    tree.areRecipientsAnnounced = true;
-    if (tree.lazy.size > 0) this.hintSoon(broadcast);
+    const { to, announced } = this.links.route(broadcast.origin, from, recipients);
+    this.context.push(broadcast, to, announced);
+    if (this.links.lazyPeers(broadcast.origin).size > 0) this.hintSoon(broadcast);
   }
 
-  /**
-   * An eager copy of a known broadcast: of the two links that brought it, one stays in the tree.
-   *
-   * @param kept the first copy, if it is still kept
-   */
+  /** An eager copy of a known broadcast. @param kept the first copy, if it is still kept */
   receiveDuplicate(kept: Broadcast | undefined, copy: SentBroadcast, from: NodeId): void {
-    const { host } = this.context;
-    const tree = this.treeOf(copy.origin);
-    if (copy.origin === host.self) return this.prune(tree, copy.origin, from);
-    if (kept === undefined) return;
-    const first = kept.via !== null && host.neighbours().includes(kept.via) ? kept.via : null;
-    const hops = Math.min(copy.hops + 1, MAX_HOPS);
-    if (first === from) return;
-    if (first !== null) {
-      const surplus = surplusLink(
-        { id: first, hops: kept.hops, isPruned: tree.pruned.has(first) },
-        { id: from, hops, isPruned: tree.pruned.has(from) },
-      );
-      if (surplus !== null) this.prune(tree, copy.origin, surplus);
-      if (surplus === from) return;
-      // That neighbour sent the broadcast to this node first, so it doesn't need it from here.
-      makeLazy(tree, first);
-    }
-    kept.via = from;
-    kept.hops = hops;
-    tree.parent = from;
+    this.links.receiveDuplicate(copy.origin, kept, from, Math.min(copy.hops + 1, MAX_HOPS));
   }
 
   flushPrunes(): void {
     const { host } = this.context;
-    for (const [id, origins] of this.pruning) {
+    for (const [id, origins] of this.links.takePrunes()) {
       host.send(id, { type: 'prune', origins });
       host.record('prune', { peer: id, origins: origins.length });
     }
-    this.pruning.clear();
   }
 
   receive(from: NodeId, message: Kind<'have' | 'graft' | 'prune'>): void {
-    if (message.type === 'have') return this.receiveHint(from, message.runs);
-    for (const origin of message.origins) {
-      const tree = this.treeOf(origin);
-      if (message.type === 'graft') {
-        if (tree.lazy.delete(from)) tree.areRecipientsAnnounced = false;
-      }
-      // An origin keeps all of its links eager: nobody has its broadcasts earlier.
-      else if (origin !== this.context.host.self) makeLazy(tree, from);
-    }
+    if (message.type === 'have') this.receiveHint(from, message.runs);
+    else this.links.receive(from, message.type, message.origins);
   }
 
-  neighbourUp(): void {
-    for (const tree of this.trees.values()) tree.areRecipientsAnnounced = false;
-  }
-
-  /** In each tree where this neighbour was the parent, grafts other neighbours to replace it. */
   neighbourDown(id: NodeId): void {
-    const { host } = this.context;
-    const orphaned = new Map<NodeId, NodeId[]>();
-    for (const [origin, tree] of this.trees) {
-      const isOrphaned = tree.parent === id;
-      if (isOrphaned) tree.parent = null;
-      tree.lazy.delete(id);
-      tree.pruned.delete(id);
-      tree.areRecipientsAnnounced = false;
-      // An origin sends to all of its neighbours anyway.
-      if (!isOrphaned || host.neighbours().includes(origin)) continue;
-      const others = [...new Set([...tree.lazy, ...tree.pruned.keys()])];
-      for (let asked = 0; asked < GRAFTS_FOR_A_LOSS && others.length > 0; asked++) {
-        const [other] = others.splice(Math.floor(host.random() * others.length), 1);
-        orphaned.set(other!, [...(orphaned.get(other!) ?? []), origin]);
-      }
-    }
-    for (const [other, origins] of orphaned) this.graft(other, origins, []);
-  }
-
-  eagerPeers(origin: NodeId): readonly NodeId[] {
-    const { lazy } = this.treeOf(origin);
-    return this.context.host.neighbours().filter((id) => !lazy.has(id));
-  }
-
-  /** An origin that was forgotten starts again with eager links. */
-  private treeOf(origin: NodeId): Tree {
-    let tree = this.trees.get(origin);
-    if (tree !== undefined) return tree;
-    if (this.trees.size === MAX_SOURCES) this.trees.delete(this.trees.keys().next().value!);
-    tree = { parent: null, lazy: new Set(), pruned: new Map(), areRecipientsAnnounced: false };
-    this.trees.set(origin, tree);
-    return tree;
-  }
-
-  /**
-   * Queues a PRUNE, which asks this neighbour to stop pushing the origin's broadcasts here. The other direction is
-   * unaffected.
-   */
-  private prune(tree: Tree, origin: NodeId, id: NodeId): void {
-    const now = this.context.host.monotonic();
-    if (now - (tree.pruned.get(id) ?? -Infinity) < PRUNE_AGAIN_AFTER_MS) return;
-    tree.pruned.set(id, now);
-    this.pruning.set(id, [...(this.pruning.get(id) ?? []), origin]);
+    for (const [other, origins] of this.links.neighbourDown(id)) this.graft(other, origins, []);
   }
 
   private graft(id: NodeId, origins: NodeId[], runs: SourceRun[]): void {
     const { host } = this.context;
-    for (const origin of origins) this.treeOf(origin).pruned.delete(id);
+    this.links.noteGraft(id, origins);
     host.send(id, { type: 'graft', origins, runs });
     host.record('graft', { peer: id, origins: origins.length, runs: runs.length });
   }
@@ -239,7 +125,7 @@ export class Plumtree {
     const neighbours = host.neighbours();
     for (let tried = 0; tried < neighbours.length; tried++) {
       const id = neighbours[this.hintTurn++ % neighbours.length]!;
-      const runs = runsOfAll(unhinted.filter(({ origin, via }) => via !== id && this.treeOf(origin).lazy.has(id)));
+      const runs = runsOfAll(unhinted.filter(({ origin, via }) => via !== id && this.links.lazyPeers(origin).has(id)));
       if (runs.length === 0) continue;
       host.send(id, { type: 'have', runs: runs.slice(0, MAX_RUNS) });
       if (isBackedUp()) return;
@@ -291,27 +177,4 @@ export class Plumtree {
       this.graft(id, origins, runsOfAll(wanted).slice(0, MAX_RUNS));
     }
   }
-}
-
-interface IncomingLink {
-  readonly id: NodeId;
-  readonly hops: number;
-  /** The link was pruned already, while the copy was on its way. */
-  readonly isPruned: boolean;
-}
-
-/**
- * Which of two links is pruned. Never one in favour of a link that is pruned already: without an eager link, a node
- * would depend on hints. The shorter path stays, or the earlier of two equal ones.
- */
-export function surplusLink(first: IncomingLink, second: IncomingLink): NodeId | null {
-  if (first.isPruned && second.isPruned) return null;
-  if (first.isPruned || second.isPruned) return first.isPruned ? first.id : second.id;
-  return second.hops < first.hops ? first.id : second.id;
-}
-
-function makeLazy(tree: Tree, id: NodeId): void {
-  if (tree.lazy.has(id)) return;
-  tree.lazy.add(id);
-  tree.areRecipientsAnnounced = false;
 }
