@@ -18,13 +18,13 @@ const CLIENT = join(import.meta.dirname, 'client');
 /** First the node, then what is drawn once its links are open. */
 const NODE = 'client/pages/student/main.ts';
 const PAGE = 'client/pages/student/page.ts';
-/** For other software that uses the mesh. The shared board needs some of it, too. */
+/** For other software that uses the mesh. It brings Yjs along. */
 const APPS = 'client/apps/apps.ts';
 /** Needed most when something is wrong. */
 const HELP = 'client/views/page/Help.svelte';
 const CONSOLE_HELP = 'client/session/student/console/console-help.ts';
 /** A tab can run the shared board without showing it. */
-const BOARD = 'client/session/student/board/board-parts.ts';
+const BOARD = 'client/session/student/board/tab-board.ts';
 const BOARD_VIEW = 'client/pages/student/board/OwnBoard.svelte';
 const CLASS_BOARD = 'client/views/board/ClassBoard.svelte';
 const TELEMETRY = 'client/session/student/reporting/telemetry.ts';
@@ -36,12 +36,14 @@ const ELECTED = 'client/pages/student/node/election-parts.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
 const LESSON = 'client/session/student/tab-lesson.ts';
 const OWN_LESSON = 'client/pages/student/lab/OwnLesson.svelte';
+const OWN_WATCH = 'client/pages/student/watch/OwnWatch.svelte';
+const ANY_LAB = '/lab.ts';
 const OWN_PLAYER = 'client/sandbox/own-player.ts';
 const SANDBOX = 'client/sandbox/sandbox.ts';
 /** Names every file of every lab, for pages that show code. */
 const SOURCES = 'client/sandbox/sources.ts';
 
-/** Only for those who plan, lead or learn alone. Every phone loads `sight` for its first lab, so these stay out of it. */
+/** Only for those who plan, lead or learn alone. A phone loads `sight` for a puzzle or for ‘What if?’, so these stay out of it. */
 const FOR_FEW = new RegExp(
   [
     'node_modules/yaml',
@@ -144,13 +146,16 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   if (isNeededBy(NODE, id, modules)) return 'node';
   if (isNeededBy(PAGE, id, modules)) return 'views';
   if (isNeededBy(TELEMETRY, id, modules)) return 'events';
-  // Before the board, because both need Yjs.
-  if (isNeededBy(APPS, id, modules)) return 'documents';
+  // Every phone fetches these ahead, so they have nothing else in them.
+  if ([LESSON, OWN_LESSON].some((root) => isNeededBy(root, id, modules))) return 'lesson';
   if (isNeededBy(BOARD, id, modules)) return 'board';
+  if (!/src[\\/]labs[\\/]/.test(id) && isNeededBy(ANY_LAB, id, modules)) return 'lab-kit';
+  if (isNeededBy(APPS, id, modules)) return 'documents';
+  if (FOLLOWS.modules.some((root) => isNeededBy(root, id, modules))) return null;
   if ([OWN_PLAYER, SANDBOX].some((root) => isNeededBy(root, id, modules))) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';
   if (FOR_FEW.test(id.replaceAll('\\', '/'))) return null;
-  return [BOARD_VIEW, CLASS_BOARD, HELP, OWN_LINKS].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
+  return [BOARD_VIEW, CLASS_BOARD, OWN_WATCH].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
 }
 
 /** Directly or indirectly. */

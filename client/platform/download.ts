@@ -18,6 +18,14 @@ export function download(address: string): Promise<void> {
   return downloads.get(href)!;
 }
 
+/** How long the access point takes for what one phone fetches ahead, at 10 Mbit/s. */
+const TURN_MS: Milliseconds = 250;
+
+/** When to fetch what isn't needed yet. A class that did so at one moment would hold up its own links and taps. */
+export function ownTurnInMs(classSize: number): Milliseconds {
+  return Math.random() * (classSize - 1) * TURN_MS;
+}
+
 /**
  * The build calls this for each `import()`.
  *

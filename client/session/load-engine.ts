@@ -10,11 +10,21 @@ const PAGE_TIMERS: Pick<Timers, 'after'> = {
   },
 };
 
-/** Downloads an engine for a page that replays edits. */
+/** Why `loadEngine` has failed, in a few words. */
+export function reasonOf(error: unknown): string {
+  // A TypeError is how a browser says that it didn't get a script.
+  return error instanceof TypeError ? 'the server does not answer' : (error as Error).message;
+}
+
+/** Downloads the library of an engine. */
 export async function loadEngine(
-  name: WebAssemblyEngine,
+  name: WebAssemblyEngine | 'yjs',
   onProgress: (fetched: DownloadProgress) => void = () => {},
 ): Promise<EngineFactory> {
+  if (name === 'yjs') {
+    const { YjsEngine } = await import('#src/merge/yjs/yjs-engine.ts');
+    return (world) => new YjsEngine(world);
+  }
   if (name === 'automerge') {
     const [{ loadAutomerge }, { AutomergeEngine }] = await Promise.all([
       import('../platform/wasm/load-automerge.ts'),

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { type Snippet, tick } from 'svelte';
   import Button from './Button.svelte';
 
   interface Props {
@@ -11,8 +11,19 @@
     look?: 'normal' | 'plain';
     disabled?: boolean;
     onconfirm: () => void;
+    /** What can be chosen before confirming. */
+    children?: Snippet;
   }
-  const { label, name = label, question, confirm, look = 'normal', disabled = false, onconfirm }: Props = $props();
+  const {
+    label,
+    name = label,
+    question,
+    confirm,
+    look = 'normal',
+    disabled = false,
+    onconfirm,
+    children,
+  }: Props = $props();
 
   let asking = $state(false);
   let group = $state<HTMLElement>();
@@ -39,6 +50,7 @@
 <div class="confirm wrap" class:beside={asking} bind:this={group} role="group" aria-label={name}>
   {#if asking}
     <p class="small">{question}</p>
+    {@render children?.()}
     <Button look="danger" onclick={onConfirmed} onkeydown={onKeydown}>{confirm}</Button>
     <span class="keep"
       ><Button look="plain" onclick={() => void setAsking(false)} onkeydown={onKeydown}>Keep</Button></span

@@ -59,8 +59,13 @@ export class HybridClock {
   }
 
   private wallTime(): Milliseconds {
-    return Math.min(Math.floor(this.wallClock()), MAX_PHYSICAL);
+    return hybridTimeOf(this.wallClock()).physical;
   }
+}
+
+/** What a hybrid clock reads at this time of day, if it knows of no later one. */
+export function hybridTimeOf(wall: Milliseconds): HybridTime {
+  return { physical: Math.max(0, Math.min(Math.floor(wall), MAX_PHYSICAL)), logical: 0 };
 }
 
 /** Negative if `a` is earlier. Equal times come from different nodes: compare their ids. */

@@ -1,6 +1,6 @@
 import type { GenericSchema, InferOutput, ObjectEntries, ObjectSchema } from 'valibot';
 import type { MergeVerdict } from '../merge/comparison/comparison.ts';
-import type { EngineName } from '../merge/engine.ts';
+import type { BoardEngineName, EngineName } from '../merge/engine.ts';
 import type { LinkRule } from '../network/link-rule.ts';
 import type { Diagram } from '../room/lesson/diagram.ts';
 import type { Cancel } from '../runtime/host.ts';
@@ -467,6 +467,11 @@ export interface Lab<T extends LabTypes> {
   readonly title: string;
   readonly protocol: LabProtocol<T>;
   readonly uses?: UsedServices<T>;
+  /**
+   * For a lab that uses the board: the engines that its protocol reads, beside last write wins and our CRDTs. Every phone
+   * has to download and run them. Without this, it's all that a board can run.
+   */
+  readonly moreEngines?: readonly BoardEngineName[];
   /** For a lab that uses the board. Without it, phones show the whole board, and the result compares all its fields. */
   readonly focus?: (settings: T['settings']) => BoardFocus;
   readonly settings: { readonly [K in keyof T['settings']]: Setting<T['settings'][K]> };

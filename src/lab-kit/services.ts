@@ -1,3 +1,4 @@
+import { type BoardEngineName, ENGINES } from '../merge/engine.ts';
 import type { Board } from '../services/board/board.ts';
 import type { TreeClient } from '../services/store/client.ts';
 import type { NodeId } from '../vocabulary.ts';
@@ -25,6 +26,14 @@ export interface WithTree {
 
 export interface WithBoard {
   readonly board: Board;
+}
+
+/** The engines that a lab's board runs beside last write wins and our CRDTs. Null if the lab has no board. */
+export function boardEnginesOf(lab: {
+  readonly uses?: { readonly board?: true };
+  readonly moreEngines?: readonly BoardEngineName[];
+}): readonly BoardEngineName[] | null {
+  return lab.uses?.board ? (lab.moreEngines ?? ENGINES) : null;
 }
 
 export interface WithSimulator<Model, Ending> {

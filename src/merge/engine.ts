@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { HybridTime } from '../clocks/hybrid.ts';
 import { FORMER_BOARD_NAMES, withPresentNames } from '../former-names.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import { decodeBody, encodedBytes } from '../wire/frame.ts';
@@ -22,8 +23,9 @@ import {
  * (`test/compliance/merge-engine.ts`). README.md has MERGE-1 to MERGE-10.
  */
 
-/** Every node's board has these. */
+/** A node's board can run these. Usually it runs two: last write wins, and one CRDT. */
 export const ENGINES = ['lww', 'lww-hybrid', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
+export type BoardEngineName = (typeof ENGINES)[number];
 
 /** The additional engines only run in a page that compares them (`replay.ts`), so they cost a class nothing. */
 export const ALL_ENGINES = [...ENGINES, 'lww-paragraph', 'yjs-read-write', 'loro'] as const;
@@ -117,6 +119,8 @@ export interface BoardField extends Content {
 export interface EngineWorld {
   readonly self: Replica;
   readonly wallClock: () => Milliseconds;
+  /** In a replay: what the author's hybrid clock read at the edit that is being made, if that's known. */
+  readonly hybridTime?: () => HybridTime | undefined;
 }
 
 export abstract class MergeEngine {

@@ -5,19 +5,21 @@ import type { Effect } from './effect.ts';
 import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
 import { GuardedEngine } from './guarded-engine.ts';
 import type { Edit } from './edit.ts';
-import { effectOf, LedgerKeeper } from './comparison/ledger.ts';
+import { type EditRecord, effectOf, LedgerKeeper } from './comparison/ledger.ts';
 import { LastWriteWins } from './lww.ts';
 import { Siblings } from './siblings.ts';
 
 export type EngineFactory = (world: EngineWorld) => MergeEngine;
 
-/** Our own engines. They're small, so every node has them. */
-export const OUR_ENGINES: readonly EngineFactory[] = [
-  (world) => new LastWriteWins('lww', world),
-  (world) => new LastWriteWins('lww-hybrid', world),
-  () => new Siblings(),
-  () => new CrdtEngine(),
-];
+/** Our own engines that a board can run. They're small, so every node has their code. */
+export const OUR_ENGINES_BY_NAME = {
+  lww: (world) => new LastWriteWins('lww', world),
+  'lww-hybrid': (world) => new LastWriteWins('lww-hybrid', world),
+  siblings: () => new Siblings(),
+  crdt: () => new CrdtEngine(),
+} satisfies { readonly [Name in EngineName]?: EngineFactory };
+
+export const OUR_ENGINES: readonly EngineFactory[] = Object.values(OUR_ENGINES_BY_NAME);
 
 /** An engine with its costs and its ledger. */
 export class BoardEngine {
@@ -72,6 +74,17 @@ export class BoardEngine {
     if (!this.timed(() => this.engine.receive(edit, bytes))) return false;
     this.receivedBytes += this.wireBytesOf(edit, bytes);
     return true;
+  }
+
+  /** Takes in edits that a log already has, for this engine and its ledger. */
+  receiveAll(records: readonly EditRecord[]): void {
+    this.inTransaction(() => {
+      for (const record of records) {
+        this.keeper.add(record);
+        for (const { engine, bytes } of record.effects)
+          if (engine === this.name && bytes !== null) this.receive(record.edit, bytes);
+      }
+    });
   }
 
   /** What the engine does at the end of the transaction counts as part of its operations. */

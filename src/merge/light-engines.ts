@@ -1,9 +1,6 @@
-import { CrdtEngine } from './crdt/crdt-engine.ts';
 import type { EngineName } from './engine.ts';
-import type { EngineFactory } from './engines.ts';
-import { LastWriteWins } from './lww.ts';
+import { type EngineFactory, OUR_ENGINES_BY_NAME } from './engines.ts';
 import { LastWriteWinsByParagraph } from './paragraphs.ts';
-import { Siblings } from './siblings.ts';
 import { YjsEngine } from './yjs/yjs-engine.ts';
 
 /** The engines that have to be downloaded and started first. */
@@ -11,11 +8,8 @@ export type WebAssemblyEngine = 'automerge' | 'loro';
 
 /** All other engines, for a page that compares them. */
 export const LIGHT_ENGINES: { readonly [Name in Exclude<EngineName, WebAssemblyEngine>]: EngineFactory } = {
-  lww: (world) => new LastWriteWins('lww', world),
-  'lww-hybrid': (world) => new LastWriteWins('lww-hybrid', world),
+  ...OUR_ENGINES_BY_NAME,
   'lww-paragraph': (world) => new LastWriteWinsByParagraph(world),
-  siblings: () => new Siblings(),
-  crdt: () => new CrdtEngine(),
   yjs: (world) => new YjsEngine(world),
   'yjs-read-write': (world) => new YjsEngine(world, 'read and write'),
 };

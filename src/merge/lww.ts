@@ -11,8 +11,8 @@ import { WholeValues, type Version } from './whole-values.ts';
 export class LastWriteWins extends WholeValues {
   readonly name: 'lww' | 'lww-hybrid';
 
-  constructor(name: 'lww' | 'lww-hybrid', { wallClock }: EngineWorld) {
-    super(name === 'lww' ? null : new HybridClock(wallClock));
+  constructor(name: 'lww' | 'lww-hybrid', world: EngineWorld) {
+    super(name === 'lww' ? null : hybridClockOf(world));
     this.name = name;
   }
 
@@ -40,6 +40,11 @@ export class LastWriteWins extends WholeValues {
     const older = new Set(ofItem.slice(0, Math.max(0, tombstone)));
     return sorted.filter((version) => !older.has(version));
   }
+}
+
+function hybridClockOf({ wallClock, hybridTime }: EngineWorld): Pick<HybridClock, 'tick' | 'receive'> {
+  const clock = new HybridClock(wallClock);
+  return { tick: () => hybridTime?.() ?? clock.tick(), receive: (sentAt) => clock.receive(sentAt) };
 }
 
 function itemOf(action: BoardAction): string | null {

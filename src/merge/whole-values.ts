@@ -50,12 +50,12 @@ const read = readerOf(
  * WHOLE-4.
  */
 export abstract class WholeValues extends MergeEngine {
-  private readonly clock: HybridClock | null;
+  private readonly clock: Pick<HybridClock, 'tick' | 'receive'> | null;
   private readonly versions = new Versions();
   /** The current versions of each field, as `keep` has chosen them. */
   protected readonly kept = new Map<string, readonly Version[]>();
 
-  constructor(clock: HybridClock | null) {
+  constructor(clock: Pick<HybridClock, 'tick' | 'receive'> | null) {
     super();
     this.clock = clock;
   }

@@ -148,11 +148,15 @@ function resultOf(before: RoomState, change: NetworkChange): NetworkSettings {
  * The choices after an undo. Some keep their current values: nodes follow the newest election they know, neither
  * the lesson nor the board goes back, and hidden words stay hidden.
  */
-const restoredChoices = ({ election, lesson, boardEdition, boardScene, hidden }: RoomChoices, before: RoomChoices) => ({
+const restoredChoices = (
+  { election, lesson, boardEdition, boardCrdt, boardScene, hidden }: RoomChoices,
+  before: RoomChoices,
+) => ({
   ...before,
   election,
   lesson,
   boardEdition,
+  boardCrdt,
   boardScene,
   hidden,
 });

@@ -65,6 +65,10 @@ export const WATCH_TITLES: { readonly [Name in Watch]: string } = {
   board: 'Board',
 };
 
+/** The CRDTs that a class can write in. */
+export const BOARD_CRDTS = ['crdt', 'yjs', 'automerge'] as const;
+export type BoardCrdt = (typeof BOARD_CRDTS)[number];
+
 /** A change keeps the choices that it leaves out. */
 const choices = {
   /** Up to this many nodes, every node is linked to every other. */
@@ -119,6 +123,8 @@ const choices = {
   studentsMayUnplug: v.optional(v.boolean('studentsMayUnplug must be true or false'), false),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
   boardEdition: v.optional(whole('boardEdition', 0, MAX_EDITION), 0),
+  /** The CRDT that phones run beside last write wins. Another one begins a new board. */
+  boardCrdt: v.optional(v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`), 'crdt'),
   /** The students' words that no page draws. */
   hidden: v.optional(hiddenSchema, NOTHING_HIDDEN),
   /** Null before the first. The server checks it (`board-scene-schema.ts`). */
@@ -161,6 +167,7 @@ export const DEFAULT_CHOICES: RoomChoices = {
   exercise: null,
   studentsMayUnplug: false,
   boardEdition: 0,
+  boardCrdt: 'crdt',
   boardScene: null,
   hidden: NOTHING_HIDDEN,
   fanout: 2,
@@ -186,10 +193,13 @@ export const slowdownOf = (nodes: number): number =>
 
 export function withChoices(before: RoomChoices, changes: SomeChoices): RoomChoices {
   const defined = Object.entries(changes).filter(([, choice]) => choice !== undefined);
+  // The edits on the present board have no operations for another CRDT.
+  const isNewCrdt = (changes.boardCrdt ?? before.boardCrdt) !== before.boardCrdt;
+  const firstEdition = Math.min(before.boardEdition + Number(isNewCrdt), MAX_EDITION);
   return {
     ...before,
     ...Object.fromEntries(defined),
-    boardEdition: Math.max(before.boardEdition, changes.boardEdition ?? 0),
+    boardEdition: Math.max(firstEdition, changes.boardEdition ?? 0),
     notesEdition: Math.max(before.notesEdition, changes.notesEdition ?? 0),
   };
 }

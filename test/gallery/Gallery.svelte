@@ -10,7 +10,7 @@
   import { REPLAYS } from './replay-fixtures.ts';
   import ReplayStage from './ReplayStage.svelte';
   import BoardView from '#client/pages/student/board/BoardView.svelte';
-  import { boardActions, BOARDS } from './board-fixtures.ts';
+  import { boardActions, boardEngines, BOARDS } from './board-fixtures.ts';
   import OwnLesson from '#client/pages/student/lab/OwnLesson.svelte';
   import { LESSONS, OWN_LESSONS } from './lesson-fixtures.ts';
   import { LOBBIES } from './lobby-fixtures.ts';
@@ -54,7 +54,7 @@
   {@const view = BOARDS.get(state)!()}
   {#snippet board()}
     <h2>Board</h2>
-    <BoardView {view} actions={boardActions} />
+    <BoardView {view} actions={boardActions} engines={boardEngines} />
   {/snippet}
   {@const lesson = OWN_LESSONS.get('play')!}
   <StudentPage snapshot={{ ...joined, lesson }} actions={studentActions} lab={board} />

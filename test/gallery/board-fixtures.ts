@@ -1,12 +1,14 @@
 import { openBoardOf } from '#client/pages/student/board/open-board.ts';
 import type { BoardActions, OpenBoard } from '#client/pages/student/board/picture.ts';
-import { Replays } from '#client/views/board/comparison/replays.ts';
+import type { EngineLoader } from '#client/views/board/comparison/engines.svelte.ts';
+import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { boardOf, type Board } from '#src/services/board/board.ts';
 import { OUR_ENGINES } from '#src/merge/engines.ts';
 import type { BoardAction, EditId } from '#src/merge/edit.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
+import { COMPARISONS_IN_THREAD } from '../support/merge/comparisons-in-thread.ts';
 import type { LessonTrace } from '../support/traces/lesson-trace.ts';
 import { ANIMALS, LONG_NAME } from './names.ts';
 
@@ -80,8 +82,8 @@ class BoardClass {
       self,
       names,
       formerNameOf: () => undefined,
-      replays: new Replays(() => {}),
-      missingEngine: lacks,
+      comparisons: COMPARISONS_IN_THREAD,
+      missingEngines: lacks === null ? [] : [lacks],
     });
   }
 }
@@ -173,6 +175,13 @@ export const BOARDS = new Map<string, () => OpenBoard>([
   ['long', () => long().picture()],
   ['flood', () => flood().picture()],
 ]);
+
+/** The gallery's boards compare without the libraries in WebAssembly. */
+export const boardEngines: EngineLoader = {
+  isReady: (name) => name in LIGHT_ENGINES,
+  whyMissing: (name) => (name in LIGHT_ENGINES ? { share: 1 } : { failed: 'the server does not answer' }),
+  loadInBackground() {},
+};
 
 const TEXT = 'it rained at half time ';
 

@@ -1,5 +1,5 @@
 import './arriving.css';
-import { download } from '../../platform/download.ts';
+import { download, ownTurnInMs } from '../../platform/download.ts';
 import { isOneNode, PhoneStorage } from '../../platform/identity/phone-storage.ts';
 import { site } from '../../route.ts';
 import { arrive, linkedTo, settled } from '../../session/student/arrival.ts';
@@ -63,7 +63,7 @@ if (route.page === 'student') {
   });
   await showPage(studentNode);
   await settled(studentNode);
-  await fetchAhead('follows');
+  setTimeout(() => void fetchAhead('follows'), ownTurnInMs(studentNode.peers().length + 1));
 } else {
   (await import('./page.ts')).showNotFound();
 }

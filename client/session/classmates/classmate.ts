@@ -129,7 +129,8 @@ export class Classmate implements Person {
   }
 
   text(): string {
-    return this.node.board?.engine('crdt')?.engine.value().text.get(this.textKey()) ?? '';
+    const { board, tabBoard } = this.node;
+    return board?.engine(tabBoard!.crdt)?.engine.value().text.get(this.textKey()) ?? '';
   }
 
   answer(text: string): void {

@@ -4,6 +4,7 @@ import { deleteOldDisks, noteDiskInUse } from '../../platform/storage/tab-disk.t
 import { TabTimers } from '../../platform/time/timers.ts';
 import { DataChannels } from '../../platform/webrtc/data-channels.ts';
 import { type Caller, callerOf, handleCalls } from '../../platform/worker/calls.ts';
+import { startModuleWorker } from '../../platform/worker/module-worker.ts';
 import { serveConnection } from '../../platform/worker/remote-connection.ts';
 import { serveServerLink } from '../../platform/worker/remote-server.ts';
 import { site } from '../../route.ts';
@@ -22,7 +23,7 @@ export async function startWorker(
   owner: NodeId,
   changed: PageCalls['changed'],
 ): Promise<ClassmateWorker> {
-  const worker = new Worker(scriptOfWorker(), { type: 'module', name: 'classmates' });
+  const worker = startModuleWorker(workerUrl, 'classmates');
   const timers = new TabTimers();
   handleCalls<PageCalls>(worker, {
     changed,
@@ -49,12 +50,6 @@ export async function startWorker(
   noteDiskInUse(room, owner);
   timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
   return { call, stop: () => worker.terminate() };
-}
-
-/** In another site's frame, the demo may have no origin. Then it can't start a worker from a file, but may import one. */
-function scriptOfWorker(): string {
-  if (origin !== 'null') return workerUrl;
-  return `data:text/javascript,import ${JSON.stringify(encodeURI(new URL(workerUrl, location.href).href))}`;
 }
 
 /** Calls wait in the port until the sandbox's code has loaded. */

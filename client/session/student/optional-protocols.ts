@@ -1,34 +1,28 @@
 import type { RoomChoices } from '#src/room/choices.ts';
 import type { NodeProtocols } from '#src/services/node-protocols.ts';
 import type { addConsensus } from '#src/services/consensus.ts';
-import type { Board } from '#src/services/board/board.ts';
 import type { Epidemic, epidemic } from '#src/services/epidemic/epidemic.ts';
 import type { Node } from '#src/runtime/node.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
-import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
 import type { ReconfigurableRaft } from '#src/services/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
-import type { BoardParts } from './board/board-parts.ts';
+import type { BoardTab, TabBoard } from './board/tab-board.ts';
+import { FETCH_AGAIN_MS } from './fetch-again.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { LessonTab, TabLesson } from './tab-lesson.ts';
 
-interface Tab extends LessonTab {
+interface Tab extends LessonTab, Pick<BoardTab, 'choices' | 'lesson'> {
   readonly lifecycle: Pick<NodeLifecycle<NodeProtocols>, 'node' | 'protocols'>;
-  readonly choices: RoomChoices;
 }
 
 /** Protocols that a tab's node only loads when they're needed. */
 export class OptionalProtocols {
-  readonly board: LazyProtocol<BoardParts>;
+  readonly board: LazyProtocol<TabBoard>;
   readonly elections: LazyProtocol<typeof addConsensus>;
   readonly epidemic: LazyProtocol<typeof epidemic>;
   readonly lesson: LazyProtocol<TabLesson>;
-  /** The progress of downloading the board's largest engine. Null unless that is under way. */
-  boardFetch: DownloadProgress | null = null;
   #tab: Tab;
   /** The student's Raft that this incarnation runs on. */
   #raft: { readonly node: Node; readonly code: string | null; end: () => void } | null = null;
-  #board: { readonly node: Node; readonly board: Board; readonly onWatched: () => void } | null = null;
   #epidemic: { readonly node: Node; readonly protocol: Epidemic } | null = null;
 
   constructor(tab: Tab) {
@@ -36,22 +30,12 @@ export class OptionalProtocols {
     const changed = () => tab.changed();
     this.board = new LazyProtocol(
       tab,
-      () => this.#fetchBoard(),
-      (parts, node, protocols) => {
-        const { timeSync } = protocols;
-        const board = node.extend(() => {
-          const added = node.add(parts.definition);
-          added.turnTo(tab.choices.boardEdition);
-          return added;
-        });
-        const { timers, mesh } = tab.roomConnection;
-        const ownName = () => mesh.nameOf(mesh.self);
-        this.#board = {
-          node,
-          board,
-          onWatched: parts.startBackgroundTasks(board, { node, timeSync, self: mesh.self, ownName, timers }),
-        };
+      async () => {
+        // A board signs its edits.
+        await tab.roomConnection.whenAdmitted;
+        return new (await import('./board/tab-board.ts')).TabBoard(tab);
       },
+      (board, node, protocols) => board.addTo(node, protocols),
     );
     this.elections = new LazyProtocol(
       tab,
@@ -92,10 +76,6 @@ export class OptionalProtocols {
     );
   }
 
-  get currentBoard(): Board | null {
-    return this.#board?.node === this.#tab.node ? (this.#board?.board ?? null) : null;
-  }
-
   get currentEpidemic(): Epidemic | null {
     return this.#epidemic?.node === this.#tab.node ? (this.#epidemic?.protocol ?? null) : null;
   }
@@ -112,14 +92,9 @@ export class OptionalProtocols {
     if (protocol === 'election') this.elections.loadInBackground();
   }
 
-  /** A teacher's page has begun to watch this node, perhaps after a reload. */
-  watchedByTeacher(): void {
-    this.#board?.onWatched();
-  }
-
   /** Loads the protocols that the room's choices need, and applies the choices to those that are running. */
   loadChosen(choices: RoomChoices): void {
-    const { election, lesson, raft, watching, boardEdition } = choices;
+    const { election, lesson, raft, watching } = choices;
     if (watching === 'gossip') this.epidemic.loadInBackground();
     const epidemic = this.currentEpidemic;
     if (epidemic) this.#tab.node?.dispatch(() => epidemic.use(choices));
@@ -129,10 +104,11 @@ export class OptionalProtocols {
       this.#tab.changed('now');
     }
     // The board comes before the lesson, whose round may need the new edition.
-    const board = this.currentBoard;
-    if (board && board.edition < boardEdition) this.#tab.node?.dispatch(() => board.turnTo(boardEdition));
+    this.board.parts?.follow();
     if (lesson?.lab) this.lesson.loadInBackground();
     this.lesson.parts?.take(lesson);
+    // A lab that has been closed takes its engines along.
+    this.board.parts?.follow();
     if (election !== null || raft !== null) this.elections.loadInBackground();
     const { node, protocols } = this.#tab.lifecycle;
     if (node && protocols?.consensus) this.#useRaft(raft, protocols.consensus.elections, node);
@@ -166,25 +142,7 @@ export class OptionalProtocols {
       node.dispatch(() => elections.play(raft));
     });
   }
-
-  async #fetchBoard(): Promise<BoardParts> {
-    const { roomConnection } = this.#tab;
-    // A board signs its edits.
-    await roomConnection.whenAdmitted;
-    try {
-      const { fetchEngines } = await import('./board/board-parts.ts');
-      return await fetchEngines(roomConnection.timers, (progress) => {
-        this.boardFetch = progress;
-        this.#tab.changed();
-      });
-    } finally {
-      this.boardFetch = null;
-    }
-  }
 }
-
-/** How often to retry a download: rarely enough not to flood the server, and soon enough once it's back. */
-export const FETCH_AGAIN_MS: Milliseconds = 10_000;
 
 /** A protocol whose code (`parts`) is loaded on first use. Later incarnations start with it. */
 class LazyProtocol<Parts> {

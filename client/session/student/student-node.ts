@@ -16,11 +16,11 @@ import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { NodeState, WatchRequest } from '#src/wire/link-messages.ts';
 import { MAX_PAUSE_MS } from '#src/wire/signaling-limits.ts';
 import { clockMemoryOf } from '../../platform/storage/clock-memory.ts';
-import type { DownloadProgress } from '../../platform/wasm/fetch-bytes.ts';
 import { randomHex } from '../../platform/random.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { byName } from '../by-name.ts';
 import type { Device } from '../device.ts';
+import type { TabBoard } from './board/tab-board.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { OptionalProtocols } from './optional-protocols.ts';
 import { viewPeer, type PeerView } from './snapshot/peer-view.ts';
@@ -233,22 +233,19 @@ export class StudentNode {
     return this.#optional.lesson.parts;
   }
 
-  /** Null until this tab has loaded the board. */
+  /** Null until this tab has loaded the board's code. */
+  get tabBoard(): TabBoard | null {
+    return this.#optional.board.parts;
+  }
+
+  /** Null until the board has its engines, too. */
   get board(): Board | null {
-    return this.#optional.currentBoard;
-  }
-
-  get boardFetch(): DownloadProgress | null {
-    return this.#optional.boardFetch;
-  }
-
-  get missingBoardEngine(): string | null {
-    return this.#optional.board.parts?.missingEngine ?? null;
+    return this.tabBoard?.current ?? null;
   }
 
   /** Rejects if the server doesn't reply, or if the node is down. */
   async openBoard(): Promise<Board> {
-    await this.#optional.board.fetch();
+    await (await this.#optional.board.fetch()).open();
     this.#requireRunning();
     return this.board!;
   }
@@ -256,9 +253,8 @@ export class StudentNode {
   /** Returns a promise if the board has to load first. */
   callBoard(name: string, args: unknown[]): unknown {
     const { node } = this.#requireRunning();
-    const { parts } = this.#optional.board;
-    if (!parts) return this.openBoard().then(() => this.callBoard(name, args));
-    const calls = parts.consoleOf(this.board!, this.nameOf) as unknown as BoardCalls;
+    if (!this.board) return this.openBoard().then(() => this.callBoard(name, args));
+    const calls = this.tabBoard!.consoleOf(this.board) as unknown as BoardCalls;
     return node.step(() => calls[name]!(...args));
   }
 
@@ -396,8 +392,7 @@ export class StudentNode {
   edit(actions: readonly unknown[]): string | Promise<string | null> {
     const { node } = this;
     if (!node) return NOT_A_NODE_YET;
-    const { parts } = this.#optional.board;
-    if (parts) return parts.editAll(node, this.board!, actions);
+    if (this.board) return this.tabBoard!.editAll(node, this.board, actions);
     this.#optional.board.loadInBackground();
     return 'This tab is still fetching its board.';
   }
@@ -421,7 +416,7 @@ export class StudentNode {
   }
 
   async #subscribeObserver(observer: NodeId, watch: WatchRequest): Promise<void> {
-    if (watch.after !== null && this.roomConnection.mesh.member(observer)?.teaches) this.#optional.watchedByTeacher();
+    if (watch.after !== null && this.roomConnection.mesh.member(observer)?.teaches) this.tabBoard?.watchedByTeacher();
     this.#telemetry ??= import('./reporting/telemetry.ts').then(({ telemetryOf }) =>
       telemetryOf(this.roomConnection, this.recorder),
     );

@@ -7,7 +7,8 @@ import type { KvOutcome } from '#src/services/store/commands.ts';
 import { type Lesson, OWN_QUESTION } from '#src/room/lesson/lesson.ts';
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Node } from '#src/runtime/node.ts';
-import type { NodeServices } from '#src/lab-kit/services.ts';
+import type { BoardEngineName } from '#src/merge/engine.ts';
+import { boardEnginesOf, type NodeServices } from '#src/lab-kit/services.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
@@ -59,6 +60,11 @@ export class TabLesson {
 
   constructor(tab: LessonTab) {
     this.#tab = tab;
+  }
+
+  /** The engines that the open lab's board runs beside the usual two. Null unless a lab on the board has loaded. */
+  get boardEngines(): readonly BoardEngineName[] | null {
+    return this.#lab && this.#lab.name === this.#lesson?.lab ? boardEnginesOf(this.#lab) : null;
   }
 
   /** Called before a new incarnation runs, and again once it does, because `dispatch` has no effect before that. */

@@ -3,9 +3,8 @@
   import { isSceneKey } from '#src/board-scene/edits.ts';
   import { compare, type Comparer } from '#src/merge/comparison/comparison.ts';
   import type { EngineName } from '#src/merge/engine.ts';
-  import type { EngineFactory } from '#src/merge/engines.ts';
   import { fieldOf, idOf, knows, type Edit } from '#src/merge/edit.ts';
-  import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
+  import type { BoardCrdt } from '#src/room/choices.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import { boardsOf } from '../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
@@ -27,6 +26,8 @@
     classSnapshot: ClassSnapshot;
     /** From the room's state. Null for the edition that most nodes have, as in a recording. */
     edition: number | null;
+    /** The CRDT that phones write in. A recording is shown in ours. */
+    crdt?: BoardCrdt;
     /** What to say while the board is empty. */
     hint?: string;
     /** True below a lab's result. Then only the comparison is shown, without a headline or the sides' boards. */
@@ -38,6 +39,13 @@
   const boards = boardsOf(untrack(() => traceIndex));
   const hidden = getHidden();
   const engines = new PageEngines();
+  const chosenCrdt = $derived(props.crdt ?? 'crdt');
+  /** Ours stands in until the chosen library is there. */
+  const crdtName = $derived(engines.isReady(chosenCrdt) ? chosenCrdt : 'crdt');
+  $effect(() => {
+    const names = [chosenCrdt];
+    untrack(() => engines.loadInBackground(names));
+  });
   let replayedSlices = $state(0);
   const replays = new Replays(() => (replayedSlices += 1));
   onDestroy(() => replays.stop());
@@ -99,9 +107,9 @@
     ),
   );
 
-  function replayed(wanted: ReadonlyMap<EngineName, EngineFactory>) {
+  function replayed(wanted: readonly EngineName[]) {
     void replayedSlices;
-    return replays.catchUp(new Map([['crdt', LIGHT_ENGINES.crdt], ...wanted]), edits, (edit) => edit);
+    return replays.catchUp(engines.factoriesOf(['crdt', ...wanted]), edits, (edit) => edit);
   }
 
   const split = $derived.by((): { readonly wasShared?: (edit: Edit) => boolean } => {
@@ -114,24 +122,24 @@
   });
 
   const sides = $derived.by(() => {
-    const crdt = replayed(new Map())?.get('crdt');
-    if (!crdt) return null;
+    const all = replayed([crdtName]);
+    if (!all) return null;
     return phase.sides.slice(0, MAX_SIDES).map(({ nodes, seen }, nth) => {
-      const merged = crdt.read(seen, `side ${nth}`);
+      const [merged, order] = [crdtName, 'crdt' as const].map((name) => all.get(name)!.read(seen, `side ${nth}`));
       return {
         nodes: phase.isApart ? nodes : [],
-        board: compare([merged], merged.engine, { ...split, only: phase.only }),
+        board: compare([merged!], order!.engine, { ...split, only: phase.only }),
       };
     });
   });
   const isEmpty = $derived(sides?.every(({ board }) => board.fields.length + board.failures.length === 0) === true);
 
   /** The engines with all edits that the class has. Null while they're being replayed. */
-  function merge(wanted: ReadonlyMap<EngineName, EngineFactory>) {
+  function merge(wanted: readonly EngineName[]) {
     const all = replayed(wanted);
     if (all === null) return null;
     const order = all.get('crdt')!.read(phase.seen).engine;
-    const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read(phase.seen));
+    const merged = wanted.map((name) => all.get(name)!.read(phase.seen));
     return replays.areLedgersReady(merged) ? { merged, order } : null;
   }
 
@@ -145,8 +153,7 @@
   });
 
   const losses: Losses = $derived.by(() => {
-    const found =
-      phase.met.length > 0 && merge(new Map((['lww', 'crdt'] as const).map((name) => [name, LIGHT_ENGINES[name]])));
+    const found = phase.met.length > 0 && merge(['lww', crdtName]);
     if (!found) return null;
     const [lww, crdt] = found.merged.map(({ engine, keeper }) => {
       const { entries } = keeper.ledger(engine.fields());
@@ -228,7 +235,13 @@
       {/await}
     </div>
   {/if}
-  {#if comparer && showsComparison}<Comparison {comparer} {engines} {authorOf} moreRows={crdtRows} />{/if}
+  {#if comparer && showsComparison}<Comparison
+      {comparer}
+      {engines}
+      {authorOf}
+      crdt={chosenCrdt}
+      moreRows={crdtRows}
+    />{/if}
   {#if missingEdits > 0}
     <p class="alarm">
       This page lacks {missingEdits} of the edits, so phones may show something else. Their authors left before it began to

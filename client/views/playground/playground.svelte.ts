@@ -47,7 +47,8 @@ export class Playground {
 
   readonly comparer: Comparer = $derived.by(() => {
     const { scene } = this;
-    return (engines, options) => playScene(scene, [...engines.values()], (_, compared) => compared(options));
+    return (names, options) =>
+      playScene(scene, [...this.engines.factoriesOf(names).values()], (_, compared) => compared(options));
   });
 
   /** What `predictedEngine` shows in the first field. Null until it's loaded, and if it throws. */

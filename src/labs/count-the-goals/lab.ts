@@ -33,6 +33,7 @@ export default {
   title: 'Count the goals',
   protocol: goals,
   uses: { board: true },
+  moreEngines: ['yjs'],
   focus: (settings) =>
     comeTwice(settings)
       ? { rows: [COUNTER_ROW], openingEdits: 1, isBelowDiagram: true }

@@ -20,6 +20,7 @@ export default {
   title: 'Mend the typo',
   protocol: mending,
   uses: { board: true },
+  moreEngines: ['automerge'],
   focus: (settings) => ({
     rows: isTypo(settings)
       ? [

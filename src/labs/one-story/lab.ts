@@ -15,6 +15,7 @@ export default {
   title: 'One story',
   protocol: typing,
   uses: { board: true },
+  moreEngines: [],
   focus: () => ({
     rows: [
       { engine: 'lww', name: UNIT_NAMES.text, explains: { lost: '', kept: '' } },

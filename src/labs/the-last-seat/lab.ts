@@ -19,6 +19,7 @@ export default {
   title: 'The last seat',
   protocol: booking,
   uses: { board: true, tree: true },
+  moreEngines: [],
   focus: () => ({
     rows: [
       {

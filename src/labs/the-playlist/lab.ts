@@ -23,6 +23,7 @@ export default {
   title: 'The playlist',
   protocol: moves,
   uses: { board: true },
+  moreEngines: ['yjs'],
   focus: (settings) =>
     isSong(settings)
       ? {

@@ -35,6 +35,7 @@ export default {
   title: 'The shared board',
   protocol: sharing,
   uses: { board: true },
+  moreEngines: ['siblings', 'yjs', 'automerge'],
   settings: {
     apart: oneOf('Who is cut off', ['two sides', 'everybody'], 'two sides'),
   },

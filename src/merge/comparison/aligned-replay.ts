@@ -1,3 +1,4 @@
+import type { HybridTime } from '../../clocks/hybrid.ts';
 import { CrdtEngine } from '../crdt/crdt-engine.ts';
 import type { Atom, EngineName } from '../engine.ts';
 import type { EngineFactory } from '../engines.ts';
@@ -16,16 +17,16 @@ export class AlignedReplay extends Replay {
   private readonly guide = new Replay(() => new CrdtEngine());
 
   /** Returns the edit as the engine got it. */
-  override add(edit: Edit): Edit {
+  override add(edit: Edit, hybrid?: HybridTime): Edit {
     const { action } = edit;
     if (action.do !== 'type' && action.do !== 'erase') {
-      super.add(edit);
+      super.add(edit, hybrid);
       return edit;
     }
     const lettersIn = (replay: Replay) => replay.boardOf(edit).read(fieldOf(action), 'text').atoms;
     const moved = { ...edit, action: aligned(action, lettersIn(this.guide), lettersIn(this)) };
     this.guide.add(edit);
-    super.add(moved);
+    super.add(moved, hybrid);
     return moved;
   }
 }

@@ -1,6 +1,5 @@
 import type { NodeId } from '../../vocabulary.ts';
 import { atomKey, compareAtoms, type Atom, type Content, type EngineName, type MergeEngine } from '../engine.ts';
-import type { EngineFactory } from '../engines.ts';
 import { areConcurrent, fieldId, fieldOf, type Edit, type EditId, type FieldKind, type Replica } from '../edit.ts';
 import { areDuplicates, type Mark, type Marks } from './ledger.ts';
 import type { Merged } from './replay.ts';
@@ -102,7 +101,7 @@ export interface CompareOptions {
 }
 
 /** Compares these engines on some edits. Null while one of them is still replaying the edits. */
-export type Comparer = (engines: ReadonlyMap<EngineName, EngineFactory>, options: CompareOptions) => Comparison | null;
+export type Comparer = (engines: readonly EngineName[], options: CompareOptions) => Comparison | null;
 
 /** Up to this many letters or items are always shown whole. */
 export const UNFOLDED = { text: 160, list: 12, set: 12 };

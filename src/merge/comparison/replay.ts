@@ -1,3 +1,4 @@
+import type { HybridTime } from '../../clocks/hybrid.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
 import type { MergeEngine } from '../engine.ts';
 import { BoardEngine, type EngineFactory } from '../engines.ts';
@@ -17,7 +18,7 @@ export interface Merged {
 }
 
 /** The replica that only reads. It never writes, so its id never breaks a tie. */
-const READER = { node: 'zzzzzzzzzz', incarnation: 1 } as Replica;
+export const READER = { node: 'zzzzzzzzzz', incarnation: 1 } as Replica;
 
 interface ReplayedReplica {
   readonly replica: BoardEngine;
@@ -37,19 +38,28 @@ export class Replay {
   private readonly records: EditRecord[] = [];
   private readonly authors = new Map<ReplicaKey, ReplayedReplica>();
   private readonly readers = new Map<string, ReplayedReplica>();
+  private readonly now: () => Milliseconds;
   private wall: Milliseconds = 0;
+  private hybrid: HybridTime | undefined;
 
-  constructor(make: EngineFactory) {
+  /** @param now a clock that never jumps, for measuring what the engine costs */
+  constructor(make: EngineFactory, now: () => Milliseconds = () => 0) {
     this.make = make;
+    this.now = now;
   }
 
   get length(): number {
     return this.records.length;
   }
 
-  /** Edits must come in causal order. */
-  add(edit: Edit): void {
+  /**
+   * Edits must come in causal order.
+   *
+   * @param hybrid what its author's hybrid clock read. A node's log has that, but an observer doesn't
+   */
+  add(edit: Edit, hybrid?: HybridTime): void {
     const author = this.authorOf(edit);
+    this.hybrid = hybrid;
     const record = { edit, effects: [author.replica.apply(edit)] };
     this.records.push(record);
     for (const other of [...this.authors.values(), ...this.readers.values()])
@@ -79,21 +89,33 @@ export class Replay {
     return mergedOf(reader.replica, reader.records);
   }
 
+  /** What the engine would have cost at a node that has got these edits, in this order. */
+  costsAt(self: Replica): BoardEngine['costs'] {
+    const own = this.replicaOf(self);
+    catchUp(own, null);
+    return own.replica.costs;
+  }
+
   dispose(): void {
     for (const { replica } of [...this.authors.values(), ...this.readers.values()]) replica.engine.dispose();
   }
 
   private authorOf(edit: Edit): ReplayedReplica {
     this.wall = edit.wall;
-    const author = this.authors.get(keyOf(edit.author)) ?? this.newReplica(edit.author);
-    this.authors.set(keyOf(edit.author), author);
+    const author = this.replicaOf(edit.author);
     catchUp(author, edit.seen);
     return author;
   }
 
+  private replicaOf(author: Replica): ReplayedReplica {
+    const replica = this.authors.get(keyOf(author)) ?? this.newReplica(author);
+    this.authors.set(keyOf(author), replica);
+    return replica;
+  }
+
   private newReplica(self: Replica): ReplayedReplica {
-    const engine = this.make({ self, wallClock: () => this.wall });
-    return { replica: new BoardEngine(engine, () => 0), records: [], unseen: [...this.records] };
+    const engine = this.make({ self, wallClock: () => this.wall, hybridTime: () => this.hybrid });
+    return { replica: new BoardEngine(engine, this.now), records: [], unseen: [...this.records] };
   }
 }
 

@@ -123,6 +123,7 @@ const CHOICE_TITLES: {
   studentsMayUnplug: ({ studentsMayUnplug }) =>
     studentsMayUnplug ? 'lets students unplug each other' : 'stops students unplugging each other',
   boardEdition: () => 'begins a new board',
+  boardCrdt: () => 'begins a new board with another CRDT',
   hidden: () => 'changes which words are hidden',
   boardScene: ({ boardScene }) => (boardScene?.wall ? 'keeps the sides apart' : 'next step on the board'),
   fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,

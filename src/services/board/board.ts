@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { HybridClock } from '../../clocks/hybrid.ts';
 import type { Cancel, Host } from '../../runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
@@ -10,12 +11,14 @@ import {
   boardSchema,
   editsOf,
   encodeEdit,
+  hybridFieldOf,
   MAX_RUN_EDITS,
   toWireEdit,
   type BoardMessage,
   type WireEdit,
   type RunHead,
   type Kind,
+  type PushedRun,
   type SignedRun,
 } from './messages.ts';
 import { effectSchema, type Effect } from '../../merge/effect.ts';
@@ -39,21 +42,23 @@ import {
   type Seen,
 } from '../../merge/edit.ts';
 import { headOf, isFork, isSameHash, RunLog, signedTextOf, type Fork } from './runs.ts';
+import { EarlyRuns, type ReadRun } from './early-runs.ts';
 import { EditSender } from './spreading.ts';
-import type { ClockOff, EditRecord, Ledger } from '../../merge/comparison/ledger.ts';
-import { EditLog, EditStore, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from './log.ts';
+import type { ClockOff, Ledger } from '../../merge/comparison/ledger.ts';
+import { EditLog, EditStore, type LoggedEdit, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from './log.ts';
 import { editDetail, hasDetail, NODE_LIMITS, OFFER_NOTE } from './notes.ts';
 
 /**
  * The board gives each edit to every engine, and sends it to the other nodes. Edits are on the disk
- * before anybody else hears of them. README.md has BOARD-1 to BOARD-21.
+ * before anybody else hears of them. README.md has BOARD-1 to BOARD-25.
  *
  *     a                                        b
- *     | -- tell: signed runs of edits -----> |  new to b: stored, and passed on
+ *     | -- tell: signed runs of edits -----> |  new to b: stored, and passed on along its author's tree
  *     | -- digest: what a has -------------> |  once a second, with one neighbour
  *     | <---------- repair: what a lacks --- |  in parts; a asks again if there's more
  *     | <---------- digest: what b has ----- |  if b lacks something
  *     | -- repair: what b lacks -----------> |
+ *     | <---------- graft, prune ----------- |  whose runs b wants pushed from now on, and whose not
  */
 
 /** A node stops writing here, below the limit, so that concurrent edits of others still fit. */
@@ -91,10 +96,13 @@ export class Board implements Protocol<BoardMessage> {
   team: readonly NodeId[] | null = null;
   /** What this node is called now, if it has a name. */
   ownName: () => string | undefined = () => undefined;
+  readonly self: Replica;
   private readonly host: Host<BoardMessage>;
-  private readonly self: Replica;
-  private readonly factories: readonly EngineFactory[];
+  /** The running engines, each at the index of its factory. */
   private engines: readonly BoardEngine[];
+  private factories: readonly EngineFactory[];
+  /** It runs even if no engine reads it, so that a replay can. */
+  private readonly hybridClock = new HybridClock(() => this.host.wallClock());
   /** The authors whose edits were dropped, each with its proof. */
   private readonly forks = new Map<ReplicaKey, Fork>();
   private log = this.newLog();
@@ -109,6 +117,7 @@ export class Board implements Protocol<BoardMessage> {
   private readonly syncSoonWith = new Set<NodeId>();
   private comparisons = 0;
   private sender: EditSender;
+  private readonly early: EarlyRuns;
   /** The latest edition that the room has asked for. */
   private wantedEdition = 0;
   private hasStarted = false;
@@ -124,7 +133,8 @@ export class Board implements Protocol<BoardMessage> {
     this.host = host;
     this.self = { node: host.self, incarnation: host.incarnation };
     this.factories = factories;
-    this.engines = this.newEngines();
+    this.engines = factories.map((make) => this.newEngine(make));
+    this.early = new EarlyRuns(host, (from) => this.syncSoon(from));
     this.store = new EditStore(host.disk);
     this.rounds = new SyncSchedule(host, () => this.syncWithNeighbour());
     this.sender = this.newSender();
@@ -139,6 +149,7 @@ export class Board implements Protocol<BoardMessage> {
 
   stop(): void {
     this.rounds.stop();
+    this.early.clear();
     this.sender.stop();
   }
 
@@ -155,10 +166,25 @@ export class Board implements Protocol<BoardMessage> {
     if (!this.hasStarted || edition <= this.edition) return;
     this.sender.stop();
     this.sender = this.newSender();
+    this.early.clear();
     this.unsigned.clear();
     this.forks.clear();
     this.store.wipe(edition);
     this.reload();
+  }
+
+  /** Runs these engines from now on. One that is new gets the operations that the log has for it. */
+  use(factories: readonly EngineFactory[]): void {
+    const running = new Map(this.factories.map((make, nth) => [make, this.engines[nth]!]));
+    for (const [make, { engine }] of running) if (!factories.includes(make)) engine.dispose();
+    this.factories = factories;
+    this.engines = factories.map((make) => {
+      const engine = running.get(make) ?? this.newEngine(make);
+      if (!running.has(make)) engine.receiveAll(this.records);
+      return engine;
+    });
+    this.measureContent();
+    this.changed();
   }
 
   /**
@@ -174,14 +200,18 @@ export class Board implements Protocol<BoardMessage> {
     const edit = { author: this.self, number, seen, wall: this.host.wallClock(), action };
     const id = idOf(edit);
     const effects = this.applyOwnEdit(edit);
-    const wireEdit = { ...toWireEdit(edit, this.log.seenBy(this.self), effects), ...this.newName() };
+    const wireEdit = {
+      ...toWireEdit(edit, this.log.seenBy(this.self), effects),
+      ...this.newName(),
+      ...hybridFieldOf(this.hybridClock.tick(), edit.wall),
+    };
     this.addToLog(wireEdit);
     const bytes = encodeEdit(wireEdit);
     this.addUnsigned(wireEdit, bytes);
     this.store.append([bytes]);
     this.edits += 1;
     this.host.record('edit', editDetail(this.edition, edit, 0));
-    this.sender.enqueue([]);
+    this.sender.sendOwn();
     this.host.disk.whenDurable(() => {
       this.acknowledged += 1;
       this.host.record('acknowledged', { edit: id });
@@ -193,6 +223,8 @@ export class Board implements Protocol<BoardMessage> {
 
   receive(from: NodeId, message: BoardMessage): void {
     if ((message.edition ?? 0) !== this.edition) return;
+    // Nodes outside the team may read, and say what they want to read.
+    if (message.type === 'prune' || message.type === 'graft') return this.sender.receive(from, message);
     if (!this.isInTeam(from) && message.type !== 'digest') return;
     switch (message.type) {
       case 'tell':
@@ -207,11 +239,12 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   neighbourUp(id: NodeId): void {
+    this.sender.neighbourUp();
     this.syncSoon(id);
   }
 
   neighbourDown(id: NodeId): void {
-    this.sender.forget(id);
+    this.sender.neighbourDown(id);
     this.syncSoonWith.delete(id);
   }
 
@@ -221,11 +254,6 @@ export class Board implements Protocol<BoardMessage> {
 
   get engineNames(): readonly EngineName[] {
     return this.engines.map(({ name }) => name);
-  }
-
-  /** The names of the engines that haven't thrown. */
-  get workingEngineNames(): readonly EngineName[] {
-    return this.engines.filter(({ engine }) => engine.failure === null).map(({ name }) => name);
   }
 
   engine(name: EngineName): BoardEngine | undefined {
@@ -242,8 +270,13 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /** All edits, in order of arrival. Other engines can replay them. */
-  get records(): readonly EditRecord[] {
+  get records(): readonly LoggedEdit[] {
     return this.log.records;
+  }
+
+  /** Only each node's first edit of each field. */
+  get firstRecords(): readonly LoggedEdit[] {
+    return this.log.firstRecords;
   }
 
   ledger(clockOff?: ClockOff): ReadonlyMap<EngineName, Ledger> {
@@ -289,17 +322,19 @@ export class Board implements Protocol<BoardMessage> {
     } satisfies Json;
   }
 
-  private newEngines(): BoardEngine[] {
+  private newEngine(make: EngineFactory): BoardEngine {
     const { host, self } = this;
-    const world = { self, wallClock: () => host.wallClock() };
-    return this.factories.map((make) => new BoardEngine(make(world), () => host.monotonic()));
+    return new BoardEngine(make({ self, wallClock: () => host.wallClock() }), () => host.monotonic());
   }
 
   private newSender(): EditSender {
     const { host } = this;
     return new EditSender(
       {
+        self: host.self,
         neighbours: () => host.neighbours(),
+        monotonic: () => host.monotonic(),
+        random: () => host.random(),
         after: (ms, act) => host.after(ms, act),
         send: (to, message) => this.send(to, message),
       },
@@ -404,11 +439,33 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private receiveTell(from: NodeId, { runs }: Kind<'tell'>): void {
-    const fresh = this.acceptRuns(from, runs);
-    for (const run of fresh)
+    this.accepting(from, runs.length, (fresh) => {
+      for (const run of runs) {
+        const read = this.readIfNew(from, run);
+        if (read === null) this.notePushed(from, run);
+        else if (!this.acceptPushed(read, fresh)) this.early.hold(read);
+      }
+    });
+  }
+
+  /** Returns false, without any effect, if the run is early. */
+  private acceptPushed(read: ReadRun, fresh: SignedRun[]): boolean {
+    const { from, run } = read;
+    const accepted = this.acceptRun(read);
+    if (accepted === 'early') return false;
+    if (accepted !== null) {
+      fresh.push(accepted);
       for (let number = run.first; number <= run.last; number++)
         this.host.record('received', { edit: idOf({ author: run, number }), from });
-    if (fresh.length > 0) this.sender.enqueue(fresh);
+    }
+    this.notePushed(from, run);
+    return true;
+  }
+
+  /** Only runs that have been verified are passed on, or shape a tree. */
+  private notePushed(from: NodeId, pushed: PushedRun): void {
+    const own = this.runs.find(pushed, pushed.last);
+    if (own !== undefined && isSameHash(own.hash, pushed.hash)) this.sender.pushed(from, own, pushed);
   }
 
   private receiveDigest(from: NodeId, digest: Kind<'digest'>): void {
@@ -427,38 +484,67 @@ export class Board implements Protocol<BoardMessage> {
 
   private receiveRepair(from: NodeId, { runs, more }: Kind<'repair'>): void {
     if (more) this.syncSoon(from);
-    const fresh = this.acceptRuns(from, runs);
-    if (fresh.length === 0) return;
-    this.host.record('repaired', { from, edits: fresh.reduce((sum, { edits }) => sum + edits.length, 0) });
+    const repaired: SignedRun[] = [];
+    this.accepting(from, runs.length, (fresh) => {
+      for (const run of runs) {
+        const read = this.readIfNew(from, run);
+        const accepted = read && this.acceptRun(read);
+        if (accepted === 'early') this.syncSoon(from);
+        else if (accepted !== null) repaired.push(accepted);
+      }
+      fresh.push(...repaired);
+    });
+    if (repaired.length === 0) return;
+    this.host.record('repaired', { from, edits: repaired.reduce((sum, { edits }) => sum + edits.length, 0) });
     this.rounds.bringForward(SOON_MS);
+    // These authors' trees didn't reach this node in time, and this neighbour did.
+    const origins = new Set(repaired.flatMap(({ node }) => (node === from || node === this.self.node ? [] : node)));
+    if (origins.size > 0) this.sender.graft(from, [...origins]);
   }
 
-  /** Applies and stores the runs that are new here, and returns them. */
-  private acceptRuns(from: NodeId, runs: readonly SignedRun[]): readonly SignedRun[] {
-    if (this.store.bytes >= MAX_BOARD_BYTES || this.log.letters > 2 * FULL_BOARD_LETTERS) {
-      this.refuse(from, 'board', 'full', runs.length);
-      return [];
-    }
-    const fresh = this.inTransaction(() => runs.flatMap((run) => this.acceptRun(from, run) ?? []));
-    if (fresh.length === 0) return [];
-    this.store.append(fresh.flatMap((run) => [...run.edits, encodeBody(headOf(run))]));
-    this.changed();
-    return fresh;
+  /**
+   * Takes in one message as one transaction, together with the early runs that were waiting for it.
+   *
+   * @param accept adds the runs that it has applied to `fresh`
+   */
+  private accepting(from: NodeId, count: number, accept: (fresh: SignedRun[]) => void): void {
+    if (this.store.bytes >= MAX_BOARD_BYTES || this.log.letters > 2 * FULL_BOARD_LETTERS)
+      return void this.refuse(from, 'board', 'full', count);
+    const fresh: SignedRun[] = [];
+    this.inTransaction(() => {
+      accept(fresh);
+      if (fresh.length > 0) this.early.release((early) => this.acceptPushed(early, fresh));
+    });
+    if (fresh.length > 0) this.store.append(fresh.flatMap((run) => [...run.edits, encodeBody(headOf(run))]));
+    this.sender.passOn();
+    if (fresh.length > 0) this.changed();
   }
 
-  /** Takes all of a run or nothing. Returns this node's own copy of it, or null. */
-  private acceptRun(from: NodeId, sent: SignedRun): SignedRun | null {
+  /** Null if this node has no use for the run, or can't read it. */
+  private readIfNew(from: NodeId, sent: PushedRun): ReadRun | null {
     this.sender.noteRun(from, sent);
-    // Nobody else can have edits of this node's incarnation that it doesn't know.
-    if (sent.node === this.self.node && sent.incarnation >= this.self.incarnation) return null;
-    if (this.forks.has(keyOf(sent)) || sent.last <= this.runs.countOf(sent)) return null;
-    const run = { ...headOf(sent), edits: sent.edits.map((bytes) => bytes.slice()) };
+    if (!this.isNew(sent)) return null;
+    // Copies, because the bytes are part of a frame, which would stay in memory as a whole.
+    const run = { ...sent, ...headOf(sent), edits: sent.edits.map((bytes) => bytes.slice()) };
     const edits = editsOf(run);
-    if (edits === null) return this.refuse(from, 'board', 'edit', encodedBytes(run));
+    return edits === null ? this.refuse(from, 'board', 'edit', encodedBytes(run)) : { from, run, edits };
+  }
+
+  private isNew(run: RunHead): boolean {
+    // Nobody else can have edits of this node's incarnation that it doesn't know.
+    if (run.node === this.self.node && run.incarnation >= this.self.incarnation) return false;
+    return !this.forks.has(keyOf(run)) && run.last > this.runs.countOf(run);
+  }
+
+  /** Takes all of a run or nothing. Returns this node's own copy of it, or null if it's refused or known. */
+  private acceptRun({ from, run: sent, edits }: ReadRun): SignedRun | 'early' | null {
+    if (!this.isNew(sent)) return null;
+    const run = { ...headOf(sent), edits: sent.edits };
     const status = this.log.classify({ ...run, number: run.first, news: edits.flatMap(({ news }) => news) });
     if (status === 'full' || this.log.records.length + edits.length > MAX_EDITS)
       return this.refuse(from, 'board', 'full', edits.length);
-    // An earlier edit is still on its way, or was lost, or its author has forked. Syncing finds out which.
+    if (status === 'gap') return 'early';
+    // Its author may have forked. Syncing finds out.
     if (status !== 'new' || !isSameHash(run.hash, this.runs.nextHash(run, run.edits))) {
       this.syncSoon(from);
       return null;
@@ -499,7 +585,7 @@ export class Board implements Protocol<BoardMessage> {
   /** Begins again with what is on the disk. */
   private reload(): void {
     for (const { engine } of this.engines) engine.dispose();
-    this.engines = this.newEngines();
+    this.engines = this.factories.map((make) => this.newEngine(make));
     this.log = this.newLog();
     this.runs = new RunLog(this.forks);
     this.load();
@@ -525,7 +611,8 @@ export class Board implements Protocol<BoardMessage> {
 
   /** Gives the newest edit to all engines, and returns the effects whose operations are invalid. */
   private applyNewestEdit(): readonly Effect[] {
-    const { edit, effects } = this.log.records.at(-1)!;
+    const { edit, effects, hybrid } = this.log.records.at(-1)!;
+    this.hybridClock.receive(hybrid);
     return effects.filter(({ engine, bytes }) => bytes !== null && this.engine(engine)?.receive(edit, bytes) === false);
   }
 
@@ -580,7 +667,7 @@ export class Board implements Protocol<BoardMessage> {
 export function boardOf(factories: readonly EngineFactory[], name = 'board'): ProtocolDefinition<BoardMessage, Board> {
   return {
     name,
-    version: 8,
+    version: 9,
     schema: boardSchema,
     lane: 'stream',
     create: (host) => new Board(host, factories),

@@ -1,16 +1,18 @@
 import * as v from 'valibot';
+import { type HybridTime, hybridTimeOf } from '../../clocks/hybrid.ts';
 import type { ProtocolDisk } from '../../runtime/host.ts';
 import { fromBase64, toBase64 } from '../../wire/base64.ts';
 import { encodeBody } from '../../wire/frame.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import { headSchema, fromWireEdit, readEdit, type WireEdit, type RunHead } from './messages.ts';
 import { readerOf } from '../../merge/engine.ts';
-import { keyOf, MAX_EDITS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/edit.ts';
+import { fieldOf, keyOf, MAX_EDITS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../../merge/edit.ts';
 import type { EditRecord } from '../../merge/comparison/ledger.ts';
 import type { Fork } from './runs.ts';
 
-interface LoggedEdit extends EditRecord {
-  readonly wireEdit: WireEdit;
+export interface LoggedEdit extends EditRecord {
+  /** What its author's hybrid clock read. */
+  readonly hybrid: HybridTime;
 }
 
 /**
@@ -20,10 +22,13 @@ interface LoggedEdit extends EditRecord {
 export class EditLog {
   /** In order of arrival. */
   readonly records: LoggedEdit[] = [];
+  /** Each node's first edit of each field, in the same order. Pages find the board's fields in these few. */
+  readonly firstRecords: LoggedEdit[] = [];
   /** How many letters were ever typed. */
   letters = 0;
   /** The name that came last with each node's edits. */
   readonly names = new Map<NodeId, string>();
+  private readonly begunFields = new Set<`${NodeId} ${string}`>();
   private readonly counts = new Map<ReplicaKey, number>();
   /** What each author had seen at its newest known edit. */
   private readonly newest = new Map<ReplicaKey, Seen>();
@@ -67,7 +72,11 @@ export class EditLog {
     const edit = fromWireEdit(wireEdit, this.seenBy(wireEdit));
     this.counts.set(keyOf(wireEdit), wireEdit.number);
     this.newest.set(keyOf(wireEdit), edit.seen);
-    this.records.push({ edit, effects: wireEdit.effects, wireEdit });
+    const record = { edit, effects: wireEdit.effects, hybrid: wireEdit.hybrid ?? hybridTimeOf(edit.wall) };
+    this.records.push(record);
+    const begun = `${wireEdit.node} ${fieldOf(edit.action)}` as const;
+    if (!this.begunFields.has(begun)) this.firstRecords.push(record);
+    this.begunFields.add(begun);
     if (wireEdit.name !== undefined) this.names.set(wireEdit.node, wireEdit.name);
     if (wireEdit.action.do === 'type') this.letters += wireEdit.action.text.length;
     return true;

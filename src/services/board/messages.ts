@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { MAX_EDITION } from '../../room/choices.ts';
-import { MAX_BATCH_ITEMS } from '../gossip/messages.ts';
+import { compareHybrid, type HybridTime, hybridTimeOf, MAX_LOGICAL, MAX_PHYSICAL } from '../../clocks/hybrid.ts';
+import { MAX_BATCH_ITEMS, MAX_HOPS, MAX_NAMED_RECIPIENTS, MAX_SOURCES } from '../gossip/messages.ts';
+import type { Milliseconds } from '../../vocabulary.ts';
 import { encodeBody } from '../../wire/frame.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../wire/schema.ts';
 import { nameSchema } from '../../wire/signaling-messages.ts';
@@ -49,16 +51,58 @@ export const editSchema = v.object({
   effects: atMost(effectSchema, ENGINES.length),
   /** What its author is called. Only the author's first edit has it, and the first after a change of name. */
   name: v.exactOptional(nameSchema),
+  /** What its author's hybrid clock read, unless that's just the wall clock's time. No replay could work it out. */
+  hybrid: v.exactOptional(v.object({ physical: integer(0, MAX_PHYSICAL), logical: integer(0, MAX_LOGICAL) })),
 });
 export type WireEdit = v.InferOutput<typeof editSchema>;
 
-/** The action's strings are escaped, so that every node reads exactly what the author's own engines got. */
-export function encodeEdit(wireEdit: WireEdit): Uint8Array {
-  return encodeBody({ ...wireEdit, action: mapStrings(wireEdit.action, escaped) });
+/**
+ * An edit is encoded as lists, because the names of its fields would be half of its bytes. The action's strings are
+ * escaped, so that every node reads exactly what the author's own engines got.
+ */
+export function encodeEdit({ node, incarnation, number, news, wall, action, effects, ...rare }: WireEdit): Uint8Array {
+  return encodeBody([
+    node,
+    incarnation,
+    number,
+    news.map((seen) => [seen.node, seen.incarnation, seen.count]),
+    wall,
+    mapStrings(action, escaped),
+    effects.map(({ engine, bytes, shown, took }) => [engine, bytes, shown, took]),
+    rare,
+  ]);
 }
 
+const anything = v.unknown();
+const rows = (limit: number) => atMost(v.array(anything), limit);
+
+const listedEditSchema = v.pipe(
+  v.tuple([
+    anything,
+    anything,
+    anything,
+    rows(MAX_REPLICAS),
+    anything,
+    anything,
+    rows(ENGINES.length),
+    v.looseObject({}),
+  ]),
+  v.transform(([node, incarnation, number, news, wall, action, effects, rare]) => ({
+    ...rare,
+    node,
+    incarnation,
+    number,
+    news: news.map(([node, incarnation, count]) => ({ node, incarnation, count })),
+    wall,
+    action,
+    effects: effects.map(([engine, bytes, shown, took]) => ({ engine, bytes, shown, took })),
+  })),
+);
+
+/** Earlier versions encoded an edit as a map. Its author has signed those bytes, so they're still read. */
 export const readEdit = readerOf(
   v.pipe(
+    v.lazy((sent) => (Array.isArray(sent) ? listedEditSchema : anything)),
     v.looseObject({ action: v.looseObject({}) }),
     v.transform((sent): unknown => ({ ...sent, action: mapStrings(sent.action, unescaped) })),
     editSchema,
@@ -87,6 +131,17 @@ const runSchema = v.object({
 });
 export type SignedRun = v.InferOutput<typeof runSchema>;
 
+const pushedRunSchema = v.object({
+  ...runSchema.entries,
+  /** How many links it had come over before this one. */
+  hops: v.exactOptional(integer(0, MAX_HOPS)),
+  /** Who else the sender pushes this author's runs to. It's only said when that has changed. */
+  told: v.exactOptional(atMost(replica.node, MAX_NAMED_RECIPIENTS)),
+});
+export type PushedRun = v.InferOutput<typeof pushedRunSchema>;
+
+const origins = atMost(replica.node, MAX_SOURCES);
+
 /** Each run has a signature to check, so a message has the same limit as a batch of gossip. */
 const runs = atMost(runSchema, MAX_BATCH_ITEMS);
 
@@ -96,8 +151,11 @@ export const editionSchema = integer(0, MAX_EDITION);
 const edition = v.exactOptional(editionSchema);
 
 export const boardSchema = v.variant('type', [
-  /** New runs, in causal order. Passed on by every node that hadn't heard of them. */
-  v.object({ type: v.literal('tell'), edition, runs }),
+  /** New runs, on their way along their authors' trees. */
+  v.object({ type: v.literal('tell'), edition, runs: atMost(pushedRunSchema, MAX_BATCH_ITEMS) }),
+  /** Asks the receiver to stop pushing these authors' runs, or to begin. */
+  v.object({ type: v.literal('prune'), edition, origins }),
+  v.object({ type: v.literal('graft'), edition, origins }),
   /** What the sender has, to get what it lacks. `answer` means that it replies to a digest. */
   v.object({
     type: v.literal('digest'),
@@ -132,6 +190,11 @@ export function fromWireEdit({ node, incarnation, number, news, wall, action }: 
   const author = { node, incarnation };
   const seen = new Map([...before, ...news.map((other) => [keyOf(other), other.count] as const)]);
   return { author, number, seen: seen.set(keyOf(author), number), wall, action };
+}
+
+/** The field for this reading of a hybrid clock. There's none while all clocks are right. */
+export function hybridFieldOf(hybrid: HybridTime, wall: Milliseconds): Pick<WireEdit, 'hybrid'> {
+  return compareHybrid(hybrid, hybridTimeOf(wall)) === 0 ? {} : { hybrid };
 }
 
 /** Null unless the run has exactly the edits that its head names. */

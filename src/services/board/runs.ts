@@ -90,7 +90,14 @@ export class RunLog {
   missing({ log, forked }: Digest): readonly SignedRun[] {
     const has = new Map(log.map((end) => [keyOf(end), end.count]));
     for (const author of forked) has.set(keyOf(author), Infinity);
-    return this.runs.filter((run) => run.last > (has.get(keyOf(run)) ?? 0));
+    const isLacking = (run: SignedRun) => run.last > (has.get(keyOf(run)) ?? 0);
+    // What a neighbour lacks is usually at the end, so a long board isn't searched once a second.
+    let left = 0;
+    for (const chain of this.chains.values()) left += chain.length - 1 - chain.findLastIndex((run) => !isLacking(run));
+    const missing: SignedRun[] = [];
+    for (let at = this.runs.length - 1; missing.length < left; at--)
+      if (isLacking(this.runs[at]!)) missing.push(this.runs[at]!);
+    return missing.reverse();
   }
 
   /** The heads that prove forks to a node with this digest: both, or the one that differs from its own. */

@@ -4,11 +4,12 @@ import { isAbsence, isChoice } from '../../lab-kit/action.ts';
 import { anyOf, type AnyLab, type AnyLabTypes, type Group } from '../../lab-kit/lab.ts';
 import { type Decision, definitionOf, isAmong, type LabNode, type Plan } from '../../lab-kit/lab-node.ts';
 import { fieldsIn, noteOfReport, REPORT_NOTE, type ReportedFields } from '../../lab-kit/report.ts';
-import type { NodeServices } from '../../lab-kit/services.ts';
+import { boardEnginesOf, type NodeServices } from '../../lab-kit/services.ts';
 import type { ReconfigurableRaft } from '../../services/raft/reconfigurable-raft.ts';
 import { addRaftStore } from '../../services/store/client.ts';
 import { boardOf } from '../../services/board/board.ts';
-import { type EngineFactory, OUR_ENGINES } from '../../merge/engines.ts';
+import type { BoardEngineName } from '../../merge/engine.ts';
+import { type EngineFactory, OUR_ENGINES_BY_NAME } from '../../merge/engines.ts';
 import { YjsEngine } from '../../merge/yjs/yjs-engine.ts';
 import { assignmentOf, groupsOf, groupSizes, newRound, RoundState, teamSize, type Round } from '../../lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '../../lab-kit/story.ts';
@@ -32,7 +33,10 @@ import { type SentMessage, Steering, type SteeringOptions } from './steering.ts'
 import { TraceHash } from '../trace-hash.ts';
 
 /** The board's engines. Automerge is left out, because it takes long to load. */
-const ENGINES: readonly EngineFactory[] = [...OUR_ENGINES, (world) => new YjsEngine(world)];
+const ENGINES: { readonly [Name in BoardEngineName]?: EngineFactory } = {
+  ...OUR_ENGINES_BY_NAME,
+  yjs: (world) => new YjsEngine(world),
+};
 
 const NAMES =
   'Ada Ben Cleo Dan Eva Finn Gus Hana Ivo Jana Kai Lea Mia Noa Olga Paul Quinn Rosa Sam Tara Uma Vera Wim Yara'.split(
@@ -401,7 +405,8 @@ class SimulatedLesson {
    * only sync within their teams, as they do in every other simulated lecture.
    */
   private addBoard(node: Node): NonNullable<NodeServices['board']> {
-    const board = boardOf(ENGINES);
+    const names = new Set(['lww', 'crdt', ...(boardEnginesOf(this.lab) ?? [])] as const);
+    const board = boardOf([...names].flatMap((name) => ENGINES[name] ?? []));
     if (!this.isLecture || this.linksOnlyTeams) return node.add(board);
     const teamOf = (id: NodeId) => this.round?.groups.find((group) => group.includes(id)) ?? [];
     return node.add({

@@ -1,13 +1,13 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { FETCH_AGAIN_MS } from '#client/session/student/optional-protocols.ts';
+import { FETCH_AGAIN_MS } from '#client/session/student/fetch-again.ts';
 import { STALL_TIMEOUTS_MS } from '#client/platform/download.ts';
 import { ENGINES } from '#src/merge/engine.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { holds } from '../../support/until.ts';
 
 const WASM = '**/automerge-*.wasm';
-const BOARD = '**/board-parts-*.js';
+const BOARD = '**/tab-board-*.js';
 const TIMEOUT_MS = 60_000 + FETCH_AGAIN_MS;
 
 /** Waits until the tab has joined the board. It doesn't call the board, because that would create it. */
@@ -50,9 +50,12 @@ describe('a board that one tab opens', () => {
     lacking = await classroom.enter(undefined, refuse(WASM));
     unlucky = await classroom.enter(undefined, refuse(BOARD));
     await fullMesh([opener, hearer, lacking, unlucky]);
-    // However many calls need it at once, it's fetched once.
     await opener.run(({ board }) => Promise.all([board.set('title', 'Lab'), board.engines()]));
-    expect(fetched.filter((path) => path.endsWith('.wasm'))).toHaveLength(1);
+    const libraries = () => fetched.filter((path) => path.endsWith('.wasm'));
+    expect(libraries()).toEqual([]);
+    // However many calls need it at once, it's fetched once.
+    await opener.run(({ board }) => Promise.all([board.state('automerge'), board.costs()]));
+    expect(libraries()).toHaveLength(1);
   });
   afterAll(() => classroom?.close());
 
@@ -65,16 +68,16 @@ describe('a board that one tab opens', () => {
   test('is joined without Automerge where that cannot be had, and the tab says why', async () => {
     await takesPart(lacking);
     await hasTitle(lacking, 'Lab');
-    expect(await engines(lacking)).toEqual(ENGINES.filter((name) => name !== 'automerge'));
-    const refused = await lacking.page.evaluate(() => {
+    const refused = await lacking.page.evaluate(async () => {
       try {
-        void window.netsplit!.board.state('automerge');
+        await window.netsplit!.board.state('automerge');
         return null;
       } catch (error) {
         return String(error);
       }
     });
     expect(refused).toMatch(/without Automerge, .*: the server does not answer\. Reload/);
+    expect(await engines(lacking)).toEqual(ENGINES.filter((name) => name !== 'automerge'));
   });
 
   test('is joined later by a tab that could not fetch it, which asks seldom', async () => {

@@ -84,6 +84,19 @@ describe('the board as free play, by clicks alone', () => {
     await projector.getByRole('row', { name: /^Loro \d+ \d+/ }).waitFor();
   });
 
+  step('a phone has downloaded no library so far, and its worker replays them when the student looks', async () => {
+    const files = await second.page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+    expect(files.filter((file) => /\.wasm$|yjs|documents/.test(file))).toEqual([]);
+    await press(second.page, 'All ways of merging');
+    for (const engine of ['Yjs', 'Automerge', 'Loro']) await row(second.page, engine).getByText('All kept').waitFor();
+    await press(second.page, 'Side by side');
+    await second.page.getByText('What became of each edit').click();
+    const ledger = second.page.getByRole('region', { name: 'Ledger of edits' });
+    await ledger.getByText(`erased ${firstName}’s`).first().waitFor();
+    await ledger.getByRole('combobox').selectOption('automerge');
+    await ledger.getByText('None.').waitFor();
+  });
+
   step('a classic example goes on the projector, and the class’s board comes back as it was', async () => {
     await projector.getByRole('combobox', { name: 'Classic examples' }).selectOption('typed-backwards');
     await press(projector, 'Merge');
@@ -118,6 +131,24 @@ describe('the board as free play, by clicks alone', () => {
     await absence(projector, 'Alone').getByText('Last write wins lost it.').waitFor();
     await expect.poll(() => struckOut(row(projector, 'Last write wins')), PATIENT).toEqual(['Alone']);
   });
+
+  for (const crdt of ['Yjs', 'Automerge'])
+    step(`the teacher begins a board in ${crdt}, and the class writes in that`, async () => {
+      await press(projector, 'New board');
+      await projector.getByRole('combobox', { name: 'The CRDT that phones write in' }).selectOption({ label: crdt });
+      await press(projector, 'Wipe it');
+      for (const student of [first, second]) await expect.poll(() => note(student).inputValue(), PATIENT).toBe('');
+      await press(second.page, 'Unplug me');
+      await append(second, 'Alone');
+      await absence(projector, 'Alone').getByText('Not merged yet.').waitFor();
+      await append(first, 'Here');
+      await sides().getByText('Here').waitFor();
+      await press(second.page, 'Plug me in');
+      for (const page of [projector, first.page]) await row(page, crdt).getByText('All kept').waitFor();
+      const merged = await row(projector, crdt).locator('.parts').textContent();
+      expect(merged).toMatch(/^(AloneHere|HereAlone)$/);
+      for (const student of [first, second]) await expect.poll(() => note(student).inputValue(), PATIENT).toBe(merged);
+    });
 
   step('taken away, it leaves the phones, and the recording shows it again', async () => {
     await press(projector, 'Take it away');

@@ -112,7 +112,7 @@ test('BROWSER-1 the oldest phone joins, and writes on a board that has its borde
   await write(phone, 'old');
   const note = phone.page.getByRole('textbox', { name: 'note' });
   expect(await note.evaluate((area) => getComputedStyle(area).borderStyle)).toBe('solid');
-  expect(await phone.student.run(({ board }) => board.engines())).toContain('automerge');
+  expect(await phone.student.run(({ board }) => board.state('automerge'))).toEqual({ note: 'old' });
   expect(errorsOf(phone)).toEqual([]);
 });
 
@@ -184,13 +184,16 @@ test.each(['the room', '/check'])('BROWSER-2 a phone in Lockdown Mode is told wh
   expect(phone.errors).toEqual([]);
 });
 
-test('BROWSER-3 without WebAssembly, the board works without Automerge, says so, and doesn’t download it', async () => {
+test('BROWSER-3 without WebAssembly, the board works, and says so if the teacher chooses Automerge', async () => {
   const phone = await phoneWithout(['WebAssembly']);
   const downloads: string[] = [];
   phone.page.on('request', (request) => downloads.push(request.url()));
   await phone.scan(classroom.joinUrl);
   await write(phone, 'odd');
-  await phone.page.getByText('This browser can’t run Automerge').waitFor();
+  await teacher.order('choose', { boardCrdt: 'automerge' });
+  await phone.page.getByText('this browser can’t run it. Ask your teacher to choose another CRDT.').waitFor();
+  await teacher.order('choose', { boardCrdt: 'crdt' });
+  await write(phone, 'again');
   expect(downloads.filter((url) => url.endsWith('.wasm'))).toEqual([]);
   expect(phone.errors).toEqual([]);
 });

@@ -4,7 +4,7 @@
   import Button from '../../../ui/Button.svelte';
   import { inSight } from '../../../ui/dom/in-sight.ts';
   import Comparison from '../../../views/board/comparison/Comparison.svelte';
-  import { PageEngines } from '../../../views/board/comparison/engines.svelte.ts';
+  import type { EngineLoader } from '../../../views/board/comparison/engines.svelte.ts';
   import EditBar from './EditBar.svelte';
   import Field from './Field.svelte';
   import LedgerList from './LedgerList.svelte';
@@ -20,12 +20,12 @@
   interface Props {
     view: OpenBoard;
     actions: BoardActions;
+    engines: EngineLoader;
     /** Goes below the fields. */
     children?: Snippet;
   }
-  const { view, actions, children }: Props = $props();
+  const { view, actions, engines, children }: Props = $props();
   const { fields, comparer } = $derived(view);
-  const engines = new PageEngines();
   /** The keys that fields of more than one kind use. */
   const ambiguousKeys = $derived(
     new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)),
@@ -77,7 +77,7 @@
     <h2>How the edits that I have were merged</h2>
     <div class="stack" {@attach inSight((isSeen) => (isMergeInSight = isSeen))}>
       {#if shown?.comparer}
-        <Comparison comparer={shown.comparer} {engines} authorOf={shown.authorOf} />
+        <Comparison comparer={shown.comparer} {engines} crdt={shown.crdt} authorOf={shown.authorOf} />
       {:else if comparer}
         <p class="dim">Merging…</p>
       {:else}
@@ -85,7 +85,7 @@
       {/if}
       <details bind:open={isLedgerOpen}>
         <summary>What became of each edit</summary>
-        {#if isLedgerOpen && shown}<LedgerList view={shown} />{/if}
+        {#if isLedgerOpen && shown}<LedgerList view={shown} {engines} />{/if}
       </details>
     </div>
   </div>

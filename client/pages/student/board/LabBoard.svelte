@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
-  import RoundComparison from '../../../views/board/comparison/RoundComparison.svelte';
+  import LazyComponent from '../../../ui/LazyComponent.svelte';
   import Field from './Field.svelte';
   import type { BoardActions, OpenBoard } from './picture.ts';
 
@@ -27,6 +27,10 @@
     return untrack(() => lesson.focus);
   });
   const edits = $derived(phase === 'result' ? view.edits() : []);
+
+  const loadComparison = () => import('../../../views/board/comparison/RoundComparison.svelte');
+  // During the round, because the server may be gone by its end.
+  loadComparison().catch(() => {});
 </script>
 
 {#if field}
@@ -38,7 +42,11 @@
 {:else if opener !== null && edits.length > 0}
   <div class="board stack">
     <h2>How my board was merged</h2>
-    <RoundComparison {edits} {opener} {focus} authorOf={view.authorOf} />
+    <LazyComponent
+      what="the comparison"
+      from={loadComparison}
+      props={{ edits, opener, focus, authorOf: view.authorOf }}
+    />
   </div>
 {/if}
 

@@ -1,4 +1,7 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { ENGINES } from '#src/merge/engine.ts';
+  import type { EngineLoader } from '../../../views/board/comparison/engines.svelte.ts';
   import { FATE_WORDS } from './fate-words.ts';
   import { ENGINE_WORDS } from '#src/merge/words.ts';
   import { FATES, type Fate } from '#src/merge/comparison/ledger.ts';
@@ -7,7 +10,7 @@
   import type { LedgerFocus, LedgerPicture, OpenBoard } from './picture.ts';
 
   /** Says in sentences what happened to the edits in one engine. */
-  const { view }: { view: OpenBoard } = $props();
+  const { view, engines }: { view: OpenBoard; engines: EngineLoader } = $props();
   let focus = $state.raw<LedgerFocus>({ engine: 'lww', fate: 'lost' });
   const ledger = $derived(view.ledgerOf(focus));
   const { counts, lines = [], moreLines = 0 } = $derived<Partial<LedgerPicture>>(ledger ?? {});
@@ -17,6 +20,11 @@
       name: `${FATE_WORDS[value].name} ${counts?.[value] ?? '…'}`,
     })),
   );
+  const missing = $derived(engines.whyMissing(focus.engine));
+  $effect(() => {
+    const names = [focus.engine];
+    untrack(() => engines.loadInBackground(names));
+  });
 </script>
 
 <section aria-label="Ledger of edits">
@@ -27,7 +35,7 @@
         value={focus.engine}
         onchange={(event) => (focus = { ...focus, engine: event.currentTarget.value as LedgerFocus['engine'] })}
       >
-        {#each view.engines as name (name)}
+        {#each ENGINES as name (name)}
           <option value={name}>{ENGINE_WORDS[name].name}</option>
         {/each}
       </select>
@@ -48,7 +56,9 @@
       </li>
     {/each}
   </ol>
-  {#if lines.length === 0}<p class="small">{ledger ? 'None.' : 'Reading the edits…'}</p>{/if}
+  {#if 'failed' in missing}
+    <p class="small" role="alert">{ENGINE_WORDS[focus.engine].name} couldn’t be loaded: {missing.failed}.</p>
+  {:else if lines.length === 0}<p class="small">{ledger ? 'None.' : 'Reading the edits…'}</p>{/if}
   {#if moreLines > 0}<p class="small dim">and {moreLines} earlier ones</p>{/if}
 </section>
 

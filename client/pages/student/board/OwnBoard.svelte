@@ -30,7 +30,9 @@
 {:else if board.at === 'open' && lesson?.focus}
   <LabBoard view={board} actions={session} {lesson} />
 {:else if board.at === 'open'}
-  <BoardView view={board} actions={session}><OfferCrdt studentNode={props.studentNode} /></BoardView>
+  <BoardView view={board} actions={session} engines={session.comparisons}
+    ><OfferCrdt studentNode={props.studentNode} /></BoardView
+  >
 {/if}
 {#if board.at !== 'open'}
   <div class="stack">

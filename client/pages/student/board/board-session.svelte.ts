@@ -3,12 +3,13 @@ import { NODE_SHARE, Publisher } from '../../../session/publishing/publisher.ts'
 import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/services/board/board.ts';
 import { type BoardAction, EditRefused, fieldId } from '#src/merge/edit.ts';
-import type { Atom } from '#src/merge/engine.ts';
+import type { Atom, MergeEngine } from '#src/merge/engine.ts';
 import { isTeamText } from '../../../session/board-teams.ts';
 import { NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { shownName } from '#src/room/hidden.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
-import { Replays } from '../../../views/board/comparison/replays.ts';
+import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
+import { loadExtrasSoon } from './extras.ts';
 import { openBoardOf } from './open-board.ts';
 import type { BoardActions, BoardState } from './picture.ts';
 import { shownText } from './shown-board.ts';
@@ -21,6 +22,7 @@ export class BoardSession implements BoardActions {
   state: BoardState = $state.raw({ at: 'fetching', share: null });
   /** What the teacher had hidden when `state` was made. */
   hidden = $state.raw(NOTHING_HIDDEN);
+  readonly comparisons = new WorkerComparisons();
 
   #studentNode: StudentNode;
   #publisher = new Publisher(() => this.#draw(), { share: NODE_SHARE });
@@ -28,10 +30,7 @@ export class BoardSession implements BoardActions {
   /** The board whose changes this session listens to. */
   #board: Board | null = null;
   #stopFollowing: Cancel = () => {};
-  #replays = new Replays(() => {
-    this.#isStale = true;
-    this.#publisher.publishNextFrame();
-  });
+  #cancelExtras: Cancel | null = null;
   #isStale = true;
   #problem: string | null = null;
   /** The nodes and their names in the latest snapshot, as JSON. */
@@ -51,7 +50,8 @@ export class BoardSession implements BoardActions {
   stop(): void {
     this.#unsubscribe();
     this.#publisher.stop();
-    this.#replays.stop();
+    this.comparisons.stop();
+    this.#cancelExtras?.();
     this.#follow(null);
   }
 
@@ -78,17 +78,21 @@ export class BoardSession implements BoardActions {
   }
 
   textNow(key: string): string {
-    const { board, choices } = this.#studentNode;
-    const crdt = board?.engine('crdt')?.engine;
-    return crdt ? shownText(choices.hidden, crdt, key) : '';
+    const crdt = this.#crdt;
+    return crdt ? shownText(this.#studentNode.choices.hidden, crdt, key) : '';
   }
 
   atomsNow(key: string): readonly Atom[] {
-    return this.#studentNode.board?.engine('crdt')?.engine.read(fieldId({ kind: 'text', key }), 'text').atoms ?? [];
+    return this.#crdt?.read(fieldId({ kind: 'text', key }), 'text').atoms ?? [];
   }
 
   stayWith(key: string, edition: number): void {
     if (isTeamText(key)) this.#begunText = { key, edition };
+  }
+
+  get #crdt(): MergeEngine | undefined {
+    const { board, tabBoard } = this.#studentNode;
+    return board?.engine(tabBoard!.crdt)?.engine;
   }
 
   async #open(): Promise<void> {
@@ -110,7 +114,7 @@ export class BoardSession implements BoardActions {
       this.hidden = hidden;
       this.#isStale = true;
     }
-    const { nameOf, roomConnection, missingBoardEngine } = this.#studentNode;
+    const { nameOf, roomConnection, tabBoard } = this.#studentNode;
     const { self } = roomConnection.mesh;
     const nodes = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
     const names = new Map([self, ...nodes].map((id) => [id, nameOf(id)]));
@@ -124,8 +128,9 @@ export class BoardSession implements BoardActions {
       begunText: this.#begunText?.edition === board.edition ? this.#begunText.key : undefined,
       formerNameOf: (id) => roomConnection.mesh.nameOf(id),
       hidden,
-      replays: this.#replays,
-      missingEngine: missingBoardEngine,
+      crdt: tabBoard!.crdt,
+      comparisons: this.comparisons,
+      missingEngines: tabBoard!.missingEngines,
     });
     // A comparison that is out of sight keeps an old snapshot, which mustn't keep a hidden name.
     const authorOf: AuthorOf = (id) => {
@@ -133,13 +138,16 @@ export class BoardSession implements BoardActions {
       return author && { ...author, name: shownName(this.hidden, id, author.name) };
     };
     this.state = { ...open, authorOf };
+    this.#cancelExtras ??= loadExtrasSoon(names.size);
   }
 
   #stateWithoutBoard(): BoardState {
-    const { lifecycle, boardFetch } = this.#studentNode;
+    const { lifecycle, tabBoard } = this.#studentNode;
     if (lifecycle?.state === 'crashed') return { at: 'away', sentence: NO_NODE };
-    if (this.#problem !== null) return { at: 'failed', sentence: this.#problem };
-    return { at: 'fetching', share: boardFetch && boardFetch.received / boardFetch.total };
+    const problem = tabBoard ? tabBoard.problem : this.#problem;
+    if (problem !== null) return { at: 'failed', sentence: problem };
+    const progress = tabBoard?.progress ?? null;
+    return { at: 'fetching', share: progress && progress.received / progress.total };
   }
 
   /** Listens to this board instead of the last one. Each incarnation of the node has a new board. */

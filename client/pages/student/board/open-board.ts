@@ -1,12 +1,8 @@
-import { compare, type Comparer } from '#src/merge/comparison/comparison.ts';
-import { fieldOf } from '#src/merge/edit.ts';
+import type { Comparer } from '#src/merge/comparison/comparison.ts';
+import { fieldId, fieldOf } from '#src/merge/edit.ts';
 import type { EngineName } from '#src/merge/engine.ts';
-import type { EngineFactory } from '#src/merge/engines.ts';
-import { needsAligning } from '#src/merge/comparison/aligned-replay.ts';
-import { mergedOf, type Merged } from '#src/merge/comparison/replay.ts';
-import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { failureSentence } from '#src/merge/words.ts';
-import { NOTHING_HIDDEN } from '#src/room/choices.ts';
+import { type BoardCrdt, NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { shownName, type Hidden } from '#src/room/hidden.ts';
 import { freeName } from '#src/room/identity/names.ts';
 import type { Board } from '#src/services/board/board.ts';
@@ -14,8 +10,15 @@ import type { NodeId } from '#src/vocabulary.ts';
 import { teamTextsOf, textsWrittenIn } from '../../../session/board-teams.ts';
 import { authorClockOffsetsOf } from '../../../session/student/board/clock-notes.ts';
 import { classAuthors } from '../../../views/board/authors.ts';
-import type { Replays } from '../../../views/board/comparison/replays.ts';
-import { fieldsOf, ledgerPicture, shownFieldIds, type OpenBoard, type TeamPicture } from './picture.ts';
+import type { Comparisons } from './comparing/requests.ts';
+import {
+  fieldsOf,
+  ledgerPicture,
+  MAX_LEDGER_LINES,
+  shownFieldIds,
+  type OpenBoard,
+  type TeamPicture,
+} from './picture.ts';
 import { fieldsWithHiddenNames, shownEdit, shownValue } from './shown-board.ts';
 
 export interface BoardContext {
@@ -28,36 +31,26 @@ export interface BoardContext {
   readonly hidden?: Hidden;
   /** The team's text that the student has begun to write in, even if nothing has been sent yet. */
   readonly begunText?: string | undefined;
-  /** Replays the edits in last write wins, and in those engines that the board itself doesn't run. */
-  readonly replays: Replays;
-  /** A sentence that says why an engine is missing, or null. */
-  readonly missingEngine: string | null;
+  /** The CRDT that people write in. By default, ours. */
+  readonly crdt?: BoardCrdt;
+  readonly comparisons: Comparisons;
+  /** For each engine that the board should run and lacks, a sentence that says why. */
+  readonly missingEngines: readonly string[];
 }
 
 /** A snapshot of the board for the views. Ledgers and comparisons are slow, so they're only made on demand. */
 export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
-  const { self, names, formerNameOf, hidden = NOTHING_HIDDEN, replays, missingEngine } = context;
+  const { self, names, formerNameOf, hidden = NOTHING_HIDDEN, crdt = 'crdt', comparisons, missingEngines } = context;
   const claimedNameOf = claimedNamesOf(board, [...names.values()], hidden);
-  const crdt = () => board.engine('crdt')!.engine;
   const authorOf = classAuthors(names, (node) => formerNameOf(node) ?? claimedNameOf(node));
   const team = teamOf(board, context);
-  const leftOut = fieldsWithHiddenNames(hidden, board.records);
-  const only = new Set([...shownFieldIds(board.records, team.key)].filter((field) => !leftOut.has(field)));
-  /** Null while replays or ledgers are still being worked out. */
-  const mergedBy = (wanted: readonly EngineName[], factoryOf: (name: EngineName) => EngineFactory): Merged[] | null => {
-    const others = new Map(
-      wanted.filter((name) => needsAligning(name) || !board.engine(name)).map((name) => [name, factoryOf(name)]),
-    );
-    const replayed = replays.catchUp(others, board.records, ({ edit }) => edit);
-    if (replayed === null) return null;
-    const merged = wanted.map((name) =>
-      others.has(name) ? replayed.get(name)!.read() : mergedOf(board.engine(name)!, board.records),
-    );
-    return replays.areLedgersReady(merged) ? merged : null;
-  };
-  const comparer: Comparer = (wanted, options) => {
-    const merged = mergedBy([...wanted.keys()], (name) => wanted.get(name)!);
-    return merged && compare(merged, crdt(), { ...options, only });
+  const leftOut = fieldsWithHiddenNames(hidden, board.firstRecords);
+  const only = new Set([...shownFieldIds(board.firstRecords, team.key)].filter((field) => !leftOut.has(field)));
+  const running = board.engineNames;
+  const comparer: Comparer = (engines, options) => {
+    const comparison = comparisons.compare(board.records, { engines, running, options: { ...options, only } });
+    // The answer may be from before a field's name was hidden.
+    return comparison && { ...comparison, fields: comparison.fields.filter((field) => only.has(fieldId(field))) };
   };
   const failureOf = (name: EngineName) => {
     const { failure } = board.engine(name)!.engine;
@@ -66,32 +59,34 @@ export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
   return {
     at: 'open',
     edition: board.edition,
-    ...fieldsOf(shownValue(hidden, crdt(), board.records, leftOut), only, team.key),
+    ...fieldsOf(shownValue(hidden, board.engine(crdt)!.engine, board.records, leftOut), only, team.key),
     team: team.others.length === names.size - 1 ? null : team,
-    engines: board.workingEngineNames,
+    crdt,
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
     edits: () => board.records.map(({ edit }) => edit),
-    ledgerOf({ engine: name, fate }) {
-      const [merged] = mergedBy([name], () => LIGHT_ENGINES[name as keyof typeof LIGHT_ENGINES]) ?? [];
-      if (merged?.failure !== null) return null;
-      const { engine, keeper } = merged;
-      const ledger = keeper.ledger(engine.fields(), authorClockOffsetsOf(board).offsetOf);
-      const entries = ledger.entries
+    ledgerOf(focus) {
+      const excerpt = comparisons.ledger(board.records, { ...focus, running, leftOut, limit: MAX_LEDGER_LINES });
+      if (excerpt === null) return null;
+      const { offsetOf } = authorClockOffsetsOf(board);
+      const newest = excerpt.newest
         .filter(({ edit }) => !leftOut.has(fieldOf(edit.action)))
-        .map((entry) => ({
-          ...entry,
-          edit: shownEdit(hidden, entry.edit),
-          by: entry.by && shownEdit(hidden, entry.by),
+        .map(({ edit, by, fate, shown }) => ({
+          fate,
+          shown,
+          edit: shownEdit(hidden, edit),
+          clockOffMs: offsetOf(edit),
+          by: by && shownEdit(hidden, by),
+          byClockOffMs: by && offsetOf(by),
         }));
-      return ledgerPicture({ ...ledger, entries }, fate, self, (node) => authorOf(node)!.name);
+      return ledgerPicture({ ...excerpt, newest }, self, (node) => authorOf(node)!.name);
     },
-    missingEngines: [...(missingEngine === null ? [] : [missingEngine]), ...board.engineNames.flatMap(failureOf)],
+    missingEngines: [...missingEngines, ...running.flatMap(failureOf)],
   };
 }
 
 function teamOf(board: Board, { self, names, begunText }: BoardContext): TeamPicture {
-  const written = textsWrittenIn(board.records);
+  const written = textsWrittenIn(board.firstRecords);
   if (begunText !== undefined) written.set(self, begunText);
   const texts = teamTextsOf([...names.keys()], written);
   const key = texts.get(self)!;

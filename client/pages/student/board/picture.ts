@@ -15,6 +15,7 @@ import {
 } from '#src/merge/edit.ts';
 import type { EditRecord, Fate, Ledger } from '#src/merge/comparison/ledger.ts';
 import { sentence } from '#src/merge/comparison/sentence.ts';
+import type { BoardCrdt } from '#src/room/choices.ts';
 import { NODE_LIMITS } from '#src/services/board/notes.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { listOf } from '../../../ui/list.ts';
@@ -22,6 +23,7 @@ import type { AuthorOf } from '../../../views/board/authors.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
 import { isTeamText } from '../../../session/board-teams.ts';
 import { USUAL_KEYS } from '../../../session/default-board-fields.ts';
+import type { LedgerExcerpt } from './comparing/requests.ts';
 
 /** A node's board at one moment, for the views. */
 
@@ -80,13 +82,13 @@ export interface OpenBoard {
   readonly at: 'open';
   /** Differs for each new board, so that no draft outlives its board. */
   readonly edition: number;
-  /** The fields as our CRDTs have them. People edit these, and all engines get the edits. */
+  /** The fields as `crdt` has them. People edit these, and all engines get the edits. */
   readonly fields: readonly FieldPicture[];
   /** How many fields are left out. */
   readonly hiddenFields: number;
   /** Null while the whole class has one text. */
   readonly team: TeamPicture | null;
-  readonly engines: readonly EngineName[];
+  readonly crdt: BoardCrdt;
   /** Null until two people have written. */
   readonly comparer: Comparer | null;
   readonly authorOf: AuthorOf;
@@ -174,13 +176,11 @@ export function sharingSentence({ others }: TeamPicture): string {
 }
 
 export function ledgerPicture(
-  { counts, entries }: Ledger,
-  fate: Fate,
+  { counts, newest, more }: LedgerExcerpt,
   self: NodeId,
   nameOf: (node: NodeId) => string,
 ): LedgerPicture {
-  const matching = entries.filter((entry) => entry.fate === fate).reverse();
-  const lines = matching.slice(0, MAX_LEDGER_LINES).map((entry) => {
+  const lines = newest.map((entry) => {
     const { edit } = entry;
     return {
       edit: idOf(edit),
@@ -189,7 +189,7 @@ export function ledgerPicture(
       mine: edit.author.node === self,
     };
   });
-  return { counts, lines, moreLines: matching.length - lines.length };
+  return { counts, lines, moreLines: more };
 }
 
 /** Local time: '10:42:07'. */

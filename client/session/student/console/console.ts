@@ -4,7 +4,7 @@ import type { ElectionState } from '#src/services/raft/notes.ts';
 import type { AcquireOptions, AcquireOutcome, ReleaseOutcome, WriteOutcome } from '#src/services/store/lock.ts';
 import type { CreateOptions } from '#src/services/store/client.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { BoardConsole } from '../board/board-parts.ts';
+import type { BoardConsole } from '../board/board-console.ts';
 import type { BoardCalls, StudentNode } from '../student-node.ts';
 
 /** What `election.state()` returns until this tab takes part in an election. */

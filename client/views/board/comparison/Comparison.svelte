@@ -8,7 +8,7 @@
   import Choice from '../../../ui/Choice.svelte';
   import type { AuthorOf } from '../authors.ts';
   import Costs from './Costs.svelte';
-  import type { PageEngines } from './engines.svelte.ts';
+  import type { EngineLoader } from './engines.svelte.ts';
   import Results from './Results.svelte';
   import { ENGINE_ORDER } from './verdicts.ts';
   import type { MoreRows } from './result-row.ts';
@@ -17,8 +17,10 @@
   interface Props {
     /** A new function whenever the edits have changed. */
     comparer: Comparer;
-    engines: PageEngines;
+    engines: EngineLoader;
     authorOf: AuthorOf;
+    /** The CRDT that is shown beside last write wins. */
+    crdt?: EngineName;
     /** Shown from the start, beside the usual two. */
     extraEngine?: EngineName | undefined;
     /** Rows of a student's CRDT. */
@@ -26,7 +28,7 @@
     /** A lab's own rows, instead of the usual two. */
     focus?: BoardFocus | null;
   }
-  const { comparer, engines, authorOf, extraEngine, moreRows, focus = null }: Props = $props();
+  const { comparer, engines, authorOf, crdt = 'crdt', extraEngine, moreRows, focus = null }: Props = $props();
 
   const VIEWS = [
     { value: 'few', name: 'Side by side' },
@@ -40,11 +42,9 @@
   const rows = $derived(view === 'few' ? focus?.rows : undefined);
   const wanted = $derived(
     rows?.map(({ engine }) => engine) ??
-      ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', 'crdt', extraEngine].includes(name)),
+      ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', crdt, extraEngine].includes(name)),
   );
-  const ready = $derived(
-    new Map(wanted.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!] as const] : []))),
-  );
+  const ready = $derived(wanted.filter((name) => engines.isReady(name)));
   const comparison = $derived(comparer(ready, { folds, costs: view === 'costs' }));
   const isFolded = $derived(
     comparison?.fields.some(({ results }) =>
@@ -82,7 +82,7 @@
       moreRows={moreRows?.(folds)}
     />
   {/if}
-  {#each wanted.filter((name) => !ready.has(name)) as engine (engine)}
+  {#each wanted.filter((name) => !ready.includes(name)) as engine (engine)}
     {@const missing = engines.whyMissing(engine)}
     {@const { name } = ENGINE_WORDS[engine]}
     {#if 'failed' in missing}

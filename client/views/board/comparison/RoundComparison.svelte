@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { Comparer } from '#src/merge/comparison/comparison.ts';
-  import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
   import type { AuthorOf } from '../authors.ts';
   import Comparison from './Comparison.svelte';
   import { PageEngines } from './engines.svelte.ts';
@@ -21,10 +20,10 @@
 
   const comparer: Comparer = (wanted, options) => {
     void replayedSlices;
-    const all = replays.catchUp(new Map([['crdt', LIGHT_ENGINES.crdt], ...wanted]), edits, (edit) => edit);
+    const all = replays.catchUp(engines.factoriesOf(['crdt', ...wanted]), edits, (edit) => edit);
     if (all === null) return null;
     const order = all.get('crdt')!.read().engine;
-    const merged = Array.from(wanted.keys(), (name) => all.get(name)!.read());
+    const merged = wanted.map((name) => all.get(name)!.read());
     return replays.areLedgersReady(merged) ? compareRound({ edits, opener, focus }, merged, order, options) : null;
   };
 </script>

@@ -81,7 +81,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 36, signaling.SIGNALING_VERSION, 'f783c56ec4b5ff27'] as const),
+    ...(['signaling', 37, signaling.SIGNALING_VERSION, '0db9717c2b6fac83'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],
@@ -109,7 +109,7 @@ const protocols: readonly [Spoken, version: number, hash: string, limits?: reado
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 2, 'f2ff09c4bb65a48d'],
   [channels, 1, '0408acb7574bbfa4', [PART_BYTES]],
-  [board, 8, 'd7ce4c4f55d4536e'],
+  [board, 9, '8adb85d358de9c17'],
 ];
 
 function hashOf(says: readonly unknown[]): string {

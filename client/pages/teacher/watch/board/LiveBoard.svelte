@@ -1,6 +1,7 @@
 <script lang="ts">
   import { EXAMPLE_GROUPS } from '#src/merge/comparison/examples.ts';
-  import type { SomeChoices } from '#src/room/choices.ts';
+  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import { BOARD_CRDTS, type SomeChoices } from '#src/room/choices.ts';
   import ClassBoard from '../../../../views/board/ClassBoard.svelte';
   import { simulatedEdits, simulatedPair } from '../../../../session/teacher/simulated-edits.ts';
   import ProjectedExample from '../../../../views/playground/ProjectedExample.svelte';
@@ -21,11 +22,13 @@
   const { classSnapshot, teacher }: Props = $props();
   const { snapshot, actions, pageState } = $derived(teacher);
   const { networkTools } = $derived(pageState);
-  const { watching, boardEdition } = $derived(snapshot.network.choices);
+  const { watching, boardEdition, boardCrdt } = $derived(snapshot.network.choices);
   const offline = $derived(snapshot.server !== 'connected');
   const isInLab = $derived(snapshot.lesson !== null);
   const cannotSplit = $derived(offline || snapshot.nodes.length < 2);
   const classmates = $derived(simulatedStudents(snapshot));
+  /** For the next board. */
+  let nextCrdt = $derived(boardCrdt);
   let clicks = 0;
   /** The name of the example that is shown instead of the class's board. Empty for none. */
   let example = $state('');
@@ -79,8 +82,12 @@
           question="This wipes the board on every phone."
           confirm="Wipe it"
           disabled={offline}
-          onconfirm={() => void choose({ boardEdition: boardEdition + 1 })}
-        />
+          onconfirm={() => void choose({ boardEdition: boardEdition + 1, boardCrdt: nextCrdt })}
+        >
+          <select aria-label="The CRDT that phones write in" bind:value={nextCrdt}>
+            {#each BOARD_CRDTS as name (name)}<option value={name}>{ENGINE_WORDS[name].name}</option>{/each}
+          </select>
+        </ConfirmButton>
       {/if}
       {#if !isInLab && watching === 'board'}
         <Button disabled={offline} onclick={async () => (networkTools.problem = await actions.scene.open())}
@@ -102,7 +109,7 @@
   {#if networkTools.problem}<p class="alarm" role="alert">{networkTools.problem}</p>{/if}
   {#if example === ''}
     {#if !isInLab}<Erasures {classSnapshot} {teacher} />{/if}
-    <ClassBoard {classSnapshot} edition={boardEdition} {hint} />
+    <ClassBoard {classSnapshot} edition={boardEdition} crdt={isInLab ? 'crdt' : boardCrdt} {hint} />
   {:else}
     <ProjectedExample name={example} onnext={(next) => (example = next)} />
   {/if}

@@ -11,7 +11,6 @@ import {
 } from '#client/views/board/drawn-text.ts';
 import { openBoardOf, type BoardContext } from '#client/pages/student/board/open-board.ts';
 import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/picture.ts';
-import { Replays } from '#client/views/board/comparison/replays.ts';
 import { MAX_MARKS_SHOWN } from '#src/trace/marks.ts';
 import type { ComparedPart } from '#src/merge/comparison/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
@@ -19,6 +18,7 @@ import { MAX_TYPED_LENGTH, type BoardAction } from '#src/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
 import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { MAX_OPERATION_BYTES } from '#src/merge/effect.ts';
+import { COMPARISONS_IN_THREAD } from '../../../../support/merge/comparisons-in-thread.ts';
 import { anyWords } from '../../../../support/merge/any-text.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { FATAL_KEY, throwingEngine, WAYS_TO_THROW } from '../../../../support/merge/throwing-engine.ts';
@@ -46,8 +46,8 @@ function phoneOf(boards: BoardClass, formerNameOf: BoardContext['formerNameOf'] 
     self,
     names,
     formerNameOf,
-    replays: new Replays(() => {}),
-    missingEngine: null,
+    comparisons: COMPARISONS_IN_THREAD,
+    missingEngines: [],
   });
 }
 
@@ -72,8 +72,7 @@ describe('an engine that fails', () => {
         const { text, counter } = boards.board(index).engine(name)!.engine.value();
         expect([text.get('note'), counter.get(FATAL_KEY)]).toEqual(['aa', 2]);
       }
-    const { engines, missingEngines } = phoneOf(boards);
-    expect(engines).toEqual(['lww', 'lww-hybrid', 'siblings', 'crdt']);
+    const { missingEngines } = phoneOf(boards);
     expect(missingEngines).toEqual([expect.stringMatching(/^Yjs stopped with an error/)]);
   });
 });
@@ -89,7 +88,7 @@ describe('a phone’s limits', () => {
     const others = fields.map(({ key }) => key).filter((key) => !key.startsWith('flood'));
     expect(others).toEqual(['note', 'snacks', 'goals', 'captain', 'z after', 'z before']);
     expect([fields.length - others.length, hiddenFields]).toEqual([MAX_FIELDS_PER_AUTHOR, 200 - MAX_FIELDS_PER_AUTHOR]);
-    const comparison = await until(() => comparer!(new Map([['lww', LIGHT_ENGINES.lww]]), {}), { what: 'the ledger' });
+    const comparison = await until(() => comparer!(['lww'], {}), { what: 'the ledger' });
     expect(comparison.fields).toHaveLength(MAX_FIELDS_PER_AUTHOR + 2);
   });
 

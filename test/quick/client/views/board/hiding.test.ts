@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { openBoardOf } from '#client/pages/student/board/open-board.ts';
 import { firstWriterOf, restorerOf, restoringActions } from '#client/pages/teacher/watch/board/restoring.ts';
-import { Replays } from '#client/views/board/comparison/replays.ts';
 import { clickablesOf, shownParts } from '#client/views/board/shown-parts.ts';
 import { compare, type ComparedPart } from '#src/merge/comparison/comparison.ts';
 import { replay } from '#src/merge/comparison/replay.ts';
@@ -11,6 +10,7 @@ import { NOTHING_HIDDEN } from '#src/room/choices.ts';
 import type { Hidden } from '#src/room/hidden.ts';
 import { hideAuthor, hideWords } from '#src/room/hiding.ts';
 import { erasuresOf } from '#src/services/board/erasures.ts';
+import { COMPARISONS_IN_THREAD } from '../../../../support/merge/comparisons-in-thread.ts';
 import { BoardClass } from './board-class.ts';
 
 const [KIND, RUDE, THIRD] = [0, 1, 2];
@@ -52,8 +52,8 @@ class Writers extends BoardClass {
       names: new Map([[this.idOf(KIND), 'Dove']]),
       formerNameOf: () => 'Mole',
       hidden,
-      replays: new Replays(() => {}),
-      missingEngine: null,
+      comparisons: COMPARISONS_IN_THREAD,
+      missingEngines: [],
     });
   }
 }

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
 import { openBoardOf } from '#client/pages/student/board/open-board.ts';
 import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES, sharingSentence } from '#client/pages/student/board/picture.ts';
-import { Replays } from '#client/views/board/comparison/replays.ts';
 import { verdictWords } from '#client/views/board/comparison/verdicts.ts';
 import type { BoardAction } from '#src/merge/edit.ts';
-import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
+import { COMPARISONS_IN_THREAD } from '../../../../support/merge/comparisons-in-thread.ts';
 import { until } from '../../../../support/until.ts';
 import { BoardClass } from './board-class.ts';
 
@@ -24,8 +23,8 @@ function afterSplit(heron: readonly BoardAction[], otter: readonly BoardAction[]
     self: boards.members[0]!.id,
     names,
     formerNameOf: () => undefined,
-    replays: new Replays(() => {}),
-    missingEngine: null,
+    comparisons: COMPARISONS_IN_THREAD,
+    missingEngines: [],
   });
 }
 
@@ -37,7 +36,7 @@ test('VIEW-2 an empty board offers the usual fields, and others follow them', ()
 
 test('VIEW-1 VIEW-7 a phone compares its own engines and replayed ones, and says whose words are lost', async () => {
   const { comparer, authorOf } = afterSplit([type('t'), type('a'), type('c')], [type('dog')]);
-  const engines = new Map((['lww', 'lww-paragraph', 'crdt'] as const).map((name) => [name, LIGHT_ENGINES[name]]));
+  const engines = ['lww', 'lww-paragraph', 'crdt'] as const;
   const { fields } = await until(() => comparer!(engines, {}), { what: 'the replay' });
   const [lww, paragraphs, crdt] = fields[0]!.results;
   expect(lww!.versions[0]!.filter((part) => 'mark' in part && part.mark === 'lost')).toMatchObject([{ text: 'cat' }]);
@@ -54,7 +53,7 @@ test('VIEW-18 erasing one’s own lost sentence leaves the other’s words in th
     [{ do: 'erase', key: 'note', position: 0, count: 6 }],
   );
   expect(view.fields[0]!.shown).toEqual(['Otter was here. ']);
-  const { fields } = await until(() => view.comparer!(new Map([['lww', LIGHT_ENGINES.lww]]), {}), {
+  const { fields } = await until(() => view.comparer!(['lww'], {}), {
     what: 'the replay',
   });
   const kept = fields[0]!.results[0]!.versions[0]!.filter((part) => 'mark' in part && part.mark === 'kept');
@@ -81,14 +80,14 @@ test('VIEW-17 a phone offers and compares only its team’s text, says who share
       names: new Map(ids.slice(0, size).map((id, nth) => [id, `S${nth}`])),
       begunText,
       formerNameOf: () => undefined,
-      replays: new Replays(() => {}),
-      missingEngine: null,
+      comparisons: COMPARISONS_IN_THREAD,
+      missingEngines: [],
     });
 
   const { fields, hiddenFields, team, comparer } = phoneAmong(12);
   expect([fields.map(({ key }) => key), hiddenFields]).toEqual([['note 2', 'snacks', 'goals', 'captain'], 0]);
   expect(sharingSentence(team!)).toBe('You share this text with S2, S6 and S7.');
-  const comparison = await until(() => comparer!(new Map([['lww', LIGHT_ENGINES.lww]]), {}), { what: 'the replay' });
+  const comparison = await until(() => comparer!(['lww'], {}), { what: 'the replay' });
   expect(comparison.fields.map(({ key }) => key)).toEqual(['note 2']);
   expect([phoneAmong(9), phoneAmong(9, 'note 2')].map(({ fields }) => fields[0]!.key)).toEqual(['note', 'note 2']);
 });

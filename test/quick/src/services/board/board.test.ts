@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { boardOf, MAX_CONTENT_BYTES, type Board } from '#src/services/board/board.ts';
 import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
-import { boardSchema, type BoardMessage, type WireEdit } from '#src/services/board/messages.ts';
+import { boardSchema, toWireEdit, type BoardMessage, type WireEdit } from '#src/services/board/messages.ts';
 import type { MergeEngine } from '#src/merge/engine.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/merge/engines.ts';
 import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/merge/edit.ts';
@@ -435,8 +435,8 @@ describe('a new board', () => {
 
   test('BOARD-17 a run of the old board neither gets onto the new one, nor proves that its author has forked', () => {
     const mesh = written(3);
-    const [{ wireEdit: edit }] = mesh.board(0).records as unknown as [{ wireEdit: WireEdit }];
-    const [old] = signedRuns([[edit]]);
+    const { edit, effects } = mesh.board(0).records[0]!;
+    const [old] = signedRuns([[toWireEdit(edit, new Map(), [...effects])]]);
     for (const rank of mesh.ranks) mesh.step(rank, (board) => board.turnTo(1));
     const say = (message: BoardMessage) =>
       mesh.step(1, (board) => board.receive(mesh.id(2), { ...message, edition: 1 }));

@@ -1,0 +1,66 @@
+import { needsAligning, replayFor } from '#src/merge/comparison/aligned-replay.ts';
+import { compare, type Comparison } from '#src/merge/comparison/comparison.ts';
+import { type Merged, mergedOf, READER, type Replay } from '#src/merge/comparison/replay.ts';
+import { fieldOf } from '#src/merge/edit.ts';
+import type { EngineName } from '#src/merge/engine.ts';
+import { BoardEngine, type EngineFactory } from '#src/merge/engines.ts';
+import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
+import type { LoggedEdit } from '#src/services/board/log.ts';
+import type { ComparisonRequest, LedgerExcerpt, LedgerRequest } from './requests.ts';
+
+/**
+ * Compares the ways of merging on a copy of a node's log. An engine that the board runs gets the real operations, as the
+ * board's own has. Any other is replayed at each author's node. That takes long, so it runs in a worker.
+ */
+export class LogComparisons {
+  readonly factories = new Map(Object.entries(LIGHT_ENGINES) as [EngineName, EngineFactory][]);
+  #records: LoggedEdit[] = [];
+  readonly #replays = new Map<EngineName, Replay>();
+  readonly #readers = new Map<EngineName, { readonly reader: BoardEngine; count: number }>();
+
+  /** @param from the index of the first of these in the log. From 0 on, they're another board's */
+  add(from: number, records: readonly LoggedEdit[]): void {
+    if (from === 0) this.#clear();
+    for (const record of records) this.#records.push(record);
+  }
+
+  compare({ engines, running, options }: ComparisonRequest): Comparison {
+    const merged = engines.map((name) => this.#merged(name, running));
+    return compare(merged, this.#merged('crdt', running).engine, options);
+  }
+
+  /** Null if the engine has stopped. */
+  ledger({ engine: name, running, fate, leftOut, limit }: LedgerRequest): LedgerExcerpt | null {
+    const merged = this.#merged(name, running);
+    const { counts, entries } = merged.keeper.ledger(merged.engine.fields());
+    if (merged.failure !== null) return null;
+    const matching = entries.filter((entry) => entry.fate === fate && !leftOut.has(fieldOf(entry.edit.action)));
+    return { counts, newest: matching.slice(-limit).reverse(), more: Math.max(0, matching.length - limit) };
+  }
+
+  #merged(name: EngineName, running: readonly EngineName[]): Merged {
+    const make = this.factories.get(name)!;
+    if (running.includes(name) && !needsAligning(name)) return this.#received(name, make);
+    const replay = this.#replays.get(name) ?? replayFor(make, name);
+    this.#replays.set(name, replay);
+    for (const { edit, hybrid } of this.#records.slice(replay.length)) replay.add(edit, hybrid);
+    return replay.read();
+  }
+
+  #received(name: EngineName, make: EngineFactory): Merged {
+    const newReader = () => new BoardEngine(make({ self: READER, wallClock: () => 0 }), () => 0);
+    const kept = this.#readers.get(name) ?? { reader: newReader(), count: 0 };
+    this.#readers.set(name, kept);
+    kept.reader.receiveAll(this.#records.slice(kept.count));
+    kept.count = this.#records.length;
+    return mergedOf(kept.reader, this.#records);
+  }
+
+  #clear(): void {
+    for (const replay of this.#replays.values()) replay.dispose();
+    for (const { reader } of this.#readers.values()) reader.engine.dispose();
+    this.#replays.clear();
+    this.#readers.clear();
+    this.#records = [];
+  }
+}

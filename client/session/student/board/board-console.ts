@@ -1,0 +1,173 @@
+import type { Board } from '#src/services/board/board.ts';
+import { type BoardEngineName, type Conflict, ENGINES } from '#src/merge/engine.ts';
+import type { BoardEngine } from '#src/merge/engines.ts';
+import { type BoardAction, idOf, type EditId, type Scalar } from '#src/merge/edit.ts';
+import type { Fate } from '#src/merge/comparison/ledger.ts';
+import { type Merged, mergedOf, Replay } from '#src/merge/comparison/replay.ts';
+import { plainState } from '#src/merge/plain-state.ts';
+import { sentence } from '#src/merge/comparison/sentence.ts';
+import { failureSentence } from '#src/merge/words.ts';
+import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { trueTime } from '../../../platform/time/true-time.ts';
+import { runInSlices } from '../../slices.ts';
+import type { TabEngines } from './tab-engines.ts';
+
+interface EditReceipt {
+  /** The console's name for an edit's id, which scripts rely on. */
+  readonly intent: EditId;
+  readonly at: Milliseconds;
+}
+
+interface LedgerEntryView {
+  readonly intent: EditId;
+  readonly do: BoardAction['do'];
+  readonly key: string;
+  readonly fate: Fate;
+  readonly by: EditId | null;
+  readonly sentence: string;
+}
+
+type LedgerView = Readonly<Record<Fate, number>> & { readonly entries: readonly LedgerEntryView[] };
+
+type LedgerViews = { [engine: string]: LedgerView };
+
+/** With more edits than this to go through, a call works in slices, and returns a promise. */
+const MAX_EDITS_AT_ONCE = 500;
+
+function runToEnd<Result>(steps: Generator<void, Result>): Result {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** By a board's log, which is replaced when the board is wiped: the replays of engines that the board doesn't run. */
+const REPLAYS = new WeakMap<Board['records'], Map<BoardEngineName, Replay>>();
+
+interface ConsoleEngine {
+  readonly merged: Merged;
+  readonly costs: () => BoardEngine['costs'];
+}
+
+/** `netsplit.board`. All values are JSON. It answers for all of `ENGINES`, and replays those that the board doesn't run. */
+export class BoardConsole {
+  #board: Board;
+  #nameOf: (id: NodeId) => string;
+  #engines: TabEngines;
+
+  constructor(board: Board, engines: TabEngines, nameOf: (id: NodeId) => string) {
+    this.#board = board;
+    this.#nameOf = nameOf;
+    this.#engines = engines;
+  }
+
+  readonly set = (key: string, value: Scalar) => this.#edit({ do: 'set', key, value });
+  readonly increment = (key: string, by = 1) => this.#edit({ do: 'increment', key, by });
+  readonly add = (key: string, item: string) => this.#edit({ do: 'add', key, item });
+  readonly remove = (key: string, item: string) => this.#edit({ do: 'remove', key, item });
+  readonly type = (key: string, position: number, text: string) => this.#edit({ do: 'type', key, position, text });
+  readonly erase = (key: string, position: number, count = 1) => this.#edit({ do: 'erase', key, position, count });
+  /** Inserts into an ordered list. `add` is for sets. */
+  readonly insert = (key: string, position: number, item: string) => this.#edit({ do: 'insert', key, position, item });
+  readonly drop = (key: string, position: number) => this.#edit({ do: 'drop', key, position });
+  readonly move = (key: string, from: number, to: number) => this.#edit({ do: 'move', key, from, to });
+
+  /** Without those that have stopped, or couldn't be loaded. */
+  engines(): readonly BoardEngineName[] {
+    const hasStopped = (name: BoardEngineName) => Boolean(this.#board.engine(name)?.engine.failure);
+    return ENGINES.filter((name) => !hasStopped(name) && this.#engines.failureOf(name) === null);
+  }
+
+  state(name: BoardEngineName) {
+    return this.#read(name, (engine): { [key: string]: Json } => plainState(engine.value()));
+  }
+
+  conflicts(name: BoardEngineName) {
+    return this.#read(name, (engine): readonly Conflict[] => engine.conflicts());
+  }
+
+  /** What became of each edit. */
+  ledger(): LedgerViews | Promise<LedgerViews> {
+    return this.#run(ENGINES, this.#board.records.length, this.#ledgerInSteps());
+  }
+
+  costs() {
+    return this.#run(ENGINES, this.#backlogOf(ENGINES), this.#costsInSteps());
+  }
+
+  #read<Reading>(name: BoardEngineName, read: (engine: Merged['engine']) => Reading): Reading | Promise<Reading> {
+    if (!ENGINES.includes(name))
+      throw new Error(`There is no engine '${name}'. There are: ${this.engines().join(', ')}.`);
+    return this.#run([name], this.#backlogOf([name]), this.#readInSteps(name, read));
+  }
+
+  /** Answers at once, unless a library has to be downloaded, or the work would hold up the node. */
+  #run<Result>(names: readonly BoardEngineName[], edits: number, steps: Generator<void, Result>) {
+    const unloaded = names.filter((name) => !this.#engines.get(name) && this.#engines.failureOf(name) === null);
+    if (unloaded.length === 0 && edits <= MAX_EDITS_AT_ONCE) return runToEnd(steps);
+    return Promise.all(unloaded.map((name) => this.#engines.load(name))).then(() => runInSlices(steps));
+  }
+
+  /** The most edits that one of these engines still has to replay. */
+  #backlogOf(names: readonly BoardEngineName[]): number {
+    const { records } = this.#board;
+    const replayed = (name: BoardEngineName) => REPLAYS.get(records)?.get(name)?.length ?? 0;
+    return Math.max(...names.map((name) => (this.#board.engine(name) ? 0 : records.length - replayed(name))));
+  }
+
+  *#readInSteps<Reading>(name: BoardEngineName, read: (engine: Merged['engine']) => Reading): Generator<void, Reading> {
+    const missing = this.#engines.whyMissing(name);
+    if (missing !== null) throw new Error(missing);
+    const { merged } = yield* this.#engine(name);
+    const reading = read(merged.engine);
+    if (merged.failure !== null) throw new Error(failureSentence(name, merged.failure));
+    return reading;
+  }
+
+  *#ledgerInSteps(): Generator<void, LedgerViews> {
+    const views: LedgerViews = {};
+    for (const name of this.engines()) {
+      const { merged } = yield* this.#engine(name);
+      const { engine, keeper } = merged;
+      while (!keeper.prepare(() => engine.fields())) yield;
+      const ledger = keeper.ledger(engine.fields());
+      yield;
+      const entries: LedgerEntryView[] = [];
+      for (const entry of ledger.entries) {
+        const { edit, fate, by } = entry;
+        const { do: what, key } = edit.action;
+        const explanation = sentence(entry, this.#nameOf);
+        entries.push({ intent: idOf(edit), do: what, key, fate, by: by && idOf(by), sentence: explanation });
+        yield;
+      }
+      if (merged.failure === null) views[name] = { ...ledger.counts, entries };
+    }
+    return views;
+  }
+
+  *#costsInSteps(): Generator<void, { [engine: string]: BoardEngine['costs'] }> {
+    const costs: { [engine: string]: BoardEngine['costs'] } = {};
+    for (const name of this.engines()) costs[name] = (yield* this.#engine(name)).costs();
+    return costs;
+  }
+
+  /** The board's own engine, or a replay that has caught up with its log. */
+  *#engine(name: BoardEngineName): Generator<void, ConsoleEngine> {
+    const { records, self } = this.#board;
+    const running = this.#board.engine(name);
+    if (running) return { merged: mergedOf(running, records), costs: () => running.costs };
+    const replays = REPLAYS.get(records) ?? new Map<BoardEngineName, Replay>();
+    const replay = replays.get(name) ?? new Replay(this.#engines.get(name)!, () => performance.now());
+    REPLAYS.set(records, replays.set(name, replay));
+    while (replay.length < records.length) {
+      const { edit, hybrid } = records[replay.length]!;
+      replay.add(edit, hybrid);
+      yield;
+    }
+    return { merged: replay.read(), costs: () => replay.costsAt(self) };
+  }
+
+  #edit(action: BoardAction): EditReceipt {
+    return { intent: this.#board.edit(action).edit, at: trueTime() };
+  }
+}

@@ -1,0 +1,15 @@
+import { LogComparisons } from '#client/pages/student/board/comparing/log-comparisons.ts';
+import type { Comparisons } from '#client/pages/student/board/comparing/requests.ts';
+import type { LoggedEdit } from '#src/services/board/log.ts';
+
+function loaded(log: readonly LoggedEdit[]): LogComparisons {
+  const comparisons = new LogComparisons();
+  comparisons.add(0, structuredClone(log));
+  return comparisons;
+}
+
+/** What a phone's worker does, but at once. Everything is copied, as it is between threads. */
+export const COMPARISONS_IN_THREAD: Comparisons = {
+  compare: (log, request) => structuredClone(loaded(log).compare(structuredClone(request))),
+  ledger: (log, request) => structuredClone(loaded(log).ledger(structuredClone(request))),
+};
