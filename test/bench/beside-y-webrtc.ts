@@ -3,23 +3,25 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
+import type { BoardCrdt } from '#src/room/choices.ts';
 import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { servePage } from '../support/browsers/served-page.ts';
 import { startTestServer } from '../support/server/server.ts';
+import { Teacher } from '../support/tabs/teacher.ts';
 import { holds } from '../support/until.ts';
 import type { Measured } from './section.ts';
 
-/** Compares our page with y-webrtc, which has one Y.Map and nothing else. */
+/** Compares our page with y-webrtc, which has one Y.Map, one Y.Text in a textarea, and nothing else. */
 
 /** What benchmarks ask of a tab, ours or the baseline's. Times are true milliseconds since 1970. */
 export interface WritingTab {
   /** How many others it has an open data channel to. */
   links(): number;
-  /** Whether it shows its whole page and has fetched all its files. Ours only does that once its links are open. */
-  isLoaded(): boolean;
   /** @returns when it was written */
   write(key: string): number;
+  /** Appends to the text. */
+  type(letters: string): void;
   /** Every entry that has arrived so far, including its own, with the time of arrival. */
   arrivals(): readonly Arrival[];
   /** Messages sent so far that carry entries, without those that only keep the tabs connected. */
@@ -47,8 +49,14 @@ export const LIMIT = { timeout: 180_000 };
 export interface Side {
   readonly url: string;
   readonly prepare: (() => void) | null;
+  /** A benchmark's own script, which runs there, too. */
+  readonly more?: () => void;
   /** Waits until all of these are linked to each other. */
   readonly linked: (pages: readonly Page[]) => Promise<void>;
+  /** Runs in a page: whether it shows all of itself and has fetched all its files. Ours does once its links are open. */
+  readonly isLoaded: () => boolean;
+  /** Resolves once all of these show a text, and have loaded everything for it. */
+  readonly showText: (browser: Browser, pages: readonly Page[], crdt: BoardCrdt) => Promise<void>;
 }
 
 /**
@@ -75,12 +83,32 @@ export async function besideYWebrtc<Run>(
   try {
     for (let i = 0; i < runs; i++) {
       const question = `?room=${i}&signaling=${signaling.port}&stun=${stunPort}`;
-      baseline.push(await measure({ url: page.url + question, prepare: null, linked }));
+      baseline.push(
+        await measure({
+          url: page.url + question,
+          prepare: null,
+          linked,
+          isLoaded: () => true,
+          showText: async () => {},
+        }),
+      );
       const made = await fetch(`${server.origin}/rooms`, { method: 'POST' });
-      const { code } = (await made.json()) as { code: string };
+      const { code, key } = (await made.json()) as { code: string; key: string };
       const url = `${server.origin}/r/${code}`;
-      ours.push(await measure({ url, prepare: writeThroughConsole, linked }));
-      const nobody = { url: `${page.url}empty.html`, prepare: null, linked: async () => {} };
+      const showText: Side['showText'] = async (browser, pages, boardCrdt) => {
+        const teacher = await Teacher.in(browser, `${url}/teach#${key}`);
+        await teacher.order('choose', { watching: 'board', boardCrdt });
+        for (const isReady of [hasFetchedAhead, hasFastSignatures])
+          await Promise.all(pages.map((page) => holds(page, isReady, undefined, LIMIT)));
+      };
+      ours.push(await measure({ url, prepare: writeThroughConsole, linked, isLoaded: hasFetchedAhead, showText }));
+      const nobody = {
+        url: `${page.url}empty.html`,
+        prepare: null,
+        linked: async () => {},
+        isLoaded: () => true,
+        showText,
+      };
       if (withEmpty) empty.push(await measure(nobody));
     }
   } finally {
@@ -96,12 +124,12 @@ export async function besideYWebrtc<Run>(
 }
 
 /** Tabs that have not navigated yet. */
-export async function blankTabs({ prepare }: Side, browser: Browser, tabs = TABS): Promise<Page[]> {
+export async function blankTabs({ prepare, more }: Side, browser: Browser, tabs = TABS): Promise<Page[]> {
   const pages: Page[] = [];
   for (let i = 0; i < tabs; i++) {
     const page = await (await browser.newContext()).newPage();
     await page.addInitScript(NAMING_HELPER);
-    if (prepare) await page.addInitScript(prepare);
+    for (const script of [prepare, more]) if (script) await page.addInitScript(script);
     pages.push(page);
   }
   return pages;
@@ -140,16 +168,24 @@ async function startYWebrtcServer(): Promise<{ port: number; stop(): void }> {
   return { port, stop: () => void child.kill('SIGKILL') };
 }
 
+/** Runs in our page: whether it's drawn, and has all the files that it fetches ahead. */
+export function hasFetchedAhead(): boolean {
+  const files = document.querySelector<HTMLMetaElement>('meta[name="follows"]')!.content.split(' ');
+  const isFetched = (path: string) => performance.getEntriesByName(new URL(path, location.href).href).length > 0;
+  return document.querySelector('main[data-part]') !== null && files.every(isFetched);
+}
+
+/** Runs in our page. This is the last file that an open board fetches. */
+export function hasFastSignatures(): boolean {
+  return performance.getEntriesByType('resource').some(({ name }) => name.includes('fast-signatures'));
+}
+
 /** Runs in our page before its own code, and makes it a writing tab through the student's console. */
 function writeThroughConsole(): void {
   const chat = 'x'.repeat(40);
   window.writingTab = {
     links: () => window.netsplit?.peers().filter(({ link }) => link === 'open').length ?? 0,
-    isLoaded: () => {
-      const files = document.querySelector<HTMLMetaElement>('meta[name="follows"]')!.content.split(' ');
-      const isFetched = (path: string) => performance.getEntriesByName(new URL(path, location.href).href).length > 0;
-      return document.querySelector('main[data-part]') !== null && files.every(isFetched);
-    },
+    type: (letters) => void window.netsplit!.board.type('note', 100_000, letters),
     write: (key) => window.netsplit!.broadcast({ key, chat }).sentAt,
     arrivals: () =>
       window.netsplit!.delivered().map(({ payload, receivedAt }) => ({

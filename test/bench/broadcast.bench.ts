@@ -41,7 +41,7 @@ async function measure(side: Side, tabs: number): Promise<readonly number[]> {
   const browser = await launchBrowser();
   try {
     const pages = await openClass(side, browser, tabs);
-    await Promise.all(pages.map((page) => holds(page, () => window.writingTab!.isLoaded(), undefined, LIMIT)));
+    await Promise.all(pages.map((page) => holds(page, side.isLoaded, undefined, LIMIT)));
     await delay(READING_MS);
     return (await write(pages, 'paced', WRITES, EVERY_MS)).latenciesMs;
   } finally {

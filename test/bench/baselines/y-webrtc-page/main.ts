@@ -3,7 +3,7 @@ import * as Y from 'yjs';
 import type { Arrival } from '../../beside-y-webrtc.ts';
 
 /**
- * y-webrtc as in its README: one document with one Y.Map, and an entry per write. It uses its own signaling
+ * y-webrtc as in its README: one document with one Y.Map, which has an entry per write, and one Y.Text. It uses its own signaling
  * server, and our STUN server, like our page.
  */
 
@@ -40,9 +40,18 @@ entries.observe(({ keysChanged }) => {
   for (const key of keysChanged) if (key !== null) arrivals.push({ key, at });
 });
 
+const text = doc.getText('note');
+let frame: number | null = null;
+text.observe(() => {
+  frame ??= requestAnimationFrame(() => {
+    frame = null;
+    document.querySelector('textarea')!.value = text.toJSON();
+  });
+});
+
 window.writingTab = {
   links: () => [...(provider.room?.webrtcConns.values() ?? [])].filter(({ connected }) => connected).length,
-  isLoaded: () => true,
+  type: (letters) => text.insert(text.length, letters),
   write(key) {
     const at = trueTime();
     entries.set(key, chat);
