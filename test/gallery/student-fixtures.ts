@@ -105,6 +105,7 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
     scene: null,
     hidden: NOTHING_HIDDEN,
     rumour: null,
+    isReadyForRumours: true,
     queuedRumour: null,
     peers: others,
     partial: false,

@@ -204,6 +204,10 @@ export class StudentNode {
     return this.#notes?.clocks ?? null;
   }
 
+  get isReadyForRumours(): boolean {
+    return this.#optional.currentEpidemic !== null;
+  }
+
   get rumour(): KnownRumour | null {
     return this.#optional.currentEpidemic?.latest ?? null;
   }

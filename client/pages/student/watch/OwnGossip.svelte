@@ -50,8 +50,10 @@
       maxlength={MAX_SHORT_TEXT_LENGTH}
       bind:value={draft}
     />
-    <Button type="submit" look="main" disabled={self.state === 'crashed' || (startsAtOnce && heard?.isFresh === true)}
-      >Start a rumour</Button
+    <Button
+      type="submit"
+      look="main"
+      disabled={!snapshot.isReadyForRumours || (startsAtOnce && heard?.isFresh === true)}>Start a rumour</Button
     >
   </form>
   {#if problem}

@@ -96,6 +96,8 @@ export interface StudentSnapshot {
   readonly scene: BoardScene | null;
   /** What the teacher has hidden of the students' words. Names are already replaced. */
   readonly hidden: Hidden;
+  /** False while the code for rumours is on its way. */
+  readonly isReadyForRumours: boolean;
   readonly rumour: KnownRumour | null;
   /** This student's own rumour, while it waits for the teacher to pick it. */
   readonly queuedRumour: string | null;

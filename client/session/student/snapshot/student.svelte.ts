@@ -213,6 +213,7 @@ export class StudentSession implements StudentActions {
       exercise: studentNode.choices.exercise,
       scene: shownScene(studentNode.choices),
       hidden: studentNode.choices.hidden,
+      isReadyForRumours: studentNode.isReadyForRumours,
       rumour: studentNode.rumour,
       queuedRumour: studentNode.queuedRumour,
       diskProblem: disk.state === 'none' ? disk.trouble : null,
