@@ -72,7 +72,7 @@ export function inEngine(
   };
 }
 
-/** With every engine that a node has. It encodes, hashes and stores its edits, but its disk and signatures are free. */
+/** With every engine that a board can run. It encodes, hashes and stores its edits, but its disk and signatures are free. */
 export const onBoard: MakeWriter<SignedRun> = (index, wallClock) => {
   const self = testNodeId(index);
   const neighbour = testNodeId(index + 1);

@@ -118,7 +118,10 @@ describe('students break the network', () => {
     expect(await tabs.agree()).toBe(await idOf(cem));
     expect(await ada.page.getByRole('button', { name: 'Pull the plug' }).count()).toBe(0);
     await projector.getByRole('switch', { name: 'Students may unplug each other' }).click();
-    await press(ada.page, 'Pull the plug');
+    await ada.page.getByRole('option', { name: /, the leader$/, selected: true }).waitFor({ state: 'attached' });
+    // By name, because a busy machine can cost Cem the lead, and the later steps are about Cem's plug.
+    await pullPlug(ada, cem);
+    await seen(ada.page, `You pulled ${await nameOf(cem)}’s plug.`);
     await cem.is('unplugged');
     await seen(cem.page, `${await nameOf(ada)} has pulled your plug.`);
     await seen(projector, `${await nameOf(ada)} unplugged ${await nameOf(cem)}`);
