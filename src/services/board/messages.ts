@@ -135,6 +135,8 @@ const pushedRunSchema = v.object({
   ...runSchema.entries,
   /** How many links it had come over before this one. */
   hops: v.exactOptional(integer(0, MAX_HOPS)),
+  /** Its author has been quiet, and its tree is found anew. */
+  restarts: v.exactOptional(v.literal(true)),
   /** Who else the sender pushes this author's runs to. It's only said when that has changed. */
   told: v.exactOptional(atMost(replica.node, MAX_NAMED_RECIPIENTS)),
 });

@@ -12,6 +12,13 @@ import { encodedBytes } from '../../wire/frame.ts';
  */
 export const BATCH_MS: Milliseconds = 20;
 
+/**
+ * After so long without an edit, an author's tree is found anew. A wall or a sleeping phone may have broken it, and a
+ * repair takes a second, in which last write wins would lose words that the lesson doesn't mean it to. Somebody who
+ * types sends far more often, and only for them does a tree save much.
+ */
+export const TREE_LASTS_MS: Milliseconds = 4_000;
+
 type SenderHost = Pick<Host<BoardMessage>, 'self' | 'neighbours' | 'monotonic' | 'random' | 'after' | 'send'>;
 
 interface Queued {
@@ -36,6 +43,7 @@ export class EditSender {
   private readonly signOwn: () => readonly SignedRun[];
   private waiting: Queued[] = [];
   private hasUnsent = false;
+  private ownSentAt: Milliseconds = -Infinity;
   /** The timer of the current batch. While it runs, edits wait. */
   private cancelBatchTimer: Cancel | null = null;
 
@@ -86,13 +94,13 @@ export class EditSender {
    *
    * @param run this node's own copy of it
    */
-  pushed(from: NodeId, run: SignedRun, { hops: hopsBefore = 0, told = [] }: PushedRun): void {
+  pushed(from: NodeId, run: SignedRun, { hops: hopsBefore = 0, told = [], restarts }: PushedRun): void {
     const hops = Math.min(hopsBefore + 1, MAX_HOPS);
     const passedOn = this.passedOn.get(keyOf(run));
     if (run.node === this.host.self || run.last <= (passedOn?.last ?? 0))
       return this.links.receiveDuplicate(run.node, passedOn, from, hops);
     this.passedOn.set(keyOf(run), { last: run.last, via: from, hops });
-    const queued = this.routed({ ...run, hops }, from, told);
+    const queued = this.routed({ ...run, hops, ...(restarts && { restarts }) }, from, told);
     if (queued.to.length === 0) return;
     this.waiting.push(queued);
     this.hasUnsent = true;
@@ -112,7 +120,7 @@ export class EditSender {
 
   flush(): void {
     // This node's own edits come last, because they may depend on the others.
-    const queue = [...this.waiting, ...this.signOwn().map((run) => this.routed(run, null, []))];
+    const queue = [...this.waiting, ...this.signOwn().map((run) => this.routedOwn(run))];
     this.waiting = [];
     this.hasUnsent = false;
     for (const part of inParts(queue, ({ run }) => encodedBytes(run))) {
@@ -127,7 +135,15 @@ export class EditSender {
     }
   }
 
+  private routedOwn(run: SignedRun): Queued {
+    const now = this.host.monotonic();
+    const restarts = now - this.ownSentAt > TREE_LASTS_MS;
+    this.ownSentAt = now;
+    return this.routed(restarts ? { ...run, restarts } : run, null, []);
+  }
+
   private routed(run: PushedRun, from: NodeId | null, told: readonly NodeId[]): Queued {
+    if (run.restarts) this.links.forget(run.node);
     const { to, announced } = this.links.route(run.node, from, told);
     return { run: announced.length > 0 ? { ...run, told: [...announced] } : run, to };
   }

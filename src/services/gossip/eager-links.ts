@@ -123,6 +123,11 @@ export class EagerLinks {
     for (const origin of origins) this.treeOf(origin).pruned.delete(id);
   }
 
+  /** Makes all links eager again for this origin. */
+  forget(origin: NodeId): void {
+    this.trees.delete(origin);
+  }
+
   neighbourUp(): void {
     for (const tree of this.trees.values()) tree.areRecipientsAnnounced = false;
   }

@@ -109,7 +109,7 @@ const protocols: readonly [Spoken, version: number, hash: string, limits?: reado
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 2, 'f2ff09c4bb65a48d'],
   [channels, 1, '0408acb7574bbfa4', [PART_BYTES]],
-  [board, 9, '8adb85d358de9c17'],
+  [board, 9, 'f6f39ebe065aa702'],
 ];
 
 function hashOf(says: readonly unknown[]): string {

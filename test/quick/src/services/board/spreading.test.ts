@@ -4,6 +4,7 @@ import { Random } from '#src/runtime/random.ts';
 import { type Board, boardOf } from '#src/services/board/board.ts';
 import { MAX_EARLY_MS } from '#src/services/board/early-runs.ts';
 import type { BoardMessage } from '#src/services/board/messages.ts';
+import { TREE_LASTS_MS } from '#src/services/board/spreading.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import { DELAY_MS, RankedClass } from '../../../../support/simulated/ranked-class.ts';
 
@@ -62,15 +63,17 @@ class Writers extends RankedClass<Board> {
 }
 
 describe('BOARD-22 an edit reaches each node about once', () => {
-  test('in a full mesh, from the first edit on', () => {
+  test('in a full mesh, also after a pause', () => {
     const writers = new Writers(12);
     writers.allWrite();
+    writers.runFor(TREE_LASTS_MS);
+    writers.allWrite();
     writers.runFor(PUSH_MS);
-    expect(writers.editCounts).toEqual(Array(12).fill(12));
-    expect(writers.copies / (12 * 11)).toBeLessThan(1.05);
+    expect(writers.editCounts).toEqual(Array(12).fill(24));
+    expect(writers.copies / (24 * 11)).toBeLessThan(1.05);
   });
 
-  test.each([28, 60])('in a lecture of %i, once its author has a tree', (nodes) => {
+  test.each([28, 60])('in a lecture of %i, while its author goes on typing', (nodes) => {
     const writers = Writers.lecture(nodes);
     for (let round = 0; round < 2; round++) writers.allWrite();
     writers.copies = 0;
@@ -85,7 +88,7 @@ describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed',
   function expectHealing(writers: Writers): void {
     const [before] = writers.editCounts as [number];
     writers.write(0);
-    writers.runFor(10_000);
+    writers.runFor(TREE_LASTS_MS - PUSH_MS);
     expect(new Set(writers.editCounts)).toEqual(new Set([before + 1]));
     writers.tamper = ((tamper) => (message, from, to) =>
       message.type === 'repair' ? null : tamper(message, from, to))(writers.tamper);
@@ -111,6 +114,20 @@ describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed',
     for (let round = 0; round < 2; round++) writers.allWrite();
     writers.tamper = (message, from) => (from === 1 ? null : message);
     expectHealing(writers);
+  });
+
+  // Otherwise last write wins would lose words within a side, and muddy the lesson about the split.
+  test('after a wall through a lecture, each side’s first edits are pushed to all of it', () => {
+    const writers = Writers.lecture(28);
+    for (let round = 0; round < 2; round++) writers.allWrite();
+    writers.runFor(PUSH_MS);
+    const side = writers.ranks.slice(0, 14);
+    writers.split(side, { cut: true });
+    writers.runFor(TREE_LASTS_MS);
+    writers.tamper = (message) => (message.type === 'repair' ? null : message);
+    writers.allWrite();
+    writers.runFor(PUSH_MS);
+    expect(writers.editCounts).toEqual(Array(28).fill(2 * 28 + side.length));
   });
 
   test('a closed link is replaced at once', () => {
