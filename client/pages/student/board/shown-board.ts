@@ -14,14 +14,15 @@ const hidesWords = ({ authors, words }: Hidden) => authors.length + words.length
 /** Every letter keeps its position, so typing in this text edits the right place. */
 export function shownText(hidden: Hidden, crdt: MergeEngine, key: string): string {
   const { contents, atoms } = crdt.read(fieldId({ kind: 'text', key }), 'text');
-  if (!hidesWords(hidden)) return contents.join('');
-  const runs: { by: NodeId; text: string }[] = [];
-  for (const [nth, { edit }] of atoms.entries()) {
+  const text = contents.join('');
+  if (!hidesWords(hidden)) return text;
+  const runs: { readonly by: NodeId; readonly start: number }[] = [];
+  atoms.forEach(({ edit }, start) => {
+    if (edit === atoms[start - 1]?.edit) return;
     const by = edit.slice(0, NODE_ID_LENGTH) as NodeId;
-    if (runs.at(-1)?.by !== by) runs.push({ by, text: '' });
-    runs.at(-1)!.text += String(contents[nth]);
-  }
-  return runs.map(({ by, text }) => shownLetters(hidden, by, text)).join('');
+    if (runs.at(-1)?.by !== by) runs.push({ by, start });
+  });
+  return runs.map(({ by, start }, nth) => shownLetters(hidden, by, text.slice(start, runs[nth + 1]?.start))).join('');
 }
 
 /** @param leftOut the ids of fields to leave out */

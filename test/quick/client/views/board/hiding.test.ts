@@ -1,12 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { openBoardOf } from '#client/pages/student/board/open-board.ts';
+import { shownText } from '#client/pages/student/board/shown-board.ts';
 import { firstWriterOf, restorerOf, restoringActions } from '#client/pages/teacher/watch/board/restoring.ts';
 import { clickablesOf, shownParts } from '#client/views/board/shown-parts.ts';
 import { compare, type ComparedPart } from '#src/merge/comparison/comparison.ts';
 import { replay } from '#src/merge/comparison/replay.ts';
 import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
+import type { EngineFactory } from '#src/merge/engines.ts';
 import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
+import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
 import { NOTHING_HIDDEN } from '#src/room/choices.ts';
+import { MASK } from '#src/room/hidden-text.ts';
 import type { Hidden } from '#src/room/hidden.ts';
 import { hideAuthor, hideWords } from '#src/room/hiding.ts';
 import { erasuresOf } from '#src/services/board/erasures.ts';
@@ -20,8 +24,8 @@ const erase = (position: number, count: number): BoardAction => ({ do: 'erase', 
 
 /** Three linked nodes. Each has all earlier edits before it makes one. */
 class Writers extends BoardClass {
-  constructor() {
-    super(3);
+  constructor(engines?: readonly EngineFactory[]) {
+    super(3, undefined, engines);
     this.link(KIND, RUDE);
     this.link(KIND, THIRD);
   }
@@ -59,6 +63,16 @@ class Writers extends BoardClass {
 }
 
 describe('VIEW-19', () => {
+  test.each(['crdt', 'yjs'] as const)(
+    'a text in %s has dots for a hidden author’s letters, and keeps the others',
+    (name) => {
+      const writers = new Writers([LIGHT_ENGINES.crdt, (world) => new YjsEngine(world)]);
+      writers.write(KIND, type('Rome or Oslo')).write(RUDE, type('BAD', 5));
+      const hidden = hideAuthor(writers.idOf(RUDE), 'Mole')(NOTHING_HIDDEN);
+      expect(shownText(hidden, writers.board(THIRD).engine(name)!.engine, key)).toBe(`Rome ${MASK.repeat(3)}or Oslo`);
+    },
+  );
+
   test('a phone has nothing of a hidden author: in no kind of field, no field’s name and no sentence', () => {
     const writers = new Writers()
       .write(KIND, type('Rome '), { do: 'add', key: 'fruit', item: 'plum' })
