@@ -14,7 +14,7 @@
   }
   const { plan, snapshot, pageState }: Props = $props();
   const { title, steps } = $derived(plan.plan);
-  const topics = $derived(new Set(steps.filter((step) => !('question' in step) && !('settings' in step)).map(titleOf)));
+  const topics = $derived(new Set(steps.filter((step) => !('question' in step)).map(titleOf)));
 </script>
 
 {#if plan.at < 0}
