@@ -300,17 +300,22 @@ export class LedgerKeeper {
     const board: Atom[] = [];
     for (const { atoms } of fields) for (const atom of atoms) board.push(atom);
     const [before, after] = withoutCommonEnds(this.board, board);
-    const changes = new Map<Atom, number>();
-    for (const atom of before) changes.set(atom, (changes.get(atom) ?? 0) - 1);
-    for (const atom of after) changes.set(atom, (changes.get(atom) ?? 0) + 1);
-    const changed = new Set<AtomsOfEdit>();
-    changes.forEach((change, atom) => {
-      if (change === 0) return;
-      const atoms = this.atomsOf(atom.edit);
-      atoms.times[atom.index] = (atoms.times[atom.index] ?? 0) + change;
-      changed.add(atoms);
-    });
-    for (const atoms of changed) this.markStale(atoms);
+    const timesBefore = new Map<AtomsOfEdit, AtomsOfEdit['times']>();
+    const count = (stretch: readonly Atom[], change: number) => {
+      // Letters come in runs of one edit, so most needn't be looked up.
+      let atoms: AtomsOfEdit | undefined;
+      for (const { edit, index } of stretch) {
+        if (atoms?.id !== edit) {
+          atoms = this.atomsOf(edit);
+          if (!timesBefore.has(atoms)) timesBefore.set(atoms, atoms.times.slice());
+        }
+        atoms.times[index] = (atoms.times[index] ?? 0) + change;
+      }
+    };
+    count(before, -1);
+    count(after, 1);
+    for (const [atoms, earlier] of timesBefore)
+      if (atoms.times.some((times, index) => times !== earlier[index])) this.markStale(atoms);
     this.board = board;
   }
 

@@ -24,8 +24,8 @@ interface ReplayedReplica {
   readonly replica: BoardEngine;
   /** The edits that it has received. */
   readonly records: EditRecord[];
-  /** The edits that it hasn't received yet, in causal order. */
-  unseen: EditRecord[];
+  /** How many of each author's edits it has, including its own. */
+  readonly counts: Map<ReplicaKey, number>;
 }
 
 /**
@@ -36,6 +36,8 @@ interface ReplayedReplica {
 export class Replay {
   private readonly make: EngineFactory;
   private readonly records: EditRecord[] = [];
+  /** Where each author's edits are among the records. */
+  private readonly indexes = new Map<ReplicaKey, number[]>();
   private readonly authors = new Map<ReplicaKey, ReplayedReplica>();
   private readonly readers = new Map<string, ReplayedReplica>();
   private readonly now: () => Milliseconds;
@@ -60,10 +62,12 @@ export class Replay {
   add(edit: Edit, hybrid?: HybridTime): void {
     const author = this.authorOf(edit);
     this.hybrid = hybrid;
-    const record = { edit, effects: [author.replica.apply(edit)] };
-    this.records.push(record);
-    for (const other of [...this.authors.values(), ...this.readers.values()])
-      if (other !== author) other.unseen.push(record);
+    const key = keyOf(edit.author);
+    const indexes = this.indexes.get(key) ?? [];
+    indexes.push(this.records.length);
+    this.indexes.set(key, indexes);
+    author.counts.set(key, indexes.length);
+    this.records.push({ edit, effects: [author.replica.apply(edit)] });
   }
 
   /** The board of this edit's author: just before `add` is given the edit, or just after. */
@@ -78,11 +82,11 @@ export class Replay {
    */
   read(seen: Seen | null = null, name = ''): Merged {
     let reader = this.readers.get(name);
-    if (!reader || (seen !== null && reader.records.some(({ edit }) => !knows(seen, edit)))) {
+    if (!reader || (seen !== null && this.isBeyond(reader, seen))) {
       reader?.replica.engine.dispose();
       this.readers.set(name, (reader = this.newReplica(READER)));
     }
-    for (const record of catchUp(reader, seen)) reader.replica.keeper.add(record);
+    for (const record of this.catchUp(reader, seen)) reader.replica.keeper.add(record);
     // If one author's replica has stopped, the reader lacks that author's edits.
     for (const { replica } of this.authors.values())
       if (replica.engine.failure !== null) reader.replica.engine.stop(replica.engine.failure);
@@ -92,7 +96,7 @@ export class Replay {
   /** What the engine would have cost at a node that has got these edits, in this order. */
   costsAt(self: Replica): BoardEngine['costs'] {
     const own = this.replicaOf(self);
-    catchUp(own, null);
+    this.catchUp(own, null);
     return own.replica.costs;
   }
 
@@ -103,7 +107,7 @@ export class Replay {
   private authorOf(edit: Edit): ReplayedReplica {
     this.wall = edit.wall;
     const author = this.replicaOf(edit.author);
-    catchUp(author, edit.seen);
+    this.catchUp(author, edit.seen);
     return author;
   }
 
@@ -115,23 +119,38 @@ export class Replay {
 
   private newReplica(self: Replica): ReplayedReplica {
     const engine = this.make({ self, wallClock: () => this.wall, hybridTime: () => this.hybrid });
-    return { replica: new BoardEngine(engine, this.now), records: [], unseen: [...this.records] };
+    return { replica: new BoardEngine(engine, this.now), records: [], counts: new Map() };
   }
-}
 
-/** Gives a replica the edits in `seen` that it lacks, or all if `seen` is null, and returns them. */
-function catchUp(follower: ReplayedReplica, seen: Seen | null): readonly EditRecord[] {
-  const isDue = ({ edit }: EditRecord) => seen === null || knows(seen, edit);
-  const fresh = follower.unseen.filter(isDue);
-  follower.replica.inTransaction(() => {
-    for (const record of fresh) {
-      const bytes = record.effects[0]?.bytes;
-      if (bytes) follower.replica.receive(record.edit, bytes);
-      follower.records.push(record);
+  /** Whether a replica has an edit that isn't in `seen`. */
+  private isBeyond({ counts }: ReplayedReplica, seen: Seen): boolean {
+    return [...counts].some(([key, count]) => !knows(seen, this.records[this.indexes.get(key)![count - 1]!]!.edit));
+  }
+
+  /**
+   * Gives a replica the edits in `seen` that it lacks, or all if `seen` is null, and returns them. It doesn't look at the
+   * others, which pile up for as long as a class is split.
+   */
+  private catchUp({ replica, records, counts }: ReplayedReplica, seen: Seen | null): readonly EditRecord[] {
+    const due: number[] = [];
+    for (const [key, indexes] of this.indexes) {
+      const lastSeen = seen === null ? Infinity : (seen.get(key) ?? 0);
+      let count = counts.get(key) ?? 0;
+      while (count < indexes.length && this.records[indexes[count]!]!.edit.number <= lastSeen) {
+        due.push(indexes[count]!);
+        counts.set(key, ++count);
+      }
     }
-  });
-  follower.unseen = follower.unseen.filter((record) => !isDue(record));
-  return fresh;
+    const fresh = due.sort((a, b) => a - b).map((index) => this.records[index]!);
+    replica.inTransaction(() => {
+      for (const record of fresh) {
+        const bytes = record.effects[0]?.bytes;
+        if (bytes) replica.receive(record.edit, bytes);
+        records.push(record);
+      }
+    });
+    return fresh;
+  }
 }
 
 /** @param edits in causal order */

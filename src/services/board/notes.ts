@@ -55,7 +55,11 @@ export function hasDetail(edition: number, seen: Seen): NoteDetail {
 }
 
 function seenText(seen: Seen): string {
-  return JSON.stringify(Array.from(seen, ([key, count]) => [replicaOf(key).node, replicaOf(key).incarnation, count]));
+  const rows = Array.from(seen, ([key, count]) => {
+    const { node, incarnation } = replicaOf(key);
+    return [node, incarnation, count];
+  });
+  return JSON.stringify(rows);
 }
 
 const { node, incarnation } = replicaSchema.entries;

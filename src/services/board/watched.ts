@@ -10,6 +10,7 @@ import {
   type Seen,
   sizeOf,
 } from '../../merge/edit.ts';
+import { firstIndex } from '../../trace/by-time.ts';
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { NODE_LIMITS, readBoardNote, type BoardNote } from './notes.ts';
@@ -30,15 +31,31 @@ const MAX_HOLDINGS = 20_000;
 const MAX_EDITIONS = 200;
 
 interface NotedEdit {
-  readonly edit: Edit;
+  edit: Edit;
   readonly madeAt: Milliseconds;
 }
 
-/** Which edits a node had at one time. */
+/**
+ * Which edits a node had at one time. A class that types reports 70 of these a second, so each only has numbers of its
+ * own, and shares its list of authors with the one before it.
+ */
 interface Holding {
   readonly at: Milliseconds;
-  readonly seen: Seen;
+  readonly authors: readonly ReplicaKey[];
+  readonly counts: readonly number[];
 }
+
+function holdingOf(at: Milliseconds, seen: Seen, before: Holding | undefined): Holding {
+  const authors = [...seen.keys()];
+  const areSame = before?.authors.length === authors.length && authors.every((key, nth) => key === before.authors[nth]);
+  return { at, authors: areSame ? before.authors : authors, counts: [...seen.values()] };
+}
+
+const seenOf = ({ authors, counts }: Holding): Seen => new Map(authors.map((key, nth) => [key, counts[nth]!]));
+
+/** How many of these rising numbers are at most `limit`. */
+const countUpTo = (numbers: readonly number[], limit: number) =>
+  firstIndex(numbers.length, (nth) => numbers[nth]! > limit);
 
 export class WatchedBoards {
   readonly offers = new CrdtOffers();
@@ -75,6 +92,8 @@ export class WatchedBoards {
 
 export class WatchedBoard {
   private readonly noted = new Map<EditId, NotedEdit>();
+  /** By author: the numbers of its noted edits, rising. */
+  private readonly numbers = new Map<ReplicaKey, number[]>();
   private readonly holdings = new Map<NodeId, Holding[]>();
   private readonly written = new Map<NodeId, { edits: NotedEdit[]; letters: number; readonly fields: Set<string> }>();
   private order = new CausalOrder([]);
@@ -82,11 +101,19 @@ export class WatchedBoard {
   add(node: NodeId, at: Milliseconds, note: BoardNote): void {
     if ('seen' in note) {
       const holdings = this.holdings.get(node) ?? [];
-      holdings.splice(holdings.findLastIndex((other) => other.at <= at) + 1, 0, { at, seen: note.seen });
+      holdings.splice(
+        holdings.findLastIndex((other) => other.at <= at) + 1,
+        0,
+        holdingOf(at, note.seen, holdings.at(-1)),
+      );
       if (holdings.length > MAX_HOLDINGS) holdings.shift();
       this.holdings.set(node, holdings);
     } else if (!this.noted.has(idOf(note.edit)) && this.admitWithinLimits(node, note)) {
       this.noted.set(idOf(note.edit), note);
+      const { author, number } = note.edit;
+      const numbers = this.numbers.get(keyOf(author)) ?? [];
+      numbers.splice(countUpTo(numbers, number), 0, number);
+      this.numbers.set(keyOf(author), numbers);
       if (!this.order.add(note)) this.order = new CausalOrder([...this.noted.values()]);
     }
   }
@@ -113,7 +140,8 @@ export class WatchedBoard {
   seenBy(nodes: readonly NodeId[], time: Milliseconds): Seen {
     const seen = new Map<ReplicaKey, number>();
     for (const node of nodes) {
-      mergeSeen(seen, this.holdings.get(node)?.findLast(({ at }) => at <= time)?.seen);
+      const holding = this.holdings.get(node)?.findLast(({ at }) => at <= time);
+      mergeSeen(seen, holding && seenOf(holding));
       // A node reports its own edit at once, but which edits it has only a moment later.
       mergeSeen(seen, this.written.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.edit.seen);
     }
@@ -124,7 +152,7 @@ export class WatchedBoard {
   untold(nodes: readonly NodeId[], time: Milliseconds): number {
     const counts = nodes.map((node) => {
       const seen = this.seenBy([node], time - NOTE_DELAY_MS);
-      return sizeOf(seen) - [...this.noted.values()].filter(({ edit }) => knows(seen, edit)).length;
+      return [...seen].reduce((sum, [key, count]) => sum + count - countUpTo(this.numbers.get(key) ?? [], count), 0);
     });
     return counts.sort((a, b) => a - b)[(counts.length - 1) >> 1] ?? 0;
   }
@@ -176,7 +204,7 @@ class CausalOrder {
       const isReady = [...seen].every(([key, count]) => count - Number(key === keyOf(author)) <= this.countOf(key));
       if (!isReady && now < notedEdit.madeAt + NOTE_DELAY_MS) return true;
       if (!isReady) this.placedEarly.push(notedEdit);
-      this.append(notedEdit.edit);
+      this.append(notedEdit);
       return false;
     });
     return this.ordered;
@@ -186,13 +214,17 @@ class CausalOrder {
    * Repairs the edit's `seen`, which is untrusted: it only names edits that are here, and includes all their
    * dependencies.
    */
-  private append(edit: Edit): void {
+  private append(notedEdit: NotedEdit): void {
+    const { edit } = notedEdit;
     const own = keyOf(edit.author);
     if (edit.number <= this.countOf(own)) return;
     const seen = new Map<ReplicaKey, number>();
     for (const [key, count] of edit.seen)
       mergeSeen(seen, this.byAuthor.get(key)?.findLast(({ number }) => number <= count)?.seen);
     const repaired = { ...edit, seen: seen.set(own, edit.number) };
+    // Most edits need no repair, and then one copy is enough.
+    if (seen.size === edit.seen.size && [...seen].every(([key, count]) => edit.seen.get(key) === count))
+      notedEdit.edit = repaired;
     this.ordered.push(repaired);
     const earlier = this.byAuthor.get(own) ?? [];
     earlier.push(repaired);
