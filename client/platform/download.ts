@@ -1,4 +1,5 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
+import { randomUnit } from './random.ts';
 
 /**
  * `import()` can't be aborted, so it hangs for as long as its connection does, and some browsers never repeat one that
@@ -18,12 +19,12 @@ export function download(address: string): Promise<void> {
   return downloads.get(href)!;
 }
 
-/** How long the access point takes for what one phone fetches ahead, at 10 Mbit/s. */
+/** At 10 Mbit/s, an access point carries 300 kB in this time. */
 const TURN_MS: Milliseconds = 250;
 
 /** When to fetch what isn't needed yet. A class that did so at one moment would hold up its own links and taps. */
 export function ownTurnInMs(classSize: number): Milliseconds {
-  return Math.random() * (classSize - 1) * TURN_MS;
+  return randomUnit() * (classSize - 1) * TURN_MS;
 }
 
 /**

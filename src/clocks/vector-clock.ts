@@ -56,6 +56,8 @@ export const MAX_CLOCK_ENTRIES = 32;
 export class VectorClock {
   private readonly self: NodeId;
   private readonly ticks: Map<NodeId, Tick>;
+  /** The same entries as an object. Null until `toJson` needs it, and again whenever a node has come or gone. */
+  private json: { [node: string]: Tick } | null = null;
 
   constructor(self: NodeId, incarnation: Incarnation) {
     this.self = self;
@@ -71,8 +73,14 @@ export class VectorClock {
     return { ids: [...this.ticks.keys()], ticks: [...this.ticks.values()] };
   }
 
+  /** Every event keeps a copy. Copies of one object share its keys, so they're small and quickly made. */
+  toJson(): { [node: string]: Tick } {
+    this.json ??= Object.fromEntries(this.ticks);
+    return { ...this.json };
+  }
+
   tick(): void {
-    this.ticks.set(this.self, this.ticks.get(this.self)! + 1);
+    this.set(this.self, this.ticks.get(this.self)! + 1);
   }
 
   /** Merges a message's vector. A full clock keeps the nodes that it has heard from last. */
@@ -82,7 +90,7 @@ export class VectorClock {
     this.merge(vector);
     if (ticks.size < MAX_CLOCK_ENTRIES || from === self || tick === 0) return;
     if (!ticks.delete(from)) ticks.delete([...ticks.keys()].find((id) => id !== self)!);
-    ticks.set(from, tick);
+    this.set(from, tick);
   }
 
   /**
@@ -94,14 +102,13 @@ export class VectorClock {
       const id = ids[i]!;
       const known = this.ticks.get(id);
       if (id === this.self || ticks[i]! <= (known ?? 0)) continue;
-      if (known !== undefined || this.ticks.size < MAX_CLOCK_ENTRIES) this.ticks.set(id, ticks[i]!);
+      if (known !== undefined || this.ticks.size < MAX_CLOCK_ENTRIES) this.set(id, ticks[i]!);
     }
   }
-}
 
-/** Runs for every event. In Node 20, `Object.fromEntries` takes eight times as long. */
-export function vectorToJson(vector: Vector): { [node: string]: Tick } {
-  const json: { [node: string]: Tick } = {};
-  for (const [id, tick] of vector) json[id] = tick;
-  return json;
+  private set(id: NodeId, tick: Tick): void {
+    this.ticks.set(id, tick);
+    if (this.json?.[id] === undefined) this.json = null;
+    else this.json[id] = tick;
+  }
 }

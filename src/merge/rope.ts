@@ -103,7 +103,7 @@ function inChunks<Item>(items: readonly Item[]): (readonly Item[])[] {
 }
 
 /** Concatenates chunks. This is many times faster than `flat`. */
-function joined<Item>(chunks: readonly (readonly Item[])[]): Item[] {
+export function joined<Item>(chunks: readonly (readonly Item[])[]): Item[] {
   return ([] as Item[]).concat(...chunks);
 }
 

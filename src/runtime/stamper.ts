@@ -1,5 +1,5 @@
 import { Lamport } from '../clocks/lamport-clock.ts';
-import { type Tick, VectorClock, type VectorEntries, vectorToJson } from '../clocks/vector-clock.ts';
+import { type Tick, VectorClock, type VectorEntries } from '../clocks/vector-clock.ts';
 import type { Happening } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Environment } from './environment.ts';
@@ -41,7 +41,7 @@ export class Stamper {
       wall: this.environment.wallClock(),
       monotonic: this.environment.monotonic(),
       lamport: this.lamport,
-      vector: vectorToJson(this.vectorClock.now),
+      vector: this.vectorClock.toJson(),
     };
   }
 

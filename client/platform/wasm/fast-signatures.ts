@@ -2,7 +2,7 @@ import sodium from 'libsodium-wrappers';
 import type { Ed25519 } from '#src/runtime/key-pair.ts';
 
 /**
- * Puts libsodium in front of another Ed25519. It's about ten times as fast as JavaScript.
+ * Puts libsodium in front of another Ed25519. Its WebAssembly is much faster than JavaScript's big integers.
  *
  * Libraries disagree about odd signatures, such as those with a point of small order, and a class would fall apart over
  * an edit that only some of its nodes accept. So libsodium only ever says yes: whatever it accepts, ZIP 215 accepts too,

@@ -23,6 +23,8 @@ export const MAX_WORD_LENGTH = 500;
 
 /** Chinese and Japanese need no spaces, because a line can end at any of their characters. */
 const WORD = /[^ \n\p{Script=Han}]+/gu;
+/** Hardly any text has one, and this is quicker than looking at each word. */
+const LONG_STRETCH = new RegExp(`(?:^|[ \n])[^ \n]{${MAX_WORD_LENGTH + 1}}`);
 const LONGEST_WORD = new RegExp(`([^]{${MAX_WORD_LENGTH}})([^])`, 'gu');
 
 /**
@@ -31,7 +33,9 @@ const LONGEST_WORD = new RegExp(`([^]{${MAX_WORD_LENGTH}})([^])`, 'gu');
  */
 export function legible(text: string): string {
   const withGaps = (word: string) => word.replace(LONGEST_WORD, (_, kept, next) => kept + ' '.repeat(next.length));
-  return withFewMarks(text, '·').replace(WORD, (word) => (word.length > MAX_WORD_LENGTH ? withGaps(word) : word));
+  const marked = withFewMarks(text, '·');
+  if (!LONG_STRETCH.test(marked)) return marked;
+  return marked.replace(WORD, (word) => (word.length > MAX_WORD_LENGTH ? withGaps(word) : word));
 }
 
 /** At most this many UTF-16 units, without cutting a character in two. */

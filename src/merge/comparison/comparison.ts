@@ -422,7 +422,7 @@ function joined(
 /**
  * A map keyed by atom. It's looked up for every letter of a text, so it avoids building a string key for each lookup.
  */
-export class AtomMap<Value> {
+class AtomMap<Value> {
   private readonly byEdit = new Map<EditId, Value[]>();
 
   constructor(entries: Iterable<readonly [Atom, Value]> = []) {

@@ -11,6 +11,7 @@ import {
   type EditOutcome,
 } from '../engine.ts';
 import { fieldOf, idOf, knowsId, type Edit, type FieldKind, type Seen } from '../edit.ts';
+import { joined } from '../rope.ts';
 import type { Piece } from '../whole-values.ts';
 import { Sequence, relocate } from './sequence.ts';
 
@@ -51,10 +52,13 @@ export class CrdtEngine extends MergeEngine {
       const atoms = this.pieces.get(field) ?? [];
       return { atoms, contents: atoms.map(({ content }) => content) };
     }
+    // Only the items of a list can move, so a letter has one place.
+    if (kind === 'text') {
+      const readings = this.sequences.get(field)?.readings ?? [];
+      return { contents: readings.map(({ text }) => text), atoms: joined(readings.map(({ ids }) => ids)) };
+    }
     const visible = this.sequences.get(field)?.visible ?? [];
     const contents = visible.map(({ content }) => content);
-    // Only the items of a list can move, so a letter has one place.
-    if (kind === 'text') return { contents, atoms: visible.map(({ id }) => id) };
     const places = visible.map((element) => (element.item?.places ?? [element]).map(({ id }) => id));
     return { contents, atoms: places.flat(), rivals: places, hidden: places.flatMap((ofItem) => ofItem.slice(0, -1)) };
   }

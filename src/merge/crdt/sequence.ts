@@ -33,6 +33,14 @@ interface Block {
   readonly elements: Element[];
   /** How many of them are visible. */
   visible: number;
+  /** What the visible ones read as. Null until somebody reads it, and again after each change. */
+  reading: Reading | null;
+}
+
+/** A stretch of a text, with the id of each letter. */
+interface Reading {
+  readonly text: string;
+  readonly ids: readonly Atom[];
 }
 
 /**
@@ -56,7 +64,7 @@ const MAX_BLOCK_LENGTH = 128;
 export class Sequence {
   private readonly root: Pick<Element, ChildSide> = { lefts: NONE, rights: NONE };
   /** The tree from left to right. Only an empty sequence has an empty block. */
-  private readonly blocks: Block[] = [{ elements: [], visible: 0 }];
+  private readonly blocks: Block[] = [{ elements: [], visible: 0, reading: null }];
   private readonly byEdit = new Map<EditId, readonly Element[]>();
 
   /** Includes hidden ones. */
@@ -66,6 +74,11 @@ export class Sequence {
 
   get visible(): readonly Element[] {
     return this.slice(0, Infinity);
+  }
+
+  /** The visible text, in stretches. Only those that have changed since the last call are read letter by letter. */
+  get readings(): readonly Reading[] {
+    return this.blocks.map((block) => (block.reading ??= readingOf(block)));
   }
 
   /** How many elements are visible. */
@@ -150,6 +163,7 @@ export class Sequence {
     (node ?? this.root)[side] = siblings.toSpliced(at, 0, fresh[0]!);
     block.elements.splice(index, 0, ...fresh);
     block.visible += fresh.length;
+    block.reading = null;
     while (block.elements.length > MAX_BLOCK_LENGTH) this.split(block);
     return fresh;
   }
@@ -175,7 +189,7 @@ export class Sequence {
   /** Moves the end of a block into a new one. */
   private split(block: Block): void {
     const elements = block.elements.splice(-MAX_BLOCK_LENGTH / 2);
-    const next = { elements, visible: elements.filter(({ isVisible }) => isVisible).length };
+    const next = { elements, visible: elements.filter(({ isVisible }) => isVisible).length, reading: null };
     for (const element of elements) element.block = next;
     block.visible -= next.visible;
     this.blocks.splice(this.blocks.indexOf(block) + 1, 0, next);
@@ -195,7 +209,13 @@ function indexOf(element: Element): number {
 
 function setVisible(element: Element, isVisible: boolean): void {
   element.block.visible += Number(isVisible) - Number(element.isVisible);
+  element.block.reading = null;
   element.isVisible = isVisible;
+}
+
+function readingOf({ elements }: Block): Reading {
+  const visible = elements.filter(({ isVisible }) => isVisible);
+  return { text: visible.map(({ content }) => content).join(''), ids: visible.map(({ id }) => id) };
 }
 
 /** The first or last element of this subtree, in the order of the sequence. */

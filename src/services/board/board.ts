@@ -49,11 +49,12 @@ import { EditLog, EditStore, type LoggedEdit, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD
 import { editDetail, hasDetail, NODE_LIMITS, OFFER_NOTE } from './notes.ts';
 
 /**
- * The board gives each edit to every engine, and sends it to the other nodes. Edits are on the disk
- * before anybody else hears of them. README.md has BOARD-1 to BOARD-25.
+ * The board gives each edit to every engine, and sends it to the other nodes. An edit is on its author's disk,
+ * with all that it builds on, before anybody else hears of it. Others store it a moment later, because a write for
+ * each edit would hold it up at every hop. README.md has BOARD-1 to BOARD-27.
  *
  *     a                                        b
- *     | -- tell: signed runs of edits -----> |  new to b: stored, and passed on along its author's tree
+ *     | -- tell: signed runs of edits -----> |  new to b: applied, and passed on along its author's tree
  *     | -- digest: what a has -------------> |  once a second, with one neighbour
  *     | <---------- repair: what a lacks --- |  in parts; a asks again if there's more
  *     | <---------- digest: what b has ----- |  if b lacks something
@@ -91,6 +92,9 @@ const PERIOD_MS: Milliseconds = 1_000;
  */
 const SOON_MS: Milliseconds = 150;
 
+/** Others' edits are collected for so long, and stored in one write. A class that types makes five in this time. */
+const STORE_WITHIN_MS: Milliseconds = 250;
+
 export class Board implements Protocol<BoardMessage> {
   /** While a team has a board of its own: its members. Others may read that board, but not write on it. */
   team: readonly NodeId[] | null = null;
@@ -110,6 +114,7 @@ export class Board implements Protocol<BoardMessage> {
   /** Encoded edits that are in no run yet. Only this node's stay here beyond a step. */
   private readonly unsigned = new Map<ReplicaKey, Uint8Array[]>();
   private readonly store: EditStore;
+  private cancelStoreTimer: Cancel | null = null;
   private readonly rounds: SyncSchedule;
   /**
    * The neighbours to sync with soon, such as new ones, which may connect this node to a whole other part of the room.
@@ -148,6 +153,8 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   stop(): void {
+    this.cancelStoreTimer?.();
+    this.store.flush();
     this.rounds.stop();
     this.early.clear();
     this.sender.stop();
@@ -343,7 +350,6 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   private send(to: NodeId, message: BoardMessage): void {
-    // In place, because a message that goes to several neighbours is only encoded once.
     if (this.edition > 0) message.edition = this.edition;
     this.host.send(to, message);
   }
@@ -515,9 +521,17 @@ export class Board implements Protocol<BoardMessage> {
       accept(fresh);
       if (fresh.length > 0) this.early.release((early) => this.acceptPushed(early, fresh));
     });
-    if (fresh.length > 0) this.store.append(fresh.flatMap((run) => [...run.edits, encodeBody(headOf(run))]));
+    if (fresh.length > 0) this.storeSoon(fresh);
     this.sender.passOn();
     if (fresh.length > 0) this.changed();
+  }
+
+  private storeSoon(runs: readonly SignedRun[]): void {
+    this.store.queue(runs.flatMap((run) => [...run.edits, encodeBody(headOf(run))]));
+    this.cancelStoreTimer ??= this.host.after(STORE_WITHIN_MS, () => {
+      this.cancelStoreTimer = null;
+      this.store.flush();
+    });
   }
 
   /** Null if this node has no use for the run, or can't read it. */

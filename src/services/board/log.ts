@@ -88,8 +88,8 @@ export class EditLog {
 }
 
 /**
- * Stable storage has room for 10,000 keys, so edits are stored in blocks of about twenty. Each new
- * edit rewrites the last block. A full board has 7,000 blocks at most.
+ * Stable storage has room for 10,000 keys, so edits are stored in blocks of about twenty. Each write
+ * replaces the last block. A full board has 7,000 blocks at most.
  */
 const BLOCK_BYTES = 8 * 1024;
 
@@ -124,6 +124,8 @@ export class EditStore {
   private readonly store: ProtocolDisk;
   /** The newest block: lists of edits in base64, separated by spaces. */
   private openBlock = '';
+  /** Items that wait for the next `flush`. */
+  private queued: Uint8Array[] = [];
   private openBytes = 0;
   private blockNumber = 0;
   private totalBytes = 0;
@@ -155,6 +157,7 @@ export class EditStore {
     const keys = this.store.keys().filter((key) => key.startsWith(BLOCK_KEY_PREFIX));
     this.blockNumber =
       keys.reduce((highest, key) => Math.max(highest, Number(key.slice(BLOCK_KEY_PREFIX.length))), 0) + 1;
+    this.queued = [];
     this.openBlock = '';
     this.openBytes = 0;
     const stored = keys
@@ -164,18 +167,35 @@ export class EditStore {
     return stored.flatMap(readStored);
   }
 
-  /** @param edits encoded edits, or any other `StoredItem`, each encoded by `encodeBody` */
-  append(edits: readonly Uint8Array[]): void {
-    for (const wireEdit of edits) {
-      if (this.openBytes + wireEdit.length > BLOCK_BYTES) {
+  /**
+   * Stores these behind all that were queued, in one write.
+   *
+   * @param items encoded edits, or any other `StoredItem`, each encoded by `encodeBody`
+   */
+  append(items: readonly Uint8Array[]): void {
+    this.queue(items);
+    this.flush();
+  }
+
+  /** These are stored by the next `append` or `flush`. A crash before that loses all of them. */
+  queue(items: readonly Uint8Array[]): void {
+    for (const item of items) {
+      this.queued.push(item);
+      this.totalBytes += item.length;
+    }
+  }
+
+  flush(): void {
+    if (this.queued.length === 0) return;
+    for (const item of this.queued.splice(0)) {
+      if (this.openBytes + item.length > BLOCK_BYTES) {
         this.write();
         this.openBlock = '';
         this.openBytes = 0;
         this.blockNumber += 1;
       }
-      this.openBlock += (this.openBlock === '' ? '' : ' ') + toBase64(encodeBody([wireEdit]));
-      this.openBytes += wireEdit.length;
-      this.totalBytes += wireEdit.length;
+      this.openBlock += (this.openBlock === '' ? '' : ' ') + toBase64(encodeBody([item]));
+      this.openBytes += item.length;
     }
     this.write();
   }

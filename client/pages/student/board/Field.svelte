@@ -57,8 +57,13 @@
     </div>
   {:else if kind === 'text'}
     <TextInPlace
-      board={{ key, read: () => actions.textNow(key), atoms: () => actions.atomsNow(key), edit }}
-      text={String(shown[0])}
+      board={{
+        key,
+        read: () => actions.textNow(key),
+        atoms: () => actions.atomsNow(key),
+        edit: (action) => actions.edit([action], ownEdition, { isShown: true }),
+      }}
+      snapshot={field}
       {caption}
       onfocus={() => actions.stayWith(key, ownEdition)}
     />

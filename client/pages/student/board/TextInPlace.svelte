@@ -9,14 +9,14 @@
   interface Props {
     /** Only read once. */
     board: BoardText;
-    /** The text in the latest snapshot. A change of it means that the board has news. */
-    text: string;
+    /** A new one means that the board has news. Its text may be the same, if somebody has erased what was just typed. */
+    snapshot: object;
     /** Says who else writes in it. */
     caption: string;
     onfocus: () => void;
   }
   const props: Props = $props();
-  const { text, caption } = $derived(props);
+  const { snapshot, caption } = $derived(props);
 
   let area: HTMLTextAreaElement;
   let editor = $state.raw<TextEditor>();
@@ -27,7 +27,7 @@
     return () => editor?.close();
   });
   $effect(() => {
-    void [text, editor];
+    void [snapshot, editor];
     untrack(() => editor?.receive());
   });
 

@@ -61,7 +61,7 @@ export class BoardSession implements BoardActions {
     this.#publisher.publishNextFrame();
   }
 
-  edit(actions: readonly BoardAction[], edition: number): string | null {
+  edit(actions: readonly BoardAction[], edition: number, { isShown = false } = {}): string | null {
     const { lifecycle, node, board } = this.#studentNode;
     if (!node || !board) return NO_NODE;
     if (lifecycle?.state === 'paused') return PAUSED;
@@ -73,7 +73,7 @@ export class BoardSession implements BoardActions {
       if (error instanceof EditRefused) return error.message;
       throw error;
     } finally {
-      this.#publisher.publishNextFrame();
+      if (!isShown) this.#publisher.publishNextFrame();
     }
   }
 

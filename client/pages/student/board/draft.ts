@@ -1,7 +1,6 @@
 import type { SimpleDiff } from 'lib0/diff';
-import { AtomMap } from '#src/merge/comparison/comparison.ts';
 import type { Atom } from '#src/merge/engine.ts';
-import { type BoardAction, MAX_POSITION } from '#src/merge/edit.ts';
+import { type BoardAction, type EditId, MAX_POSITION } from '#src/merge/edit.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
 import { actionsOf } from '../../../views/board/text-edits.ts';
 
@@ -38,8 +37,10 @@ const MAX_UNDO_STEPS = 200;
 
 const isOnBoard = ({ atom }: Letter) => atom !== null;
 const isKept = ({ isErased }: Letter) => !isErased;
+const isSame = (a: Atom, b: Atom | undefined) => a === b || (a.index === b?.index && a.edit === b.edit);
 const mustBeErased = (letter: Letter) => letter.isErased && isOnBoard(letter);
 const mustBeTyped = (letter: Letter) => !letter.isErased && !isOnBoard(letter);
+const isUnsent = (letter: Letter) => mustBeErased(letter) || mustBeTyped(letter);
 const textOf = (letters: readonly Letter[]) => letters.map(({ unit }) => unit).join('');
 
 /**
@@ -53,6 +54,8 @@ export class Draft {
   #letters: Letter[] = [];
   /** The letters in the input. */
   #shown: Letter[] = [];
+  /** The edits that it has letters of. All letters of an edit arrive together. */
+  readonly #knownEdits = new Set<EditId>();
   readonly #undoSteps: Step[] = [];
   #redoSteps: Step[] = [];
   /** The latest change, while the next may still join its step. `behind` is the letter at which it ended. */
@@ -65,7 +68,9 @@ export class Draft {
   }
 
   get text(): string {
-    return textOf(this.#letters.filter(isKept));
+    let text = '';
+    for (const { unit, isErased } of this.#letters) if (!isErased) text += unit;
+    return text;
   }
 
   get canUndo(): boolean {
@@ -77,26 +82,34 @@ export class Draft {
     // A textarea would make one line break of '\r\n', and so shift all later positions.
     const text = drawnText(this.#board.read()).replaceAll('\r', '\n');
     const atoms = this.#board.atoms().slice(0, text.length);
-    const positions = new AtomMap(atoms.map((atom, position) => [atom, position] as const));
     const merged: Letter[] = [];
+    const newEdits = new Set<EditId>();
     let next = 0;
     const addNewUpTo = (end: number) => {
-      for (; next < end; next++) merged.push({ unit: text.charAt(next), atom: atoms[next]!, isErased: false });
+      for (; next < end; next++) {
+        merged.push({ unit: text.charAt(next), atom: atoms[next]!, isErased: false });
+        newEdits.add(atoms[next]!.edit);
+      }
     };
+    // Letters never change their order. So a letter is the next one on the board that isn't new, or else it has gone.
+    let position = 0;
+    const isAtNewLetter = () => position < atoms.length && !this.#knownEdits.has(atoms[position]!.edit);
     for (const letter of this.#letters) {
       if (letter.atom !== null) {
-        const position = positions.get(letter.atom) ?? -1;
-        if (position < next) {
+        while (!isSame(letter.atom, atoms[position]) && isAtNewLetter()) position++;
+        if (isSame(letter.atom, atoms[position])) {
+          addNewUpTo(position);
+          letter.unit = text.charAt(position);
+          next = ++position;
+        } else {
           letter.atom = null;
           letter.isErased = letter.isGone = true;
-        } else {
-          addNewUpTo(position);
-          letter.unit = text.charAt(next++);
         }
       }
       merged.push(letter);
     }
     addNewUpTo(atoms.length);
+    for (const edit of newEdits) this.#knownEdits.add(edit);
     this.#letters = merged;
   }
 
@@ -135,10 +148,11 @@ export class Draft {
   /** Sends all changes that the board lacks. Returns why one was refused, or null. It's tried again next time. */
   send(): string | null {
     this.receive();
+    const unsent = this.#letters.filter(isUnsent);
     // Erasing goes first, because a full board takes nothing else.
     for (const isDue of [mustBeErased, mustBeTyped])
-      while (this.#letters.some(isDue)) {
-        const refusal = this.#sendFirst(isDue);
+      for (let first = unsent.find(isDue); first; first = unsent.find(isDue)) {
+        const refusal = this.#sendFrom(first, isDue);
         if (refusal !== null) return refusal;
       }
     return null;
@@ -146,7 +160,7 @@ export class Draft {
 
   /** Call this when the input gets `text`. Returns where its selection is then: around the same letters. */
   show({ start, end }: TextSelection): TextSelection {
-    const keptBefore = (index: number) => this.#letters.slice(0, index).filter(isKept).length;
+    const keptBefore = (index: number) => this.#countBefore(index, isKept);
     const newEnd = keptBefore(this.#indexBehind(this.#undoneAt ?? this.#shown[end - 1]));
     const first = start < end && !this.#undoneAt ? this.#shown[start] : undefined;
     const newStart = first ? keptBefore(this.#letters.indexOf(first)) : newEnd;
@@ -157,6 +171,12 @@ export class Draft {
 
   #indexBehind(letter: Letter | undefined): number {
     return letter ? this.#letters.indexOf(letter) + 1 : 0;
+  }
+
+  #countBefore(index: number, counts: (letter: Letter) => boolean): number {
+    let count = 0;
+    for (let at = 0; at < index; at++) if (counts(this.#letters[at]!)) count++;
+    return count;
   }
 
   #newStep(): Step {
@@ -182,12 +202,13 @@ export class Draft {
     }
   }
 
-  /** Sends the first stretch of such letters, or as much of it as fits into one edit. */
-  #sendFirst(isDue: (letter: Letter) => boolean): string | null {
-    const start = this.#letters.findIndex(isDue);
-    const end = this.#letters.findIndex((letter, index) => index > start && isOnBoard(letter) && !isDue(letter));
-    const letters = this.#letters.slice(start, end === -1 ? undefined : end).filter(isDue);
-    const index = this.#letters.slice(0, start).filter(isOnBoard).length;
+  /** Sends the stretch of such letters that begins with `first`, or as much of it as fits into one edit. */
+  #sendFrom(first: Letter, isDue: (letter: Letter) => boolean): string | null {
+    const start = this.#letters.indexOf(first);
+    const rest = this.#letters.slice(start);
+    const end = rest.findIndex((letter) => isOnBoard(letter) && !isDue(letter));
+    const letters = rest.slice(0, end === -1 ? undefined : end).filter(isDue);
+    const index = this.#countBefore(start, isOnBoard);
     const change = letters[0]!.isErased
       ? { remove: letters.length, insert: '' }
       : { remove: 0, insert: textOf(letters) };
@@ -205,6 +226,7 @@ export class Draft {
         letter.atom = atoms[index + nth] ?? null;
         // A board that has just been wiped drops the edit without refusing it.
         letter.isErased = letter.atom === null;
+        if (letter.atom !== null) this.#knownEdits.add(letter.atom.edit);
       }
     }
     return null;

@@ -105,8 +105,9 @@ export interface BoardActions {
    * Makes these edits in order. Returns null, or why one was refused. Those before it stay.
    *
    * @param edition the board that they were meant for. If it has been wiped, they're dropped
+   * @param options `isShown` if an input shows them already. Then no key has to wait while the page draws them
    */
-  edit(actions: readonly BoardAction[], edition: number): string | null;
+  edit(actions: readonly BoardAction[], edition: number, options?: { readonly isShown: boolean }): string | null;
   textNow(key: string): string;
   /** The CRDT's id for each UTF-16 unit of that text. */
   atomsNow(key: string): readonly Atom[];

@@ -11,8 +11,15 @@ const MAX_WAIT_MS: Milliseconds = 1_500;
 /** How long a word that nobody types on may keep others' words out of the input. Few people pause so long in a word. */
 const MAX_IDLE_COMPOSITION_MS: Milliseconds = 2_500;
 
-/** By then, even a slow phone has drawn the frame that follows an edit. */
-const DRAWN_WITHIN_MS: Milliseconds = 250;
+/**
+ * A browser lays out a whole text again when it's replaced, and keys wait meanwhile. So the longer the text, the longer
+ * others' words wait for a pause in the typing: up to five seconds, at 10,000 letters.
+ */
+const UNDISTURBED_MS_PER_LETTER = 0.5;
+export const MAX_UNDISTURBED_MS: Milliseconds = 5_000;
+
+/** A text of up to this many letters is laid out too quickly to notice. */
+const SHORT_TEXT_LETTERS = 2_000;
 
 /** What the editor needs of a textarea. */
 export interface TextInput {
@@ -43,7 +50,12 @@ export class TextEditor {
   /** The input's text, as the draft knows it. */
   #value = '';
   #isComposing = false;
+  /** The input is due to be written, as soon as the composition has ended. */
+  #isHeldUp = false;
+  /** Set from a key until the next pause. */
   #pauseTimer: Timer;
+  /** Set while others' words wait for a pause. */
+  #receiveTimer: Timer;
   #deadlineTimer: Timer;
   #showTimer: Timer;
   #idleTimer: Timer;
@@ -56,8 +68,10 @@ export class TextEditor {
 
   /** Shows what others have typed, and keeps the caret between the same letters. */
   receive(): void {
-    this.#draft.receive();
-    this.#show();
+    const { length } = this.#value;
+    if (this.#pauseTimer === undefined || length <= SHORT_TEXT_LETTERS) return this.#receiveNow();
+    const waitMs = Math.min(MAX_UNDISTURBED_MS, length * UNDISTURBED_MS_PER_LETTER);
+    this.#receiveTimer ??= setTimeout(() => this.#receiveNow(), waitMs);
   }
 
   typed(): void {
@@ -68,8 +82,8 @@ export class TextEditor {
     this.canUndo = true;
     this.#cancelIdleTimer();
     clearTimeout(this.#pauseTimer);
-    this.#pauseTimer = setTimeout(() => this.#sendAndShowSoon(), PAUSE_MS);
-    this.#deadlineTimer ??= setTimeout(() => this.#sendAndShowSoon(), MAX_WAIT_MS);
+    this.#pauseTimer = setTimeout(() => this.#paused(), PAUSE_MS);
+    this.#deadlineTimer ??= setTimeout(() => this.#send(), MAX_WAIT_MS);
   }
 
   compositionStarted(): void {
@@ -82,7 +96,7 @@ export class TextEditor {
     this.#cancelIdleTimer();
     // The keyboard may be in the middle of a keystroke that goes on to begin the next composition.
     clearTimeout(this.#showTimer);
-    this.#showTimer = setTimeout(() => this.#show());
+    if (this.#isHeldUp) this.#showTimer = setTimeout(() => this.#receiveNow());
   }
 
   /** The input has lost the focus, which also ends a composition. */
@@ -101,7 +115,8 @@ export class TextEditor {
 
   /** Drops what wasn't sent yet: its field has gone, and it mustn't land on a new board. */
   close(): void {
-    for (const timer of [this.#pauseTimer, this.#deadlineTimer, this.#showTimer, this.#idleTimer]) clearTimeout(timer);
+    for (const timer of [this.#pauseTimer, this.#receiveTimer, this.#deadlineTimer, this.#showTimer, this.#idleTimer])
+      clearTimeout(timer);
   }
 
   #revert(revertDraft: () => void): void {
@@ -114,15 +129,21 @@ export class TextEditor {
     this.#input.revealCaret();
   }
 
-  /** An edit makes the page draw, and so call `receive`. Writing a long text takes too long to do it twice. */
-  #sendAndShowSoon(): void {
+  #paused(): void {
+    this.#pauseTimer = undefined;
     this.#send();
-    clearTimeout(this.#showTimer);
-    this.#showTimer = setTimeout(() => this.#show(), DRAWN_WITHIN_MS);
+    // Otherwise the page's next drawing is early enough: a slow typist pauses after every key.
+    if (this.#receiveTimer !== undefined || this.#isHeldUp) this.#receiveNow();
+  }
+
+  #receiveNow(): void {
+    clearTimeout(this.#receiveTimer);
+    this.#receiveTimer = undefined;
+    this.#draft.receive();
+    this.#show();
   }
 
   #send(): void {
-    clearTimeout(this.#pauseTimer);
     clearTimeout(this.#deadlineTimer);
     this.#deadlineTimer = undefined;
     this.refused = this.#draft.send();
@@ -131,6 +152,7 @@ export class TextEditor {
   #show(): void {
     clearTimeout(this.#showTimer);
     const { text } = this.#draft;
+    this.#isHeldUp = this.#isComposing;
     if (this.#isComposing) {
       if (text !== this.#value && this.#input.hasTouchKeyboard)
         this.#idleTimer ??= setTimeout(() => this.#endIdleComposition(), MAX_IDLE_COMPOSITION_MS);
@@ -157,5 +179,8 @@ export class TextEditor {
 /** Typing leaves the text behind the caret alone. That tells which of several equal letters was typed or erased. */
 function changeBetween(before: string, after: string, caret: number): SimpleDiff<string> {
   const untouched = before.endsWith(after.slice(caret)) ? after.length - caret : 0;
-  return simpleDiffString(before.slice(0, before.length - untouched), after.slice(0, after.length - untouched));
+  const [from, to] = [before.slice(0, before.length - untouched), after.slice(0, after.length - untouched)];
+  // Most keys only add something, and the browser compares a long text much faster than the library does.
+  if (to.slice(0, from.length) === from) return { index: from.length, remove: 0, insert: to.slice(from.length) };
+  return simpleDiffString(from, to);
 }

@@ -10,7 +10,6 @@ import {
   type Vector,
   VectorClock,
   type VectorEntries,
-  vectorToJson,
 } from '#src/clocks/vector-clock.ts';
 import { compareVectors } from '../../../support/traces/compare-vectors.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
@@ -44,7 +43,7 @@ const entries = fc.uniqueArray(fc.tuple(fc.nat(5), fc.nat(3)), { selector: ([ind
 const vectors = entries.map(({ ids, ticks }): Vector => new Map(ids.map((id, i) => [id, ticks[i]!])));
 
 /** A missing entry counts as 0, and the order of entries doesn't matter. */
-const normal = (vector: Vector) => vectorToJson(new Map([...vector].filter(([, tick]) => tick > 0).sort()));
+const normal = (vector: Vector) => Object.fromEntries(new Map([...vector].filter(([, tick]) => tick > 0).sort()));
 
 describe('vectors', () => {
   test('CLOCK-5 comparing is a partial order', () => {
@@ -81,6 +80,17 @@ describe('the clock of a node', () => {
         for (const [id, tick] of known) if (id !== self) expect(ticks).toContain(`${id} ${tick}`);
       }),
     );
+  });
+
+  test('each event gets a copy of the clock as it was then, also while senders displace each other', () => {
+    const clock = new VectorClock(self, 1);
+    const readings = Array.from({ length: 4 * MAX_CLOCK_ENTRIES }, (_, step) => {
+      const from = testNodeId(5 + (step >> 1));
+      clock.receive(from, { ids: [from], ticks: [step + 1] });
+      clock.tick();
+      return { copy: clock.toJson(), expected: Object.fromEntries(clock.now) };
+    });
+    for (const { copy, expected } of readings) expect(copy).toEqual(expected);
   });
 
   test('CLOCK-6 beyond the limit only senders are taken in, and nobody knows more of it than it does', () => {

@@ -11,7 +11,7 @@ import workerUrl from './comparisons-worker.ts?worker&url';
 import type { ComparisonRequest, Comparisons, LedgerExcerpt, LedgerRequest } from './requests.ts';
 import type { PageCalls, WorkerCalls } from './requests.ts';
 
-/** So many edits are copied to the worker in one task, which takes a slow phone about 20 ms. */
+/** So many edits are copied to the worker in one task, so that a long log doesn't hold up a tap. */
 const MAX_COPIED_EDITS = 200;
 
 interface StartedWorker {

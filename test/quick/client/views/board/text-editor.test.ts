@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { MAX_UNDISTURBED_MS } from '#client/pages/student/board/text-editor.svelte.ts';
 import { MAX_TAKEN } from '#src/merge/edit.ts';
 import { Random } from '#src/runtime/random.ts';
 import { typeAtRandom, type TypingStage } from '../../../../support/merge/random-typing.ts';
@@ -81,6 +82,48 @@ describe('VIEW-4 typing', () => {
     area.paste('');
     vi.runAllTimers();
     expect([board.read(), editor.refused]).toEqual(['So we won 3:1', null]);
+  });
+});
+
+describe('VIEW-20 in a long text, others’ words', () => {
+  function interrupted() {
+    const { board, area, editor } = typingIn('word '.repeat(4_000));
+    area.type('a');
+    board.classmateTypes(0, 'News ');
+    editor.receive();
+    return { board, area, hasNews: () => area.value.startsWith('News ') };
+  }
+
+  test('wait for a pause in the typing', () => {
+    const { area, hasNews } = interrupted();
+    expect(hasNews()).toBe(false);
+    vi.advanceTimersByTime(500);
+    expect([hasNews(), area.picture.slice(-7)]).toEqual([true, 'word a|']);
+  });
+
+  test('come in after the word that is being composed when their time is up', () => {
+    const { area, hasNews } = interrupted();
+    for (let nth = 0; nth < 21; nth++) {
+      area.compose('b');
+      area.editor.receive();
+      vi.advanceTimersByTime(MAX_UNDISTURBED_MS / 20);
+    }
+    area.commit();
+    vi.advanceTimersByTime(1);
+    expect(hasNews()).toBe(true);
+  });
+
+  test('come in without one after five seconds, and typing lands in its place meanwhile', () => {
+    const { board, area, hasNews } = interrupted();
+    const keys = 20;
+    for (let nth = 0; nth < keys; nth++) {
+      expect(hasNews()).toBe(false);
+      area.type('b');
+      vi.advanceTimersByTime(MAX_UNDISTURBED_MS / keys);
+    }
+    expect(hasNews()).toBe(true);
+    vi.runAllTimers();
+    expect(board.read()).toBe(`News ${'word '.repeat(4_000)}a${'b'.repeat(keys)}`);
   });
 });
 

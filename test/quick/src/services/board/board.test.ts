@@ -140,6 +140,33 @@ describe('an edit', () => {
     expect(mesh.board(1).edit(add('d')).edit).toBe(`${mesh.id(1)}/2/1`);
   });
 
+  test('BOARD-27 costs its receiver no write of its own', () => {
+    const mesh = new BoardClass(2, () => [CRDT], 0);
+    mesh.link(0, 1);
+    mesh.runFor(1_000);
+    const writes = () => mesh.events.filter(({ type, node }) => type === 'store' && node === mesh.id(1)).length;
+    const before = writes();
+    for (let nth = 0; nth < 40; nth++) {
+      mesh.board(0).edit(add(`${nth}`));
+      mesh.runFor(50);
+    }
+    expect(mesh.items(1)).toHaveLength(40);
+    expect(writes() - before).toBeLessThanOrEqual(8);
+  });
+
+  test('BOARD-27 is stored together with the edits of others that it builds on', () => {
+    const mesh = new BoardClass(2, () => [CRDT], 0);
+    mesh.link(0, 1);
+    mesh.runFor(500);
+    mesh.board(0).edit(add('question'));
+    mesh.runFor(50);
+    mesh.board(1).edit(add('reply'));
+    mesh.runFor(1);
+    for (const rank of mesh.ranks) mesh.crash(rank);
+    mesh.restart(1);
+    expect(mesh.items(1)).toEqual(['question', 'reply']);
+  });
+
   test('BOARD-4 is back from the others after the disk is lost', () => {
     const mesh = new BoardClass(2);
     mesh.link(0, 1);

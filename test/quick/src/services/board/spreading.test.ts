@@ -142,6 +142,21 @@ describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed',
   });
 });
 
+test('BOARD-23 no edit is lost while a node prunes, grafts and restarts every tree, and claims to tell everybody', () => {
+  const writers = Writers.lecture(28);
+  const everybody = writers.ranks.map((rank) => writers.id(rank));
+  const random = new Random(2);
+  writers.tamper = (message, from) => {
+    if (from !== 1) return message;
+    if (message.type !== 'tell') return { type: random.below(2) === 0 ? 'prune' : 'graft', origins: everybody };
+    const lies = { hops: 0, restarts: true as const, told: everybody };
+    return { ...message, runs: message.runs.map((run) => ({ ...run, ...lies })) };
+  };
+  for (let round = 0; round < 2; round++) writers.allWrite();
+  writers.runFor(2 * TREE_LASTS_MS);
+  expect(writers.editCounts.toSpliced(1, 1)).toEqual(Array(27).fill(2 * 28));
+});
+
 describe('BOARD-24 an answer that arrives before its question', () => {
   /** The third node gets the second's answer, but the first's question is held up. */
   function answeredEarly() {
