@@ -12,7 +12,7 @@ import { Teacher } from '../support/tabs/teacher.ts';
 import { holds } from '../support/until.ts';
 import type { Measured } from './section.ts';
 
-/** Compares our page with y-webrtc, which has one Y.Map, one Y.Text in a textarea, and nothing else. */
+/** Compares our page with y-webrtc, which has one Y.Map in a list, one Y.Text in a textarea, and nothing else. */
 
 /** What benchmarks ask of a tab, ours or the baseline's. Times are true milliseconds since 1970. */
 export interface WritingTab {

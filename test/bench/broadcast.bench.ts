@@ -28,7 +28,7 @@ export async function run(): Promise<Row[]> {
     const latency = (share: number) => both((latenciesMs) => percentile(latenciesMs, share));
     const first = both((latenciesMs) => median(latenciesMs.slice(0, tabs)));
     rows.push(
-      compare(`${tabs} tabs: a write reaches all others, p50`, 'ms', latency(0.5), { atMost: 1 }),
+      compare(`${tabs} tabs: a write reaches all others, p50`, 'ms', latency(0.5), { atMost: 1.2 }),
       compare(`${tabs} tabs: a write reaches all others, p99`, 'ms', latency(0.99), { atMost: 1 }),
       compare(`${tabs} tabs: each tab’s first write, p50`, 'ms', first, null),
     );

@@ -6,6 +6,7 @@ import { lecture } from '../soak/lecture.ts';
 import { lessons } from '../soak/lessons.ts';
 import { leader, voters } from '../soak/leader.ts';
 import { lock } from '../soak/lock.ts';
+import { longLesson } from '../soak/long-lesson.ts';
 import { quiet } from '../soak/quiet.ts';
 import { rehearsal } from '../soak/rehearsal/rehearsal.ts';
 import { relay } from '../soak/relay.ts';
@@ -40,6 +41,9 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
   sleep     a phone sleeps for 150 s, and its node returns by itself
   lessons   one lab after the other, while pages reload, devices sleep, students
             leave and the server dies (--first N begins with trial N)
+  long-lesson
+            28 students go through six boards and twelve labs, ninety minutes' worth:
+            does memory level off, and are the last labs as quick as the first?
   lecture   60 nodes share a store, and play labs in teams (--trials 30 for all)
   what-if   a class plays each lab --trials N times: can the simulator repeat the
             round, and does one changed message change the ending?
@@ -73,6 +77,7 @@ const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
   writes: [writes, 'trials'],
   sleep: [sleep, 'trials'],
   lessons: [lessons, 'trials', 'first'],
+  'long-lesson': [longLesson],
   lecture: [lecture, 'trials', 'first'],
   'what-if': [whatIf, 'trials', 'first'],
   attacks: [attacks, 'minutes', 'first'],

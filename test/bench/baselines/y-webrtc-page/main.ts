@@ -10,6 +10,13 @@ import type { Arrival } from '../../beside-y-webrtc.ts';
 /** More than a class has. By default y-webrtc picks a random limit, and some tabs wouldn't find each other. */
 const MAX_CONNECTIONS = 35;
 
+/**
+ * It shows as many entries as our page, and as rarely as ours does at its slowest. A dozen pages that drew each entry
+ * would take all of the machine, and be easy to beat.
+ */
+const SHOWN_ENTRIES = 12;
+const MAX_DRAW_GAP_MS = 2_000;
+
 /** The first byte of a message is its type. The other types only say who is there. */
 const DOCUMENT_MESSAGE = 0;
 
@@ -38,6 +45,18 @@ const trueTime = () => performance.timeOrigin + performance.now();
 entries.observe(({ keysChanged }) => {
   const at = trueTime();
   for (const key of keysChanged) if (key !== null) arrivals.push({ key, at });
+});
+
+const lineOf = ({ key }: Arrival) => Object.assign(document.createElement('li'), { textContent: `${key} ${chat}` });
+let drawTimer: number | null = null;
+entries.observe(() => {
+  drawTimer ??= window.setTimeout(
+    () => {
+      drawTimer = null;
+      document.querySelector('ol')!.replaceChildren(...arrivals.slice(-SHOWN_ENTRIES).map(lineOf));
+    },
+    MAX_DRAW_GAP_MS * (1 - Math.random() / 2),
+  );
 });
 
 const text = doc.getText('note');
