@@ -13,3 +13,11 @@ export async function runInSlices<Result>(steps: Generator<void, Result>): Promi
     }
   }
 }
+
+/** Runs such work in one go. */
+export function runToEnd<Result>(steps: Generator<void, Result>): Result {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}

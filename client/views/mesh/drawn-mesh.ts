@@ -2,6 +2,7 @@
 // separate.
 
 import type { LinkRule } from '#src/network/link-rule.ts';
+import { sidesOf } from '#src/network/parts.ts';
 import type { RaftRole } from '#src/services/raft/roles.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
@@ -145,7 +146,7 @@ function drawnNetwork(scene: Pick<Scene, 'nodes' | 'links' | 'partial'>): DrawnM
   }
   const ids = scene.nodes.map(({ id }) => id);
   const groups = groupsOf(ids, rules).toSorted((a, b) => b.length - a.length);
-  const sides = sidesOf(groups);
+  const sides = groupsByNode(groups);
   const isSeparated = (a: string, b: string): boolean => !sides.get(a)!.some((side) => sides.get(b)!.includes(side));
   return {
     nodes: scene.nodes.map((node) => drawnSceneNode(node, colorOf(sides.get(node.id)!, groups.length), names)),
@@ -234,7 +235,7 @@ export function nodesForDiagram(
 }
 
 /** The groups of each node, as indices. */
-export function sidesOf<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap<Node, readonly number[]> {
+export function groupsByNode<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap<Node, readonly number[]> {
   const sides = new Map<Node, number[]>();
   for (const [i, group] of groups.entries()) for (const id of group) sides.set(id, [...(sides.get(id) ?? []), i]);
   return sides;
@@ -259,30 +260,13 @@ export function groupsOf(ids: readonly string[], rules: readonly DirectionRule[]
   }
   if (!closed.includes(1)) return [ids];
   const isSeparated: IsSeparated = (a, b) => closed[a * ids.length + b]! + closed[b * ids.length + a]! === 2;
-  const groups = componentsOf([...numbers.values()], isSeparated).flatMap((component) =>
+  const groups = sidesOf([...numbers.values()], isSeparated).flatMap((component) =>
     groupsWithin(component, isSeparated),
   );
   return groups.map((group) => group.map((i) => ids[i]!));
 }
 
 type IsSeparated = (a: number, b: number) => boolean;
-
-function componentsOf(nodes: readonly number[], isSeparated: IsSeparated): number[][] {
-  const unvisited = new Set(nodes);
-  const components: number[][] = [];
-  for (const first of nodes) {
-    if (!unvisited.delete(first)) continue;
-    const component = [first];
-    for (const member of component)
-      for (const other of unvisited)
-        if (!isSeparated(member, other)) {
-          unvisited.delete(other);
-          component.push(other);
-        }
-    components.push(component);
-  }
-  return components;
-}
 
 /**
  * If a node's neighbours are all linked to each other, they form a group with it. If such groups cover the
@@ -299,7 +283,7 @@ function groupsWithin(component: readonly number[], isSeparated: IsSeparated): (
     const neighbours = component.filter((other) => !isSeparated(node, other));
     if (areLinked(neighbours)) groups.set(neighbours.join(' '), neighbours);
   }
-  const sides = sidesOf([...groups.values()]);
+  const sides = groupsByNode([...groups.values()]);
   const bridges = [...sides.values()].filter(({ length }) => length > 1).length;
   const covered = sides.size === component.length;
   return covered && groups.size > 1 && bridges < component.length * MAX_BRIDGE_SHARE

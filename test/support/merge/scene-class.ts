@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { runToEnd } from '#client/session/slices.ts';
 import { bagOf, type Offers, offersFor } from '#src/board-scene/edits.ts';
 import { judgeDispute, judgeList } from '#src/board-scene/judge.ts';
 import { ownStoryOf } from '#src/board-scene/own-story.ts';
@@ -13,13 +14,6 @@ import { EVERY_ENGINE } from './every-engine.ts';
 import { RankedClass } from '../simulated/ranked-class.ts';
 
 const CRDTS = new Map(SCENE_CRDTS.map((name) => [name, EVERY_ENGINE[name]]));
-
-function toEnd<Result>(steps: Generator<void, Result>): Result {
-  for (;;) {
-    const step = steps.next();
-    if (step.done) return step.value;
-  }
-}
 
 /** Real boards in virtual time, taken through the scene. The teacher only knows the nodes' notes. */
 export class SceneClass extends RankedClass<Board> {
@@ -75,8 +69,8 @@ export class SceneClass extends RankedClass<Board> {
     while (this.ranks.some((rank) => this.editsOf(rank).length < this.made.size)) this.runFor(500);
     const outcome: object =
       act === 'dispute'
-        ? toEnd(judgeDispute(this.scene.disputed!.text, this.live(), CRDTS))
-        : toEnd(judgeList(this.scene, act, this.live(), CRDTS));
+        ? runToEnd(judgeDispute(this.scene.disputed!.text, this.live(), CRDTS))
+        : runToEnd(judgeList(this.scene, act, this.live(), CRDTS));
     // As the server checks it.
     this.scene = v.parse(boardSceneSchema, { ...this.scene, outcomes: { ...this.scene.outcomes, [act]: outcome } });
   }

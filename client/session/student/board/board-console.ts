@@ -9,7 +9,7 @@ import { sentence } from '#src/merge/comparison/sentence.ts';
 import { failureSentence } from '#src/merge/words.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
-import { runInSlices } from '../../slices.ts';
+import { runInSlices, runToEnd } from '../../slices.ts';
 import type { TabEngines } from './tab-engines.ts';
 
 interface EditReceipt {
@@ -33,13 +33,6 @@ type LedgerViews = { [engine: string]: LedgerView };
 
 /** With more edits than this to go through, a call works in slices, and returns a promise. */
 const MAX_EDITS_AT_ONCE = 500;
-
-function runToEnd<Result>(steps: Generator<void, Result>): Result {
-  for (;;) {
-    const step = steps.next();
-    if (step.done) return step.value;
-  }
-}
 
 /** By a board's log, which is replaced when the board is wiped: the replays of engines that the board doesn't run. */
 const REPLAYS = new WeakMap<Board['records'], Map<BoardEngineName, Replay>>();

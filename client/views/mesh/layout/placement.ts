@@ -1,4 +1,4 @@
-import { type DrawnMesh, sidesOf } from '../drawn-mesh.ts';
+import { type DrawnMesh, groupsByNode } from '../drawn-mesh.ts';
 import { type Box, centreOf, distance, heightOf, middleOf, type Point, widthOf } from './geometry.ts';
 import { MAX_WITH_RAYS, type GroupArea, placeGroups, type Places } from './ring.ts';
 
@@ -18,7 +18,7 @@ export function placeNodes(
   box: Box,
   previous: ReadonlyMap<string, Point> = new Map(),
 ): Places {
-  const sides = sidesOf(groups);
+  const sides = groupsByNode(groups);
   const bridges = [...sides.keys()].filter((id) => sides.get(id)!.length > 1).sort();
   const withoutBridges = groups
     .map((group) => group.filter((id) => !bridges.includes(id)))
