@@ -20,6 +20,10 @@ export const FORMER_RAFT_NAMES: FormerNames = new Map([
   ['birth', 'diskIncarnation'],
 ]);
 
+/** Scripts for the console's `whatIf` may still use these: one for a field, and one for its value. */
+export const FORMER_FAULT_FIELDS: FormerNames = new Map([['does', 'do']]);
+export const FORMER_FAULT_NAMES: FormerNames = new Map([['reload', 'crash']]);
+
 /** No renamed field lies deeper. The limit keeps hostile data from overflowing the stack. */
 const MAX_DEPTH = 8;
 

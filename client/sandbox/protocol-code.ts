@@ -133,7 +133,7 @@ const propertyVerdictSchema = v.object({
 
 /** A played round. The page only reads `changes`, and hands the other fields back to the sandbox unchecked. */
 const playedSchema = v.looseObject({
-  changes: v.array(v.looseObject({ message: v.number(), does: v.string() })),
+  changes: v.array(v.looseObject({ message: v.number(), do: v.string() })),
 });
 
 const counterexampleSchema = v.object({

@@ -19,7 +19,7 @@ export type Puzzle<T extends LabTypes> = Goal<T> & {
   /** Whether the nodes go on for a while after the lab's script has ended, because the goal lies beyond it. */
   readonly playsOn?: boolean;
   /** The kinds of moves that are allowed. If left out, all are. */
-  readonly only?: readonly MessageAction['does'][];
+  readonly only?: readonly MessageAction['do'][];
   /** How a round ended, if the lab's own sentence says nothing about the goal. */
   readonly result?: (groups: Groups<T>, nameOf: (id: NodeId) => string) => string;
   /** What is written on a node's line, if not the same as in the lab's story. */

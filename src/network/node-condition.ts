@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Milliseconds } from '../vocabulary.ts';
 import { MAX_PAUSE_MS } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
+import type { FaultNamed } from './fault.ts';
 import { numberField, flag, probability, within } from './link-rule.ts';
 
 /** A day: a larger error would show nothing new. */
@@ -39,28 +40,26 @@ const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(280, 'tex
 
 const PAUSE_ERROR = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
 
-/** An order that one node carries out once. It isn't part of the room's state. */
+/** An order that one node carries out once, such as a fault. It isn't part of the room's state. */
 export const nodeOrderSchema = v.variant('do', [
-  /** Makes the node's wall clock jump, backwards if `byMs` is negative. */
   v.object({
     ...to,
     do: v.literal('jump'),
     byMs: within(JUMP_ERROR, -MAX_WALL_OFFSET_MS, MAX_WALL_OFFSET_MS),
-  }),
+  }) satisfies v.GenericSchema<unknown, FaultNamed<'jump'>>,
   v.object({
     ...to,
     do: v.literal('pause'),
     ms: within(PAUSE_ERROR, 1, MAX_PAUSE_MS),
-  }),
+  }) satisfies v.GenericSchema<unknown, FaultNamed<'pause'>>,
   v.object({
     ...to,
     do: v.literal('crash'),
-    /** How long the node stays down. If this is left out, somebody has to restart the node. */
     forMs: v.optional(within(PAUSE_ERROR, 0, MAX_PAUSE_MS)),
     keepDisk: v.optional(v.boolean('keepDisk must be true or false')),
     /** Only crash once it has sent a message of this kind. */
     onceSent: v.optional(v.string()),
-  }),
+  }) satisfies v.GenericSchema<unknown, FaultNamed<'crash'>>,
   /** Decides in a lab for its student. The lab checks the choice. */
   v.object({ ...to, do: v.literal('decide'), question: v.string(), choice: v.unknown() }),
   /** Edits the shared board for its student. The board checks the edits. */

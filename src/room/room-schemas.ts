@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
 import { versionedChoiceSchema } from './versioned-choice.ts';
+import type { FaultNamed } from '../network/fault.ts';
 import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../network/link-rule.ts';
 import { nodeConditionSchema } from '../network/node-condition.ts';
 import { DEFAULT_CHOICES, roomChoicesSchema, someChoicesSchema } from './choices.ts';
@@ -41,7 +42,7 @@ export const networkChangeSchema = v.variant('do', [
       v.minLength(1, 'rules are missing'),
       v.maxLength(MAX_RULES, `a room takes ${MAX_RULES} rules at most`),
     ),
-  }),
+  }) satisfies v.GenericSchema<unknown, FaultNamed<'links'>>,
   /** Separates nodes that share no group, and replaces earlier cuts between the named nodes. Their other rules stay. */
   v.object({
     do: v.literal('partition'),
@@ -51,7 +52,7 @@ export const networkChangeSchema = v.variant('do', [
       v.maxLength(MAX_CAPACITY),
     ),
     style: v.picklist(['cut', 'blackhole'], "style must be 'cut' or 'blackhole'"),
-  }),
+  }) satisfies v.GenericSchema<unknown, FaultNamed<'partition'>>,
   /** Also undoes all that students have broken. The teacher's conditions of nodes stay. */
   v.object({ do: v.literal('heal') }),
   /** Replaces the fields that are named. 0 and false clear them. */

@@ -223,7 +223,7 @@ function wrongFates({ history, faults }: BoardRun, board: Board): Violation[] {
     claim('each edit is in the ledger', entries.length === all.length, `${entries.length} are`);
     const right = ORACLES.get(name)?.(all);
     // The hybrid clock ignores clocks that are a minute ahead.
-    const isSkewCorrected = name === 'lww-hybrid' && faults.every(({ kind }) => kind !== 'clock-jump');
+    const isSkewCorrected = name === 'lww-hybrid' && faults.every((fault) => fault.do !== 'jump');
     for (const { edit, fate, by } of entries) {
       const id = idOf(edit);
       const should = right?.get(id) ?? fate;

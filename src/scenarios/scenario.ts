@@ -5,7 +5,7 @@ import type { TraceEvent } from '../trace/event.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
 import { reachableFrom } from '../network/parts.ts';
 import type { Cluster } from '../simulator/cluster.ts';
-import type { Fault, FaultKind } from '../simulator/fault.ts';
+import type { TimedFault, FaultKind } from '../simulator/fault.ts';
 import type { Machine } from '../simulator/machine.ts';
 import type { Random } from '../runtime/random.ts';
 
@@ -37,7 +37,7 @@ export interface ScenarioRun<Protocols, Action = ClientAction> {
   readonly cluster: Cluster<Protocols>;
   /** The clients' operations and their outcomes. */
   readonly history: Operation<Action>[];
-  readonly faults: readonly Fault[];
+  readonly faults: readonly TimedFault[];
   /** The nodes that crashed for good, by index. */
   readonly dead: ReadonlySet<number>;
   /** Randomness for the workload only. */

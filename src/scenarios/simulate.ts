@@ -1,6 +1,6 @@
 import type { History } from '../checkers/history.ts';
 import { Cluster } from '../simulator/cluster.ts';
-import { drawFaults, type Fault } from '../simulator/fault.ts';
+import { drawFaults, type TimedFault } from '../simulator/fault.ts';
 import { Nemesis } from '../simulator/nemesis.ts';
 import { Random } from '../runtime/random.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -20,7 +20,7 @@ const SLOW_WRITE_MS = 2_000;
 /** A fault, with its number among all faults of its seed. Replays refer to this number. */
 export interface NumberedFault {
   readonly number: number;
-  readonly fault: Fault;
+  readonly fault: TimedFault;
 }
 
 export interface SimulationResult<Action = unknown> {

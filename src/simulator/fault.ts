@@ -1,48 +1,26 @@
+import type { NetworkFault, NodeFault } from '../network/fault.ts';
 import { shuffled } from '../runtime/shuffled.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import type { Random } from '../runtime/random.ts';
 
-/** Nodes are given by index. Faults with `forMs` end by themselves. */
-export type Fault = { readonly at: Milliseconds } & (
-  | { readonly kind: 'kill'; readonly node: number }
-  /** Restarts with its disk after `forMs`. */
-  | { readonly kind: 'crash'; readonly node: number; readonly forMs: Milliseconds }
-  /** The same, but the disk is empty. */
-  | { readonly kind: 'wipe'; readonly node: number; readonly forMs: Milliseconds }
-  | { readonly kind: 'pause'; readonly node: number; readonly forMs: Milliseconds }
-  | {
-      readonly kind: 'cut' | 'one-way' | 'blackhole';
-      readonly node: number;
-      readonly other: number;
-      readonly forMs: Milliseconds;
-    }
-  /** Nothing passes between these nodes and all others. */
-  | {
-      readonly kind: 'partition';
-      readonly nodes: readonly number[];
-      readonly style: 'cut' | 'blackhole';
-      readonly forMs: Milliseconds;
-    }
-  /** The nodes lose the network one after the other, and get it back in another order. */
-  | {
-      readonly kind: 'swizzle';
-      readonly nodes: readonly number[];
-      readonly back: readonly number[];
-      readonly stepMs: Milliseconds;
-    }
-  | { readonly kind: 'clock-jump'; readonly node: number; readonly byMs: Milliseconds }
-  | {
-      readonly kind: 'drift';
-      readonly node: number;
-      readonly ppm: number;
-      readonly forMs: Milliseconds;
-    }
+/** A fault at a given time. Nodes are given by index. */
+export type TimedFault = { readonly at: Milliseconds } & (
+  (NodeFault & { readonly node: number }) | (NetworkFault<number> & { readonly forMs: Milliseconds }) | Swizzle
 );
 
-export type FaultKind = Fault['kind'];
+/** A series of partitions: the nodes lose the network one after the other, and get it back in another order. */
+export interface Swizzle {
+  readonly do: 'swizzle';
+  readonly nodes: readonly number[];
+  readonly back: readonly number[];
+  readonly stepMs: Milliseconds;
+}
 
-/** Seeds pick by position, so the order matters. */
-export const ALL_FAULTS: readonly FaultKind[] = [
+/**
+ * What a scenario can ask a seed to draw. Most are special cases of a fault: `kill` is a crash without a restart, for
+ * example. These labels seed the generators, so renaming one would change every run.
+ */
+export const ALL_FAULTS = [
   'kill',
   'crash',
   'wipe',
@@ -54,7 +32,9 @@ export const ALL_FAULTS: readonly FaultKind[] = [
   'swizzle',
   'clock-jump',
   'drift',
-];
+] as const;
+
+export type FaultKind = (typeof ALL_FAULTS)[number];
 
 const MAX_OF_A_KIND = 3;
 
@@ -75,7 +55,7 @@ export function drawFaults(
   kinds: readonly FaultKind[],
   nodes: number,
   untilMs: Milliseconds,
-): readonly Fault[] {
+): readonly TimedFault[] {
   return kinds
     .flatMap((kind) => {
       const own = random.fork(kind);
@@ -85,34 +65,38 @@ export function drawFaults(
     .sort((a, b) => a.at - b.at);
 }
 
-function drawFault(random: Random, kind: FaultKind, nodes: number, untilMs: Milliseconds): Fault {
+function drawFault(random: Random, kind: FaultKind, nodes: number, untilMs: Milliseconds): TimedFault {
   const at = random.below(untilMs);
   const node = random.below(nodes);
   const forMs = 1 + random.below(MAX_FAULT_MS);
   const all = Array.from({ length: nodes }, (_, index) => index);
+  const drawOther = () => (node + 1 + random.below(nodes - 1)) % nodes;
   switch (kind) {
     case 'kill':
-      return { kind, at, node };
+      return { do: 'crash', at, node };
     case 'crash':
     case 'wipe':
+      return { do: 'crash', at, node, forMs, keepDisk: kind === 'crash' };
     case 'pause':
-      return { kind, at, node, forMs };
+      return { do: 'pause', at, node, ms: forMs };
     case 'cut':
-    case 'one-way':
     case 'blackhole':
-      return { kind, at, node, other: (node + 1 + random.below(nodes - 1)) % nodes, forMs };
+      return { do: 'partition', at, groups: [[node], [drawOther()]], style: kind, forMs };
+    case 'one-way':
+      return { do: 'links', at, rules: [{ from: node, to: drawOther(), blackhole: true }], forMs };
     case 'partition': {
       const side = shuffled(all, random.next).slice(0, 1 + random.below(nodes - 1));
-      return { kind, at, nodes: side, style: random.next() < 0.5 ? 'cut' : 'blackhole', forMs };
+      const groups = [side, all.filter((index) => !side.includes(index))];
+      return { do: 'partition', at, groups, style: random.next() < 0.5 ? 'cut' : 'blackhole', forMs };
     }
     case 'swizzle': {
       const some = shuffled(all, random.next).slice(0, 1 + random.below(nodes));
       const back = shuffled(some, random.next);
-      return { kind, at, nodes: some, back, stepMs: 1 + random.below(2_000) };
+      return { do: 'swizzle', at, nodes: some, back, stepMs: 1 + random.below(2_000) };
     }
     case 'clock-jump':
-      return { kind, at, node, byMs: Math.round((2 * random.next() - 1) * MAX_JUMP_MS) };
+      return { do: 'jump', at, node, byMs: Math.round((2 * random.next() - 1) * MAX_JUMP_MS) };
     case 'drift':
-      return { kind, at, node, ppm: Math.round((2 * random.next() - 1) * MAX_DRIFT_PPM), forMs };
+      return { do: 'drift', at, node, ppm: Math.round((2 * random.next() - 1) * MAX_DRIFT_PPM), forMs };
   }
 }

@@ -1,7 +1,8 @@
-import type { LinkRule } from '../network/link-rule.ts';
+import type { FaultNamed, NetworkFault } from '../network/fault.ts';
+import { type LinkRule, partition } from '../network/link-rule.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 import type { Cluster } from './cluster.ts';
-import type { Fault } from './fault.ts';
+import type { Swizzle, TimedFault } from './fault.ts';
 
 /** Injects faults into a cluster, as in Jepsen. They may overlap: a node under two pauses runs when both have ended. */
 export class Nemesis<Protocols> {
@@ -11,7 +12,7 @@ export class Nemesis<Protocols> {
   private readonly rules = new Set<readonly LinkRule[]>();
   private healed = false;
 
-  constructor(cluster: Cluster<Protocols>, faults: readonly Fault[]) {
+  constructor(cluster: Cluster<Protocols>, faults: readonly TimedFault[]) {
     this.cluster = cluster;
     for (const fault of faults) this.at(fault.at, () => this.inject(fault));
   }
@@ -28,25 +29,18 @@ export class Nemesis<Protocols> {
     });
   }
 
-  private inject(fault: Fault): void {
-    switch (fault.kind) {
-      case 'kill':
-        this.dead.add(fault.node);
-        return this.cluster.members[fault.node]!.crash();
+  private inject(fault: TimedFault): void {
+    switch (fault.do) {
       case 'crash':
-      case 'wipe':
-        return this.crash(fault.node, fault.forMs, fault.kind === 'crash');
+        return this.crash(fault.node, fault);
       case 'pause':
-        return this.pause(fault.node, fault.forMs);
-      case 'cut':
-      case 'one-way':
-      case 'blackhole':
-        return this.impose(this.linkRules(fault.kind, fault.node, fault.other), fault.forMs);
+        return this.pause(fault.node, fault.ms);
+      case 'links':
       case 'partition':
-        return this.impose(this.partition(fault), fault.forMs);
+        return this.impose(fault, fault.forMs);
       case 'swizzle':
         return this.swizzle(fault);
-      case 'clock-jump':
+      case 'jump':
         return this.cluster.members[fault.node]!.wall.jump(fault.byMs);
       case 'drift':
         this.cluster.members[fault.node]!.drift(fault.ppm);
@@ -54,8 +48,9 @@ export class Nemesis<Protocols> {
     }
   }
 
-  private crash(node: number, forMs: Milliseconds, keepDisk: boolean): void {
+  private crash(node: number, { forMs, keepDisk = true }: FaultNamed<'crash'>): void {
     this.cluster.members[node]!.crash();
+    if (forMs === undefined) return void this.dead.add(node);
     this.after(forMs, () => {
       if (!this.dead.has(node)) this.cluster.restart(node, keepDisk);
     });
@@ -71,34 +66,23 @@ export class Nemesis<Protocols> {
     });
   }
 
-  private swizzle({ nodes, back, stepMs }: Extract<Fault, { kind: 'swizzle' }>): void {
+  private swizzle({ nodes, back, stepMs }: Swizzle): void {
     nodes.forEach((node, index) => {
       const turn = nodes.length - index + back.indexOf(node);
-      this.after(index * stepMs, () => this.impose(this.isolation(node), turn * stepMs));
+      const groups = [[node], [...this.cluster.members.keys()].filter((other) => other !== node)];
+      this.after(index * stepMs, () => this.impose({ do: 'partition', groups, style: 'blackhole' }, turn * stepMs));
     });
   }
 
-  private linkRules(kind: 'cut' | 'one-way' | 'blackhole', a: number, b: number): LinkRule[] {
-    const [from, to] = [this.cluster.members[a]!.id, this.cluster.members[b]!.id];
-    if (kind === 'cut')
-      return [
-        { from, to, cut: true },
-        { from: to, to: from, cut: true },
-      ];
-    const oneWay = { from, to, blackhole: true };
-    return kind === 'one-way' ? [oneWay] : [oneWay, { from: to, to: from, blackhole: true }];
+  private rulesOf(fault: NetworkFault<number>): readonly LinkRule[] {
+    const idOf = (index: number) => this.cluster.members[index]!.id;
+    if (fault.do === 'links') return fault.rules.map((rule) => ({ ...rule, from: idOf(rule.from), to: idOf(rule.to) }));
+    const groups = fault.groups.map((group) => group.map(idOf));
+    return partition(groups, fault.style);
   }
 
-  private isolation(node: number): LinkRule[] {
-    return this.partition({ nodes: [node], style: 'blackhole' });
-  }
-
-  private partition({ nodes, style }: Pick<Extract<Fault, { kind: 'partition' }>, 'nodes' | 'style'>): LinkRule[] {
-    const others = [...this.cluster.members.keys()].filter((index) => !nodes.includes(index));
-    return nodes.flatMap((a) => others.flatMap((b) => this.linkRules(style, a, b)));
-  }
-
-  private impose(rules: readonly LinkRule[], forMs: Milliseconds): void {
+  private impose(fault: NetworkFault<number>, forMs: Milliseconds): void {
+    const rules = this.rulesOf(fault);
     this.rules.add(rules);
     this.cluster.setRules([...this.rules].flat());
     this.after(forMs, () => {

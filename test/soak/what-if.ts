@@ -73,16 +73,16 @@ async function otherEnding(
   const step = Math.max(1, Math.floor(messages.length / MAX_TRIED));
   const some = messages.filter((_message, i) => i % step === 0);
   const onTheWay = some.flatMap(({ number: message, lost }) =>
-    (lost ? (['deliver'] as const) : (['lose', 'delay', 'repeat'] as const)).map((does) => ({ message, does })),
+    (lost ? (['deliver'] as const) : (['lose', 'delay', 'repeat'] as const)).map((name) => ({ message, do: name })),
   );
-  const reloads = some.map(({ number: message }) => ({ message, does: 'reload', node: 'sender' }) as const);
+  const reloads = some.map(({ number: message }) => ({ message, do: 'crash', node: 'sender' }) as const);
   for (const changes of [onTheWay, reloads]) {
     const until = performance.now() + TRIED_MS;
     for (const change of shuffled<MessageAction>(changes, Math.random)) {
       if (performance.now() > until) break;
       const other = await ask([change]);
       if (other?.result && other.result !== result)
-        return `${change.does} ‘${messages[change.message]!.type}’: ${other.result}`;
+        return `${change.do} ‘${messages[change.message]!.type}’: ${other.result}`;
     }
   }
   return null;

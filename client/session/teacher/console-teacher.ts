@@ -11,8 +11,7 @@ import {
 import type { SomeChoices } from '#src/room/choices.ts';
 import { hideAuthor, showAuthor } from '#src/room/hiding.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
-import { assertChanges } from '#src/simulator/what-if/changes.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import { checkedChanges } from '#src/simulator/what-if/changes.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import type { Refusal } from '#src/wire/signaling-messages.ts';
 import { type ClassmateSettings, NO_CLASSMATES } from '../classmates/settings.ts';
@@ -94,8 +93,8 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
       },
       next: async () => (await leading).plan.next(),
       close: async () => (await leading).lesson.close(),
-      whatIf: async (changes: readonly MessageAction[] = []) => {
-        assertChanges(changes);
+      whatIf: async (given: unknown = []) => {
+        const changes = checkedChanges(given);
         const lead = (await leading).lesson;
         const recorded = await lead.recorded();
         const view = lead.view();

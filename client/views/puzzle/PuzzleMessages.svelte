@@ -81,7 +81,7 @@
               <div role="group" aria-label={title}>
                 <p class="dim small" aria-hidden="true">{title}</p>
                 <p class="beside wrap">
-                  {#each possible as move (move.does)}
+                  {#each possible as move (move.do)}
                     <Button onclick={() => void make(move)}>{orderOf(move, message)}</Button>
                   {/each}
                 </p>

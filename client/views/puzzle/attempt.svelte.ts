@@ -121,7 +121,7 @@ export class Attempt {
 }
 
 const nodeOf = (move: MessageAction) => ('node' in move ? move.node : null);
-const isSameKind = (a: MessageAction, b: MessageAction) => a.does === b.does && nodeOf(a) === nodeOf(b);
+const isSameKind = (a: MessageAction, b: MessageAction) => a.do === b.do && nodeOf(a) === nodeOf(b);
 
 /** Identifies a message even if its number changes: as Ada's second ‘buy’ to Ben, for example. */
 function identityOf(number: number, messages: readonly PuzzleMessage[]): string {

@@ -1,4 +1,4 @@
-import { DELAY_MS, type MessageAction, PAUSE_MS } from '#src/lab-kit/action.ts';
+import { DELAY_MS, type MessageAction, PAUSE } from '#src/lab-kit/action.ts';
 import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 
 /** A puzzle's moves in words. */
@@ -15,18 +15,18 @@ const ORDERS = {
 
 /** A move as the label of a button below its message. */
 export function orderOf(move: MessageAction, { from, to }: PuzzleMessage): string {
-  if (!('node' in move)) return ORDERS[move.does];
+  if (!('node' in move)) return ORDERS[move.do];
   const name = move.node === 'sender' ? from : to;
-  return move.does === 'pause' ? `Pause ${name} for ${PAUSE_MS / 1_000} s` : `Restart ${name}`;
+  return move.do === 'pause' ? `Pause ${name} for ${PAUSE.ms / 1_000} s` : `Restart ${name}`;
 }
 
 const FATES = { lose: 'is lost', deliver: 'arrives', delay: 'is late', repeat: 'arrives twice' };
 
 /** A move as a sentence, for the list of moves. */
 export function sentenceOf(move: MessageAction, { from, to, says }: PuzzleMessage): string {
-  if (!('node' in move)) return `‘${says}’ from ${from} to ${to} ${FATES[move.does]}.`;
+  if (!('node' in move)) return `‘${says}’ from ${from} to ${to} ${FATES[move.do]}.`;
   const [name, did] = move.node === 'sender' ? [from, 'sending'] : [to, 'receiving'];
-  return `${name} ${move.does === 'pause' ? 'is paused' : 'restarts'} after ${did} ‘${says}’.`;
+  return `${name} ${move.do === 'pause' ? 'is paused' : 'restarts'} after ${did} ‘${says}’.`;
 }
 
 const ABILITIES = {
@@ -35,9 +35,9 @@ const ABILITIES = {
   delay: 'delay messages',
   repeat: 'deliver messages twice',
   pause: 'pause nodes',
-  reload: 'restart nodes',
+  crash: 'restart nodes',
 };
 
 /** Says which kinds of move a puzzle allows, if it doesn't allow all. */
-export const limitOf = (only: readonly MessageAction['does'][]): string =>
-  `This time, you can only ${new Intl.ListFormat('en-GB').format(only.map((does) => ABILITIES[does]))}.`;
+export const limitOf = (only: readonly MessageAction['do'][]): string =>
+  `This time, you can only ${new Intl.ListFormat('en-GB').format(only.map((name) => ABILITIES[name]))}.`;

@@ -1,5 +1,5 @@
 import type { StoryView } from '#src/room/lesson/story.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import { type MessageAction, possibleFaults } from '#src/lab-kit/action.ts';
 import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
 import type { PlayAgain } from '../../session/simulator/simulator.ts';
 
@@ -16,12 +16,23 @@ export interface Way {
   readonly fault: MessageAction | null;
 }
 
-const UNDONE: { readonly [Does in MessageAction['does']]: string } = {
+type Labels = { readonly [Name in MessageAction['do']]: string };
+
+const DONE: Labels = {
+  lose: 'had been lost',
+  deliver: 'had arrived',
+  delay: 'had come later',
+  repeat: 'had come twice',
+  crash: 'had reloaded',
+  pause: 'had been paused',
+};
+
+const UNDONE: Labels = {
   lose: 'had arrived',
   deliver: 'had been lost',
   delay: 'had come on time',
   repeat: 'had come once',
-  reload: 'hadn’t been followed by a reload',
+  crash: 'hadn’t been followed by a reload',
   pause: 'hadn’t been followed by a pause',
 };
 
@@ -54,18 +65,11 @@ export class Experiment {
     return this.message ? this.waysOf(this.message) : [];
   }
 
-  waysOf({ number: message, lost }: WhatIf['messages'][number]): readonly Way[] {
-    const changed = this.round!.changes.find((fault) => fault.message === message);
-    const undone = changed ? [{ says: UNDONE[changed.does], fault: null }] : [];
-    const others: readonly Way[] = lost
-      ? [{ says: 'had arrived', fault: { message, does: 'deliver' } }]
-      : [
-          { says: 'had been lost', fault: { message, does: 'lose' } },
-          { says: 'had come later', fault: { message, does: 'delay' } },
-          { says: 'had come twice', fault: { message, does: 'repeat' } },
-        ];
-    const isPossible = ({ fault }: Way) => lost || !this.round!.told.isStream || fault?.does === 'delay';
-    return [...undone, ...others.filter(isPossible).filter(({ says }) => says !== undone[0]?.says)];
+  waysOf(message: WhatIf['messages'][number]): readonly Way[] {
+    const changed = this.round!.changes.find((fault) => fault.message === message.number);
+    const undone = changed ? [{ says: UNDONE[changed.do], fault: null }] : [];
+    const others = this.faultsOf(message).flatMap((fault) => ('node' in fault ? [] : { says: DONE[fault.do], fault }));
+    return [...undone, ...others.filter(({ says }) => says !== undone[0]?.says)];
   }
 
   /** What could have happened to its sender and its receiver right after it. */
@@ -73,12 +77,15 @@ export class Experiment {
     return this.message ? this.nodeWaysOf(this.message) : [];
   }
 
-  nodeWaysOf({ number: message, from, to, lost }: WhatIf['messages'][number]): readonly Way[] {
-    const ends = [['sender', from] as const, ...(lost ? [] : [['receiver', to] as const])];
-    return ends.flatMap(([node, name]) => [
-      { says: `${name} had reloaded`, fault: { message, does: 'reload', node } as const },
-      { says: `${name} had been paused`, fault: { message, does: 'pause', node } as const },
-    ]);
+  nodeWaysOf(message: WhatIf['messages'][number]): readonly Way[] {
+    const names = { sender: message.from, receiver: message.to };
+    return this.faultsOf(message).flatMap((fault) =>
+      'node' in fault ? { says: `${names[fault.node]} ${DONE[fault.do]}`, fault } : [],
+    );
+  }
+
+  private faultsOf({ number, lost }: WhatIf['messages'][number]): readonly MessageAction[] {
+    return possibleFaults(number, { isLost: lost, isStream: this.round!.told.isStream ?? false, mayCrash: true });
   }
 
   /** Shows the round with these changes, and selects the message that was changed last. */

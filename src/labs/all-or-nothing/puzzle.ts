@@ -16,5 +16,5 @@ export default {
     if (commits === undefined) return votes ? 'promised' : null;
     return commits ? 'paid' : 'didn’t pay';
   },
-  solution: [{ message: 6, does: 'reload', node: 'receiver' }],
+  solution: [{ message: 6, do: 'crash', node: 'receiver' }],
 } satisfies Puzzle<LabTypes>;

@@ -16,7 +16,7 @@ export default {
     shop.reported.hasSign === undefined ? 'The shop never put up its sign.' : 'The shop put up its sign.',
   shows: (_id, { hasSign }) => (hasSign ? 'cash only' : null),
   solution: [
-    { message: 17, does: 'deliver' },
-    { message: 18, does: 'deliver' },
+    { message: 17, do: 'deliver' },
+    { message: 18, do: 'deliver' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -16,7 +16,7 @@ export default {
   result: salesOf,
   shows: showsTickets,
   solution: [
-    { message: 0, does: 'pause', node: 'receiver' },
-    { message: 1, does: 'pause', node: 'receiver' },
+    { message: 0, do: 'pause', node: 'receiver' },
+    { message: 1, do: 'pause', node: 'receiver' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -16,8 +16,8 @@ export default {
   result: salesOf,
   shows: showsTickets,
   solution: [
-    { message: 0, does: 'delay' },
-    { message: 1, does: 'pause', node: 'receiver' },
-    { message: 2, does: 'repeat' },
+    { message: 0, do: 'delay' },
+    { message: 1, do: 'pause', node: 'receiver' },
+    { message: 2, do: 'repeat' },
   ],
 } satisfies Puzzle<LabTypes>;

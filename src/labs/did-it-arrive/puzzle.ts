@@ -13,5 +13,5 @@ export default {
   breaks: 'Nobody buys twice',
   result: salesOf,
   shows: showsTickets,
-  solution: [{ message: 2, does: 'lose' }],
+  solution: [{ message: 2, do: 'lose' }],
 } satisfies Puzzle<LabTypes>;

@@ -13,8 +13,8 @@ export default {
   seed: 23,
   isSolved: ([all]) => all[0].reported.total! <= CASH * all.length - 15,
   solution: [
-    { message: 26, does: 'delay' },
-    { message: 31, does: 'pause', node: 'sender' },
-    { message: 41, does: 'delay' },
+    { message: 26, do: 'delay' },
+    { message: 31, do: 'pause', node: 'sender' },
+    { message: 41, do: 'delay' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -15,7 +15,7 @@ export default {
   result: ([[, watcher]]) => `False alarms: ${watcher.reported.alarms ?? 0}.`,
   shows: (_id, { alarms }) => (alarms ? `false alarms: ${alarms}` : null),
   solution: [
-    { message: 12, does: 'delay' },
-    { message: 27, does: 'delay' },
+    { message: 12, do: 'delay' },
+    { message: 27, do: 'delay' },
   ],
 } satisfies Puzzle<LabTypes>;

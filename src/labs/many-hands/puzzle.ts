@@ -17,7 +17,7 @@ export default {
     return `The slow phone counted ${boxes} of the ${all[0].reported.boxes} boxes.`;
   },
   solution: [
-    { message: 8, does: 'pause', node: 'receiver' },
-    { message: 10, does: 'pause', node: 'receiver' },
+    { message: 8, do: 'pause', node: 'receiver' },
+    { message: 10, do: 'pause', node: 'receiver' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -16,7 +16,7 @@ export default {
     `The round lasted ${(at.asked! / 1_000).toFixed(1)} seconds, and ${reported.waited} of ${reported.asked} requests ${reported.waited === 1 ? 'was' : 'were'} slow.`,
   shows: (_id, { waited }) => (waited ? `${waited} slow` : null),
   solution: [
-    { message: 0, does: 'pause', node: 'receiver' },
-    { message: 1, does: 'pause', node: 'receiver' },
+    { message: 0, do: 'pause', node: 'receiver' },
+    { message: 1, do: 'pause', node: 'receiver' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -14,5 +14,5 @@ export default {
   isSolved: ([[asker]]) => asker.reported.waited! > 0,
   result: ([[asker]]) => `${asker.reported.waited} of ${asker.reported.asked} requests were slow.`,
   shows: () => null,
-  solution: [{ message: 0, does: 'delay' }],
+  solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

@@ -19,7 +19,7 @@ export default {
     return `The rumour reached ${told.map(({ id }) => nameOf(id)).join(', then ')}.${missed.join('')}`;
   },
   solution: [
-    { message: 6, does: 'delay' },
-    { message: 18, does: 'delay' },
+    { message: 6, do: 'delay' },
+    { message: 18, do: 'delay' },
   ],
 } satisfies Puzzle<LabTypes>;

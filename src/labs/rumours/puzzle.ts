@@ -12,5 +12,5 @@ export default {
   nodes: 4,
   seed: 1,
   breaks: 'Everybody hears the rumour',
-  solution: [{ message: 12, does: 'delay' }],
+  solution: [{ message: 12, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

@@ -24,8 +24,8 @@ export default {
     return holds ? 'thinks it has the lock' : null;
   },
   solution: [
-    { message: 1, does: 'delay' },
-    { message: 2, does: 'reload', node: 'receiver' },
-    { message: 4, does: 'pause', node: 'sender' },
+    { message: 1, do: 'delay' },
+    { message: 2, do: 'crash', node: 'receiver' },
+    { message: 4, do: 'pause', node: 'sender' },
   ],
 } satisfies Puzzle<LabTypes>;

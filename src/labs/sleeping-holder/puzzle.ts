@@ -12,5 +12,5 @@ export default {
   seed: 7,
   isSolved: ([[storage, ...workers]]) =>
     storage.reported.uncheckedLate === 0 && workers.some(({ reported }) => reported.token === 1 && reported.hasWritten),
-  solution: [{ message: 0, does: 'delay' }],
+  solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

@@ -17,5 +17,5 @@ export default {
     if (isHome) return 'went home';
     return coats === undefined ? null : `${coats || 'no'} ${coats === 1 ? 'coat' : 'coats'}`;
   },
-  solution: [{ message: 8, does: 'pause', node: 'receiver' }],
+  solution: [{ message: 8, do: 'pause', node: 'receiver' }],
 } satisfies Puzzle<LabTypes>;

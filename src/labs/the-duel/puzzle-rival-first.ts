@@ -17,7 +17,7 @@ export default {
   result: whatWasChosen,
   shows: showsColour,
   solution: [
-    { message: 2, does: 'lose' },
-    { message: 7, does: 'lose' },
+    { message: 2, do: 'lose' },
+    { message: 7, do: 'lose' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -15,5 +15,5 @@ export default {
   isSolved: ([[proposer]]) => proposer.reported.colour === 'green',
   result: whatWasChosen,
   shows: showsColour,
-  solution: [{ message: 2, does: 'lose' }],
+  solution: [{ message: 2, do: 'lose' }],
 } satisfies Puzzle<LabTypes>;

@@ -14,8 +14,8 @@ export default {
   isSolved: ([[first]]) => first.reported.lww === 0,
   shows: () => null,
   solution: [
-    { message: 0, does: 'delay' },
-    { message: 2, does: 'pause', node: 'sender' },
-    { message: 18, does: 'pause', node: 'sender' },
+    { message: 0, do: 'delay' },
+    { message: 2, do: 'pause', node: 'sender' },
+    { message: 18, do: 'pause', node: 'sender' },
   ],
 } satisfies Puzzle<LabTypes>;

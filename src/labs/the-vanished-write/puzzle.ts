@@ -13,7 +13,7 @@ export default {
   seed: 3,
   isSolved: ([all]) => all.some(({ secret, reported }) => !secret.isAhead && reported.lost === 0),
   solution: [
-    { message: 3, does: 'pause', node: 'receiver' },
-    { message: 9, does: 'pause', node: 'sender' },
+    { message: 3, do: 'pause', node: 'receiver' },
+    { message: 9, do: 'pause', node: 'sender' },
   ],
 } satisfies Puzzle<LabTypes>;

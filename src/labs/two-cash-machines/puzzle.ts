@@ -20,7 +20,7 @@ export default {
     return `The account is at ${euros(left)}. The machines show ${euros(first.reported.balance)} and ${euros(second.reported.balance)}.`;
   },
   solution: [
-    { message: 0, does: 'deliver' },
-    { message: 1, does: 'deliver' },
+    { message: 0, do: 'deliver' },
+    { message: 1, do: 'deliver' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -17,7 +17,7 @@ export default {
   result: whoAttacked,
   shows: showsDecision,
   solution: [
-    { message: 0, does: 'deliver' },
-    { message: 2, does: 'deliver' },
+    { message: 0, do: 'deliver' },
+    { message: 2, do: 'deliver' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -18,8 +18,8 @@ export default {
   shows: (id, reported, rows) =>
     showsDecision(id, reported, rows) ?? (reported.sent === 8 || reported.came === 8 ? 'at 8' : null),
   solution: [
-    { message: 3, does: 'repeat' },
-    { message: 5, does: 'delay' },
-    { message: 9, does: 'lose' },
+    { message: 3, do: 'repeat' },
+    { message: 5, do: 'delay' },
+    { message: 9, do: 'lose' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -17,8 +17,8 @@ export default {
   result: whoAttacked,
   shows: showsDecision,
   solution: [
-    { message: 0, does: 'delay' },
-    { message: 1, does: 'pause', node: 'receiver' },
-    { message: 2, does: 'pause', node: 'sender' },
+    { message: 0, do: 'delay' },
+    { message: 1, do: 'pause', node: 'receiver' },
+    { message: 2, do: 'pause', node: 'sender' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -13,5 +13,5 @@ export default {
   seed: 1,
   breaks: 'No general attacks alone',
   result: whoAttacked,
-  solution: [{ message: 3, does: 'lose' }],
+  solution: [{ message: 3, do: 'lose' }],
 } satisfies Puzzle<LabTypes>;

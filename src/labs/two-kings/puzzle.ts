@@ -14,5 +14,5 @@ export default {
   result: ([all]) =>
     all.every(({ reported }) => reported.hasLed) ? 'Both nodes have been king.' : 'Only one node was ever king.',
   shows: (_id, { hasLed }) => (hasLed ? 'crowned' : null),
-  solution: [{ message: 4, does: 'pause', node: 'sender' }],
+  solution: [{ message: 4, do: 'pause', node: 'sender' }],
 } satisfies Puzzle<LabTypes>;

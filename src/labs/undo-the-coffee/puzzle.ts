@@ -15,5 +15,5 @@ export default {
     desk.reported.asked! > others.length
       ? 'The desk asked everybody, and didn’t find the order on the way.'
       : 'The desk found the order.',
-  solution: [{ message: 4, does: 'delay' }],
+  solution: [{ message: 4, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

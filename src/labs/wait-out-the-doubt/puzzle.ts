@@ -14,7 +14,7 @@ export default {
   isSolved: ([all]) => all.every(({ reported }) => reported.isLater !== false),
   shows: (_id, { isLater }) => (isLater === undefined ? null : isLater ? 'later time' : 'not later'),
   solution: [
-    { message: 13, does: 'delay' },
-    { message: 20, does: 'delay' },
+    { message: 13, do: 'delay' },
+    { message: 20, do: 'delay' },
   ],
 } satisfies Puzzle<LabTypes>;

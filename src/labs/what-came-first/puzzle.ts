@@ -12,7 +12,7 @@ export default {
   seed: 2,
   isSolved: ([all]) => all.every(({ reported }) => reported.byWall === 0),
   solution: [
-    { message: 4, does: 'delay' },
-    { message: 19, does: 'delay' },
+    { message: 4, do: 'delay' },
+    { message: 19, do: 'delay' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -18,7 +18,7 @@ export default {
     return isDead === undefined ? null : `says: ${isDead ? 'dead' : 'alive'}`;
   },
   solution: [
-    { message: 4, does: 'pause', node: 'receiver' },
-    { message: 9, does: 'lose' },
+    { message: 4, do: 'pause', node: 'receiver' },
+    { message: 9, do: 'lose' },
   ],
 } satisfies Puzzle<LabTypes>;

@@ -12,5 +12,5 @@ export default {
   nodes: 4,
   seed: 12,
   isSolved: ([all]) => new Set(all.map(({ reported }) => reported.first)).size === 1,
-  solution: [{ message: 0, does: 'delay' }],
+  solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

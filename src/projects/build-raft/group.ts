@@ -2,6 +2,7 @@ import type { Entry, Host, Messages, Persisted, Player, Raft } from '../../servi
 import type { Random } from '../../runtime/random.ts';
 import { RandomByLabel } from '../../runtime/random.ts';
 import type { MessageAction } from '../../lab-kit/action.ts';
+import { arrivalsWith, faultsAt, nodeFaultsOf } from '../../simulator/steered-message.ts';
 import { VirtualTime } from '../../simulator/virtual-time.ts';
 import { makeNodeId, type Milliseconds, type NodeId } from '../../vocabulary.ts';
 import { checkedAnswer, checkedEntry, checkedQuestion } from './checked-messages.ts';
@@ -56,12 +57,6 @@ const SPREAD_MS: Milliseconds = 20;
 const LATE_MS: Milliseconds = 2_000;
 
 const MAX_WRITE_MS: Milliseconds = 10;
-
-/** The lengths of the faults that a person can add to single messages of a run (`changes`). */
-const DELAY_MS: Milliseconds = 1_500;
-const REPEAT_AFTER_MS: Milliseconds = 300;
-const RELOAD_MS: Milliseconds = 500;
-const PAUSE_MS: Milliseconds = 3_000;
 
 const linkOf = (from: NodeId, to: NodeId) => `${from} ${to}`;
 
@@ -141,34 +136,34 @@ export class SimulatedGroup {
     const latencyDraw = this.draws.latency.next(link);
     const latenessDraw = this.draws.lateness.next(link);
     const now = this.time.now();
-    const usualArrival = now + FASTEST_MS + SPREAD_MS * latencyDraw;
-    const isLost = this.blocked.has(link) || (!this.isCalm && faultDraw < loss);
-    const isLate = !this.isCalm && faultDraw < loss + late;
     const number = this.messages.length;
     const message: SentMessage = { number, from, to, type, isYes, sentAt: now, arrivesAt: null };
     this.messages.push(message);
-    let arrivals = isLost ? [] : [isLate ? usualArrival + LATE_MS * latenessDraw ** 2 : usualArrival];
-    for (const change of changes) {
-      if (change.message !== number) continue;
-      if (change.does === 'lose') arrivals = [];
-      if (change.does === 'deliver') arrivals = [usualArrival];
-      if (change.does === 'delay') arrivals = arrivals.map((at) => at + DELAY_MS);
-      if (change.does === 'repeat') arrivals = arrivals.flatMap((at) => [at, at + REPEAT_AFTER_MS]);
-      if ('node' in change && change.node === 'sender') this.time.after(0, () => this.reloadOrPause(from, change.does));
-      if ('node' in change && change.node === 'receiver')
-        for (const at of arrivals) this.time.at(at, () => this.reloadOrPause(to, change.does));
-    }
-    const isDelivered = changes.some((change) => change.message === number && change.does === 'deliver');
-    for (const at of arrivals)
+    const faults = faultsAt(number, changes);
+    // A message also counts as lost if it was too late, or met a cut on its way. So `deliver` overrides both.
+    const isDelivered = faults.some((fault) => fault.do === 'deliver');
+    const isLost = this.blocked.has(link) || (!this.isCalm && faultDraw < loss);
+    const isLate = !isDelivered && !this.isCalm && faultDraw < loss + late;
+    const unlostAt = now + FASTEST_MS + SPREAD_MS * latencyDraw;
+    const arrivals = isLost ? [] : [isLate ? unlostAt + LATE_MS * latenessDraw ** 2 : unlostAt];
+    this.injectAt('sender', from, faults);
+    for (const at of arrivalsWith(faults, { arrivals, unlostAt, isStream: false }))
       this.time.at(at, () => {
         // The link may have been cut in the meantime.
-        if ((isDelivered || !this.blocked.has(link)) && deliver()) message.arrivesAt ??= at;
+        const hasArrived = (isDelivered || !this.blocked.has(link)) && deliver();
+        if (!hasArrived || message.arrivesAt !== null) return;
+        message.arrivesAt = at;
+        this.injectAt('receiver', to, faults);
       });
   }
 
-  private reloadOrPause(id: NodeId, does: MessageAction['does']): void {
-    if (does === 'reload') this.node(id).crash(RELOAD_MS);
-    else this.node(id).pause(PAUSE_MS);
+  /** Crashes or pauses one end of a message if its faults say so, once the node has finished its step. */
+  private injectAt(end: 'sender' | 'receiver', id: NodeId, faults: readonly MessageAction[]): void {
+    // Nearly all messages have no faults, and grading carries very many.
+    if (faults.length === 0) return;
+    const node = this.node(id);
+    for (const fault of nodeFaultsOf(faults, end))
+      this.time.after(0, () => (fault.do === 'crash' ? node.crash(fault.forMs) : node.pause(fault.ms)));
   }
 }
 

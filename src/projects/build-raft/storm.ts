@@ -4,13 +4,12 @@ import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { Clients } from './client.ts';
 import type { RaftFact } from './facts.ts';
 import type { SimulatedGroup } from './group.ts';
+import type { ProjectStep } from './steps.ts';
 
 /**
  * What goes wrong in a run. Most bugs of Raft only show when something fails at a certain moment: a voter that has just
  * voted, a leader whose first entry hasn't left yet. So many faults are aimed.
  */
-
-export type StormFault = 'pauses' | 'splits' | 'crashes';
 
 interface Storm {
   /** Called with everything that happens. */
@@ -43,7 +42,7 @@ const LONG_TAILS_SHARE = 0.15;
 export function stormOver(
   group: SimulatedGroup,
   clients: Clients | null,
-  faults: readonly StormFault[],
+  faults: ProjectStep['faults'],
   untilMs: Milliseconds,
   random: Random,
   mustEnd: boolean,
@@ -59,7 +58,7 @@ export function stormOver(
 /** Schedules up to five faults of each kind, at random times. */
 function scheduleRandomFaults(
   group: SimulatedGroup,
-  faults: readonly StormFault[],
+  faults: ProjectStep['faults'],
   untilMs: Milliseconds,
   random: Random,
 ): void {
@@ -71,9 +70,9 @@ function scheduleRandomFaults(
       const { out, in: incoming } = linksAround(id, others);
       const direction = random.below(3);
       group.time.at(untilMs * random.next(), () => {
-        if (fault === 'pauses') group.node(id).pause(forMs);
-        if (fault === 'crashes') group.node(id).crash(forMs);
-        if (fault === 'splits')
+        if (fault === 'pause') group.node(id).pause(forMs);
+        if (fault === 'crash') group.node(id).crash(forMs);
+        if (fault === 'partition')
           group.block([...(direction === 1 ? [] : out), ...(direction === 2 ? [] : incoming)], forMs);
       });
     }
@@ -83,7 +82,7 @@ function scheduleRandomFaults(
  * Aims faults at critical moments: right after a vote, right after an election, and right before a leader's first
  * entry.
  */
-function aimedFaults(group: SimulatedGroup, faults: readonly StormFault[], random: Random): Storm {
+function aimedFaults(group: SimulatedGroup, faults: ProjectStep['faults'], random: Random): Storm {
   const termsWithEntries = new Set<number>();
   let newest = 0;
   const soon = (ms: Milliseconds, injectFault: () => void) =>
@@ -91,7 +90,7 @@ function aimedFaults(group: SimulatedGroup, faults: readonly StormFault[], rando
       if (!group.isCalm) injectFault();
     });
   const observe = (fact: RaftFact) => {
-    if (fact.kind === 'votes' && faults.includes('crashes') && random.next() < 0.1)
+    if (fact.kind === 'votes' && faults.includes('crash') && random.next() < 0.1)
       soon(15 + 20 * random.next(), () => group.node(fact.id).crash(100 * random.next()));
     if (fact.kind !== 'leads') return;
     const { id, term } = fact;

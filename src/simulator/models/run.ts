@@ -92,7 +92,8 @@ export function runOf(assumed: Assumptions, number: number, witness: Witness = {
   hasBegun = true;
   members.forEach((_member, index) => trial.begins(run, index));
   for (const fault of world.faults)
-    if (fault.kind === 'kill') time.at(fault.at + GONE_AFTER_MS, () => trial.left?.(run, fault.node));
+    if (fault.do === 'crash' && fault.forMs === undefined)
+      time.at(fault.at + GONE_AFTER_MS, () => trial.left?.(run, fault.node));
 
   let unsafeAt: Milliseconds | null = null;
   let doneAt: Milliseconds | null = null;

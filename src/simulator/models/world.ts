@@ -2,7 +2,7 @@ import type { Assumptions } from '../../lab-kit/system-models.ts';
 import type { Delay } from '../../network/memory-network.ts';
 import { shuffled } from '../../runtime/shuffled.ts';
 import type { Milliseconds } from '../../vocabulary.ts';
-import type { Fault } from '../fault.ts';
+import type { TimedFault } from '../fault.ts';
 import type { Random } from '../../runtime/random.ts';
 
 /** When faults begin. By then, the nodes have found each other. */
@@ -23,7 +23,7 @@ const MAX_QUICK_MS: Milliseconds = 4_000;
 /** The delays, the faults and the liar of one run, as its system model allows them. */
 export interface World {
   readonly delayAt: (now: () => Milliseconds) => Delay;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly TimedFault[];
   /** The index of the Byzantine node, or null if there's none. */
   readonly liar: number | null;
 }
@@ -38,15 +38,16 @@ export function worldOf(
   const when = random.fork('when');
   const between = (from: Milliseconds, to: Milliseconds) => from + (to - from) * when.next();
   const turnMs = (CALM_FROM - BEGINS_AT) / nodes;
-  const backAgain = order.map((node, turn): Fault => ({
-    kind: failures === 'come back' ? 'crash' : 'wipe',
+  const backAgain = order.map((node, turn): TimedFault => ({
+    do: 'crash',
+    keepDisk: failures === 'come back',
     node,
     at: between(BEGINS_AT + turn * turnMs, BEGINS_AT + (turn + 0.5) * turnMs),
     forMs: between(0, turnMs),
   }));
   const stopped = order
     .slice(0, mayStop)
-    .map((node): Fault => ({ kind: 'kill', node, at: between(BEGINS_AT, CALM_FROM) }));
+    .map((node): TimedFault => ({ do: 'crash', node, at: between(BEGINS_AT, CALM_FROM) }));
   const heldUpUntil = { bounded: 0, 'bounded in the end': CALM_FROM, 'not bounded': Infinity };
   return {
     delayAt: (now) => delayIn(now, heldUpUntil[delays], random.fork('delays')),

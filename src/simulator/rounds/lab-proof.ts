@@ -118,7 +118,7 @@ export interface ClassEnding extends Pick<Ending, 'outcome' | 'result' | 'story'
 }
 
 /** In turn: everybody stays, one student leaves, and one reloads. */
-const ABSENCES = [null, 'leave', 'leave and return'] as const;
+const ABSENCES = [null, 'leave', 'crash'] as const;
 
 /**
  * Plays a round as a room of people would: they have habits, a large class plays in teams, and a round that has lost
@@ -137,14 +137,16 @@ export function playClass(lab: AnyLab, settings: object, nodes: number, seed: nu
     });
     return { ...played, size: inTeams && !lab.groups ? teamSize(here) : here };
   };
-  const does = ABSENCES[seed % ABSENCES.length];
+  const absence = ABSENCES[seed % ABSENCES.length];
   const lastSize = groupSizes(lab, settings, nodes, isFullMesh(nodes, DEFAULT_CHOICES) ? nodes : teamSize(nodes)).at(
     -1,
   );
   const place = Math.floor(seed / ABSENCES.length) % (lastSize ?? 1);
-  const first = play(nodes, does ? [{ does, place }] : []);
+  const first = play(nodes, absence ? [{ do: absence, place }] : []);
   const startsOver = !canMakeItsPoint(lab, first.cast, first.groups);
-  const { cast, groups, stuckAt, storyOf, size } = startsOver ? play(does === 'leave' ? nodes - 1 : nodes, []) : first;
+  const { cast, groups, stuckAt, storyOf, size } = startsOver
+    ? play(absence === 'leave' ? nodes - 1 : nodes, [])
+    : first;
   if (stuckAt !== null || groups.length === 0) return null;
   const endings = teamsOf(lab, groups as Groups<AnyLabTypes>).map((team) => ({
     team,

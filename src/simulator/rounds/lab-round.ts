@@ -1,6 +1,6 @@
 import { CAUSE } from '../../lab-kit/cause.ts';
 import { nextMove, scriptOf, type Progress } from '../../lab-kit/director.ts';
-import { isAbsence, isChoice } from '../../lab-kit/action.ts';
+import { isAbsence, isChoice, RELOAD } from '../../lab-kit/action.ts';
 import { anyOf, type AnyLab, type AnyLabTypes, type Group } from '../../lab-kit/lab.ts';
 import { type Decision, definitionOf, isAmong, type LabNode, type Plan } from '../../lab-kit/lab-node.ts';
 import { fieldsIn, noteOfReport, REPORT_NOTE, type ReportedFields } from '../../lab-kit/report.ts';
@@ -96,8 +96,8 @@ const PLAY_ON_MS: Milliseconds = 12_000;
 /** What a class may do outside the script. Tests and the search go through them in turn. */
 export const SURPRISES: readonly Pick<Conditions, 'actions' | 'hasPlayedBefore'>[] = [
   {},
-  { actions: [{ does: 'leave', place: -1 }] },
-  { actions: [{ does: 'leave and return', place: -1 }] },
+  { actions: [{ do: 'leave', place: -1 }] },
+  { actions: [{ do: 'crash', place: -1 }] },
   { hasPlayedBefore: true },
 ];
 
@@ -532,14 +532,14 @@ class SimulatedLesson {
   private planAbsences(): void {
     const { time, members } = this.cluster;
     const random = this.random.fork('trouble');
-    for (const { does, place } of this.conditions.actions?.filter(isAbsence) ?? []) {
-      const id = this.round!.groups.at(-1)?.at(place);
+    for (const absence of this.conditions.actions?.filter(isAbsence) ?? []) {
+      const id = this.round!.groups.at(-1)?.at(absence.place);
       if (id === undefined) continue;
       const index = this.indexOf(id);
       time.after(1_000 + 6_000 * random.next(), () => {
         members[index]!.crash();
-        if (does === 'leave') time.after(GONE_AFTER_MS, () => this.state!.leave(id));
-        else time.after(500, () => this.cluster.restart(index, true));
+        if (absence.do === 'leave') time.after(GONE_AFTER_MS, () => this.state!.leave(id));
+        else time.after(RELOAD.forMs, () => this.cluster.restart(index, RELOAD.keepDisk));
       });
     }
   }

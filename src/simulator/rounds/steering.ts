@@ -1,4 +1,4 @@
-import { type Action, DELAY_MS, isAtMessage, type MessageAction, PAUSE_MS } from '../../lab-kit/action.ts';
+import { type Action, isAtMessage, type MessageAction } from '../../lab-kit/action.ts';
 import type { AnyLab } from '../../lab-kit/lab.ts';
 import type { Departure } from '../../network/memory-network.ts';
 import type { NodeOrder } from '../../network/node-condition.ts';
@@ -6,6 +6,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { decodeFrame } from '../../wire/frame.ts';
 import { ROOM } from '../machine.ts';
+import { arrivalsWith, faultsAt, nodeFaultsOf } from '../steered-message.ts';
 import type { RandomByLabel } from '../../runtime/random.ts';
 import type { Journey, RecordedRound } from './recorded-round.ts';
 
@@ -35,10 +36,6 @@ interface Sent extends Omit<SentMessage, 'arrivesAt' | 'lost'> {
   /** Null if it was lost by chance. */
   readonly dueAt: Milliseconds | null;
 }
-
-const REPEAT_AFTER_MS: Milliseconds = 300;
-
-const RELOAD_MS: Milliseconds = 500;
 
 export interface SteeringOptions {
   readonly actions?: readonly Action[];
@@ -107,12 +104,8 @@ export class Steering {
     if (protocol !== this.lab.name) return journey ? usual : null;
     const number = this.sent.length;
     const isUnlucky = lane === 'datagram' && this.luck.next(`${from} ${to}`) < this.loss;
-    const faults = this.faults.filter(({ message }) => message === number).map(({ does }) => does);
-    let times = isUnlucky ? [] : usual;
-    if (faults.includes('deliver') && times.length === 0) times = [unlostAt];
-    if (faults.includes('delay')) times = times.map((at) => at + DELAY_MS);
-    if (lane === 'datagram' && faults.includes('repeat')) times = times.flatMap((at) => [at, at + REPEAT_AFTER_MS]);
-    if (lane === 'datagram' && faults.includes('lose')) times = [];
+    const faults = faultsAt(number, this.faults);
+    const times = arrivalsWith(faults, { arrivals: isUnlucky ? [] : usual, unlostAt, isStream: lane !== 'datagram' });
     const dueAt = times[0] ?? (isBlackholed ? unlostAt : null);
     this.sent.push({ number, key: '', from, to, type: '', sentAt, arrivedAt: null, dueAt });
     return isUnlucky || journey || faults.length > 0 ? times : null;
@@ -167,11 +160,7 @@ export class Steering {
   }
 
   private actsOn(whom: 'sender' | 'receiver', id: NodeId, number: number): readonly NodeOrder[] {
-    return this.faults.flatMap((fault): NodeOrder[] => {
-      if (fault.message !== number || !('node' in fault) || fault.node !== whom) return [];
-      if (fault.does === 'pause') return [{ do: 'pause', id, ms: PAUSE_MS }];
-      return [{ do: 'crash', id, forMs: RELOAD_MS, keepDisk: true }];
-    });
+    return nodeFaultsOf(faultsAt(number, this.faults), whom).map((fault) => ({ ...fault, id }));
   }
 
   private protocolOf(frame: Uint8Array): string | null {

@@ -1,5 +1,6 @@
-import { type Action, AT_A_NODE, type ChoiceAction, type MessageAction, ON_THE_WAY } from '../../lab-kit/action.ts';
+import { type Action, AT_A_NODE, type ChoiceAction, type MessageAction, possibleFaults } from '../../lab-kit/action.ts';
 import { type AnyLab, meanOf } from '../../lab-kit/lab.ts';
+import { ON_THE_WAY } from '../../network/fault.ts';
 import { Random } from '../../runtime/random.ts';
 import type { AskedQuestion } from '../rounds/lab-round.ts';
 import type { SentMessage } from '../rounds/steering.ts';
@@ -9,15 +10,12 @@ import type { SentMessage } from '../rounds/steering.ts';
  * `recovers` say it has to survive, and any button that a student may press.
  */
 
-type Kind<Fault = MessageAction> = Fault extends unknown ? Omit<Fault, 'message'> : never;
+/** Seeds pick faults by position, so the order matters. */
+const ORDER = [...ON_THE_WAY, ...AT_A_NODE];
 
-function fairKinds({ protocol: { lane, recovers } }: AnyLab): readonly Kind[] {
-  const onTheWay = ON_THE_WAY.filter((does) => does === 'delay' || (lane === 'datagram' && does !== 'deliver'));
-  const atANode = AT_A_NODE.filter((does) => does === 'pause' || recovers);
-  return [
-    ...onTheWay.map((does) => ({ does })),
-    ...atANode.flatMap((does) => (['sender', 'receiver'] as const).map((node) => ({ does, node }))),
-  ];
+function fairFaultsAt(message: number, { protocol: { lane, recovers } }: AnyLab): readonly MessageAction[] {
+  const faults = possibleFaults(message, { isLost: false, isStream: lane === 'stream', mayCrash: Boolean(recovers) });
+  return faults.sort((a, b) => ORDER.indexOf(a.do) - ORDER.indexOf(b.do));
 }
 
 /** Every fair fault at these messages. Those that differ most come first, in case there's no time for the others. */
@@ -25,11 +23,12 @@ export function fairFaults(lab: AnyLab, messages: readonly SentMessage[]): reado
   const seen = new Map<string, number>();
   return messages
     .flatMap(({ number, from, to, type }) =>
-      fairKinds(lab).map((kind) => {
+      fairFaultsAt(number, lab).map((fault) => {
+        const { message: _message, ...kind } = fault;
         const alike = `${JSON.stringify(kind)} ${type} ${from} ${to}`;
         const rank = seen.get(alike) ?? 0;
         seen.set(alike, rank + 1);
-        return { fault: { message: number, ...kind } as MessageAction, rank };
+        return { fault, rank };
       }),
     )
     .sort((a, b) => a.rank - b.rank)
@@ -47,7 +46,7 @@ export function fairChoices(lab: AnyLab, questions: readonly AskedQuestion[]): r
       .flatMap(({ place, question, from }) =>
         from.flatMap((value) =>
           (['at once', 'late'] as const).map((pace) => ({
-            does: 'choose' as const,
+            do: 'decide' as const,
             place,
             question,
             choice: value,
@@ -84,7 +83,7 @@ function choicesWithFault(calm: CalmRun, random: Random): readonly Action[] {
   const drawChoice = drawerOf(calm.choices, ({ question }) => question, random);
   const [first, second] = [drawChoice(), drawChoice()];
   const isOtherButton = first.place !== second.place || first.question !== second.question;
-  const reloads = calm.faults.filter(({ does }) => does === 'reload');
+  const reloads = calm.faults.filter((fault) => fault.do === 'crash');
   const faults = reloads.length > 0 && random.next() < RELOAD_SHARE ? reloads : calm.faults;
   const fault = faults.length > 0 ? [faultDrawerOf({ ...calm, faults }, random)()] : [];
   return [first, ...(isOtherButton ? [second] : []), ...fault];
@@ -101,9 +100,9 @@ const FIRST_ANSWERS = 4;
  */
 function forgottenAnswer({ faults, messages }: CalmRun, random: Random): readonly Action[] {
   const isAnswer = ({ message }: MessageAction) => messages[message]!.type.endsWith('-answer');
-  const reloads = faults.filter((fault) => fault.does === 'reload' && fault.node === 'sender' && isAnswer(fault));
+  const reloads = faults.filter((fault) => fault.do === 'crash' && fault.node === 'sender' && isAnswer(fault));
   const one = reloads[random.below(Math.min(FIRST_ANSWERS, reloads.length))];
-  return one ? [one, { message: one.message, does: 'pause', node: 'receiver' } as const] : [];
+  return one ? [one, { message: one.message, do: 'pause', node: 'receiver' } as const] : [];
 }
 
 /** A run without faults, and every fair action that it could have. */

@@ -379,7 +379,7 @@ export class Search {
   private withFewerLosses(given: Run, showsIt: (run: Run) => boolean): Run {
     let best = given;
     for (const message of given.lost.toReversed().slice(0, MAX_UNDONE_LOSSES)) {
-      const actions = [...(best.conditions.actions ?? []), { message, does: 'deliver' as const }];
+      const actions = [...(best.conditions.actions ?? []), { message, do: 'deliver' as const }];
       const run = this.run(best.variant, best.seed, { ...best.conditions, actions });
       if (showsIt(run) && run.lost.length < best.lost.length) best = run;
     }
@@ -543,7 +543,7 @@ function describe(action: Action, lab: AnyLab, { messages, players, nameOf }: Pl
       ? `${name} hesitated, and then pressed ‘${label}’.`
       : `${name} pressed ‘${label}’ as soon as it was offered, each time.`;
   }
-  return action.does === 'leave' ? 'Somebody left.' : 'Somebody reloaded the page.';
+  return action.do === 'leave' ? 'Somebody left.' : 'Somebody reloaded the page.';
 }
 
 /** Times of two nodes agree to a few milliseconds, and times of one node exactly. */
@@ -554,7 +554,7 @@ const SAME_STEP_MS: Milliseconds = 0.1;
  * Whether an action is a fault or a choice. `deliver` is neither: the search only uses it to find out which losses
  * matter.
  */
-const isHarmful = ({ does }: Action) => does !== 'deliver';
+const isHarmful = (action: Action) => action.do !== 'deliver';
 
 const isAimed = ({ actions = [], isUneven = false, playsOn = false }: Conditions) =>
   isUneven || playsOn || actions.some((action) => isHarmful(action) && !isAbsence(action));

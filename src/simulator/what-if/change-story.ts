@@ -94,7 +94,7 @@ const WHAT_HAPPENED = {
   deliver: 'arrived',
   delay: 'was late',
   repeat: 'arrived twice',
-  reload: 'reloaded the page',
+  crash: 'reloaded the page',
   pause: 'was paused',
 };
 
@@ -117,7 +117,7 @@ const named = ({ from, to, type }: Named, nameOf: (id: NodeId) => string) =>
   `${nameOf(from)}’s message ‘${type}’ to ${nameOf(to)}`;
 
 export function sentenceOf(fault: MessageAction, message: Named, nameOf: (id: NodeId) => string): string {
-  const happened = WHAT_HAPPENED[fault.does];
+  const happened = WHAT_HAPPENED[fault.do];
   if (!('node' in fault)) return `${named(message, nameOf)} ${happened}.`;
   const [id, did] = fault.node === 'sender' ? [message.from, 'sending'] : [message.to, 'receiving'];
   return `${nameOf(id)} ${happened} after ${did} ‘${message.type}’.`;

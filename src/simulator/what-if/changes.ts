@@ -1,20 +1,28 @@
 import * as v from 'valibot';
-import { AT_A_NODE, ON_THE_WAY, type MessageAction } from '../../lab-kit/action.ts';
+import { FORMER_FAULT_FIELDS, FORMER_FAULT_NAMES, withPresentNames } from '../../former-names.ts';
+import { AT_A_NODE, type MessageAction } from '../../lab-kit/action.ts';
+import { ON_THE_WAY } from '../../network/fault.ts';
 
 const message = v.pipe(v.number(), v.integer(), v.minValue(0));
+const atANode = v.pipe(
+  v.string(),
+  v.transform((name) => FORMER_FAULT_NAMES.get(name) ?? name),
+  v.picklist(AT_A_NODE),
+);
 const changesSchema = v.array(
   v.union([
-    v.strictObject({ message, does: v.picklist(ON_THE_WAY) }),
-    v.strictObject({ message, does: v.picklist(AT_A_NODE), node: v.picklist(['sender', 'receiver']) }),
+    v.strictObject({ message, do: v.picklist(ON_THE_WAY) }),
+    v.strictObject({ message, do: atANode, node: v.picklist(['sender', 'receiver']) }),
   ]),
 );
 
-/** Checks the argument of the console's `whatIf`. Throws a `TypeError` that says how to write it. */
-export function assertChanges(changes: unknown): asserts changes is readonly MessageAction[] {
-  if (v.is(changesSchema, changes)) return;
+/** Reads the argument of the console's `whatIf`. Throws a `TypeError` that says how to write it. */
+export function checkedChanges(changes: unknown): readonly MessageAction[] {
+  const checked = v.safeParse(changesSchema, withPresentNames(changes, FORMER_FAULT_FIELDS));
+  if (checked.success) return checked.output;
   const inQuotes = (all: readonly string[]) => all.map((one) => `'${one}'`).join(', ');
   throw new TypeError(
-    `Write whatIf([{ message: 3, does: 'lose' }]). It can do one of these: ${inQuotes(ON_THE_WAY)}; ` +
+    `Write whatIf([{ message: 3, do: 'lose' }]). It can do one of these: ${inQuotes(ON_THE_WAY)}; ` +
       `or with node: 'sender' or 'receiver', one of these: ${inQuotes(AT_A_NODE)}.`,
   );
 }

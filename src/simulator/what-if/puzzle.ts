@@ -1,4 +1,4 @@
-import type { MessageAction } from '../../lab-kit/action.ts';
+import { type MessageAction, possibleFaults } from '../../lab-kit/action.ts';
 import {
   type AnyLab,
   type AnyLabTypes,
@@ -73,18 +73,12 @@ export function tryPuzzle(
 }
 
 /** The moves that are allowed at a message, both for players and for `fewestMoves`. */
-export function movesOf({ number: message, lost }: SentMessage, { only }: AnyPuzzle, lab: AnyLab): MessageAction[] {
+export function movesOf({ number, lost }: SentMessage, { only }: AnyPuzzle, lab: AnyLab): MessageAction[] {
   const { lane, recovers } = lab.protocol;
-  const arriving = lane === 'stream' ? (['delay'] as const) : (['lose', 'delay', 'repeat'] as const);
-  const onTheWay = lost === null ? arriving : (['deliver'] as const);
-  // Unless its protocol recovers, a node that reloads has left the round, and that's never a solution.
-  const atANode = recovers ? (['pause', 'reload'] as const) : (['pause'] as const);
-  const nodes = lost === null ? (['sender', 'receiver'] as const) : (['sender'] as const);
-  const all: MessageAction[] = [
-    ...onTheWay.map((does) => ({ message, does })),
-    ...nodes.flatMap((node) => atANode.map((does) => ({ message, does, node }))),
-  ];
-  return all.filter(({ does }) => only?.includes(does) ?? true);
+  // Unless its protocol recovers, a node that crashes has left the round, and that's never a solution.
+  const mayCrash = Boolean(recovers);
+  const all = possibleFaults(number, { isLost: lost !== null, isStream: lane === 'stream', mayCrash });
+  return all.filter((move) => only?.includes(move.do) ?? true);
 }
 
 /** A lab's own story only has the messages that matter for it. This one has all, because any of them may be next. */

@@ -44,7 +44,7 @@ export interface WhatIf {
  */
 export function whatIf(lab: AnyLab, round: SimulatedRound, before?: SimulatedRound): WhatIf {
   const known = before && play(lab, before, before.changes, []).readings;
-  const isNoFault = ({ does }: MessageAction) => does === 'deliver';
+  const isNoFault = (change: MessageAction) => change.do === 'deliver';
   return play(lab, round, before?.changes ?? round.changes.filter(isNoFault), known ?? null).told;
 }
 
@@ -109,7 +109,7 @@ function play(
   const isUndone = (one: MessageAction) => !isIn(changes, one);
   const changed = [...changes.filter((one) => !isIn(others, one)), ...others.filter(isUndone)];
   const [fault] = changed;
-  const overtakes = ({ does }: MessageAction) => does === 'delay' || does === 'repeat';
+  const overtakes = (change: MessageAction) => change.do === 'delay' || change.do === 'repeat';
   // Labs can explain lost messages, but not those that overtake others.
   const isInOrder = lab.protocol.lane === 'stream' || !changes.some(overtakes);
   const readings: Reading[] = [];

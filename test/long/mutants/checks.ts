@@ -1,6 +1,6 @@
 import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';
 import type { Simulation } from '#src/scenarios/campaign.ts';
-import type { Fault } from '#src/simulator/fault.ts';
+import type { TimedFault } from '#src/simulator/fault.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 
 /**
@@ -91,7 +91,7 @@ export const deliveriesOneWay: Check = {
     const { timeSync } = await import('#src/services/timesync/time-sync.ts');
     const { Nemesis } = await import('#src/simulator/nemesis.ts');
     const { cluster, traces } = await traced(2, timeSync);
-    const oneWay: Fault = { kind: 'one-way', at: 0, node: 0, other: 1, forMs: 20_000 };
+    const oneWay: TimedFault = { do: 'links', at: 0, rules: [{ from: 0, to: 1, blackhole: true }], forMs: 20_000 };
     new Nemesis(cluster, faults ? [oneWay] : []);
     cluster.time.runFor(10_000);
     const [firstHears, secondHears] = traces().map((events) => events.some(({ type }) => type === 'receive'));

@@ -84,7 +84,7 @@ test.for(LABS)('GRADER-4 $name: every variant plays in the sandbox exactly as ou
         nodes,
         notesLost: 0,
         isBrief: true,
-        actions: [{ does: 'leave and return', place: -1 }],
+        actions: [{ do: 'crash', place: -1 }],
         loss: 0.05,
       } as const;
       const { groups, messages, stuckAt } = playRound(which, settings, 1, conditions);

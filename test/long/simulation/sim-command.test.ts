@@ -38,7 +38,7 @@ test('SIM-9 CLI-5 a planted bug is found within 200 seeds, shrinks to the least 
   // The bug needs a pause and a later crash of the same node, and nothing else.
   const { faults, violations } = simulation.run(3, seed, numbers);
   expect(violations).not.toEqual([]);
-  expect(faults.map(({ fault }) => fault.kind)).toEqual(['pause', 'crash']);
+  expect(faults.map(({ fault }) => fault)).toMatchObject([{ do: 'pause' }, { do: 'crash', keepDisk: true }]);
   expect(new Set(faults.map(({ fault }) => 'node' in fault && fault.node)).size).toBe(1);
   for (const left of numbers) {
     const without = numbers.filter((number) => number !== left);
@@ -78,7 +78,7 @@ test('--puzzles finds the fewest moves, and says which puzzles there are', async
   const found = await sim('--puzzles', '--scenario', 'two-generals');
   expect([found.status, ...found.lines.slice(1)]).toEqual([
     0,
-    "  moves 1 [ { message: 3, does: 'lose' } ]",
+    "  moves 1 [ { message: 3, do: 'lose' } ]",
     'puzzles 1 failed 0',
   ]);
   const none = await sim('--puzzles', '--scenario', 'slow-server');

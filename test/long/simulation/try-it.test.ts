@@ -48,7 +48,7 @@ test.for(WRONG)('WRITE-2 WRITE-3 WRITE-7 $lab: trying finds $name', async (wrong
   // ‘What if?’ begins with this very class, and shows its first fault.
   const { messages, story } = whatIf(written, found!.played);
   expect(messages).toHaveLength(found!.messages);
-  const fault = found!.played.changes.find(({ does }) => does !== 'deliver');
+  const fault = found!.played.changes.find((change) => change.do !== 'deliver');
   expect(story!.arrows.map(({ number }) => number)).toContain(fault?.message ?? story!.arrows[0]!.number);
 });
 

@@ -254,7 +254,7 @@ describe('labs with two tabs, three classmates and a teacher', () => {
     const { messages, ...same } = (await again([]))!;
     expect(same.result).toBe((await lessonOf(teacher))!.result);
     const { number } = messages.findLast(({ type, lost }) => type === 'ticket' && !lost)!;
-    expect((await again([{ message: number, does: 'lose' }]))!.messages[number]!.lost).toBe(true);
+    expect((await again([{ message: number, do: 'lose' }]))!.messages[number]!.lost).toBe(true);
     for (const each of [page, await classroom.replay(page)]) {
       await each.getByRole('button', { name: 'What if …?' }).click();
       const section = each.getByRole('region', { name: 'What if?' });

@@ -7,12 +7,16 @@ import { upgradeLab } from '#client/sandbox/upgrade-lab.ts';
 import { roomRecordSchema } from '#signaling/rooms/stored-room.ts';
 import { FORMER_RAFT_NAMES, withPresentNames } from '#src/former-names.ts';
 import { startingSettings } from '#src/lab-kit/lab.ts';
+import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
+import puzzle from '#src/labs/all-or-nothing/puzzle.ts';
 import { plainState } from '#src/merge/plain-state.ts';
 import type { ProtocolDisk } from '#src/runtime/host.ts';
 import { type Board, boardOf } from '#src/services/board/board.ts';
 import { readBoardNote } from '#src/services/board/notes.ts';
 import { hashOf } from '#src/services/raft/configuration.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { checkedChanges } from '#src/simulator/what-if/changes.ts';
+import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import { TRACE_FILE_VERSION } from '#src/trace/file/trace-file.ts';
 import { TraceFileReader } from '#src/trace/file/trace-reader.ts';
 import type { Json } from '#src/vocabulary.ts';
@@ -109,6 +113,19 @@ test.each([2, 3, 4, TRACE_FILE_VERSION])(
 test('an old stored room keeps its election', () => {
   const { election } = v.parse(roomRecordSchema, JSON.parse(oldText('room.json'))).network.choices;
   expect(election).toEqual({ algorithm: 'raft', epoch: 3, by: { id: '5v5a998mzk', incarnation: 2 } });
+});
+
+describe('faults with their former names', () => {
+  test('still solve a puzzle', () => {
+    const solution = checkedChanges([{ message: 6, does: 'reload', node: 'receiver' }]);
+    expect(tryPuzzle(puzzle, allOrNothing, solution).isSolved).toBe(true);
+  });
+
+  test('can be mixed with present ones, and are checked like them', () => {
+    const crash = { message: 4, do: 'crash', node: 'sender' };
+    expect(checkedChanges([{ message: 3, does: 'lose' }, crash])).toEqual([{ message: 3, do: 'lose' }, crash]);
+    expect(() => checkedChanges([{ message: 3, does: 'reload' }])).toThrow('Write whatIf');
+  });
 });
 
 describe('a lab that a student has saved', () => {

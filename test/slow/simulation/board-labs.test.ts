@@ -127,7 +127,7 @@ describe.each(SEEDS)('LAB-23 with seed %i', (seed) => {
   });
 
   test('a node without Automerge knows its order for a list, even if somebody stopped after one word', () => {
-    const actions = [{ does: 'leave', place: -1 }] as const;
+    const actions = [{ do: 'leave', place: -1 }] as const;
     const { all, reported, picture, opening, edits, scene } = play(typo, { task: 'add to a list' }, seed, {
       actions,
     })[0]!;

@@ -6,8 +6,8 @@ import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.t
 const CLASSES: readonly Omit<Plan, 'variant'>[] = [
   { nodes: 7, seed: 1, endsPerStep: 7 },
   { nodes: 4, seed: 2, endsPerStep: 3 },
-  { nodes: 7, seed: 3, actions: [{ does: 'leave', place: -1 }], endsPerStep: 2 },
-  { nodes: 7, seed: 4, actions: [{ does: 'leave and return', place: 0 }], endsPerStep: 2 },
+  { nodes: 7, seed: 3, actions: [{ do: 'leave', place: -1 }], endsPerStep: 2 },
+  { nodes: 7, seed: 4, actions: [{ do: 'crash', place: 0 }], endsPerStep: 2 },
   { nodes: 7, seed: 5, lagging: 0, endsPerStep: 3 },
   { nodes: 7, seed: 6, lagging: -1, endsPerStep: 3 },
   { nodes: 7, seed: 8, isReloaded: true, endsPerStep: 1 },

@@ -1,5 +1,4 @@
-import { assertChanges } from '#src/simulator/what-if/changes.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import { checkedChanges } from '#src/simulator/what-if/changes.ts';
 import type { Starter } from './starters.ts';
 import { isBroken, type Workbench } from './workbench.svelte.ts';
 
@@ -37,9 +36,9 @@ export function writeConsole(workbench: Workbench, onChange: () => void) {
         shortest: shortest && { nodes: shortest.nodes, messages: shortest.messages },
       };
     },
-    whatIf: async (changes?: readonly MessageAction[]) => {
-      if (changes) assertChanges(changes);
-      const replayed = await workbench.playAgain(changes ?? workbench.round?.changes ?? [], null);
+    whatIf: async (given?: unknown) => {
+      const changes = given ? checkedChanges(given) : workbench.round?.changes;
+      const replayed = await workbench.playAgain(changes ?? [], null);
       if (replayed === null) throw new Error('The code stopped. `try()` says why.');
       return { result: replayed.result, messages: replayed.messages };
     },

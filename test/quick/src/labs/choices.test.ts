@@ -9,7 +9,7 @@ const CLASS = { nodes: 8, notesLost: 0, isBrief: true };
 const first = (from: readonly unknown[]) => from[0];
 const last = (from: readonly unknown[]) => from.at(-1);
 
-const LEAVES = [{ does: 'leave', place: -1 }] as const;
+const LEAVES = [{ do: 'leave', place: -1 }] as const;
 
 /** What all students choose, and whether somebody leaves. */
 const CLASSES = [

@@ -47,7 +47,7 @@ test('if the sleeper has left, the headline doesn’t say that it wrote', () => 
   const { groups } = playRound(sleepingHolder, settings, 1, {
     nodes: 7,
     notesLost: 0,
-    actions: [{ does: 'leave', place: -1 }],
+    actions: [{ do: 'leave', place: -1 }],
   });
   expect(sleepingHolder.result(groups as never)).toBe('The round ended before anybody woke up and wrote.');
 });

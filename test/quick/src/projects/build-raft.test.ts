@@ -52,6 +52,16 @@ describe('Build Raft', () => {
     expect(brokenBy(NEVER_BACKS_UP, 2, 20)?.says).toMatch(/^\w+ repeats itself for ever\. 20 times in a row/);
   });
 
+  test('STEER-5 a receiver crashes when the message has arrived, and not before', () => {
+    const raft = compileRaft(MODEL);
+    const { number, to, arrivesAt } = play(STEPS[0]!, raft, 1).group.messages.find((one) => one.arrivesAt !== null)!;
+    const { group, facts } = play(STEPS[0]!, raft, 1, {
+      changes: [{ message: number, do: 'crash', node: 'receiver' }],
+    });
+    expect(group.messages[number]!.arrivesAt).toBe(arrivesAt);
+    expect(facts.filter(({ kind }) => kind === 'crashes')).toMatchObject([{ id: to, at: arrivesAt }]);
+  });
+
   test('a run of step 3 says how the same run of step 4 would go', () => {
     const raft = compileRaft(withBug('a retried command runs twice'));
     const [three, four] = [STEPS[2]!, STEPS[3]!];

@@ -10,9 +10,9 @@ import { ABORT_IS_NOT_FINAL } from '../../../support/student-code/subtle-mistake
 
 test('the lane and `recovers` say which faults are fair', () => {
   const kindsIn = (lab: typeof allOrNothing | typeof twoGenerals) =>
-    [...new Set(new Search(lab, lab).aimed.runs.flatMap(({ actions }) => actions.map(({ does }) => does)))].sort();
-  expect(kindsIn(allOrNothing)).toEqual(['choose', 'delay', 'pause', 'reload']);
-  expect(kindsIn(twoGenerals)).toEqual(['choose', 'delay', 'lose', 'pause', 'repeat']);
+    [...new Set(new Search(lab, lab).aimed.runs.flatMap(({ actions }) => actions.map((action) => action.do)))].sort();
+  expect(kindsIn(allOrNothing)).toEqual(['crash', 'decide', 'delay', 'pause']);
+  expect(kindsIn(twoGenerals)).toEqual(['decide', 'delay', 'lose', 'pause', 'repeat']);
 });
 
 test('WRITE-9 the search plays people: it finds a bug that takes a reload and a second press of a button', async () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { campaign, ddmin, type Failure, type Simulation } from '#src/scenarios/campaign.ts';
-import type { Fault } from '#src/simulator/fault.ts';
+import type { TimedFault } from '#src/simulator/fault.ts';
 import type { Scenario, Violation } from '#src/scenarios/scenario.ts';
 import { gossipScenario } from '#src/scenarios/gossip.ts';
 import { storeScenario } from '#src/scenarios/store.ts';
@@ -48,7 +48,7 @@ describe('one run', () => {
 });
 
 const FAULTS = Array.from({ length: 8 }, (_, number) => {
-  const fault: Fault = { kind: 'kill', at: number, node: 0 };
+  const fault: TimedFault = { do: 'crash', at: number, node: 0 };
   return { number, fault };
 });
 

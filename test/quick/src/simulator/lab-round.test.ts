@@ -9,7 +9,7 @@ import { changed, EXERCISES } from '../../../support/student-code/exercises.ts';
 
 /** Classes whose first node reloads at a random moment of the round, and the steps that never ended. */
 function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
-  const conditions = { nodes, notesLost: 0, actions: [{ does: 'leave and return', place: 0 }] } as const;
+  const conditions = { nodes, notesLost: 0, actions: [{ do: 'crash', place: 0 }] } as const;
   return Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([round, some]) =>
     Array.from({ length: tries(4, 12) }, (_, seed) => seed).flatMap((seed) => {
       const { stuckAt } = playRound(lab, { ...startingSettings(lab), ...some }, seed, conditions);
@@ -47,7 +47,7 @@ test.each(['the-shared-board', 'eight-fallacies'])(
     const lab = (await labNamed(name))!;
     const stuck = Array.from({ length: tries(4, 9) }, (_, message) => message).flatMap((message) =>
       (['sender', 'receiver'] as const).flatMap((node) => {
-        const faults = [{ message, does: 'reload', node }] as const;
+        const faults = [{ message, do: 'crash', node }] as const;
         const conditions = { nodes: 3, notesLost: 0, isBrief: true, actions: faults };
         const { stuckAt } = playRound(lab, startingSettings(lab), 1, conditions);
         return stuckAt === null ? [] : `${node} of message ${message}: ${stuckAt}`;

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { membership } from '#src/services/membership/membership.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { drawFaults, type Fault, type FaultKind } from '#src/simulator/fault.ts';
+import { drawFaults, type TimedFault, type FaultKind } from '#src/simulator/fault.ts';
 import { Nemesis } from '#src/simulator/nemesis.ts';
 import { Random } from '#src/runtime/random.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 
-function haunted(...faults: Fault[]) {
+function haunted(...faults: TimedFault[]) {
   const events: TraceEvent[] = [];
   const cluster = new Cluster({
     nodes: 3,
@@ -23,7 +23,7 @@ function haunted(...faults: Fault[]) {
 
 describe('the nemesis', () => {
   test('SIM-6 crashes a node, and restarts it with its links, in an incarnation of its own', () => {
-    const { cluster, of, types } = haunted({ kind: 'crash', at: 100, node: 0, forMs: 500 });
+    const { cluster, of, types } = haunted({ do: 'crash', at: 100, node: 0, forMs: 500 });
     cluster.time.runFor(400);
     expect([types(0).at(-1), cluster.members[0]!.responsive]).toEqual(['crash', false]);
     cluster.time.runFor(400);
@@ -37,9 +37,9 @@ describe('the nemesis', () => {
 
   test('SIM-6 a wiped node finds nothing, and one that two pauses hold runs when both have ended', () => {
     const { cluster, of } = haunted(
-      { kind: 'wipe', at: 100, node: 0, forMs: 500 },
-      { kind: 'pause', at: 100, node: 1, forMs: 500 },
-      { kind: 'pause', at: 300, node: 1, forMs: 1_000 },
+      { do: 'crash', at: 100, node: 0, forMs: 500, keepDisk: false },
+      { do: 'pause', at: 100, node: 1, ms: 500 },
+      { do: 'pause', at: 300, node: 1, ms: 1_000 },
     );
     cluster.time.runFor(1_400);
     expect(of(0)).toContainEqual(expect.objectContaining({ type: 'restart', entries: 0 }));
@@ -48,8 +48,8 @@ describe('the nemesis', () => {
 
   test('SIM-6 a cut closes one link, and opens it again; a swizzle isolates and lets go', () => {
     const { cluster } = haunted(
-      { kind: 'cut', at: 100, node: 0, other: 1, forMs: 500 },
-      { kind: 'swizzle', at: 5_000, nodes: [0, 1], back: [0, 1], stepMs: 5_000 },
+      { do: 'partition', at: 100, groups: [[0], [1]], style: 'cut', forMs: 500 },
+      { do: 'swizzle', at: 5_000, nodes: [0, 1], back: [0, 1], stepMs: 5_000 },
     );
     const neighbours = () => cluster.members.map(({ transport }) => transport.neighbours().length);
     cluster.time.runFor(200);
@@ -65,9 +65,9 @@ describe('the nemesis', () => {
 
   test('SIM-7 heal ends all that ends, and the killed stay dead', () => {
     const { cluster, nemesis } = haunted(
-      { kind: 'kill', at: 100, node: 0 },
-      { kind: 'crash', at: 100, node: 1, forMs: 1e6 },
-      { kind: 'pause', at: 100, node: 2, forMs: 1e6 },
+      { do: 'crash', at: 100, node: 0 },
+      { do: 'crash', at: 100, node: 1, forMs: 1e6 },
+      { do: 'pause', at: 100, node: 2, ms: 1e6 },
     );
     cluster.time.runFor(1_000);
     nemesis.heal();
@@ -81,6 +81,6 @@ test('SIM-3 a kind that takes no part does not shift what the others draw', () =
   for (let seed = 0; seed < 30; seed++) {
     const all = drawFaults(new Random(seed), kinds, 5, 1_000);
     const some = drawFaults(new Random(seed), kinds.slice(2), 5, 1_000);
-    expect(all.filter(({ kind }) => kinds.indexOf(kind) >= 2)).toEqual(some);
+    expect(all.filter((fault) => fault.do !== 'crash')).toEqual(some);
   }
 });

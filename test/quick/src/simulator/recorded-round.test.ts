@@ -14,7 +14,7 @@ test('WHATIF-6 a recorded round ends in the same way again, and one message chan
   expect(again.messages[0]!.from).toMatch('Student ');
   const endings = again.messages.map(
     ({ number, lost }) =>
-      whatIf(didItArrive, { ...round, changes: [{ message: number, does: lost ? 'deliver' : 'lose' }] }).result,
+      whatIf(didItArrive, { ...round, changes: [{ message: number, do: lost ? 'deliver' : 'lose' }] }).result,
   );
   expect(new Set(endings).size).toBeGreaterThan(1);
 });

@@ -26,7 +26,7 @@ const tookElsewhere = (messages: readonly SentMessage[], { from, to }: SentMessa
 test('STEER-1 a message that is lost shifts nothing on other links', () => {
   const before = messagesOf(didItArrive, LOSSY, []);
   const first = before.find(({ lost }) => lost === null)!;
-  const after = messagesOf(didItArrive, LOSSY, [{ message: first.number, does: 'lose' }]);
+  const after = messagesOf(didItArrive, LOSSY, [{ message: first.number, do: 'lose' }]);
   expect(after[first.number]).toMatchObject({ lost: 'by chance', arrivesAt: null });
   expect(after.length).not.toBe(before.length);
   expect(tookElsewhere(after, first)).toEqual(tookElsewhere(before, first));
@@ -35,7 +35,7 @@ test('STEER-1 a message that is lost shifts nothing on other links', () => {
 test('STEER-2 a message that the lab’s own rules lose can be delivered', () => {
   const before = messagesOf(didItArrive, LOSSY, []);
   const { number } = before.find(({ lost }) => lost !== null)!;
-  const after = messagesOf(didItArrive, LOSSY, [{ message: number, does: 'deliver' }]);
+  const after = messagesOf(didItArrive, LOSSY, [{ message: number, do: 'deliver' }]);
   expect(timesOf(after.slice(0, number))).toEqual(timesOf(before.slice(0, number)));
   expect(after[number]).toMatchObject({ lost: null, arrivesAt: expect.any(Number) });
 });
@@ -43,9 +43,9 @@ test('STEER-2 a message that the lab’s own rules lose can be delivered', () =>
 test('STEER-3 a delayed message arrives later, a repeated one twice', () => {
   const arrivals: string[] = [];
   const [{ arrivesAt }] = messagesOf(didItArrive, CALM, []) as [SentMessage];
-  const [delayed] = messagesOf(didItArrive, CALM, [{ message: 0, does: 'delay' }]);
+  const [delayed] = messagesOf(didItArrive, CALM, [{ message: 0, do: 'delay' }]);
   expect(delayed!.arrivesAt).toBeGreaterThan(arrivesAt! + 1_000);
-  messagesOf(didItArrive, CALM, [{ message: 0, does: 'repeat' }], {
+  messagesOf(didItArrive, CALM, [{ message: 0, do: 'repeat' }], {
     watch: (event) => event.type === 'receive' && arrivals.push(`${event.from} ${event.message}`),
   });
   expect(arrivals.length - new Set(arrivals).size).toBe(1);
@@ -53,17 +53,17 @@ test('STEER-3 a delayed message arrives later, a repeated one twice', () => {
 
 test('STEER-4 the stream loses nothing, but it can be late', () => {
   const [calm] = messagesOf(allOrNothing, {}, []);
-  expect(messagesOf(allOrNothing, {}, [{ message: 0, does: 'lose' }])[0]).toEqual(calm);
-  const [late] = messagesOf(allOrNothing, {}, [{ message: 0, does: 'delay' }]);
+  expect(messagesOf(allOrNothing, {}, [{ message: 0, do: 'lose' }])[0]).toEqual(calm);
+  const [late] = messagesOf(allOrNothing, {}, [{ message: 0, do: 'delay' }]);
   expect(late!.arrivesAt).toBeGreaterThan(calm!.arrivesAt! + 1_000);
 });
 
 test.each([
-  ['sender', 'reload', ['crash', 'start']],
+  ['sender', 'crash', ['crash', 'start']],
   ['receiver', 'pause', ['pause', 'resume']],
-] as const)('STEER-5 the %s can %s at a message', (node, does, types) => {
+] as const)('STEER-5 the %s can %s at a message', (node, name, types) => {
   const seen: string[] = [];
-  const messages = messagesOf(didItArrive, CALM, [{ message: 0, does, node }], {
+  const messages = messagesOf(didItArrive, CALM, [{ message: 0, do: name, node }], {
     watch: ({ type, node: id, at }) =>
       void (at > 0 && (types as readonly string[]).includes(type) && seen.push(`${type} ${id}`)),
   });

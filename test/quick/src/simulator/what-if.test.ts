@@ -13,7 +13,7 @@ test('WHATIF-1 one lost reply changes the ending, and the story shows it', () =>
   const before = whatIf(didItArrive, CALM);
   expect(before.result).toMatch('The shop sold 3.');
   const reply = before.messages.find(({ type }) => type === 'ticket')!;
-  const changes = [{ message: reply.number, does: 'lose' as const }];
+  const changes = [{ message: reply.number, do: 'lose' as const }];
   const after = whatIf(didItArrive, { ...CALM, changes }, CALM);
   expect(after.result).toMatch('The shop sold 4.');
   expect(after.messages[reply.number]).toEqual({ ...reply, lost: true });
@@ -21,7 +21,7 @@ test('WHATIF-1 one lost reply changes the ending, and the story shows it', () =>
 });
 
 test('WHATIF-2 a story without a lab’s own says what changed, and what a student reads now', () => {
-  const after = whatIf(didItArrive, { ...CALM, changes: [{ message: 0, does: 'lose' }] }, CALM);
+  const after = whatIf(didItArrive, { ...CALM, changes: [{ message: 0, do: 'lose' }] }, CALM);
   const { from, to } = after.messages[0]!;
   expect(after.story!.moments.map(({ says }) => says)).toEqual([
     `${from}’s message ‘buy’ to ${to} was lost.`,
@@ -33,7 +33,7 @@ test('WHATIF-2 a story without a lab’s own says what changed, and what a stude
 });
 
 test('WHATIF-3 a change can be undone', () => {
-  const changed = { ...CALM, changes: [{ message: 0, does: 'lose' as const }] };
+  const changed = { ...CALM, changes: [{ message: 0, do: 'lose' as const }] };
   const { result, messages, story } = whatIf(didItArrive, CALM, changed);
   expect({ result, messages }).toEqual({
     result: whatIf(didItArrive, CALM).result,
@@ -49,8 +49,8 @@ test.each(LABS)('WHATIF-4 the story of $name shows the message that was changed'
   // Some labs only use the services below them.
   const message = messages[Math.floor(messages.length / 2)];
   if (!message) return;
-  const does = message.lost ? 'deliver' : lab.protocol.lane === 'stream' ? 'delay' : 'lose';
-  const { story } = whatIf(lab, { ...round, changes: [{ message: message.number, does }] }, round);
+  const fate = message.lost ? 'deliver' : lab.protocol.lane === 'stream' ? 'delay' : 'lose';
+  const { story } = whatIf(lab, { ...round, changes: [{ message: message.number, do: fate }] }, round);
   expect(v.is(storySchema, story)).toBe(true);
   expect(story!.arrows.map(({ number }) => number)).toContain(message.number);
 });
@@ -59,6 +59,6 @@ test('WHATIF-5 a node that was paused catches up with the rounds that it has mis
   const round = { settings: { ...startingSettings(rumours), way: 'tree' }, nodes: 4, seed: 1 };
   const { messages } = whatIf(rumours, { ...round, changes: [] });
   const { number: message } = messages.find(({ type }) => type === 'tell')!;
-  const { result } = whatIf(rumours, { ...round, changes: [{ message, does: 'pause', node: 'sender' }] });
+  const { result } = whatIf(rumours, { ...round, changes: [{ message, do: 'pause', node: 'sender' }] });
   expect(result).toMatch('All 4 of you knew the rumour');
 });

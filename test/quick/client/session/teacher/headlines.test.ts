@@ -184,7 +184,7 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
       nodes: Math.max(size, MIN_NODES, sumOf(lab.groups?.(settings) ?? [])),
       notesLost: 0,
       isBrief: true,
-      actions: way === 'somebody leaves' ? [{ does: 'leave', place: -1 }] : [],
+      actions: way === 'somebody leaves' ? [{ do: 'leave', place: -1 }] : [],
     });
     if (groups.length === 0) return;
     const [first, ...others] = groups;

@@ -25,8 +25,8 @@ const movesOf = ({ round }: Attempt) =>
 
 test('PUZZLE-3 a move stays with its message when an earlier move gives that another number', async () => {
   const attempt = await attemptAt('late-but-in-time');
-  await attempt.make({ message: 12, does: 'delay' });
-  await attempt.make({ message: 6, does: 'delay' });
+  await attempt.make({ message: 12, do: 'delay' });
+  await attempt.make({ message: 6, do: 'delay' });
   expect(movesOf(attempt)).toEqual(['‘begin’ from Cleo to Ada is late.', '‘the rumour’ from Cleo to Ada is late.']);
   expect(attempt.round).toMatchObject({ isSolved: true, moves: [{ message: 6 }, { message: 18 }] });
 
@@ -36,19 +36,19 @@ test('PUZZLE-3 a move stays with its message when an earlier move gives that ano
 
 test('PUZZLE-3 a move is taken back if its message is no longer sent', async () => {
   const attempt = await attemptAt('two-generals');
-  await attempt.make({ message: 2, does: 'delay' });
-  await attempt.make({ message: 0, does: 'lose' });
+  await attempt.make({ message: 2, do: 'delay' });
+  await attempt.make({ message: 0, do: 'lose' });
   expect(movesOf(attempt)).toEqual(['‘message 1’ from Ada to Ben is lost.']);
   expect(attempt.dropped).toBe(1);
 });
 
 test('PUZZLE-4 the hint comes after two failures, and a move on the way to a solution is none', async () => {
   const attempt = await attemptAt('empty-handed');
-  await attempt.make({ message: 0, does: 'lose' });
-  await attempt.make({ message: 1, does: 'lose' });
+  await attempt.make({ message: 0, do: 'lose' });
+  await attempt.make({ message: 1, do: 'lose' });
   // That has been counted already.
   await attempt.begin();
-  await attempt.make({ message: 0, does: 'delay' });
+  await attempt.make({ message: 0, do: 'delay' });
   expect(attempt.deservesHint).toBe(false);
   await attempt.undo(attempt.round!.moves[0]!);
   expect(attempt.deservesHint).toBe(true);
@@ -59,7 +59,7 @@ test('whoever is the network decides about one message after the other, and can 
   await attempt.beginStepping();
   expect(attempt.chosen).toBe(0);
   attempt.step(1);
-  await attempt.make({ message: 1, does: 'delay' });
+  await attempt.make({ message: 1, do: 'delay' });
   expect(attempt).toMatchObject({ chosen: 2, isStepping: true, round: { moves: [{ message: 1 }] } });
 
   const soFar = storySoFar(attempt.round!.story, 2);

@@ -2,7 +2,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { type Mark, Marks } from '#client/views/what-if/marks.svelte.ts';
 import { Experiment } from '#client/views/what-if/what-if.svelte.ts';
 import type { ResultWith } from '#client/session/simulator/simulator.ts';
-import { AT_A_NODE, type MessageAction, ON_THE_WAY } from '#src/lab-kit/action.ts';
+import { AT_A_NODE, type MessageAction } from '#src/lab-kit/action.ts';
+import { ON_THE_WAY } from '#src/network/fault.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { startingSettings } from '#src/lab-kit/lab.ts';
 import { resultOf, whatIf } from '#src/simulator/what-if/what-if.ts';
@@ -30,9 +31,9 @@ test.each([
 
   const matters = (change: MessageAction) => play([change]).result !== experiment.round!.told.result;
   const expected = experiment.drawn.flatMap((message): [number, Mark][] => {
-    if (ON_THE_WAY.some((does) => matters({ message, does }))) return [[message, 'message']];
-    const atEnds = AT_A_NODE.flatMap((does) =>
-      (['sender', 'receiver'] as const).map((node) => ({ message, does, node })),
+    if (ON_THE_WAY.some((name) => matters({ message, do: name }))) return [[message, 'message']];
+    const atEnds = AT_A_NODE.flatMap((name) =>
+      (['sender', 'receiver'] as const).map((node) => ({ message, do: name, node })),
     );
     return atEnds.some(matters) ? [[message, 'node']] : [];
   });
@@ -42,7 +43,7 @@ test.each([
 });
 
 test('WHATIF-10 after a change, the marked ways are those that lead to another ending from there', async () => {
-  const { experiment, resultWith, marks } = await opened('did-it-arrive', [{ message: 0, does: 'delay' }]);
+  const { experiment, resultWith, marks } = await opened('did-it-arrive', [{ message: 0, do: 'delay' }]);
   await marks.search(() => resultWith);
   const seen = new Set<boolean>();
   for (const number of experiment.drawn) {
@@ -60,7 +61,8 @@ test('WHATIF-10 after a change, the marked ways are those that lead to another e
 test('jumps go from one message that matters by itself to the next, and begin again after the last', async () => {
   const { experiment, marks } = await opened('rumours');
   const [first, second, third, fourth] = experiment.drawn as [number, number, number, number];
-  const matters = ({ message, does }: MessageAction) => does !== 'delay' || message === second || message === fourth;
+  const matters = ({ message, do: name }: MessageAction) =>
+    name !== 'delay' || message === second || message === fourth;
   const { result } = experiment.round!.told;
   await marks.search(() => (changes) => Promise.resolve({ result: changes.some(matters) ? 'Another.' : result }));
   expect([null, first, second, fourth].map((from) => marks.next(from, 1))).toEqual([second, second, fourth, second]);

@@ -13,10 +13,10 @@ test('a round that begins with a fault offers to undo it', async () => {
     return Promise.resolve({ result: null, outcome: null, story, messages: [{ ...VOTE, lost: false }] });
   };
   const experiment = new Experiment(play);
-  const fault: MessageAction = { message: VOTE.number, does: 'reload', node: 'receiver' };
-  await experiment.begin([{ message: 1, does: 'deliver' }, fault]);
+  const fault: MessageAction = { message: VOTE.number, do: 'crash', node: 'receiver' };
+  await experiment.begin([{ message: 1, do: 'deliver' }, fault]);
   expect(experiment.message).toMatchObject(VOTE);
   expect(experiment.ways[0]!.says).toBe('hadn’t been followed by a reload');
   await experiment.change(experiment.ways[0]!);
-  expect(played.at(-1)).toEqual([{ message: 1, does: 'deliver' }]);
+  expect(played.at(-1)).toEqual([{ message: 1, do: 'deliver' }]);
 });
