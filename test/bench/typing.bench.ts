@@ -15,7 +15,8 @@ import { compare, type Row } from './section.ts';
 const LETTERS = { baseline: 1_000, ours: 20_000 };
 const RUNS = 3;
 
-const SENTENCE = 'and we shall meet again after the exam, at ten ';
+/** Typing it takes several times as long as others' words may wait for a pause (VIEW-20), so their cost is counted. */
+const SENTENCE = 'and we shall meet again after the exam, at ten '.repeat(4);
 const KEY_EVERY_MS = 120;
 
 /** The others type a word this often each. */
