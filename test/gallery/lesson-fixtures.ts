@@ -124,6 +124,7 @@ const asked: LessonView = {
   recorded: null,
   concept: null,
   ownCode: null,
+  hasSimulatorFailed: false,
 };
 const answered: LessonView = { ...asked, chosen: '4' };
 const choices = [true, false].map((value) => ({

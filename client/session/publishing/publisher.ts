@@ -40,6 +40,7 @@ export class Publisher {
   #frame: number | null = null;
   #delayTimer: ReturnType<typeof setTimeout> | null = null;
   #staleTimer: ReturnType<typeof setTimeout> | null = null;
+  #isStopped = false;
 
   constructor(draw: () => void, { share = OBSERVER_SHARE, staleIn = () => TICK_MS }: PublisherOptions = {}) {
     this.#draw = draw;
@@ -53,7 +54,9 @@ export class Publisher {
     this.soon();
   }
 
+  /** This is final, so work that ends later, such as a download, can't start the redraws again. */
   stop(): void {
+    this.#isStopped = true;
     if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
     if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
     if (this.#frame !== null) cancelAnimationFrame(this.#frame);
@@ -65,7 +68,7 @@ export class Publisher {
 
   /** Requests a redraw, as soon as the time budget allows. */
   soon(minWaitMs: Milliseconds = 0): void {
-    if (this.#delayTimer !== null || this.#frame !== null) return;
+    if (this.#isStopped || this.#delayTimer !== null || this.#frame !== null) return;
     const wait = Math.max(minWaitMs, this.#drawAgainAt - performance.now());
     if (wait <= 0) return this.#nextFrame();
     this.#delayTimer = setTimeout(() => {

@@ -1,8 +1,8 @@
-import type { Assumptions, Ending } from '#src/lab-kit/system-models.ts';
+import { expose } from 'comlink';
+import type { Assumptions } from '#src/lab-kit/system-models.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
-import type { StoryView } from '#src/room/lesson/story.ts';
 import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
 import { runOf } from '#src/simulator/models/run.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
@@ -15,57 +15,9 @@ import { recordingOf } from '#src/simulator/rounds/recording.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 
-export type Request =
-  RunRequest | OutcomesRequest | RoundRequest | RepeatRequest | WhatIfRequest | ResultRequest | PuzzleRequest;
-export type Task = { readonly id: number } & Request;
+/** The worker's end of `simulator.ts`. */
 
-/** One run of an algorithm under a system model. */
-interface RunRequest {
-  readonly assumed: Assumptions;
-  readonly run: number;
-  /** What to return: how the run ends, the story of what went wrong, or a recording that begins at `recordedAt`. */
-  readonly wants: 'ending' | 'story' | { readonly recordedAt: Milliseconds };
-}
-
-/** A simulated class that plays a lab again and again. */
-export interface OutcomesRequest {
-  readonly lab: string;
-  readonly settings: object;
-  readonly nodes: number;
-}
-
-/** Whether the simulator can repeat a class's round. */
-interface RepeatRequest {
-  readonly lab: string;
-  readonly recorded: RecordedRound;
-}
-
-/** Finds the round that ‘What if?’ begins with. */
-interface RoundRequest {
-  readonly lab: string;
-  readonly played: ClassRound;
-}
-
-/** Only the result of a round. */
-interface ResultRequest {
-  readonly lab: string;
-  readonly resultOf: SimulatedRound;
-}
-
-/** A round played again, with some of its messages lost, delayed or otherwise changed. */
-interface WhatIfRequest {
-  readonly lab: string;
-  readonly round: SimulatedRound;
-  readonly changes: readonly MessageAction[];
-  /** The changes of the round to compare this one with. */
-  readonly before: readonly MessageAction[] | null;
-}
-
-interface PuzzleRequest extends Pick<WhatIfRequest, 'changes'> {
-  readonly puzzle: string;
-}
-
-async function playPuzzle({ puzzle: name, changes }: PuzzleRequest): Promise<PlayedPuzzle | null> {
+async function playPuzzle(name: string, changes: readonly MessageAction[]): Promise<PlayedPuzzle | null> {
   const listed = PUZZLES.get(name);
   if (listed === undefined) return null;
   const [lab, puzzle, simulator] = await Promise.all([
@@ -76,12 +28,13 @@ async function playPuzzle({ puzzle: name, changes }: PuzzleRequest): Promise<Pla
   return lab && simulator.playPuzzle(puzzle.default, lab, changes);
 }
 
-async function canRepeat({ lab: name, recorded }: RepeatRequest): Promise<boolean> {
+async function canRepeat(name: string, recorded: RecordedRound): Promise<boolean> {
   const [lab, { repetitionOf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
   return lab !== null && repetitionOf(lab, recorded) !== null;
 }
 
-async function findRound({ lab: name, played }: RoundRequest): Promise<RoundToChange | null> {
+/** Finds the round that ‘What if?’ begins with. */
+async function findRound(name: string, played: ClassRound): Promise<RoundToChange | null> {
   const [lab, { roundToChange }] = await Promise.all([
     labNamed(name),
     import('#src/simulator/what-if/round-to-change.ts'),
@@ -89,13 +42,19 @@ async function findRound({ lab: name, played }: RoundRequest): Promise<RoundToCh
   return lab && roundToChange(lab, played);
 }
 
-async function playAgain({ lab: name, round, changes, before }: WhatIfRequest): Promise<WhatIf | null> {
+/** @param before the changes of the round to compare this one with */
+async function playAgain(
+  name: string,
+  round: SimulatedRound,
+  changes: readonly MessageAction[],
+  before: readonly MessageAction[] | null,
+): Promise<WhatIf | null> {
   const [lab, { whatIf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
   const compared = before === null && changes.length === 0 ? undefined : { ...round, changes: before ?? [] };
   return lab && whatIf(lab, { ...round, changes }, compared);
 }
 
-async function playForResult({ lab: name, resultOf: round }: ResultRequest): Promise<Pick<WhatIf, 'result'> | null> {
+async function playForResult(name: string, round: SimulatedRound): Promise<Pick<WhatIf, 'result'> | null> {
   const [lab, simulator] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
   return lab && { result: simulator.resultOf(lab, round) };
 }
@@ -104,7 +63,8 @@ const MAX_ROUNDS = 100;
 /** The simulation stops after this long, which is about the time that a class spends reading its own result. */
 const MAX_PLAYING_MS: Milliseconds = 8_000;
 
-async function outcomesOf({ lab: name, settings, nodes }: OutcomesRequest): Promise<Outcomes | null> {
+/** Has a simulated class play a lab again and again. */
+async function outcomesOf(name: string, settings: object, nodes: number): Promise<Outcomes | null> {
   const [lab, { usualOutcomes }] = await Promise.all([labNamed(name), import('#src/simulator/rounds/lab-proof.ts')]);
   const end = performance.now() + MAX_PLAYING_MS;
   return lab && usualOutcomes(lab, settings, nodes, MAX_ROUNDS, () => performance.now() > end);
@@ -113,24 +73,15 @@ async function outcomesOf({ lab: name, settings, nodes }: OutcomesRequest): Prom
 /** How long the recording goes on after safety was violated. */
 const RECORD_AFTER_VIOLATION_MS: Milliseconds = 500;
 
-function resultOf({ assumed, run, wants }: RunRequest): Ending | StoryView | string | null {
-  if (wants === 'ending') return runOf(assumed, run);
-  if (wants === 'story') return storyOfRun(assumed, run);
+function recordRun(assumed: Assumptions, run: number, recordedAt: Milliseconds): string {
   const runs = (event: (event: TraceEvent) => void, lesson: (lesson: Lesson) => void) => {
     const { unsafeAt } = runOf(assumed, run, { event, lesson });
     return unsafeAt === null ? Infinity : unsafeAt + RECORD_AFTER_VIOLATION_MS;
   };
-  return recordingOf(runs, [], wants.recordedAt);
+  return recordingOf(runs, [], recordedAt);
 }
 
-self.addEventListener('message', ({ data }: MessageEvent<Task>) => {
-  const { id } = data;
-  const send = (result: unknown) => self.postMessage({ id, result });
-  if ('puzzle' in data) void playPuzzle(data).then(send, () => send(null));
-  else if ('recorded' in data) void canRepeat(data).then(send, () => send(false));
-  else if ('played' in data) void findRound(data).then(send, () => send(null));
-  else if ('round' in data) void playAgain(data).then(send, () => send(null));
-  else if ('resultOf' in data) void playForResult(data).then(send, () => send(null));
-  else if ('lab' in data) void outcomesOf(data).then(send, () => send(null));
-  else send(resultOf(data));
-});
+const tasks = { runOf, storyOfRun, recordRun, outcomesOf, canRepeat, findRound, playAgain, playForResult, playPuzzle };
+export type Tasks = typeof tasks;
+
+expose(tasks);

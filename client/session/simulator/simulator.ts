@@ -1,3 +1,4 @@
+import { type Remote, wrap } from 'comlink';
 import type { Assumptions, Ending } from '#src/lab-kit/system-models.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
@@ -8,73 +9,78 @@ import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';
 import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
-import type { OutcomesRequest, Request, Task } from './simulator-worker.ts';
+import type { Tasks } from './simulator-worker.ts';
 
-/** The page's simulator, in a worker. Simulated students share it. */
+/** The page's simulator, in a worker. Simulated students share it. If a task throws there, its promise rejects here. */
 
-/** If the worker fails, such as when its script can't be loaded, it's started again after this long. */
+/** If the worker's script can't be fetched, it's asked for again after this long. */
 const FETCH_AGAIN_MS: Milliseconds = 2_000;
 
 interface PendingTask {
-  readonly task: Task;
-  readonly onEnd: (result: never) => void;
+  send(tasks: Remote<Tasks>): void;
+  reject(error: Error): void;
 }
 
 /** One worker, which does one task after the other. It starts with the first of them. */
 class SimulatorWorker {
-  readonly #pendingTasks = new Map<number, PendingTask>();
-  #worker: Worker | null = null;
-  #lastTaskId = 0;
+  /** Comlink doesn't notice when a worker fails as a whole, and would leave these waiting for ever. */
+  readonly #pendingTasks = new Set<PendingTask>();
+  #started: { readonly worker: Worker; readonly tasks: Remote<Tasks> } | null = null;
 
-  ask(request: Request, onEnd: PendingTask['onEnd']): void {
-    const task = { id: ++this.#lastTaskId, ...request };
-    this.#pendingTasks.set(task.id, { task, onEnd });
-    if (this.#worker === null) this.#start();
-    else this.#worker.postMessage(task);
+  run<Result>(call: (tasks: Remote<Tasks>) => Promise<Result>): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      const pending: PendingTask = {
+        send: (tasks) =>
+          void call(tasks)
+            .finally(() => this.#pendingTasks.delete(pending))
+            .then(resolve, reject),
+        reject,
+      };
+      this.#pendingTasks.add(pending);
+      if (this.#started === null) this.#start();
+      else pending.send(this.#started.tasks);
+    });
   }
 
-  /** Terminates the worker. The callbacks of pending tasks are never called. */
+  /** Terminates the worker. The promises of pending tasks never settle. */
   stop(): void {
-    this.#worker?.terminate();
-    this.#worker = null;
+    this.#started?.worker.terminate();
+    this.#started = null;
     this.#pendingTasks.clear();
   }
 
   #start(): void {
     const worker = new Worker(new URL('./simulator-worker.ts', import.meta.url), { type: 'module' });
-    this.#worker = worker;
-    worker.onmessage = ({ data: { id, result } }: MessageEvent<{ id: number; result: unknown }>) => {
-      const pending = this.#pendingTasks.get(id);
-      this.#pendingTasks.delete(id);
-      pending?.onEnd(result as never);
-    };
-    worker.onerror = () => {
+    const tasks = wrap<Tasks>(worker);
+    this.#started = { worker, tasks };
+    // An error without a message is how a browser says that it didn't get the script.
+    worker.onerror = ({ message }) => {
+      if (message) return this.#fail(new Error(message));
       worker.terminate();
-      setTimeout(() => this.#worker === worker && this.#start(), FETCH_AGAIN_MS);
+      setTimeout(() => this.#started?.worker === worker && this.#start(), FETCH_AGAIN_MS);
     };
-    for (const { task } of this.#pendingTasks.values()) worker.postMessage(task);
+    for (const pending of this.#pendingTasks) pending.send(tasks);
+  }
+
+  #fail(error: Error): void {
+    for (const pending of this.#pendingTasks) pending.reject(error);
+    this.stop();
   }
 }
 
 const shared = new SimulatorWorker();
-const ask = shared.ask.bind(shared);
 
-export function simulate(assumed: Assumptions, run: number, onEnd: (ending: Ending) => void): void {
-  ask({ assumed, run, wants: 'ending' }, onEnd);
-}
+export const simulate = (assumed: Assumptions, run: number): Promise<Ending> =>
+  shared.run((tasks) => tasks.runOf(assumed, run));
 
-export async function recordingOfRun(assumed: Assumptions, run: number): Promise<Blob> {
-  const text = await new Promise<string>((resolve) =>
-    ask({ assumed, run, wants: { recordedAt: trueTime() } }, resolve),
-  );
-  return new Blob([text]);
-}
+export const recordingOfRun = async (assumed: Assumptions, run: number): Promise<Blob> =>
+  new Blob([await shared.run((tasks) => tasks.recordRun(assumed, run, trueTime()))]);
 
 export const storyOfRun = (assumed: Assumptions, run: number): Promise<StoryView> =>
-  new Promise((resolve) => ask({ assumed, run, wants: 'story' }, resolve));
+  shared.run((tasks) => tasks.storyOfRun(assumed, run));
 
-export const usualOutcomes = (request: OutcomesRequest): Promise<Outcomes | null> =>
-  new Promise((resolve) => ask(request, resolve));
+export const usualOutcomes = (lab: string, settings: object, nodes: number): Promise<Outcomes | null> =>
+  shared.run((tasks) => tasks.outcomesOf(lab, settings, nodes));
 
 /** With `before`, the story says what is different from the round with those changes. */
 export type PlayAgain = (
@@ -83,25 +89,25 @@ export type PlayAgain = (
 ) => Promise<WhatIf | null>;
 
 export const canRepeat = (lab: string, recorded: RecordedRound): Promise<boolean> =>
-  new Promise((resolve) => ask({ lab, recorded }, resolve));
+  shared.run((tasks) => tasks.canRepeat(lab, recorded));
 
 export const roundToChange = (lab: string, played: ClassRound): Promise<RoundToChange | null> =>
-  new Promise((resolve) => ask({ lab, played }, resolve));
+  shared.run((tasks) => tasks.findRound(lab, played));
 
 export const playAgain =
   (lab: string, round: SimulatedRound): PlayAgain =>
   (changes, before) =>
-    new Promise((resolve) => ask({ lab, round, changes, before }, resolve));
+    shared.run((tasks) => tasks.playAgain(lab, round, changes, before));
 
-/** Null if the simulator has failed. */
+/** Null if the simulator doesn't know the lab. */
 export type ResultWith = (changes: readonly MessageAction[]) => Promise<Pick<WhatIf, 'result'> | null>;
 
 /** Plays in a worker of its own, so that no click has to wait for it. The signal ends that worker. */
 export function playInBackground(lab: string, round: SimulatedRound, signal: AbortSignal): ResultWith {
   const worker = new SimulatorWorker();
   signal.addEventListener('abort', () => worker.stop());
-  return (changes) => new Promise((resolve) => worker.ask({ lab, resultOf: { ...round, changes } }, resolve));
+  return (changes) => worker.run((tasks) => tasks.playForResult(lab, { ...round, changes }));
 }
 
 export const playPuzzle = (puzzle: string, changes: readonly MessageAction[]): Promise<PlayedPuzzle | null> =>
-  new Promise((resolve) => ask({ puzzle, changes }, resolve));
+  shared.run((tasks) => tasks.playPuzzle(puzzle, changes));

@@ -46,6 +46,8 @@ export class TabLesson {
   #lab: AnyLab | null = null;
   /** Loaded for the first lab that uses it. */
   #simulator: typeof import('../simulator/simulator.ts') | null = null;
+  /** The number of the last round in which a run of the simulator threw. */
+  #simulatorFailedIn: number | undefined;
   /** The incarnation that has the protocols in `#labProtocols`. */
   #incarnation: Node | null = null;
   /** The protocols that have been added to this incarnation, by the lab's name. */
@@ -183,6 +185,7 @@ export class TabLesson {
       concept: phase === 'result' ? (lab?.concept?.(settings) ?? null) : null,
       why: phase === 'result' ? (lab?.explanation ?? null) : null,
       ownCode: this.#ownCode,
+      hasSimulatorFailed: this.#simulatorFailedIn === round,
     });
   }
 
@@ -286,8 +289,17 @@ export class TabLesson {
     const tree = uses.tree && this.#tab.loadedConsensus?.kv.patientTree;
     const board = uses.board && this.#tab.board;
     const loaded = uses.simulator && this.#simulator;
-    const simulator: NodeServices['simulator'] = (model, run, onEnd) =>
-      loaded?.simulate(model, run, (ending) => node.dispatch(() => onEnd(ending)));
+    const simulator: NodeServices['simulator'] = (model, run, onEnd) => {
+      const round = this.#lesson?.number;
+      loaded?.simulate(model, run).then(
+        (ending) => node.dispatch(() => onEnd(ending)),
+        (error: unknown) => {
+          reportError(error);
+          this.#simulatorFailedIn = round;
+          this.#tab.changed('now');
+        },
+      );
+    };
     return { ...(tree && { tree }), ...(board && { board }), ...(loaded && { simulator }) };
   }
 

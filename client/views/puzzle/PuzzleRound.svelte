@@ -9,6 +9,7 @@
   import PuzzleMessages from './PuzzleMessages.svelte';
   import StoryPicture from '../story/StoryPicture.svelte';
   import { storySoFar } from './story-so-far.ts';
+  import SimulatorFailed from '../SimulatorFailed.svelte';
 
   /** A puzzle's round as a picture and as a list, with the moves so far and what they lead to. */
   const { name, puzzle, onsolved }: { name: string; puzzle: AnyPuzzle; onsolved: () => void } = $props();
@@ -38,7 +39,7 @@
     <p>{puzzle.setup}</p>
     <p>You are the network. It takes <b>{countOf(needed)}</b>. {puzzle.only ? limitOf(puzzle.only) : ''}</p>
     {#if attempt.isBroken}
-      <p class="alarm" role="alert">The simulator couldn’t play this round. Reload this page, and try again.</p>
+      <SimulatorFailed />
     {:else if round === null}
       <p class="dim">Playing the round…</p>
     {/if}

@@ -99,7 +99,7 @@ export class Attempt {
   ): Promise<void> {
     this.isBusy = true;
     let moves = certain;
-    let played = await this.playPuzzle(moves);
+    let played = await this.tryToPlay(moves);
     while (played !== null) {
       const { messages } = played;
       const [next] = messages
@@ -110,13 +110,22 @@ export class Attempt {
         });
       if (next === undefined) break;
       moves = [...moves, next];
-      played = await this.playPuzzle(moves);
+      played = await this.tryToPlay(moves);
     }
     this.isBusy = false;
     this.isBroken = played === null;
     if (played === null) return;
     this.round = { ...played, moves };
     this.dropped = certain.length + later.length - moves.length;
+  }
+
+  private async tryToPlay(moves: readonly MessageAction[]): Promise<PlayedPuzzle | null> {
+    try {
+      return await this.playPuzzle(moves);
+    } catch (error) {
+      reportError(error);
+      return null;
+    }
   }
 }
 

@@ -70,12 +70,12 @@
   const unusualRound = $derived(isLive && expected !== null ? lesson.round : null);
   $effect(() => {
     usually = null;
-    if (unusualRound !== null) void untrack(lookUpUsual);
+    if (unusualRound !== null) untrack(lookUpUsual).catch(reportError);
   });
 
   async function lookUpUsual(): Promise<void> {
     const { name, settings, size, round } = lesson;
-    const found = await usualOutcomes({ lab: name, settings, nodes: size });
+    const found = await usualOutcomes(name, settings, size);
     if (found === null || expected === null || round !== unusualRound) return;
     usually = `Of ${found.rounds} simulated classes, ${found.outcomes[expected] ?? 0} ended as expected.`;
   }

@@ -4,6 +4,7 @@
   import { playAgain, playInBackground, roundToChange } from '../../session/simulator/simulator.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import WhatIf from './WhatIf.svelte';
+  import SimulatorFailed from '../SimulatorFailed.svelte';
 
   /** The round that the class has just played, or a simulated one like it, to change one message after the other. */
   interface Props {
@@ -20,7 +21,9 @@
   const isRecorded = $derived(played.recorded !== null);
   const finding = $derived.by(() => {
     void isRecorded;
-    return untrack(() => roundToChange(lab, played));
+    const found = untrack(() => roundToChange(lab, played));
+    found.catch(reportError);
+    return found;
   });
 </script>
 
@@ -50,4 +53,6 @@
       </div>
     {/if}
   </Boundary>
+{:catch}
+  <SimulatorFailed />
 {/await}

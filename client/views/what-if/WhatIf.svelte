@@ -9,6 +9,7 @@
   import StoryPicture from '../story/StoryPicture.svelte';
   import type { PlayAgain, ResultWith } from '../../session/simulator/simulator.ts';
   import { Experiment, type Way } from './what-if.svelte.ts';
+  import SimulatorFailed from '../SimulatorFailed.svelte';
 
   /** Lets somebody change what happened to one message of a round, and shows both endings, one above the other. */
   interface Props {
@@ -112,6 +113,7 @@
     {/if}
   </section>
 {/if}
+{#if experiment.isBroken}<SimulatorFailed />{/if}
 
 <style>
   section {

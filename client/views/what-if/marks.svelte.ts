@@ -73,9 +73,9 @@ export class Marks {
     const timer = setTimeout(() => this.stop(), MAX_MARKING_MS);
     signal.addEventListener('abort', () => clearTimeout(timer));
     for (const one of this.#tries) {
-      const played = await resultWith(one.changes);
+      const played = await resultWith(one.changes).catch((error: unknown) => void reportError(error));
       if (signal.aborted) return;
-      if (played === null) break;
+      if (!played) break;
       if (played.result !== this.#result) this.#decisive = [...this.#decisive, one];
       this.tried += 1;
     }

@@ -44,6 +44,8 @@ export class Experiment {
   /** The number of the selected message. */
   chosen = $state<number | null>(null);
   isBusy = $state(false);
+  /** Whether the simulator failed at the last round that it was asked for. */
+  isBroken = $state(false);
   private readonly playAgain: PlayAgain;
 
   constructor(playAgain: PlayAgain) {
@@ -129,8 +131,16 @@ export class Experiment {
     before: readonly MessageAction[] | null,
   ): Promise<Round | null> {
     this.isBusy = true;
-    const told = await this.playAgain(changes, before);
-    this.isBusy = false;
-    return told?.story ? { changes, told: { ...told, story: told.story } } : null;
+    this.isBroken = false;
+    try {
+      const told = await this.playAgain(changes, before);
+      return told?.story ? { changes, told: { ...told, story: told.story } } : null;
+    } catch (error) {
+      reportError(error);
+      this.isBroken = true;
+      return null;
+    } finally {
+      this.isBusy = false;
+    }
   }
 }

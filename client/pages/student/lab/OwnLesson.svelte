@@ -10,6 +10,7 @@
   import type { ServerView } from '../../../session/room-connection.ts';
   import type { StudentActions } from '../../../session/student/snapshot/student-snapshot.ts';
   import WriteLink from './WriteLink.svelte';
+  import SimulatorFailed from '../../../views/SimulatorFailed.svelte';
 
   /** Any lab on a student's page: the question, their role and choices, and what happened. */
   interface Props {
@@ -60,6 +61,7 @@
     {#if lesson.result === null && lesson.role !== null}
       <p class="role">{lesson.role.text}</p>
     {/if}
+    {#if lesson.hasSimulatorFailed}<SimulatorFailed />{/if}
     {#if lesson.ownCode?.problem}
       <p class="alarm"><b>Your code stopped.</b> {lesson.ownCode.problem}</p>
     {:else if lesson.ownCode}

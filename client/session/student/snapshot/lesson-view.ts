@@ -55,4 +55,6 @@ export interface LessonView extends Pick<
   readonly why: string | null;
   /** The student's own code runs, and `problem` says why it has stopped. Null if the lab's protocol runs. */
   readonly ownCode: { readonly problem: string | null } | null;
+  /** Whether a run that the protocol has asked the simulator for has thrown in this round. */
+  readonly hasSimulatorFailed: boolean;
 }

@@ -74,7 +74,7 @@ export class ResultTeller {
     const search = async () => {
       const { timers } = this.#room.observer.roomConnection;
       const tooLate = new Promise<null>((resolve) => timers.after(SEARCH_LIMIT_MS, () => resolve(null)));
-      // Without the server, the simulator may not load.
+      // Without the server, the simulator may not load. If it fails in any way, the class's own round is told.
       const simulated = await Promise.race([simulatedRoundLike(lesson).catch(() => null), tooLate]);
       telling.told = simulated ?? ownRoundOf(lesson);
       this.#changed();

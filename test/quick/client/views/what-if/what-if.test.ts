@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Experiment } from '#client/views/what-if/what-if.svelte.ts';
 import type { PlayAgain } from '#client/session/simulator/simulator.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';
@@ -19,4 +19,14 @@ test('a round that begins with a fault offers to undo it', async () => {
   expect(experiment.ways[0]!.says).toBe('hadn’t been followed by a reload');
   await experiment.change(experiment.ways[0]!);
   expect(played.at(-1)).toEqual([{ message: 1, do: 'deliver' }]);
+});
+
+test('an experiment whose simulator throws says so, and is no longer busy', async () => {
+  vi.stubGlobal('reportError', vi.fn());
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const error = new Error('planted');
+  const experiment = new Experiment(() => Promise.reject(error));
+  await experiment.begin();
+  expect([experiment.isBroken, experiment.isBusy]).toEqual([true, false]);
+  expect(reportError).toHaveBeenCalledWith(error);
 });

@@ -1,0 +1,1 @@
+<p class="alarm" role="alert">The simulator couldn’t play this round. Reload this page, and try again.</p>
