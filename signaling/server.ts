@@ -4,6 +4,7 @@ import { createServer, type Server } from 'node:http';
 import { type AddressInfo, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import type { Milliseconds } from '#src/vocabulary.ts';
+import { TokenBucket } from '#src/network/token-bucket.ts';
 import { lanAddresses, publicOrigins } from './http/addresses.ts';
 import { Connections } from './transport/connections.ts';
 import { type ServerContext, refusal, connectedTabs } from './handlers/server-context.ts';
@@ -15,7 +16,6 @@ import {
   type Limits,
   LISTEN_BACKLOG,
   MAX_HEADER_BYTES,
-  TokenBucket,
 } from './limits/limits.ts';
 import { type Census, makeMetrics } from './http/metrics.ts';
 import { type SiteIceServer, siteServersFor } from './relay/credentials.ts';

@@ -16,7 +16,7 @@ import {
   unplugSchema,
 } from '#src/wire/signaling-messages.ts';
 import { type AnyReply, contain, mayWork, type ServerContext, refuse } from './server-context.ts';
-import { COSTS, RULES_UNIT, SIGNAL_UNIT, WORK } from '../limits/limits.ts';
+import { charge, COSTS, RULES_UNIT, SIGNAL_UNIT, WORK } from '../limits/limits.ts';
 import { enter, leave, present } from './join.ts';
 import type { Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
@@ -161,7 +161,7 @@ function extraWorkOf(event: unknown, payload: unknown, { seatCount, weight }: Ro
 
 /** A tab that sends too fast is refused. If it continues, it's disconnected. */
 function pay(context: ServerContext, socket: TabSocket, cost: number, reply?: AnyReply): boolean {
-  const outcome = socket.data.tokens.charge(cost, context.clock());
+  const outcome = charge(socket.data.tokens, cost, context.clock());
   if (outcome === 'granted') return true;
   refuse(context, socket, 'too-fast', reply);
   if (outcome === 'abused') {

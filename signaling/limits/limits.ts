@@ -1,6 +1,7 @@
 import { MAX_CHANGE_CHARACTERS } from '#src/room/room-state.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { MAX_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
+import { type Rate, TokenBucket } from '#src/network/token-bucket.ts';
 
 /** The limits of one server. Tests and benchmarks can replace some. */
 export type Limits = Readonly<typeof DEFAULT_LIMITS>;
@@ -200,42 +201,12 @@ export const KEEP_ALIVE_MS = 5 * SECOND;
 /** Connections that the system holds until the server accepts them. With the usual 511, a crowd waits for a retry. */
 export const LISTEN_BACKLOG = 4_096;
 
-export interface Rate {
-  readonly burst: number;
-  readonly perSecond: number;
-}
-
-/** A rate limit. `take` never overdraws it. `charge` does, and calls a debt of a whole bucket abuse. */
-export class TokenBucket {
-  #rate: Rate;
-  #tokens: number;
-  #at: Milliseconds;
-
-  constructor(rate: Rate, now: Milliseconds) {
-    this.#rate = rate;
-    this.#tokens = rate.burst;
-    this.#at = now;
-  }
-
-  take(cost: number, now: Milliseconds): boolean {
-    this.#refill(now);
-    if (this.#tokens < cost) return false;
-    this.#tokens -= cost;
-    return true;
-  }
-
-  charge(cost: number, now: Milliseconds): 'granted' | 'refused' | 'abused' {
-    this.#refill(now);
-    this.#tokens -= cost;
-    if (this.#tokens >= 0) return 'granted';
-    return this.#tokens > -this.#rate.burst ? 'refused' : 'abused';
-  }
-
-  #refill(now: Milliseconds): void {
-    const earned = (Math.max(0, now - this.#at) / 1_000) * this.#rate.perSecond;
-    this.#tokens = Math.min(this.#rate.burst, this.#tokens + earned);
-    this.#at = now;
-  }
+/** Unlike `take`, this overdraws the bucket. A debt of a whole bucket is abuse. */
+export function charge(bucket: TokenBucket, cost: number, now: Milliseconds): 'granted' | 'refused' | 'abused' {
+  bucket.refill(now);
+  const left = bucket.spend(cost);
+  if (left >= 0) return 'granted';
+  return left > -bucket.rate.burst ? 'refused' : 'abused';
 }
 
 /** A bucket for each subscriber. If there are too many, the one that has been silent longest is forgotten. */

@@ -1,5 +1,6 @@
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { type RelayLimit, TokenBucket } from '../limits/limits.ts';
+import { TokenBucket } from '#src/network/token-bucket.ts';
+import type { RelayLimit } from '../limits/limits.ts';
 import { type Holder, SharedRate, Shares } from '../limits/shares.ts';
 
 /** The narrowest first. */

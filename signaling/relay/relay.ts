@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { type Limits, MAX_CHANNELS, MAX_RELAYED_BYTES, RELAY_COSTS, TokenBucket } from '../limits/limits.ts';
+import { TokenBucket } from '#src/network/token-bucket.ts';
+import { charge, type Limits, MAX_CHANNELS, MAX_RELAYED_BYTES, RELAY_COSTS } from '../limits/limits.ts';
 import {
   ATTRIBUTE,
   type Attribute,
@@ -194,7 +195,7 @@ export class Relay {
       const { scope, rate } = quota;
       // Anybody can forge a packet of UDP, so only a connection runs into debt. Shared quotas never do.
       const mayOwe = rate instanceof TokenBucket && client.close !== undefined;
-      const outcome = mayOwe ? rate.charge(cost, now) : quota.take(holder, cost, now) ? 'granted' : 'refused';
+      const outcome = mayOwe ? charge(rate, cost, now) : quota.take(holder, cost, now) ? 'granted' : 'refused';
       if (outcome === 'granted') continue;
       this.counts.dropped[scope]++;
       if (outcome === 'abused') this.#disconnect(client);

@@ -1,8 +1,9 @@
+import { TokenBucket } from '#src/network/token-bucket.ts';
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
 import { subscriberOf } from '../http/addresses.ts';
-import { AddressBuckets, MAX_STUN_BYTES, STUN_RATE, STUN_RATE_PER_ADDRESS, TokenBucket } from '../limits/limits.ts';
+import { AddressBuckets, MAX_STUN_BYTES, STUN_RATE, STUN_RATE_PER_ADDRESS } from '../limits/limits.ts';
 import type { Client, Relay } from '../relay/relay.ts';
 import {
   ATTRIBUTE,

@@ -1,7 +1,8 @@
+import { TokenBucket } from '#src/network/token-bucket.ts';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket as TcpSocket } from 'node:net';
 import { subscriberOf, visitorAddress } from '../http/addresses.ts';
-import { type Limits, MAX_REQUEST_BYTES, PIECE_OVERHEAD_BYTES, TokenBucket } from '../limits/limits.ts';
+import { type Limits, MAX_REQUEST_BYTES, PIECE_OVERHEAD_BYTES } from '../limits/limits.ts';
 import { type Holder, Shares } from '../limits/shares.ts';
 import type { Counters } from '../counters.ts';
 import type { FairQueue } from './fair-queue.ts';

@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import { Server, type Socket } from 'socket.io';
 import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
 import type { ServerToTab, TabToServer } from '#src/room/control-plane.ts';
+import { TokenBucket } from '#src/network/token-bucket.ts';
 import type { Connections } from './connections.ts';
 import { contain, type ServerContext } from '../handlers/server-context.ts';
 import { isAllowedHost, sameOrigin, visitorAddress } from '../http/addresses.ts';
@@ -13,7 +14,6 @@ import {
   MAX_MESSAGE_BYTES,
   MAX_TEACHER_MESSAGE_BYTES,
   PIECE_OVERHEAD_BYTES,
-  TokenBucket,
 } from '../limits/limits.ts';
 import { receive } from '../handlers/messages.ts';
 import { lose } from '../handlers/join.ts';

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { shortened as shortenedTo } from '../trace/describe-event.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 
 import type { AnyLab, AnyLabTypes, Message } from './lab.ts';
@@ -41,9 +42,8 @@ export function labelOf({ labels = {} }: Pick<AnyLab, 'labels'>, message: Messag
   return shortened(says ?? type.replace(/.*-/, ''));
 }
 
-/** For texts from other tabs that go into a picture. */
-export const shortened = (text: string): string =>
-  text.length > MAX_LABEL_LENGTH ? `${text.slice(0, MAX_LABEL_LENGTH - 1)}…` : text;
+/** For texts from other tabs that go into a picture. Code that students have saved imports it by this name. */
+export const shortened = (text: string): string => shortenedTo(text, MAX_LABEL_LENGTH);
 
 /** The end of a time of day, such as ‘15:03.25’. The hour would depend on the time zone. */
 export function minutesAndSeconds(wallClock: Milliseconds): string {

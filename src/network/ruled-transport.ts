@@ -6,7 +6,7 @@ import { LABEL_BYTES, type Lane, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES, type SendO
 import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
 import { type LinkRules, MAX_QUEUE_BYTES, MAX_QUEUE_MS, type Rule, type VersionedRules } from './link-rule.ts';
 import type { NodeCondition } from './node-condition.ts';
-import { happens, type RandomSource, type Shaper, Shapers, TokenBucket } from './shaper.ts';
+import { happens, type RandomSource, type Shaper, Shapers, BandwidthLimit } from './shaper.ts';
 
 /** The part of a room's state that acts on frames. */
 interface NetworkInForce extends VersionedRules {
@@ -211,7 +211,7 @@ interface Neighbour {
   since: number;
   takenAt: Milliseconds;
   /** Enforces the sender's bandwidth limit. */
-  rateLimit: TokenBucket | null;
+  rateLimit: BandwidthLimit | null;
 }
 
 /** How many neighbours are remembered after their links close: two full rooms. */
@@ -400,13 +400,13 @@ const RATE_SLACK = 1.1;
  * The receiver's check that a sender keeps to its bandwidth. A stricter limit would also hit honest senders: frames
  * that they had accepted earlier can arrive all at once, as can everything sent while this node was frozen.
  */
-function rateLimitOf(rule: Rule, now: Milliseconds): TokenBucket | null {
+function rateLimitOf(rule: Rule, now: Milliseconds): BandwidthLimit | null {
   if (rule.bytesPerSecond === undefined) return null;
   // Duplicated frames can double the traffic.
   const copies = rule.duplicate ? 2 : 1;
   const bytesPerSecond = rule.bytesPerSecond * copies * RATE_SLACK;
   const burstBytes = (bytesPerSecond * MAX_QUEUE_MS) / 1000 + copies * ((rule.burstBytes ?? 0) + MAX_QUEUE_BYTES);
-  return new TokenBucket({ bytesPerSecond, queueBytes: 0, burstBytes }, now);
+  return new BandwidthLimit({ bytesPerSecond, queueBytes: 0, burstBytes }, now);
 }
 
 const HIGHEST_LABEL = 2 ** 32 - 1;

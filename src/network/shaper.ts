@@ -9,6 +9,7 @@ import {
   type Rule,
   type VersionedRules,
 } from './link-rule.ts';
+import { type Rate, TokenBucket } from './token-bucket.ts';
 
 /**
  * `fork` makes a generator that only depends on the seed and the label, so draws for one fault don't affect another's.
@@ -46,7 +47,7 @@ export class Shaper {
   private readonly journeys: Journeys;
   private readonly secondJourneys: Journeys;
   private isInBurst = false;
-  private bucket: TokenBucket | null = null;
+  private limit: BandwidthLimit | null = null;
   /** When the last stream frame arrives: the next one must not be earlier. */
   private streamArrival: Milliseconds = -Infinity;
 
@@ -64,19 +65,19 @@ export class Shaper {
   change(rule: Rule, now: Milliseconds): void {
     this.rule = rule;
     const bandwidth = bandwidthOf(rule);
-    if (bandwidth === null || this.bucket === null) this.bucket = bandwidth && new TokenBucket(bandwidth, now);
-    else this.bucket.change(bandwidth, now);
+    if (bandwidth === null || this.limit === null) this.limit = bandwidth && new BandwidthLimit(bandwidth, now);
+    else this.limit.change(bandwidth, now);
   }
 
   /** For a new connection: its queue is empty, and no earlier frame delays the stream. */
   reopen(now: Milliseconds): void {
-    this.bucket = null;
+    this.limit = null;
     this.change(this.rule, now);
     this.streamArrival = -Infinity;
   }
 
   queuedBytes(now: Milliseconds): number {
-    return this.bucket?.queuedBytes(now) ?? 0;
+    return this.limit?.queuedBytes(now) ?? 0;
   }
 
   /** @param now never earlier than at the call before */
@@ -90,7 +91,7 @@ export class Shaper {
 
     if (rule.cut) return { copies: [], dropped: 'cut' };
     if (rule.blackhole) return { copies: [], dropped: 'blackhole' };
-    const leavesAt = this.bucket === null ? now : this.bucket.take(now, frame.length);
+    const leavesAt = this.limit === null ? now : this.limit.take(now, frame.length);
     if (leavesAt === null) return { copies: [], dropped: 'overflow' };
 
     let at = leavesAt + first.takesMs;
@@ -223,27 +224,25 @@ const ROUNDING_BYTES = 1e-6;
  * A token bucket with a bounded queue, without timers. Each byte costs a token, and a debt of tokens is the queue. In
  * any window of t seconds, no more than rate × t + the burst leaves, plus the frame that was being sent when it opened.
  */
-export class TokenBucket {
+export class BandwidthLimit {
   private bandwidth: Bandwidth;
-  private tokens: number;
-  private refilledAt: Milliseconds;
+  private readonly bucket: TokenBucket;
 
   constructor(bandwidth: Bandwidth, now: Milliseconds) {
     this.bandwidth = bandwidth;
-    this.tokens = bandwidth.burstBytes;
-    this.refilledAt = now;
+    this.bucket = new TokenBucket(rateOf(bandwidth), now);
   }
 
   change(bandwidth: Bandwidth, now: Milliseconds): void {
-    this.refill(now);
+    this.bucket.refill(now);
     this.bandwidth = bandwidth;
-    this.refill(now);
+    this.bucket.rate = rateOf(bandwidth);
   }
 
   /** Including the unsent rest of the current frame. */
   queuedBytes(now: Milliseconds): number {
-    this.refill(now);
-    return this.tokens < -ROUNDING_BYTES ? -this.tokens : 0;
+    const debt = -this.bucket.refill(now);
+    return debt > ROUNDING_BYTES ? debt : 0;
   }
 
   /**
@@ -256,13 +255,9 @@ export class TokenBucket {
     const longestBytes = (bytesPerSecond * MAX_QUEUE_MS) / 1000;
     const roomBytes = queued === 0 ? Math.max(queueBytes, longestBytes) : queueBytes - queued;
     if (bytes > roomBytes) return null;
-    this.tokens -= bytes;
-    return now + (Math.max(0, -this.tokens) * 1000) / bytesPerSecond;
-  }
-
-  private refill(now: Milliseconds): void {
-    const earned = ((now - this.refilledAt) * this.bandwidth.bytesPerSecond) / 1000;
-    this.tokens = Math.min(this.bandwidth.burstBytes, this.tokens + earned);
-    this.refilledAt = now;
+    const debt = -this.bucket.spend(bytes);
+    return now + (Math.max(0, debt) * 1000) / bytesPerSecond;
   }
 }
+
+const rateOf = ({ burstBytes, bytesPerSecond }: Bandwidth): Rate => ({ burst: burstBytes, perSecond: bytesPerSecond });

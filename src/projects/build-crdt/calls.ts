@@ -1,3 +1,4 @@
+import { shortened } from '../../trace/describe-event.ts';
 import type { Crdt, CrdtType, CrdtValue } from './contract.ts';
 
 /**
@@ -91,13 +92,6 @@ export function checkedValue(type: CrdtType, value: unknown): CrdtValue {
   throw new Mistake(
     `The value of a ${type} must be ${expected}, but yours is ${shortened(`${JSON.stringify(value)}`)}.`,
   );
-}
-
-/** Enough for the states of a short story. */
-const MAX_QUOTED_LENGTH = 300;
-
-export function shortened(json: string): string {
-  return json.length > MAX_QUOTED_LENGTH ? `${json.slice(0, MAX_QUOTED_LENGTH)}…` : json;
 }
 
 function refuseClock(): never {

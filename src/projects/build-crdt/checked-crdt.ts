@@ -1,4 +1,5 @@
-import { checkedValue, type Method, Mistake, type Reply, shortened } from './calls.ts';
+import { shortened } from '../../trace/describe-event.ts';
+import { checkedValue, type Method, Mistake, type Reply } from './calls.ts';
 import type { CrdtAction, CrdtType, CrdtValue } from './contract.ts';
 
 /** One copy of a student's file, wherever it runs. It throws if the code throws, or never ends. */

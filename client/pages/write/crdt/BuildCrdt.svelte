@@ -1,15 +1,14 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
   import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
   import { site } from '../../../route.ts';
   import Button from '../../../ui/Button.svelte';
   import { crdtHelp } from '../editor/contracts.ts';
   import { CrdtWorkbench } from './crdt-workbench.svelte.ts';
   import CrdtStory from './CrdtStory.svelte';
-  import EditorLayout from '../editor/EditorLayout.svelte';
   import { ProjectEditor } from '../editor/project-editor.ts';
-  import ProjectFile from '../ProjectFile.svelte';
+  import ProjectNotes from '../ProjectNotes.svelte';
+  import ProjectPage from '../ProjectPage.svelte';
+  import ProjectProblem from '../ProjectProblem.svelte';
   import WithCode from '../WithCode.svelte';
 
   const bench = new CrdtWorkbench();
@@ -17,19 +16,12 @@
   let current = $state(bench.everPassed.next);
   /** How many hints are shown, by the step's number. */
   const hintsShown = $state<Record<number, number>>({});
-  const { checked, problem, isTrying, passed, triedCode } = $derived(bench);
+  const { checked, problem, isTrying, passed, triedCode, isResultStale } = $derived(bench);
   const step = $derived(CRDT_STEPS[current - 1]!);
   const result = $derived(checked.get(current));
   const hints = $derived(step.hints.slice(0, hintsShown[current] ?? 0));
-  const isResultStale = $derived(triedCode !== null && triedCode !== bench.code);
 
-  const help = crdtHelp();
-  const editor = new ProjectEditor({ file: CRDT_FILE, help, bench, ontried: markLine, verdict });
-
-  function verdict() {
-    const findings = [...checked].flatMap(([step, { finding }]) => (finding ? { ...finding, step } : []));
-    return { passed, broken: findings[0] ?? null, problem };
-  }
+  const editor = new ProjectEditor(bench, crdtHelp(), markLine);
 
   function markLine(): void {
     if (isResultStale) return;
@@ -47,18 +39,9 @@
   const stateOf = (number: number) =>
     !checked.has(number) ? 'open' : checked.get(number)!.finding ? 'broken' : 'passed';
   const SIGNS = { passed: '✓', broken: '✗', open: '' };
-
-  onMount(() => () => bench.remove());
 </script>
 
-<svelte:head><title>Build a CRDT · Netsplit</title></svelte:head>
-
-{#snippet files()}
-  <ProjectFile name={CRDT_FILE} code={bench.code} label="A file with your CRDTs" onopen={editor.open} />
-{/snippet}
-
-{#snippet actions()}
-  <Button look="main" title="Ctrl+Enter" onclick={editor.attempt} disabled={isTrying}>Try it</Button>
+{#snippet status()}
   <p role="status" class={passed === CRDT_STEPS.length && !isResultStale ? 'good' : 'dim'}>
     {#if isTrying}Playing stories…
     {:else if isResultStale}You have changed the code since.
@@ -66,7 +49,7 @@
   </p>
 {/snippet}
 
-<EditorLayout subtitle="Build a CRDT" {files} mountEditor={editor.mount} {help} {actions}>
+<ProjectPage title="Build a CRDT" fileLabel="A file with your CRDTs" {editor} {status}>
   {#if triedCode === null && !bench.everPassed.has(1)}
     <p>
       A CRDT is data that every node, such as a phone, may edit without asking the others, and that still ends up the
@@ -87,10 +70,7 @@
   <p>{step.task}</p>
 
   {#if problem && !result}
-    <div role="alert">
-      <h2 class="alarm">It stopped{problem.line === null ? '' : ` at line ${problem.line}`}.</h2>
-      <p>{problem.message}</p>
-    </div>
+    <ProjectProblem {problem} />
   {:else if result?.finding}
     <h2 class="alarm">{result.finding.says}</h2>
     <CrdtStory type={step.type} finding={result.finding} />
@@ -152,16 +132,11 @@
         This browser keeps your code. Later, in class, the page with the shared board lets you offer it. Your teacher
         can then show what it makes of everybody’s edits.
       </p>
-    {:else}
-      <p class="alarm">Your browser doesn’t keep what you write. Save it before you leave.</p>
     {/if}
-    <p>
-      Do you prefer your own editor? <a href={site.folder(CRDT_PROJECT)} download>Download the folder</a>. It has
-      instructions, types, and a program that tries your file whenever you save it. It needs Node.js.
-    </p>
+    <ProjectNotes {bench} />
     <p>For a whole course, there’s <a href={site.write('build-raft')}>Build Raft</a>.</p>
   </section>
-</EditorLayout>
+</ProjectPage>
 
 <style>
   .steps {

@@ -2,28 +2,24 @@ import { untrack } from 'svelte';
 import type { Attachment } from 'svelte/attachments';
 import type { EditorHelp } from './contracts.ts';
 import { Editor } from './editor.ts';
-
-interface Project {
-  readonly file: string;
-  readonly help: EditorHelp;
-  readonly bench: { readonly code: string; write(code: string): void; try(): Promise<void> };
-  /** Called when an attempt is over. */
-  readonly ontried: () => void;
-  /** What `netsplit.write.try()` returns in the console. */
-  readonly verdict: () => object;
-}
+import type { ProjectWorkbench } from '../project-workbench.svelte.ts';
 
 /** The editor of a project's one file, and `netsplit.write` in the console, as on the labs' pages for writing. */
 export class ProjectEditor {
-  readonly #project: Project;
+  readonly bench: ProjectWorkbench;
+  readonly help: EditorHelp;
+  readonly #onTried: () => void;
   #editor: Editor | null = null;
 
-  constructor(project: Project) {
-    this.#project = project;
+  /** @param onTried called when an attempt is over */
+  constructor(bench: ProjectWorkbench, help: EditorHelp, onTried: () => void) {
+    this.bench = bench;
+    this.help = help;
+    this.#onTried = onTried;
   }
 
   readonly mount: Attachment<HTMLElement> = (host) => {
-    const { bench, help, verdict } = this.#project;
+    const { bench, help } = this;
     const editor = new Editor(
       host,
       help,
@@ -37,25 +33,26 @@ export class ProjectEditor {
       if (code !== undefined) this.open(code);
       return bench.code;
     };
+    const verdict = () => ({ passed: bench.passed, broken: bench.firstFinding, problem: bench.problem });
     Object.assign(window, { netsplit: { write: { source, try: () => this.attempt().then(verdict) } } });
     return () => editor.destroy();
   };
 
   /** Replaces the code. */
   readonly open = (code: string): void => {
-    this.#project.bench.write(code);
+    this.bench.write(code);
     this.scrollTo(0);
   };
 
   readonly attempt = async (): Promise<void> => {
     this.show(null, null);
-    await this.#project.bench.try();
-    this.#project.ontried();
+    await this.bench.try();
+    this.#onTried();
   };
 
   scrollTo(position: number): void {
-    const { bench, file } = this.#project;
-    this.#editor?.open(bench.code, file, position);
+    const { code, project } = this.bench;
+    this.#editor?.open(code, project.file, position);
   }
 
   /** Highlights the line, or marks it with the error `message`. */

@@ -1,35 +1,28 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { STEPS } from '#src/projects/build-raft/steps.ts';
   import StoryPicture from '../../../views/story/StoryPicture.svelte';
   import WhatIf from '../../../views/what-if/WhatIf.svelte';
 
   import { site } from '../../../route.ts';
-  import { RAFT_FILE } from '../../../sandbox/protocol-code.ts';
   import Button from '../../../ui/Button.svelte';
   import { raftHelp } from '../editor/contracts.ts';
-  import EditorLayout from '../editor/EditorLayout.svelte';
   import { ProjectEditor } from '../editor/project-editor.ts';
-  import ProjectFile from '../ProjectFile.svelte';
-  import { PROJECT, RaftWorkbench } from './raft-workbench.svelte.ts';
+  import ProjectNotes from '../ProjectNotes.svelte';
+  import ProjectPage from '../ProjectPage.svelte';
+  import ProjectProblem from '../ProjectProblem.svelte';
+  import { RaftWorkbench } from './raft-workbench.svelte.ts';
 
   const bench = new RaftWorkbench();
   /** The failed run that the student explores with ‘What if?’. Null until they ask. */
   let whatIfFailure = $state.raw<RaftWorkbench['broken']>(null);
 
-  const { steps, broken, problem, isTrying } = $derived(bench);
-  const passed = $derived(steps.filter((step) => step.passed).length);
+  const { steps, broken, problem, isTrying, passed } = $derived(bench);
   const currentStep = $derived(
-    !bench.wasTried ? bench.everPassed.next : broken ? broken.step : Math.min(passed + 1, STEPS.length),
+    bench.triedCode === null ? bench.everPassed.next : broken ? broken.step : Math.min(passed + 1, STEPS.length),
   );
 
-  const help = raftHelp();
-  const editor: ProjectEditor = new ProjectEditor({
-    file: RAFT_FILE,
-    help,
-    bench,
-    ontried: () => problem?.line && editor.show(problem.line, problem.message),
-    verdict: () => ({ passed, broken: broken && { ...broken.finding, step: broken.step }, problem }),
+  const editor: ProjectEditor = new ProjectEditor(bench, raftHelp(), () => {
+    if (problem?.line) editor.show(problem.line, problem.message);
   });
 
   const showLine = (fileAndLine: string | null | undefined) =>
@@ -37,26 +30,17 @@
 
   const stateOf = (i: number) => (steps[i]!.passed ? 'passed' : broken?.step === i + 1 ? 'broken' : 'open');
   const SIGNS = { passed: '✓', broken: '✗', open: '' };
-
-  onMount(() => () => bench.remove());
 </script>
 
-<svelte:head><title>Build Raft · Netsplit</title></svelte:head>
-
-{#snippet files()}
-  <ProjectFile name={RAFT_FILE} code={bench.code} label="A file with your Raft" onopen={editor.open} />
-{/snippet}
-
-{#snippet actions()}
-  <Button look="main" title="Ctrl+Enter" onclick={editor.attempt} disabled={isTrying}>Try it</Button>
+{#snippet status()}
   <p role="status" class={{ dim: isTrying, good: !isTrying && passed === STEPS.length }}>
     {#if isTrying}{steps.reduce((sum, { runs }) => sum + runs, 0)} runs…
     {:else if passed === STEPS.length}All four steps hold. Your class could run on this.{/if}
   </p>
 {/snippet}
 
-<EditorLayout subtitle="Build Raft" {files} mountEditor={editor.mount} {help} {actions}>
-  <ol class="steps" class:old={bench.wasTried && !bench.isCurrent}>
+<ProjectPage title="Build Raft" fileLabel="A file with your Raft" {editor} {status}>
+  <ol class="steps" class:old={bench.isResultStale}>
     {#each STEPS as { title, task }, i (title)}
       <li aria-current={currentStep === i + 1 ? 'step' : undefined} class={stateOf(i)}>
         <span class="number" aria-hidden="true">{SIGNS[stateOf(i)] || i + 1}</span>
@@ -70,10 +54,7 @@
     {/each}
   </ol>
   {#if problem}
-    <div role="alert">
-      <h2 class="alarm">It stopped{problem.line === null ? '' : ` at line ${problem.line}`}.</h2>
-      <p>{problem.message}</p>
-    </div>
+    <ProjectProblem {problem} />
   {:else if broken}
     {@const { rule, says, story, lines } = broken.finding}
     <h2 class="alarm">{says}</h2>
@@ -94,15 +75,9 @@
       <a href="https://raft.github.io/raft.pdf" target="_blank" rel="noreferrer">the paper</a>.
     </p>
   {/if}
-  {#if !bench.isSaved}
-    <p class="alarm">Your browser doesn’t keep what you write. Save it before you leave.</p>
-  {/if}
-  <p class="small">
-    Do you prefer your own editor? <a href={site.folder(PROJECT)} download>Download the folder</a>. It has instructions,
-    types, and a program that tries your file whenever you save it. It needs Node.js.
-  </p>
+  <ProjectNotes {bench} />
   <p class="small">For one afternoon, there’s <a href={site.write('build-crdt')}>Build a CRDT</a>.</p>
-</EditorLayout>
+</ProjectPage>
 
 <style>
   .steps {

@@ -1,9 +1,7 @@
 import type { Finding } from '#src/projects/build-raft/search.ts';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
-import beginning from './download/raft.ts?raw';
-import { ownCode, saveOwnCode } from '../../../sandbox/own-code.ts';
+import starter from './download/raft.ts?raw';
 import {
-  type CodeProblem,
   RAFT_FILE,
   type RaftReport,
   raftReportSchema,
@@ -13,7 +11,7 @@ import {
 } from '../../../sandbox/protocol-code.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
 import type { PlayAgain } from '../../../session/simulator/simulator.ts';
-import { PassedSteps } from '../passed-steps.svelte.ts';
+import { ProjectWorkbench } from '../project-workbench.svelte.ts';
 
 export const PROJECT = 'build-raft';
 
@@ -28,61 +26,37 @@ interface StepState {
 const UNTRIED_STEPS: readonly StepState[] = STEPS.map(() => ({ runs: 0, passed: false }));
 
 /** The state of the page ‘Build Raft’: the student's code, and how it has fared in each step of the project. */
-export class RaftWorkbench {
-  code = $state(ownCode(PROJECT)?.changed[RAFT_FILE] ?? beginning);
+export class RaftWorkbench extends ProjectWorkbench {
   steps = $state.raw(UNTRIED_STEPS);
   /** The step that failed, with the run that shows it. */
   broken = $state.raw<{ readonly step: number; readonly finding: Finding } | null>(null);
-  /** An error that stopped the whole file from running, or null. */
-  problem = $state.raw<CodeProblem | null>(null);
-  isTrying = $state(false);
-  /** Whether `steps` and `broken` are about the code as it is now. */
-  isCurrent = $state(false);
-  /** False if the browser couldn't store the code. */
-  isSaved = $state(true);
-  readonly everPassed = new PassedSteps(PROJECT, STEPS.length);
-  private readonly sandbox = new Sandbox();
   private whatIfSandbox: Sandbox | null = null;
-  private lastAttempt = $state(0);
 
-  /** Whether ‘Try it’ has been pressed since the page was loaded. */
-  get wasTried(): boolean {
-    return this.lastAttempt > 0;
+  constructor() {
+    super({ name: PROJECT, file: RAFT_FILE, starter, stepCount: STEPS.length });
+  }
+
+  get passed(): number {
+    return this.steps.filter((step) => step.passed).length;
+  }
+
+  get firstFinding() {
+    return this.broken && { ...this.broken.finding, step: this.broken.step };
   }
 
   get isNew(): boolean {
-    return this.code === beginning;
-  }
-
-  write(code: string): void {
-    if (code === this.code) return;
-    this.code = code;
-    this.isCurrent = false;
-    this.isSaved = saveOwnCode(PROJECT, { changed: { [RAFT_FILE]: code }, hadBug: false, isUsed: false });
+    return this.code === starter;
   }
 
   async try(): Promise<void> {
-    const attempt = (this.lastAttempt += 1);
     const { code, broken } = this;
     const again = broken && { step: broken.step, seed: broken.finding.seed };
-    [this.steps, this.broken, this.problem, this.isTrying, this.isCurrent] = [UNTRIED_STEPS, null, null, true, true];
+    [this.steps, this.broken] = [UNTRIED_STEPS, null];
     const order = { does: 'try raft', code, runs: RUNS_PER_STEP, again } satisfies TryRaftRequest;
-    const isLatestAttempt = () => attempt === this.lastAttempt;
-    await this.sandbox.run<RaftReport>(
-      order,
-      raftReportSchema,
-      (report) => !isLatestAttempt() || this.applyReport(report),
-    );
-    if (isLatestAttempt()) this.isTrying = false;
+    await this.run(order, raftReportSchema, this.applyReport.bind(this));
   }
 
-  /** @returns whether this was the last report */
-  private applyReport(report: RaftReport): boolean {
-    if ('isOver' in report) return true;
-    if ('problem' in report) {
-      this.problem = report.problem;
-      return true;
-    }
+  private applyReport(report: Extract<RaftReport, { step: number }>): void {
     const { step } = report;
     const change = (fields: Partial<StepState>) =>
       (this.steps = this.steps.map((state, i) => (i === step - 1 ? { ...state, ...fields } : state)));
@@ -92,7 +66,6 @@ export class RaftWorkbench {
       change({ runs: report.runs, passed: true });
       this.everPassed.add(step);
     }
-    return false;
   }
 
   readonly playAgain: PlayAgain = async (changes) => {
@@ -103,8 +76,8 @@ export class RaftWorkbench {
     return (this.whatIfSandbox ??= new Sandbox()).ask(order, whatIfSchema);
   };
 
-  remove(): void {
-    this.sandbox.remove();
+  override remove(): void {
+    super.remove();
     this.whatIfSandbox?.remove();
   }
 }

@@ -20,9 +20,9 @@ import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { encodeEventBatch } from '#src/wire/event-batch.ts';
 import type { WatchRequest } from '#src/wire/link-messages.ts';
+import { type Rate, TokenBucket } from '#src/network/token-bucket.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
-import { EventRate } from '../../observing/event-rate.ts';
 import type { RoomConnection } from '../../room-connection.ts';
 
 /** Often enough for a live view, and rarely enough to batch events. */
@@ -30,6 +30,8 @@ export const SEND_EVERY_MS: Milliseconds = 200;
 
 /** A burst may use this many seconds of the budget at once. Beyond that, messages are sampled. */
 const BURST_SECONDS = 1;
+
+const rateOf = (perSecond: number): Rate => ({ burst: perSecond * BURST_SECONDS, perSecond });
 
 /** How many notes are kept after the recorder has evicted them: far more than a node writes in one round. */
 const MAX_OLD_NOTES = 1_000;
@@ -83,7 +85,7 @@ export class Telemetry {
 
   subscribe(observer: NodeId, { eventsPerSecond, after }: WatchRequest): void {
     const known = this.#subscriptions.get(observer);
-    if (known && after === null) known.eventsPerSecond = eventsPerSecond;
+    if (known && after === null) known.allowance.rate = rateOf(eventsPerSecond);
     else
       this.#subscriptions.set(observer, new Subscription(this.#options, eventsPerSecond, after ?? 0, this.#oldNotes));
     this.#timer ??= this.#sendLater();
@@ -133,7 +135,6 @@ const LAB_NAMES = new Set([...LABS.map(({ name }) => name), OWN_QUESTION]);
 const minSamplingLevel = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(nodes / DEFAULT_CHOICES.fullMeshUpTo)));
 
 class Subscription {
-  eventsPerSecond: number;
   #options: TelemetryOptions;
   /** The recorder's position of the next event to send. */
   #position: number;
@@ -141,7 +142,7 @@ class Subscription {
   #watchedFrom: number;
   /** Notes that are older than anything in the recorder. The first batch begins with them. */
   readonly #oldNotes: TraceEvent[];
-  readonly #allowance: EventRate;
+  readonly allowance: TokenBucket;
   /** The sampling level: one in 2^level messages is reported. */
   #level = 0;
   /** Events that were dropped before they could be sent. The next batch reports their number. */
@@ -152,8 +153,7 @@ class Subscription {
   constructor(options: TelemetryOptions, eventsPerSecond: number, after: number, oldNotes: readonly NoteEvent[]) {
     const { recorder, timers } = options;
     this.#options = options;
-    this.eventsPerSecond = eventsPerSecond;
-    this.#allowance = new EventRate(eventsPerSecond * BURST_SECONDS, timers.now());
+    this.allowance = new TokenBucket(rateOf(eventsPerSecond), timers.now());
     this.#oldNotes = oldNotes.filter((note) => tickOf(note) > after);
     const { events } = recorder.since(recorder.dropped, Infinity);
     const known = events.findLastIndex((event) => tickOf(event) <= after) + 1;
@@ -192,7 +192,7 @@ class Subscription {
       if (!isSampled) leaveOut(leftOut, event);
       return isSampled;
     });
-    this.#allowance.spend(sampled.length);
+    this.allowance.spend(sampled.length);
     let rest: ReadonlyMap<string, LeftOut> = leftOut;
     while (sampled.length > 0 || rest.size > 0 || this.#lost > 0) {
       const head = { sentAt: this.#options.trueTime(), level, lost: this.#lost, leftOut: rest };
@@ -206,12 +206,7 @@ class Subscription {
 
   /** The lowest sampling level at which these events fit the allowance. It falls by one level at a time. */
   #nextLevel(events: readonly TraceEvent[]): number {
-    const { eventsPerSecond } = this;
-    const allowed = this.#allowance.refill(
-      eventsPerSecond,
-      eventsPerSecond * BURST_SECONDS,
-      this.#options.timers.now(),
-    );
+    const allowed = this.allowance.refill(this.#options.timers.now());
     const atLevel = new Array<number>(MAX_SAMPLING_LEVEL + 1).fill(0);
     let rare = 0;
     for (const event of events) {

@@ -10,7 +10,7 @@ import { TraceIndex } from '#src/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { decodeEventBatch } from '#src/wire/event-batch.ts';
 import type { WatchRequest } from '#src/wire/link-messages.ts';
-import { EventRate } from '../../observing/event-rate.ts';
+import { TokenBucket } from '#src/network/token-bucket.ts';
 import { boundedEvent } from '../../observing/bounded-event.ts';
 
 /** Enough for 24 nodes that send 500 messages a second, plus pings. */
@@ -40,7 +40,7 @@ function withKnownIds({ vector }: TraceEvent, nodes: number, isKnown: (id: strin
 
 interface ReportingNode {
   readonly clock: ObservedClock;
-  readonly allowance: EventRate;
+  readonly allowance: TokenBucket;
   newest: Tick;
   /** How many of its batches couldn't be decoded. */
   unreadable: number;
@@ -63,7 +63,8 @@ export class EventCollector {
   #options: EventCollectorOptions;
   #reporters = new Map<NodeId, ReportingNode>();
   #linkedCount = 0;
-  #eventsPerSecond = TOTAL_EVENTS_PER_SECOND;
+  /** All nodes' allowances share this object, so a change applies to each of them. */
+  readonly #rate = { burst: MAX_BURST_EVENTS, perSecond: TOTAL_EVENTS_PER_SECOND };
 
   constructor(options: EventCollectorOptions) {
     this.#options = options;
@@ -95,7 +96,7 @@ export class EventCollector {
     let known: ReadonlySet<string> | undefined;
     const isKnown = (id: string) =>
       (known ??= new Set<string>([...this.#reporters.keys(), ...this.#options.linked()])).has(id);
-    const accepted = events.slice(0, Math.max(0, allowance.refill(this.#eventsPerSecond, MAX_BURST_EVENTS, now)));
+    const accepted = events.slice(0, Math.max(0, allowance.refill(now)));
     allowance.spend(accepted.length);
     for (const event of accepted)
       this.#add({ ...boundedEvent(event), vector: withKnownIds(event, nodes, isKnown), at: correctedTime(event.at) });
@@ -140,7 +141,7 @@ export class EventCollector {
     const nodes = this.#options.linked();
     this.#linkedCount = nodes.length;
     const eventsPerSecond = TOTAL_EVENTS_PER_SECOND / Math.max(1, nodes.length);
-    this.#eventsPerSecond = eventsPerSecond;
+    this.#rate.perSecond = eventsPerSecond;
     for (const node of nodes) {
       const after = node === newlyLinked ? (this.#reporters.get(node)?.newest ?? 0) : null;
       this.#options.subscribe(node, { type: 'watch', eventsPerSecond, after });
@@ -151,7 +152,7 @@ export class EventCollector {
     let reporter = this.#reporters.get(node);
     if (!reporter) {
       if (this.#reporters.size >= MAX_REPORTING_NODES) this.#reporters.delete(this.#reporters.keys().next().value!);
-      const allowance = new EventRate(MAX_BURST_EVENTS, this.#options.trueTime());
+      const allowance = new TokenBucket(this.#rate, this.#options.trueTime());
       reporter = { clock: new ObservedClock(), allowance, newest: 0, unreadable: 0 };
       this.#reporters.set(node, reporter);
     }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Bandwidth, TokenBucket } from '#src/network/shaper.ts';
+import { type Bandwidth, BandwidthLimit } from '#src/network/shaper.ts';
 
 /** 50 bytes per millisecond. */
-const lineOf = (more: Partial<Bandwidth> = {}) => new TokenBucket({ ...LINE, ...more }, 0);
+const lineOf = (more: Partial<Bandwidth> = {}) => new BandwidthLimit({ ...LINE, ...more }, 0);
 const LINE = { bytesPerSecond: 50_000, queueBytes: 64_000, burstBytes: 0 };
 
 test('SHAPER-6 a frame takes its bytes over the rate on a free line, and waits for those before it', () => {

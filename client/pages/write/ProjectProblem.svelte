@@ -1,0 +1,11 @@
+<script lang="ts">
+  import type { CodeProblem } from '../../sandbox/protocol-code.ts';
+
+  /** An error that stopped a project's whole file from running. */
+  const { problem }: { problem: CodeProblem } = $props();
+</script>
+
+<div role="alert">
+  <h2 class="alarm">It stopped{problem.line === null ? '' : ` at line ${problem.line}`}.</h2>
+  <p>{problem.message}</p>
+</div>

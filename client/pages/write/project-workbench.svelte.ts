@@ -1,0 +1,80 @@
+import type { GenericSchema } from 'valibot';
+import { ownCode, saveOwnCode } from '../../sandbox/own-code.ts';
+import type { CodeProblem } from '../../sandbox/protocol-code.ts';
+import { NO_ANSWER, Sandbox } from '../../sandbox/sandbox.ts';
+import { PassedSteps } from './passed-steps.svelte.ts';
+
+interface Project {
+  readonly name: string;
+  /** The name of its one file, and the code that a student begins with. */
+  readonly file: string;
+  readonly starter: string;
+  readonly stepCount: number;
+}
+
+/** The state that every project's page has: the student's code, and the latest attempt to run it. */
+export abstract class ProjectWorkbench {
+  readonly project: Project;
+  readonly everPassed: PassedSteps;
+  code = $state('');
+  /** The code that the results are about. Null before the first attempt. */
+  triedCode = $state<string | null>(null);
+  /** An error that stopped the whole file from running, or null. */
+  problem = $state.raw<CodeProblem | null>(null);
+  isTrying = $state(false);
+  /** False if the browser couldn't store the code. */
+  isSaved = $state(true);
+  #sandbox = new Sandbox();
+  #lastAttempt = 0;
+
+  constructor(project: Project) {
+    this.project = project;
+    this.everPassed = new PassedSteps(project.name, project.stepCount);
+    this.code = ownCode(project.name)?.changed[project.file] ?? project.starter;
+  }
+
+  /** How many steps the latest attempt has passed. */
+  abstract get passed(): number;
+
+  /** What went wrong in the first step that failed, for the console. */
+  abstract get firstFinding(): { readonly step: number } | null;
+
+  abstract try(): Promise<void>;
+
+  get isResultStale(): boolean {
+    return this.triedCode !== null && this.triedCode !== this.code;
+  }
+
+  write(code: string): void {
+    if (code === this.code) return;
+    this.code = code;
+    const { name, file } = this.project;
+    this.isSaved = saveOwnCode(name, { changed: { [file]: code }, hadBug: false, isUsed: false });
+  }
+
+  remove(): void {
+    this.#sandbox.remove();
+  }
+
+  /** Runs the code, and ends any earlier attempt. The first report that isn't about a step is the last. */
+  protected async run<StepReport extends { readonly step: number }>(
+    order: { readonly code: string },
+    schema: GenericSchema,
+    onStep: (report: StepReport) => void,
+  ): Promise<void> {
+    const attempt = (this.#lastAttempt += 1);
+    // Code that runs out of memory kills the sandbox's iframe, so a sandbox that didn't answer is replaced.
+    if (this.problem?.message === NO_ANSWER) {
+      this.#sandbox.remove();
+      this.#sandbox = new Sandbox();
+    }
+    [this.problem, this.isTrying, this.triedCode] = [null, true, order.code];
+    await this.#sandbox.run<StepReport | { readonly isOver: true }>(order, schema, (report) => {
+      if (attempt !== this.#lastAttempt) return true;
+      if ('step' in report) onStep(report);
+      else if ('problem' in report) this.problem = report.problem;
+      return !('step' in report);
+    });
+    if (attempt === this.#lastAttempt) this.isTrying = false;
+  }
+}
