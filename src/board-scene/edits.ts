@@ -1,6 +1,7 @@
 import { type BoardAction, type Edit, knows, MAX_POSITION } from '../merge/edit.ts';
 import { MAX_IN_SCENE } from '../room/board-scene-schema.ts';
-import { type BoardScene, type Dispute, MAX_THING_LENGTH, type Words } from '../room/board-scene.ts';
+import { type BoardScene, type Dispute, MAX_THING_LENGTH } from '../room/board-scene.ts';
+import type { Phrase } from '../room/hidden.ts';
 import type { NodeId } from '../vocabulary.ts';
 import { type Act, isOpen, sideOf, stepOf } from './steps.ts';
 
@@ -54,13 +55,13 @@ export function thingEdits(edits: readonly Edit[], act: ListAct): ThingEdit[] {
   );
 }
 
-export const wordsOf = ({ author, action }: ThingEdit): Words => ({
+export const wordsOf = ({ author, action }: ThingEdit): Phrase => ({
   by: author.node,
   text: action.item.slice(0, MAX_THING_LENGTH),
 });
 
 /** The things in the set, the oldest first. */
-export function bagOf(edits: readonly Edit[]): Words[] {
+export function bagOf(edits: readonly Edit[]): Phrase[] {
   return edits.flatMap(({ author, action }) =>
     action.do === 'add' && action.key === BAG_KEY && action.item.length <= MAX_THING_LENGTH
       ? { by: author.node, text: action.item }

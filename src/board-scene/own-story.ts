@@ -3,7 +3,8 @@ import type { BoardScene, DisputeOutcome, JudgedThing, ListOutcome } from '../ro
 import type { NodeId } from '../vocabulary.ts';
 import { ANSWERS, type GuessAct, guessesOf, thingEdits, wordsOf } from './edits.ts';
 import { stepOf } from './steps.ts';
-import { ENGINE_NAMES, listed, type Naming, quoted, type Telling, tellOwnThing } from './words.ts';
+import { ENGINE_NAMES, type Naming, quoted, type Telling, tellOwnThing } from './words.ts';
+import { listed } from '../wording.ts';
 
 /**
  * What a result means for one student, which their phone tells before the class's. A part may lack its headline or its

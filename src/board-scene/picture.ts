@@ -1,15 +1,17 @@
 import { idOf } from '../merge/edit.ts';
-import type { BoardScene, Dispute, JudgedThing, ListOutcome, Side, Thing, Words } from '../room/board-scene.ts';
+import type { BoardScene, Dispute, JudgedThing, ListOutcome, Side, Thing } from '../room/board-scene.ts';
+import type { Phrase } from '../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ANSWERS, disputeOf, guessesOf, type ListAct, type ThingEdit, thingEdits } from './edits.ts';
 import { type Evidence, keptByLastWriteWins, thingOf } from './judge.ts';
 import { CLOCK_AHEAD_MS, sideOf, stepOf } from './steps.ts';
-import { counted, ENGINE_NAMES, listed, type Naming, questionOf, quoted, RULES } from './words.ts';
+import { ENGINE_NAMES, type Naming, questionOf, quoted, RULES } from './words.ts';
 import { tellCrdt, tellDispute, tellGuesses, tellLastWriteWins, tellOverwritten } from './words.ts';
+import { counted, listed } from '../wording.ts';
 
 /** What the projector shows in each step, as plain data. Phones show a result's picture below their own story. */
 
-export interface Chip extends Words {
+export interface Chip extends Phrase {
   /** What is drawn. `text` is what its author wrote. */
   readonly shown: string;
   readonly author: string;
@@ -346,7 +348,7 @@ function awayRows(things: readonly AwayThing[], naming: Naming, tells: 'none' | 
 }
 
 /** Those who have written count even if they sleep now. */
-function haveWritten(awake: readonly NodeId[], things: readonly Words[]): string {
+function haveWritten(awake: readonly NodeId[], things: readonly Phrase[]): string {
   const writers = new Set(things.map(({ by }) => by));
   return `${writers.size} of ${together(awake, writers)} ${writers.size === 1 ? 'has' : 'have'} written`;
 }

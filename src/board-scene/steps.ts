@@ -1,5 +1,6 @@
 import { MAX_IN_SCENE } from '../room/board-scene-schema.ts';
-import type { BoardScene, Side, Words } from '../room/board-scene.ts';
+import type { BoardScene, Side } from '../room/board-scene.ts';
+import type { Phrase } from '../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 
 /** The steps of the board's scene, and how ‘Next’ and ‘Back’ move through them. README.md has SCENE-1 to SCENE-3. */
@@ -37,7 +38,7 @@ export interface Cast {
   /** All nodes of the room, by name. */
   readonly nodes: readonly NodeId[];
   /** A thing that the sides can disagree about. Null if nobody has added any. */
-  readonly disputable: Words | null;
+  readonly disputable: Phrase | null;
 }
 
 export function newScene(edition: number, task: string): Omit<BoardScene, 'turn'> {

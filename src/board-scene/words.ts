@@ -1,13 +1,15 @@
-import type { DisputeOutcome, JudgedThing, ListOutcome, SceneCrdt, Words } from '../room/board-scene.ts';
+import type { DisputeOutcome, JudgedThing, ListOutcome, SceneCrdt } from '../room/board-scene.ts';
+import type { Phrase } from '../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ANSWERS, type GuessAct } from './edits.ts';
+import { counted, listed } from '../wording.ts';
 
 /** What projector and phones say about an outcome. Every sentence is made from it, so none can be false. */
 
 export interface Naming {
   nameOf(id: NodeId): string;
   /** A student's words, unless the teacher has hidden them. */
-  textOf(words: Words): string;
+  textOf(words: Phrase): string;
 }
 
 export interface Telling {
@@ -35,9 +37,7 @@ export const RULES: { readonly [Name in SceneCrdt | 'lww']: { readonly thing: st
 /** True times come from different phones' notes, so smaller differences mean nothing. */
 const CLEARLY_EARLIER_MS: Milliseconds = 1_000;
 
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
-
-export const quoted = (words: Words, naming: Naming): string => `‘${naming.textOf(words)}’`;
+export const quoted = (words: Phrase, naming: Naming): string => `‘${naming.textOf(words)}’`;
 
 export function questionOf(act: GuessAct, disputed: string): Telling {
   return act === 'split'
@@ -176,6 +176,3 @@ function span(ms: Milliseconds): string {
   if (seconds < 1) return 'a moment';
   return seconds < 120 ? counted(seconds, 'second') : counted(Math.round(seconds / 60), 'minute');
 }
-
-export const listed = (names: readonly string[]): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;

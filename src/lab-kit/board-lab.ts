@@ -1,6 +1,7 @@
 import type { LinkRule, Rule } from '../network/link-rule.ts';
 import type { Diagram } from '../room/lesson/diagram.ts';
 import type { AnyLabTypes, Group, LabTypes, Past, PlayerView, Report, Step, Story } from './lab.ts';
+import { counted } from '../wording.ts';
 
 /** What the descriptions of all labs on the shared board have in common. It reads the `boardReports` of `board-round.ts`. */
 
@@ -90,4 +91,5 @@ export function collisionStory<T extends LabTypes>(
 export const timesText = (count: number): string =>
   count === 0 ? 'not at all' : count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 
-export const countText = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
+/** Labs, and code that students have saved, import it from here by this name. */
+export const countText = counted;

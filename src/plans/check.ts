@@ -15,6 +15,7 @@ import {
   type StepKind,
   type WatchStep,
 } from './plan.ts';
+import { listed } from '../wording.ts';
 
 /**
  * Checks a plan that comes from a file, a link or the console. People write these by hand, so each problem is a sentence
@@ -82,7 +83,7 @@ export async function checkedPlan(input: unknown): Promise<Plan> {
 async function checkedStep(step: unknown, path: PlanPath): Promise<PlanStep> {
   const kind = hasFields(step) ? STEP_KINDS.find((each) => each in step) : undefined;
   if (!hasFields(step) || kind === undefined)
-    throw new PlanProblem(path, `A step begins with ${listed(STEP_KINDS, 'or')}.`);
+    throw new PlanProblem(path, `A step begins with ${quotedList(STEP_KINDS, 'or')}.`);
   onlyFields(step, FIELDS[kind], path);
   const notes = optionalText(step['notes'], [...path, 'notes'], 'The note', MAX_LENGTHS.notes);
   return { ...(await contentOf(kind, step, path)), ...(notes && { notes }) };
@@ -119,7 +120,7 @@ async function labStep(lab: string, settings: unknown, path: PlanPath): Promise<
   for (const [name, value] of Object.entries(settings)) {
     const { of } = known[oneOf(name, Object.keys(known), [...path, name], 'setting')]!;
     if (!of.includes(value as Json))
-      throw new PlanProblem([...path, name], `‘${name}’ can be ${listed(of.map(String), 'or')}.`);
+      throw new PlanProblem([...path, name], `‘${name}’ can be ${quotedList(of.map(String), 'or')}.`);
   }
   return { lab, settings: settings as NonNullable<LabStep['settings']> };
 }
@@ -139,7 +140,7 @@ function questionStep(step: Fields, path: PlanPath): QuestionStep {
     // In the console, an answer may also be given by its index. A file's numbers arrive here as texts.
     const found = typeof answer === 'number' ? answers[answer] : typeof answer === 'string' && answer.trim();
     if (found && answers.includes(found)) return found;
-    throw new PlanProblem([...path, 'right'], `‘right’ repeats one of the answers: ${listed(answers, 'or')}.`);
+    throw new PlanProblem([...path, 'right'], `‘right’ repeats one of the answers: ${quotedList(answers, 'or')}.`);
   });
   const right = answers.filter((answer) => marked.includes(answer));
   const why = optionalText(step['why'], [...path, 'why'], 'The explanation', MAX_LENGTHS.why);
@@ -155,7 +156,7 @@ function onlyFields(fields: Fields, allowed: readonly string[], path: PlanPath):
   if (stray !== undefined)
     throw new PlanProblem(
       [...path, stray],
-      `‘${shortened(stray, MAX_REPEATED_LENGTH)}’ doesn’t belong here. Only ${listed(allowed, 'and')} do.`,
+      `‘${shortened(stray, MAX_REPEATED_LENGTH)}’ doesn’t belong here. Only ${quotedList(allowed, 'and')} do.`,
     );
 }
 
@@ -183,7 +184,7 @@ function oneOf(value: unknown, names: readonly string[], path: PlanPath, what: s
   const given = typeof value === 'string' ? shortened(value, MAX_REPEATED_LENGTH) : '';
   const wrong = given === '' ? `The ${what} needs a name.` : `There’s no ${what} ‘${given}’.`;
   if (names.length === 0) throw new PlanProblem(path, `${wrong} Leave it out.`);
-  if (names.length <= MAX_LISTED) throw new PlanProblem(path, `${wrong} Choose ${listed(names, 'or')}.`);
+  if (names.length <= MAX_LISTED) throw new PlanProblem(path, `${wrong} Choose ${quotedList(names, 'or')}.`);
   throw new PlanProblem(path, `${wrong} Did you mean ‘${mostSimilar(given, names)}’?`);
 }
 
@@ -195,7 +196,7 @@ function mostSimilar(given: string, names: readonly string[]): string {
   return names.reduce((best, name) => (share(name) > share(best) ? name : best));
 }
 
-function listed(words: readonly string[], last: 'and' | 'or'): string {
+function quotedList(words: readonly string[], last: 'and' | 'or'): string {
   const quoted = words.map((word) => `‘${word}’`);
-  return quoted.length === 1 ? quoted[0]! : `${quoted.slice(0, -1).join(', ')} ${last} ${quoted.at(-1)}`;
+  return listed(quoted, last);
 }

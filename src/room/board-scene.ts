@@ -1,4 +1,5 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
+import type { Phrase } from './hidden.ts';
 
 /**
  * The board's scene as the room's state has it: a class adds things to a list, is split, and meets again.
@@ -16,12 +17,7 @@ export type Side = 'blue' | 'pink';
 /** Where a thing was written. `together` means that no fault cut its author off. */
 export type Place = Side | 'unplugged' | 'together';
 
-export interface Words {
-  readonly by: NodeId;
-  readonly text: string;
-}
-
-export interface Thing extends Words {
+export interface Thing extends Phrase {
   readonly place: Place;
   /** By its author's clock. */
   readonly wall: Milliseconds;
@@ -84,7 +80,7 @@ export interface BoardScene {
   /** Null while the sides can reach each other. */
   readonly wall: { readonly blueAheadMs: Milliseconds } | null;
   /** The thing that the sides disagree about. */
-  readonly disputed: Words | null;
+  readonly disputed: Phrase | null;
   /** Each is written once, when the sides have met. Projector and phones both draw from it. */
   readonly outcomes: { readonly split?: ListOutcome; readonly dispute?: DisputeOutcome; readonly clock?: ListOutcome };
 }

@@ -12,6 +12,7 @@ import { trueTime } from '../../platform/time/true-time.ts';
 import type { RoomConnection, TeacherMessage } from '../room-connection.ts';
 import type { Observer } from './observer.ts';
 import { UndoStack } from './undo-stack.ts';
+import { TaskQueue } from './task-queue.ts';
 
 const NOTHING_TO_UNDO: Refusal = {
   code: 'changed-meanwhile',
@@ -41,7 +42,7 @@ export class RoomCommands {
   #roomStates = { newest: UNTOUCHED, beforeEdit: UNTOUCHED };
   /** The state that this page had when the server last refused its lesson. Null if no resync is due. */
   #stateAtRefusal: RoomState | null = null;
-  #lastHiding: Promise<unknown> = Promise.resolve();
+  readonly #hidings = new TaskQueue();
 
   constructor(observer: Observer) {
     this.#observer = observer;
@@ -104,15 +105,13 @@ export class RoomCommands {
 
   /** Each change replaces all that is hidden, so it waits for the one before. It also works while the server is away. */
   hide(hiding: Hiding): Promise<Refusal | null> {
-    const done = this.#lastHiding.then(() => {
+    return this.#hidings.add(() => {
       const choices = { hidden: hiding(this.#connection.roomState.choices.hidden) };
       const { issues } = v.safeParse(someChoicesSchema, choices);
       if (issues) return refusalOf(issues[0]);
       const { connected } = this.#connection.signaling;
       return connected ? this.changeNetwork({ do: 'choose', choices }) : this.#chooseWithoutServer(choices);
     });
-    this.#lastHiding = done.catch(() => {});
-    return done;
   }
 
   #chooseWithoutServer(changed: Partial<RoomChoices>): null {

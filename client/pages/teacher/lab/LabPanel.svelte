@@ -9,6 +9,7 @@
   import Button from '../../../ui/Button.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
   import StepList from '../../../views/round/StepList.svelte';
+  import { LessonRequest } from '../lesson-request.svelte.ts';
 
   interface Props {
     lesson: TeacherLessonView;
@@ -26,16 +27,8 @@
     result: 'Play it again',
   } as const;
 
-  /** A problem is only shown until the lesson moves on: a change that got no reply in time may have worked after all. */
-  let problem = $state<{ readonly text: string | null; readonly at: string } | null>(null);
-  const position = $derived(`${lesson.round} ${lesson.phase}`);
-  let isBusy = $state(false);
-  async function run(done: Promise<string | null>): Promise<void> {
-    isBusy = true;
-    const text = await done;
-    problem = { text, at: position };
-    isBusy = false;
-  }
+  const request = new LessonRequest(() => lesson);
+  const isBusy = $derived(request.isPending);
 
   const isQuestion = $derived(lesson.name === OWN_QUESTION);
   const authors = $derived(lesson.authors.map(({ name }) => name));
@@ -80,7 +73,7 @@
       <p>You all played {lesson.sharedBy}’s code, so this round isn’t in the plots.</p>
       {#if actions}
         <p>
-          <Button disabled={isBusy} onclick={() => void run(actions.playCodeOf(null))}
+          <Button disabled={isBusy} onclick={() => void request.track(actions.playCodeOf(null))}
             >Play the lab’s own protocol</Button
           >
         </p>
@@ -92,7 +85,7 @@
       {#if actions}
         {#each lesson.authors as { id, name } (id)}
           <p>
-            <Button disabled={isBusy} onclick={() => void run(actions.playCodeOf(id))}
+            <Button disabled={isBusy} onclick={() => void request.track(actions.playCodeOf(id))}
               >Let everybody play {name}’s code</Button
             >
           </p>
@@ -151,7 +144,7 @@
   <section class="go">
     <h2>Try a variant</h2>
     {#each lesson.again as { says, settings } (says)}
-      <Button disabled={isBusy} onclick={() => void run(actions.open(lesson.name, settings))}
+      <Button disabled={isBusy} onclick={() => void request.track(actions.open(lesson.name, settings))}
         >{says === lesson.variant ? `✓ ${says}` : says}</Button
       >
     {/each}
@@ -160,19 +153,19 @@
 {#if actions}
   <section class="go main">
     {#if lesson.phase === 'play' && lesson.canEnd}
-      <Button disabled={isBusy} onclick={() => void run(actions.next())}>End it now</Button>
+      <Button disabled={isBusy} onclick={() => void request.track(actions.next())}>End it now</Button>
     {/if}
     {#if lesson.phase !== 'ask'}
-      <Button look="plain" disabled={isBusy} onclick={() => void run(actions.back())}
+      <Button look="plain" disabled={isBusy} onclick={() => void request.track(actions.back())}
         >{isQuestion && lesson.phase === 'result' ? 'Hide the solution' : BACK_LABELS[lesson.phase]}</Button
       >
     {/if}
     {@render children?.()}
-    <Button look="plain" disabled={isBusy} onclick={() => void run(actions.close())}
+    <Button look="plain" disabled={isBusy} onclick={() => void request.track(actions.close())}
       >Close the {isQuestion ? 'question' : 'lab'}</Button
     >
     {#if offline}<p class="dim small">Once you close this lab, you need the server to open one.</p>{/if}
-    {#if problem?.text && problem.at === position}<p class="alarm" role="alert">{problem.text}</p>{/if}
+    {#if request.problem}<p class="alarm" role="alert">{request.problem}</p>{/if}
   </section>
 {/if}
 

@@ -8,6 +8,7 @@
   import { clickerKey } from '../../../ui/dom/clicker.ts';
   import { shortcut } from '../../../ui/dom/shortcut.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
+  import { LessonRequest } from '../lesson-request.svelte.ts';
 
   /** The quiet line below the stage while a lab or a plan runs: who is here, and the button that moves on. */
   interface Props {
@@ -48,10 +49,7 @@
 
   /** Closed at first, because this page is usually on the projector. */
   let showsNotes = $derived(presenter.isSecondWindow);
-  let isMoving = $state(false);
-  /** A problem is only shown until the lesson moves on: a change that got no reply in time may have worked after all. */
-  let problem = $state<{ readonly text: string | null; readonly at: string } | null>(null);
-  const position = $derived(`${lesson?.round} ${lesson?.phase}`);
+  const request = new LessonRequest(() => lesson);
 
   /** An impatient click mustn't spoil a round, so ending one early takes a second click within this time. */
   const CONFIRM_WITHIN_MS = 3_000;
@@ -75,14 +73,11 @@
     const timer = setTimeout(() => (wasInRound = false), RESULT_STAYS_MS);
     return () => clearTimeout(timer);
   });
-  const isBusy = $derived(isMoving || (taught?.isBusy ?? false) || (wasInRound && !isInRound));
+  const isBusy = $derived(request.isPending || (taught?.isBusy ?? false) || (wasInRound && !isInRound));
 
   async function move(make: () => Promise<string | null>): Promise<void> {
-    isMoving = true;
     if (pageState.isPresenting) pageState.putToolsDown();
-    const text = await make();
-    problem = { text, at: position };
-    isMoving = false;
+    await request.track(make());
   }
 
   async function goOn(): Promise<void> {
@@ -117,7 +112,7 @@
 
 <section class="bar" class:quiet={areToolsAway} aria-label={taught ? 'The plan' : 'The lab'}>
   {#if showsNotes && taught}<p class="notes">{step?.notes ?? 'This step has no notes.'}</p>{/if}
-  {#if problem?.text && problem.at === position}<p class="alarm" role="alert">{problem.text}</p>{/if}
+  {#if request.problem}<p class="alarm" role="alert">{request.problem}</p>{/if}
   {#if taught?.isStored === false}<p class="alarm">
       This browser can’t store the plan, so don’t reload this page.
     </p>{/if}

@@ -10,6 +10,7 @@ import { nextInLab } from '../lesson/next-move.ts';
 import { SceneLead } from '../scene/scene-lead.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import { notBegun, TAUGHT_PLANS, type TaughtPlan } from './taught-plans.ts';
+import { TaskQueue } from '../task-queue.ts';
 
 type Lead = Pick<LessonLead, 'begin' | 'ask' | 'next' | 'back' | 'unfold' | 'close' | 'chooseForThem' | 'view'>;
 
@@ -32,7 +33,7 @@ export class PlanLead {
   #taught: TaughtPlan | null;
   #isStored = true;
   /** Moves are made one after the other, because each depends on where the last has led. */
-  #lastMove: Promise<unknown> = Promise.resolve();
+  readonly #moves = new TaskQueue();
   #movesInProgress = 0;
   #stopFollowing: (() => void) | undefined;
 
@@ -128,14 +129,14 @@ export class PlanLead {
   #enqueueMove(move: (taught: TaughtPlan) => Promise<void>): Promise<void> {
     this.#movesInProgress += 1;
     this.#changed();
-    const done = this.#lastMove
-      .then(() => (this.#taught ? move(this.#taught) : undefined))
-      .finally(() => {
+    return this.#moves.add(async () => {
+      try {
+        if (this.#taught) await move(this.#taught);
+      } finally {
         this.#movesInProgress -= 1;
         this.#changed();
-      });
-    this.#lastMove = done.catch(() => {});
-    return done;
+      }
+    });
   }
 
   get #openLesson(): Lesson | null {

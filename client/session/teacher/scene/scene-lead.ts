@@ -10,6 +10,7 @@ import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { rulesOf } from '../../observing/scene.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import type { SceneWatch } from './scene-watch.ts';
+import { TaskQueue } from '../task-queue.ts';
 
 const TICK_MS: Milliseconds = 400;
 
@@ -33,7 +34,7 @@ export class SceneLead {
   readonly #prompts: () => boolean;
   #watch: Promise<SceneWatch> | null = null;
   /** Moves are made one after the other, because each depends on where the last has led. */
-  #lastMove: Promise<unknown> = Promise.resolve();
+  readonly #moves = new TaskQueue();
   #cancelTick: Cancel | null = null;
   #isStopped = false;
   #prompted = { moment: '', ids: new Set<NodeId>() };
@@ -118,12 +119,10 @@ export class SceneLead {
   }
 
   #enqueue(move: (scene: BoardScene, watch: SceneWatch) => Promise<void>): Promise<void> {
-    const done = this.#lastMove.then(async () => {
+    return this.#moves.add(async () => {
       const watch = await this.#loadWatch();
       if (this.shown) await move(this.shown, watch);
     });
-    this.#lastMove = done.catch(() => {});
-    return done;
   }
 
   #loadWatch(): Promise<SceneWatch> {

@@ -1,6 +1,7 @@
 import type { Knower, Spread } from '#src/services/epidemic/spread.ts';
 import type { NoteEvent } from '#src/trace/trace-index.ts';
 import { parseNodeId, type Milliseconds, type NodeId } from '#src/vocabulary.ts';
+import { counted } from '#src/wording.ts';
 import type { Scene, SceneNode } from '../../../../session/observing/scene.ts';
 import { listOf } from '../../../../ui/list.ts';
 import type { DrawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
@@ -14,8 +15,6 @@ const CATCH_UP_SHOWN_MS: Milliseconds = 8_000;
 const MAX_NAMED = 3;
 
 export const messagesOf = ({ tellings }: Spread): number => tellings.reduce((sum, { count }) => sum + count, 0);
-
-const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export function rumourSentence(spread: Spread, { nodes, at }: Pick<Scene, 'nodes' | 'at'>): string {
   const { knowers } = spread;

@@ -1,0 +1,8 @@
+/** Pieces of English sentences. They do without `Intl`, which the grader's QuickJS doesn't have. */
+
+/** ‘1 edit’, or ‘2 edits’. */
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+/** ‘A, B and C’. */
+export const listed = (words: readonly string[], last: 'and' | 'or' = 'and'): string =>
+  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
