@@ -47,7 +47,7 @@ const SOURCES = 'client/sandbox/sources.ts';
 const FOR_FEW = new RegExp(
   [
     'node_modules/yaml',
-    'src/(plans/(?!own-question)|projects|checkers)',
+    'src/(plans/(?!own-question)|projects|student-code|checkers)',
     'client/(pages/plan|pages/learn|views/plan-editor|demo)/',
     'client/platform/signaling/rooms-in-page',
     'signaling/in-page/',

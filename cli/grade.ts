@@ -1,27 +1,31 @@
 import { randomBytes } from 'node:crypto';
-import { lstatSync, mkdirSync, realpathSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, realpathSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { parseArgs, styleText } from 'node:util';
 import { csvText } from '#client/platform/save-file.ts';
-import { submissionsIn, uniqueNames } from './grader/handed-in/handed-in.ts';
+import { submissionFrom, submissionsIn, uniqueNames } from './grader/handed-in/handed-in.ts';
 import { similarity, shinglesOf } from './grader/handed-in/similarity.ts';
+import { gradescopeResults } from './grader/report/gradescope.ts';
 import { pageOf } from './grader/report/report-page.ts';
 import { plainText } from './grader/report/plain-text.ts';
 import { ProgressBar } from './grader/report/progress.ts';
-import type { StepResult } from './grader/result.ts';
+import { hasPassed, type StepResult } from './grader/result.ts';
 import { startGrading } from './grader/submission.ts';
-import { type Assignment, assignmentsOf, MAX_SECONDS, type Task } from './grader/tasks.ts';
+import { type Assignment, assignmentsOf, MAX_SECONDS, type Task, TASK_NAMES } from './grader/tasks.ts';
 import { commandLine, UsageError } from './usage.ts';
 import { RAFT } from './grader/handed-in/project-of.ts';
 import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
 
 const USAGE = `${commandLine('grade')} FOLDER
+${commandLine('grade')} FILE --gradescope results.json
 
 Grades everything in the folder: a file or a folder for each student.
 The files are Rafts and CRDTs (.ts or .js), or were saved on the page /write/LAB of one lab (.json).
+With --gradescope, it grades one student’s file or folder, and writes Gradescope’s results instead of a table.
 
   --out FILE     the table, instead of grades.csv. The pages lie beside it
+  --task NAME    ${RAFT}, ${CRDT_PROJECT} or a lab. Work for any other task gets no points
   --secret TEXT  the same text plays the same runs again, and gives the same marks
   --runs N       runs for each step of Raft, instead of 100
   --seconds N    of processor time, after which one of them is left without a mark,
@@ -52,7 +56,6 @@ interface Graded {
 const GRADING_PROGRAM = join(import.meta.dirname, 'grading.js');
 
 const percent = (share: number) => `${Math.floor(100 * share)}%`;
-const hasPassed = (result: StepResult) => result.finding === null && result.problem === null;
 const problemOf = ({ problem, finding }: StepResult): string | null => problem ?? finding?.says ?? null;
 
 /** `netsplit grade`. Returns the exit code. */
@@ -62,6 +65,8 @@ export async function grade(args: string[]): Promise<number> {
     allowPositionals: true,
     options: {
       out: { type: 'string', default: 'grades.csv' },
+      gradescope: { type: 'string' },
+      task: { type: 'string' },
       secret: { type: 'string', default: randomBytes(8).toString('hex') },
       runs: { type: 'string', default: '100' },
       seconds: { type: 'string' },
@@ -69,7 +74,7 @@ export async function grade(args: string[]): Promise<number> {
       help: { type: 'boolean', short: 'h' },
     },
   });
-  const { out, secret } = values;
+  const { out, secret, gradescope, task: named } = values;
   const [folder] = positionals;
   const [runs, jobs] = [Number(values.runs), Number(values.jobs)];
   const seconds = values.seconds === undefined ? null : Number(values.seconds);
@@ -79,6 +84,13 @@ export async function grade(args: string[]): Promise<number> {
   }
   if (!folder || !(Number.isInteger(runs) && runs >= 1 && (seconds ?? 1) >= 1 && jobs >= 1))
     throw new UsageError(USAGE);
+  if (named !== undefined && !TASK_NAMES.includes(named))
+    throw new UsageError(`There’s no task ${named}. These are the tasks: ${TASK_NAMES.join(', ')}.`);
+  if (gradescope !== undefined) {
+    if (!existsSync(folder)) throw new UsageError(`There’s no file or folder ${folder}.`);
+    const assignments = await assignmentsOf([submissionFrom(folder)], runs, secret, named);
+    return gradeForGradescope(assignments, seconds, gradescope);
+  }
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw new UsageError(`There’s no folder ${folder}.`);
 
   const pages = `${out.replace(/\.csv$/, '')}-pages`;
@@ -90,7 +102,7 @@ export async function grade(args: string[]): Promise<number> {
   if (isAmongSubmissions) [out, pages].forEach(removeLink);
   mkdirSync(pages, { recursive: true });
 
-  const assignments = await assignmentsOf(submissions, runs, secret);
+  const assignments = await assignmentsOf(submissions, runs, secret, named);
   const graded = await gradeAll(assignments, seconds, jobs);
   writeFileSync(out, `\ufeff${tableOf(graded)}`);
   writePages(pages, graded);
@@ -98,6 +110,17 @@ export async function grade(args: string[]): Promise<number> {
   if (graded.some(({ task }) => [RAFT, CRDT_PROJECT].includes(task.name)))
     console.log(`To play the same runs again: --secret ${secret}`);
   return 0;
+}
+
+/** Returns the exit code, which is 1 if there's no mark. */
+async function gradeForGradescope(all: readonly Assignment[], seconds: number | null, out: string): Promise<number> {
+  if (all.length > 1) throw new UsageError('This has both a Raft and a CRDT. Choose one with --task.');
+  const graded = (await gradeAll(all, seconds, 1))[0]!;
+  mkdirSync(dirname(out), { recursive: true });
+  removeLink(out);
+  writeFileSync(out, `${JSON.stringify(gradescopeResults(graded.task.titles, graded), null, 2)}\n`);
+  console.log(`\n${out} has the results.`);
+  return graded.hasMark ? 0 : 1;
 }
 
 /** A student may have handed in a link with the name of our output. Writing would follow it to anywhere. */

@@ -26,9 +26,13 @@ export async function gradeExercise(
     const { lab, sandbox } = await openLab(builtIn, code);
     const search = new Search(lab, builtIn, () => sandbox.beginRun());
     const all = runs + search.aimed.runs.length;
+    const playNext = () => (played < runs ? search.playRandom(played) : search.playAimed(played - runs));
     for (; played < all; played++) {
-      if (played < runs) search.playRandom(played);
-      else search.playAimed(played - runs);
+      try {
+        playNext();
+      } catch (error) {
+        throw sandbox.locate(error, playNext);
+      }
       listener.onProgress(played / all);
     }
     const found = search.shortest(() => null);

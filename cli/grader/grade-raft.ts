@@ -1,8 +1,6 @@
 import { onlyAddsRules, passesAlso, play } from '#src/projects/build-raft/play.ts';
 import { type Attempt, findBroken, type Finding, trySteps } from '#src/projects/build-raft/search.ts';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import { BadCode } from '#client/sandbox/script.ts';
 import { type GradingListener, type StepResult, stoppedAt } from './result.ts';
 import { openRaft, type StudentRaft } from './student-raft.ts';
 
@@ -26,11 +24,10 @@ const MAX_PRINTED = 30;
 /** Grades one Raft, and reports the result of each step to the listener. */
 export async function gradeRaft(order: GradeRaftRequest, listener: GradingListener): Promise<void> {
   let student: StudentRaft;
-  const printed: (readonly [id: NodeId, line: string])[] = [];
   try {
     // Stack traces only show a file's name reliably if it's a plain one.
     const file = order.file.replace(/[^\w.-]/g, '_').slice(-50);
-    student = await openRaft(file, order.code, (id, line) => void printed.push([id, line]));
+    student = await openRaft(file, order.code);
   } catch (error) {
     return listener.onResult(stoppedAt(order.steps[0]!, 0, error));
   }
@@ -40,7 +37,6 @@ export async function gradeRaft(order: GradeRaftRequest, listener: GradingListen
   let current = { step: steps[0]!, seed: 0, runs: 0 };
   const onRun = (step: number, seed: number) => {
     current = { step, seed, runs: step === current.step ? current.runs + 1 : 1 };
-    printed.length = 0;
     sandbox.beginRun();
   };
   const playRun = (step: number, seed: number) => {
@@ -55,23 +51,10 @@ export async function gradeRaft(order: GradeRaftRequest, listener: GradingListen
     const traced = findBroken({ raft, secret, onRun, step, seeds: [finding.seed], lineNow: sandbox.lineNow });
     const { group, nameOf } = playRun(step, finding.seed);
     sandbox.isTracing = false;
+    const { printed } = sandbox;
     const withNames = ([id, line]: (typeof printed)[number]) =>
       group.ids.reduce((text, member) => text.replaceAll(member, nameOf(member)), `${nameOf(id)}: ${line}`);
     return { finding: traced ?? finding, printed: printed.slice(-MAX_PRINTED).map(withNames) };
-  };
-
-  /**
-   * Calls are batched, so the error of a refused call has no source line. Playing the run again with tracing finds it.
-   */
-  const withSourceLine = (error: unknown): unknown => {
-    if (!(error instanceof BadCode) || error.problem.line !== null) return error;
-    sandbox.isTracing = true;
-    try {
-      playRun(current.step, current.seed);
-    } catch (traced) {
-      if ((traced as Error).message === (error as Error).message) return traced;
-    }
-    return error;
   };
 
   /**
@@ -105,8 +88,9 @@ export async function gradeRaft(order: GradeRaftRequest, listener: GradingListen
       for (const tried of trySteps({ raft, secret, onRun, steps, runs, again }))
         listener.onResult({ ...tried, mark: 0, problem: null, ...explain(tried.step, tried.finding) });
   } catch (error) {
-    const { step, runs: played } = current;
-    listener.onResult(stoppedAt(step, played, withSourceLine(error)));
+    const { step, seed, runs: played } = current;
+    const located = sandbox.locate(error, () => playRun(step, seed));
+    listener.onResult(stoppedAt(step, played, located));
   }
 }
 

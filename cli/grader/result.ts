@@ -24,6 +24,8 @@ export interface StepResult {
   readonly printed: readonly string[];
 }
 
+export const hasPassed = (result: StepResult): boolean => result.finding === null && result.problem === null;
+
 /** Receives the results and the progress of grading one submission. */
 export interface GradingListener {
   onResult(result: StepResult): void;

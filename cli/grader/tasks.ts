@@ -38,6 +38,8 @@ export const MAX_SECONDS = { project: 180, exercise: 900 };
 /** As many simulated classes as the page plays. */
 const EXERCISE_RUNS = 200;
 
+export const TASK_NAMES: readonly string[] = [RAFT, CRDT_PROJECT, ...LABS.map(({ name }) => name)];
+
 const NO_CODE = 'There is no file that ends with .ts or .js.';
 
 /** One line of the table. */
@@ -50,17 +52,21 @@ export interface Assignment extends Pick<Submission, 'name' | 'problem'> {
 /**
  * If most students have handed in one lab's exercise, that's everybody's task, so one stray file changes nothing for the
  * others. Otherwise each file is graded as the project that it's for, and what is unclear as the more common one.
+ *
+ * @param named one of `TASK_NAMES`, if the teacher has said what everybody's task is
  */
 export async function assignmentsOf(
   submissions: readonly Submission[],
   runs: number,
   secret: string,
+  named?: string,
 ): Promise<Assignment[]> {
   const countOf = (...names: (string | null)[]) =>
     submissions.filter(({ works }) => works.some(({ task }) => names.includes(task))).length;
-  const [lab] = LABS.toSorted((a, b) => countOf(b.name) - countOf(a.name));
-  const isExercise = lab !== undefined && countOf(lab.name) > countOf(RAFT, CRDT_PROJECT, null);
-  const tasks = isExercise ? [await exerciseTask(lab)] : [raftTask(runs, secret), crdtTask(secret)];
+  const isAllowed = ({ name }: { readonly name: string }) => named === undefined || name === named;
+  const [lab] = LABS.filter(isAllowed).toSorted((a, b) => countOf(b.name) - countOf(a.name));
+  const isExercise = lab !== undefined && (lab.name === named || countOf(lab.name) > countOf(RAFT, CRDT_PROJECT, null));
+  const tasks = isExercise ? [await exerciseTask(lab)] : [raftTask(runs, secret), crdtTask(secret)].filter(isAllowed);
   const commonest = tasks.toSorted((a, b) => countOf(b.name) - countOf(a.name))[0]!;
   const taskOfUnclearFiles = isExercise ? null : commonest.name;
   const unique = uniqueNames();
@@ -71,7 +77,11 @@ export async function assignmentsOf(
       const work = works.find((one) => (one.task ?? taskOfUnclearFiles) === task.name);
       return work ? { task, code: work.code } : [];
     });
-    if (own.length === 0) return [{ name, problem, task: commonest, code: null }];
+    const isOtherWork = named !== undefined && works.length > 0;
+    const otherWork = isOtherWork
+      ? { message: `The task is ${named}, but this is for another.`, isStudentsFault: true }
+      : null;
+    if (own.length === 0) return [{ name, problem: problem ?? otherWork, task: commonest, code: null }];
     return own.map(({ task, code }, nth) => ({
       name: nth === 0 ? name : unique(`${name} (${task.label})`),
       problem,
@@ -112,7 +122,7 @@ const exerciseTask = async ({ name, title }: (typeof LABS)[number]): Promise<Tas
   titles: [title],
   orderOf: (code) => ({ exercise: name, code, runs: EXERCISE_RUNS }),
   maxSeconds: MAX_SECONDS.exercise,
-  missingMessage: `There is no file that was saved on /write/${name}, which most others have handed in.`,
+  missingMessage: `There is no file that was saved on /write/${name}, which is the task.`,
   starterCode: [...(await sourcesOf(name)).values()].join('\n'),
   modelSolution: null,
 });

@@ -1,62 +1,76 @@
 import type { AnyLab } from '#src/lab-kit/lab.ts';
-import { type StudentHost, studentHost } from '#src/projects/build-raft/ask-until.ts';
-import type { Player, Raft } from '#src/services/raft/contract.ts';
-import { countTurn, EndlessLoop, resetLoopGuard, insertTurnCounters } from './loop-guard.ts';
-import { linkLab } from './lab-linker.ts';
-import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
-import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from './script.ts';
-import { upgradeLab } from './upgrade-lab.ts';
-import { CRDT_GLOBALS, type Exports } from '#src/projects/build-crdt/calls.ts';
 import { CRDT_FILE } from '#src/projects/build-crdt/contract.ts';
+import type { Raft } from '#src/services/raft/contract.ts';
+import { crdtsIn, type Exports } from '#src/student-code/crdt/calls.ts';
+import { type Globals, type Module, moduleSourceOf, PROTOCOL_GLOBALS } from '#src/student-code/globals.ts';
+import { studentLab } from '#src/student-code/lab/calls.ts';
+import { labProgram } from '#src/student-code/lab/host.ts';
+import { outlineOf } from '#src/student-code/lab/messages.ts';
+import { studentRaft } from '#src/student-code/raft/calls.ts';
+import { raftProgram } from '#src/student-code/raft/host.ts';
+import type { Program } from '#src/student-code/stub.ts';
+import { connectDirectly } from './direct-transport.ts';
+import { linkLab } from './lab-linker.ts';
+import { countTurn, EndlessLoop, insertTurnCounters, resetLoopGuard } from './loop-guard.ts';
+import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
+import { BadCode, FILE_AND_LINE, refuseAsync, STUDENTS_FOLDER, toScript } from './script.ts';
+import { upgradeLab } from './upgrade-lab.ts';
 
-/** Compiles and links a lab's files, with a guard against endless loops. Only call this in a sandbox or a test. */
-export function compileLab(name: string, code: ProtocolCode): AnyLab {
-  const upgraded = upgradeLab(code);
-  const lab = linkLab(name, (file) => {
-    const text = upgraded[file];
-    if (text === undefined) return undefined;
-    return (exports, require) =>
-      functionOf(file, text, ['exports', 'require', 'countTurn'])(exports, require, countTurn);
-  });
-  const create: AnyLab['protocol']['create'] = (host) => {
-    // A simulated class begins or a node restarts, so the guard against endless loops counts from 0 again.
-    resetLoopGuard();
-    return lab.protocol.create(host);
-  };
-  return { ...lab, protocol: { ...lab.protocol, create } };
+/** Compiles students' code, with a guard against endless loops. Only call any of this in a sandbox or a test. */
+
+/** For the page's checks: the lab, with the protocol in `code` instead of its own. */
+export function compileLab(builtIn: AnyLab, code: ProtocolCode): AnyLab {
+  const load = labLoader(builtIn.name, code);
+  resetLoopGuard();
+  return studentLab(builtIn, outlineOf(load().messages), () => connectDirectly(load));
 }
 
-/** Compiles a student's Raft. The module is run again for each incarnation of each node, so they share no variables. */
+/** A lab as it is, from its unchanged files. The sandbox can't import them. */
+export function builtInLab(name: string, files: ProtocolCode): AnyLab {
+  return linkerOf(name, files, toScript)(PROTOCOL_GLOBALS);
+}
+
+/** For the page's checks. */
 export function compileRaft(text: string): Raft {
-  const load = functionOf(RAFT_FILE, text, ['exports', 'countTurn']);
-  return (host) => {
-    resetLoopGuard();
-    const exports: { default?: (host: StudentHost) => Player } = {};
-    load(exports, countTurn);
-    if (typeof exports.default !== 'function')
-      throw new Error('Export your Raft: export default function raft(host) { … }');
-    return exports.default(studentHost(host));
-  };
+  const load = raftLoader(text);
+  return studentRaft(() => connectDirectly(load));
 }
 
-/** Compiles a student's CRDTs. Each call of the result runs the file afresh, and returns its exports. */
+/** Each call of the result runs the file afresh, and returns its exports. */
 export function compileCrdt(text: string): () => Exports {
-  const load = functionOf(CRDT_FILE, text, ['exports', 'countTurn', ...Object.keys(CRDT_GLOBALS)]);
+  const module = moduleOf(CRDT_FILE, guardedScript(CRDT_FILE, text));
   return () => {
     resetLoopGuard();
-    const exports = {};
-    load(exports, countTurn, ...Object.values(CRDT_GLOBALS));
-    return exports;
+    return crdtsIn(module);
   };
 }
 
-function functionOf(file: string, text: string, parameters: readonly string[]): (...args: unknown[]) => void {
-  const code = toScript(file, text, (source) => insertTurnCounters(source, 'countTurn'));
-  // The inner function lets the code declare names that are also parameters.
+/** Each call of the result makes a copy of the protocol for one incarnation of one node. */
+export function labLoader(name: string, code: ProtocolCode): () => ReturnType<typeof labProgram> {
+  refuseAsync(code);
+  const link = linkerOf(name, upgradeLab(code), guardedScript);
+  return () => labProgram(link);
+}
+
+export function raftLoader(text: string): () => Program {
+  refuseAsync({ [RAFT_FILE]: text });
+  const module = moduleOf(RAFT_FILE, guardedScript(RAFT_FILE, text));
+  return () => raftProgram(module);
+}
+
+function linkerOf(name: string, code: ProtocolCode, scriptOf: typeof guardedScript): (globals: Globals) => AnyLab {
+  const modules = new Map(Object.entries(code).map(([file, text]) => [file, moduleOf(file, scriptOf(file, text))]));
+  return (globals) => linkLab(name, (file) => modules.get(file), globals);
+}
+
+function guardedScript(file: string, text: string): string {
+  return toScript(file, text, (source) => insertTurnCounters(source, 'countTurn'));
+}
+
+function moduleOf(file: string, script: string): Module {
+  const source = `(countTurn) => ${moduleSourceOf(script)}\n//# sourceURL=${STUDENTS_FOLDER}${file}`;
   // reason: running what a student has written is what the sandbox is for.
-  return (0, eval)(
-    `(function (${parameters.join()}) {(() => {${code}\n})()})\n//# sourceURL=${STUDENTS_FOLDER}${file}`,
-  ) as never;
+  return ((0, eval)(source) as (counter: typeof countTurn) => Module)(countTurn);
 }
 
 /** The protocol's line that is running now, such as 'commit.ts:12'. Skips the files that only describe the lab. */
@@ -70,8 +84,12 @@ export function lineNow(): string | null {
 /** Turns anything that a student's code has thrown into a message with a file and a line. */
 export function problemOf(error: unknown): CodeProblem {
   if (error instanceof BadCode) return error.problem;
-  const { message = String(error), stack = '' } = Object(error) as Error;
-  const [, file = null, line] = FILE_AND_LINE.exec(stack) ?? [];
-  const isEndless = error instanceof EndlessLoop;
-  return { message, file, line: isEndless ? error.line : line === undefined ? null : Number(line) };
+  const { message = String(error) } = Object(error) as Error;
+  return { message, ...placeOf(error), ...(error instanceof EndlessLoop && { line: error.line }) };
+}
+
+/** Where the student's code was when this error was made. */
+export function placeOf(error: unknown): Omit<CodeProblem, 'message'> {
+  const [, file = null, line] = FILE_AND_LINE.exec((Object(error) as Error).stack ?? '') ?? [];
+  return { file, line: line === undefined ? null : Number(line) };
 }

@@ -1,7 +1,6 @@
 import * as valibot from 'valibot';
-import type { AnyLab, AnyLabTypes, LabProtocol } from '#src/lab-kit/lab.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import { checkMessage, checkReport } from './check-calls.ts';
+import type { AnyLab } from '#src/lab-kit/lab.ts';
+import type { Globals, Module } from '#src/student-code/globals.ts';
 
 /** Files outside its own folder that a lab may import. */
 const SHARED = import.meta.glob<object>(
@@ -20,15 +19,12 @@ const SHARED = import.meta.glob<object>(
   { eager: true },
 );
 
-/** One compiled file. */
-export type Module = (exports: object, require: (path: string) => object) => void;
-
 /**
  * Runs a lab's `lab.ts`, and everything that it imports.
  *
  * @param moduleOf gives the files of the lab's folder by name
  */
-export function linkLab(name: string, moduleOf: (file: string) => Module | undefined): AnyLab {
+export function linkLab(name: string, moduleOf: (file: string) => Module | undefined, globals: Globals): AnyLab {
   const folder = `src/labs/${name}/`;
   const loaded = new Map<string, object>();
   const load = (path: string): object => {
@@ -40,11 +36,10 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
     const exports = module ? {} : withFormerExports(sharedModule(address));
     if (!exports) throw new Error(`There’s no ‘${path}’ to import.`);
     loaded.set(address, exports);
-    module?.(exports, load);
+    module?.(exports, load, globals);
     return exports;
   };
-  const { default: lab } = load('./lab.ts') as { default: AnyLab };
-  return { ...lab, protocol: withChecks(lab) };
+  return (load('./lab.ts') as { default: AnyLab }).default;
 }
 
 /** Code that students have saved, or have handed in, may still import from these former places. */
@@ -65,8 +60,10 @@ const MOVED = [
 ] as const;
 
 function sharedModule(address: string): object | undefined {
+  const present = SHARED[`../../${address}`];
+  if (present) return present;
   const parts = MOVED.flatMap(([oldPath, newPath]) => SHARED[`../../${address.replace(oldPath, newPath)}`] ?? []);
-  return SHARED[`../../${address}`] ?? (parts.length > 0 ? (Object.assign({}, ...parts) as object) : undefined);
+  return parts.length > 0 ? (Object.assign({}, ...parts) as object) : undefined;
 }
 
 /** Adds the former name of a function, which code that students have saved may still import. */
@@ -82,35 +79,4 @@ function resolved(path: string): string {
     else if (part !== '.') parts.push(part);
   }
   return parts.join('/');
-}
-
-/** The lab's protocol with a host that throws for any message or report that the class wouldn’t accept. */
-function withChecks(lab: AnyLab): LabProtocol<AnyLabTypes> {
-  const { protocol } = lab;
-  return {
-    ...protocol,
-    create: (host) => {
-      const check = (to: readonly NodeId[], type: string, body: unknown) =>
-        checkMessage(protocol, host.group, to, type, body);
-      return protocol.create({
-        ...host,
-        send: (to, type, body) => {
-          check([to], type, body);
-          host.send(to, type, body);
-        },
-        callWithRetry: (to, type, body, onEnd) => {
-          check(to, type, body);
-          return host.callWithRetry(to, type, body, onEnd);
-        },
-        callUntil: (isEnough, to, type, body, onEnd) => {
-          check(to, type, body);
-          return host.callUntil(isEnough, to, type, body, onEnd);
-        },
-        report: (fields) => {
-          checkReport(lab, fields);
-          host.report(fields);
-        },
-      });
-    },
-  };
 }

@@ -1,4 +1,5 @@
 import { parser } from '@lezer/javascript';
+import { NEVER_ENDS } from '#src/student-code/mistake.ts';
 
 /**
  * Guards against endless loops in students' code. Each iteration of a loop and each call of a function counts as one
@@ -24,26 +25,32 @@ export function resetLoopGuard(): void {
   turns = 0;
 }
 
-export function countTurn(line: number): void {
+export function countTurn(line: number | null): void {
   turns += 1;
   if (turns > MAX_TURNS) throw new EndlessLoop(line);
 }
 
 export class EndlessLoop extends Error {
-  readonly line: number;
+  readonly line: number | null;
 
-  constructor(line: number) {
-    super('This never ends.');
+  constructor(line: number | null) {
+    super(NEVER_ENDS);
     this.line = line;
   }
 }
 
 /** The first line that the editor's parser can't read, or null. It knows less of TypeScript than the compiler. */
-export function unreadable(code: string): number | null {
+export const unreadable = (code: string): number | null => firstLineWith(code, ({ isError }) => isError);
+
+/** The first line with a syntax node of such a type, or null. */
+export function firstLineWith(
+  code: string,
+  isWanted: (type: { readonly name: string; readonly isError: boolean }) => boolean,
+): number | null {
   let at: number | null = null;
   parse(code).iterate({
     enter: ({ type, from }) => {
-      if (type.isError) at ??= from;
+      if (isWanted(type)) at ??= from;
     },
   });
   return at === null ? null : lineAt(code, at);

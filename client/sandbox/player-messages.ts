@@ -1,7 +1,8 @@
+import * as v from 'valibot';
 import type { Delegation } from '#src/lab-kit/signatures.ts';
-import type { Host as RaftHost } from '#src/services/raft/contract.ts';
-import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { ProtocolCode } from './protocol-code.ts';
+import type { CodeEvent } from '#src/student-code/stub.ts';
+import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
+import { problemSchema, type ProtocolCode } from './protocol-code.ts';
 
 /** Messages between a node and the student's code in its sandbox. */
 
@@ -9,11 +10,6 @@ export interface PlayRequest {
   readonly does: 'play';
   readonly lab: string;
   readonly code: ProtocolCode;
-  readonly self: NodeId;
-  readonly group: readonly NodeId[];
-  readonly settings: object;
-  readonly secret: object | undefined;
-  readonly persisted: { readonly [field: string]: Json };
   readonly keys: SigningKeys;
 }
 
@@ -25,41 +21,35 @@ export interface SigningKeys {
   readonly issuerKey: string;
 }
 
-export interface RaftPlayRequest extends Pick<RaftHost, 'self' | 'group' | 'others' | 'persisted'> {
+export interface RaftPlayRequest {
   readonly does: 'play raft';
   readonly code: string;
 }
 
-/** From the node to the sandbox. It carries the node's clock readings, and the sandbox acknowledges it with 'done'. */
+/** From the node to the sandbox. It carries the node's clock readings, and the sandbox answers it with a `Step`. */
 export interface ToPlayer {
   readonly clocks: readonly [monotonic: Milliseconds, wall: Milliseconds];
-  /** 'start', or a message's type; null if a callback is called. */
-  readonly event: string | null;
-  readonly callback: number;
-  readonly args: readonly unknown[];
+  readonly event: CodeEvent;
 }
 
-/** What sandboxed code can ask of its node. The handlers are in channel.ts, own-player.ts and own-raft.ts. */
-export type Call =
-  | 'ask'
-  | 'send'
-  | 'persist'
-  | 'report'
-  | 'after'
-  | 'callWithRetry'
-  | 'choose'
-  | 'simulate'
-  | 'create'
-  | 'remove'
-  | 'look'
-  | 'watch'
-  | 'cancel'
-  | 'done'
-  | 'failed';
+/** Code that calls its host more often is stopped. The busiest built-in protocol makes a tenth as many calls. */
+export const MAX_CALLS_PER_SECOND = 2_000;
 
-/** From the sandbox to the node. `callback` is the id of the callback that the call concerns, or 0 for none. */
-export interface FromPlayer {
-  readonly call: Call;
-  readonly callback: number;
-  readonly args: readonly unknown[];
-}
+/** `args` is a JSON array, and `file` and `line` say where the code made the call. */
+const callSchema = v.object({
+  name: v.string(),
+  args: v.string(),
+  file: problemSchema.entries.file,
+  line: problemSchema.entries.line,
+});
+
+/** From the sandbox to the node, after each step: its calls, and what it has thrown after them. */
+export const stepSchema = v.object({
+  calls: v.pipe(
+    // The length is checked before anything reads the items.
+    v.custom<unknown[]>((calls) => Array.isArray(calls) && calls.length <= MAX_CALLS_PER_SECOND + 1),
+    v.array(callSchema),
+  ),
+  problem: v.nullable(problemSchema),
+});
+export type Step = v.InferOutput<typeof stepSchema>;

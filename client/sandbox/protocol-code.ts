@@ -21,6 +21,9 @@ export const problemSchema = v.object({
 });
 export type CodeProblem = Readonly<v.InferOutput<typeof problemSchema>>;
 
+/** The problem of code that was stopped because it reported nothing. */
+export const NO_ANSWER = 'It didn’t come back. Is there something that never ends?';
+
 /** Answered as soon as the worker can take other orders. */
 export interface LoadRequest {
   readonly does: 'load';
@@ -31,7 +34,7 @@ export interface TryRequest {
   readonly does: 'try';
   readonly lab: string;
   readonly code: ProtocolCode;
-  /** The unchanged files, for comparison. */
+  /** The unchanged files, which have the lab's checks. */
   readonly builtIn: ProtocolCode;
   readonly runs: number;
   readonly firstRun: number;
@@ -47,6 +50,7 @@ export interface WhatIfRequest {
   readonly does: 'what if';
   readonly lab: string;
   readonly code: ProtocolCode;
+  readonly builtIn: ProtocolCode;
   /** Null for the smallest class that the lab can have. */
   readonly round: SimulatedRound | null;
   readonly changes: readonly MessageAction[];

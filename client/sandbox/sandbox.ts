@@ -1,6 +1,7 @@
 import * as v from 'valibot';
+import { UNREADABLE } from '#src/student-code/mistake.ts';
 import { site } from '../route.ts';
-import type { CodeProblem, LoadRequest } from './protocol-code.ts';
+import { type CodeProblem, type LoadRequest, NO_ANSWER } from './protocol-code.ts';
 import program from './guest/worker.ts?sandboxed';
 
 /** Code that reports nothing for this long is stopped. */
@@ -8,9 +9,6 @@ const REPORT_TIMEOUT_MS = 8_000;
 
 /** A busy old phone may need this long before the code can begin. */
 const LOAD_TIMEOUT_MS = 30_000;
-
-/** The problem of code that was stopped because it reported nothing. */
-export const NO_ANSWER = 'It didn’t come back. Is there something that never ends?';
 
 /** Runs students' code in a worker, inside a frame without an origin. It can't connect to anything. */
 export class Sandbox {
@@ -73,7 +71,7 @@ export class Sandbox {
       if (orderNumber !== this.#lastOrderNumber) return end('Stopped.');
       this.#stopWaiting = () => end('Stopped.');
       port.onmessage = ({ data }: MessageEvent<unknown>) => {
-        if (!v.is(schema, data)) return fail('It sent something that I can’t read.');
+        if (!v.is(schema, data)) return fail(UNREADABLE);
         resetWatchdog();
         if (onReport(data as Report)) end();
       };

@@ -1,6 +1,7 @@
 import { transform } from 'sucrase';
-import { unreadable } from './loop-guard.ts';
-import type { CodeProblem } from './protocol-code.ts';
+import { CANNOT_WAIT } from '#src/student-code/mistake.ts';
+import { firstLineWith, unreadable } from './loop-guard.ts';
+import type { CodeProblem, ProtocolCode } from './protocol-code.ts';
 
 /** Marks students' files in stack traces, to tell them from ours. */
 export const STUDENTS_FOLDER = 'your-code/';
@@ -15,6 +16,14 @@ export class BadCode extends Error {
   constructor(problem: CodeProblem, options?: ErrorOptions) {
     super(problem.message, options);
     this.problem = problem;
+  }
+}
+
+/** A simulation doesn't wait for promises, so whatever follows an `await` would only ever happen in a live class. */
+export function refuseAsync(code: ProtocolCode): void {
+  for (const [file, text] of Object.entries(code)) {
+    const line = /\basync\b/.test(text) ? firstLineWith(text, ({ name }) => name === 'async') : null;
+    if (line !== null) throw new BadCode({ message: CANNOT_WAIT, file, line });
   }
 }
 

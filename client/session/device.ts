@@ -9,7 +9,7 @@ import { mayBeSuspended } from '../platform/wake-lock.ts';
 import type { PeerNetwork } from '../platform/webrtc/connection.ts';
 import { webRtc } from '../platform/webrtc/data-channels.ts';
 import type { TabLink } from '../route.ts';
-import type { CodeRunner } from '../sandbox/channel.ts';
+import type { CodeRunner } from '../sandbox/port-transport.ts';
 import type { DurableDisk } from './student/node-lifecycle.ts';
 
 /** Deleting the disks of closed tabs waits this long, so that it doesn't slow down joining. */

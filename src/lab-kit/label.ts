@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { shortened as shortenedTo } from '../trace/describe-event.ts';
+import { shortened as shortenedTo } from '../trace/shortened.ts';
 import type { Milliseconds } from '../vocabulary.ts';
 
 import type { AnyLab, AnyLabTypes, Message } from './lab.ts';

@@ -4,7 +4,7 @@ import { PUZZLES } from '../course/puzzles.ts';
 import { EXAMPLES } from '../merge/comparison/examples.ts';
 import { MAX_TASK_LENGTH } from '../room/board-scene.ts';
 import { type Watch, WATCHES } from '../room/choices.ts';
-import { shortened } from '../trace/describe-event.ts';
+import { shortened } from '../trace/shortened.ts';
 import type { Json } from '../vocabulary.ts';
 import {
   type LabStep,

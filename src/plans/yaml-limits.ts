@@ -1,5 +1,5 @@
 import { CST, Lexer, Parser, YAMLParseError } from 'yaml';
-import { shortened } from '../trace/describe-event.ts';
+import { shortened } from '../trace/shortened.ts';
 import { MAX_STEPS } from './check.ts';
 
 /**

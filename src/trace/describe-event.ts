@@ -1,18 +1,6 @@
 import { parseNodeId, type NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
-import { withFewMarks } from './marks.ts';
-
-/**
- * The most characters that are shown. A browser would need half a minute to lay out the longest text that a node can
- * send.
- */
-const MAX_SHOWN = 300;
-
-/** Makes a text that somebody else wrote fit to be shown: not too long, and without tall stacks of combining marks. */
-export function shortened(text: string, maxLength = MAX_SHOWN): string {
-  const start = text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
-  return withFewMarks(start);
-}
+import { shortened } from './shortened.ts';
 
 export const describeEvent = (event: TraceEvent, nameOf: (node: NodeId) => string): string =>
   shortened(inWords(event, nameOf));

@@ -24,7 +24,7 @@ const CORE_LAYERS = [
   ['labs'],
   ['course'],
   ['simulator', 'checkers', 'plans'],
-  ['projects', 'scenarios', 'lesson'],
+  ['projects', 'student-code', 'scenarios', 'lesson'],
 ];
 
 /** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board and notes on gossip. */

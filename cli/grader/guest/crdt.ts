@@ -1,16 +1,14 @@
-import { carryOut, CRDT_GLOBALS, type Exports, type Method } from '#src/projects/build-crdt/calls.ts';
-import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
-import { modules, serve } from './bridge.ts';
+import { CRDT_FILE, type CrdtType } from '#src/projects/build-crdt/contract.ts';
+import { carryOut, crdtsIn, type Exports, type Method } from '#src/student-code/crdt/calls.ts';
+import { modules, serve } from './transport.ts';
 
 /** Calls the functions of a student's CRDTs. `../grade-crdt.ts` asks for the calls, and judges what they return. */
 
-const exports: Exports = {};
+let exports: Exports;
 
 serve({
   load() {
-    Object.assign(globalThis, CRDT_GLOBALS);
-    for (const module of modules.values()) module(exports, CRDT_GLOBALS.require);
+    exports = crdtsIn(modules.get(CRDT_FILE)!);
   },
-
-  call: (type: CrdtType, method: Method, args: string) => carryOut(exports, type, method, args),
+  receive: ([type, method, args]: [CrdtType, Method, string]) => carryOut(exports, type, method, args),
 });

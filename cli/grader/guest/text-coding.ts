@@ -1,5 +1,3 @@
-/** MessagePack, which labs import, needs these two. QuickJS has neither. */
-
 /** MessagePack, which labs import, needs TextEncoder and TextDecoder. QuickJS has neither, so this file adds them. */
 const bytesOf = (text: string) =>
   Uint8Array.from(unescape(encodeURIComponent(text)), (character) => character.charCodeAt(0));

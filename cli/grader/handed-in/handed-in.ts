@@ -1,5 +1,5 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
-import { sep } from 'node:path';
+import { basename, sep } from 'node:path';
 import * as v from 'valibot';
 import { LABS } from '#src/course/contents.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
@@ -71,6 +71,13 @@ export function submissionsIn(folder: string, isGraderOutput: (name: string) => 
     const submission = isGraderOutput(entry.name) ? null : submissionAt(entry);
     return submission ? { ...submission, name: unique(plainText(submission.name).trim() || 'unnamed') } : [];
   });
+}
+
+/** One student's file or folder. */
+export function submissionFrom(path: string): Submission {
+  const name = basename(path);
+  const submission = submissionAt({ name, path: Buffer.from(path) }) ?? { works: [], problem: null };
+  return { ...submission, name: plainText(name) };
 }
 
 /** Returns a function that numbers repeated names. Many file systems ignore case and how accents are encoded. */

@@ -1,4 +1,8 @@
 import * as v from 'valibot';
+import type { Connect, Dispatcher } from '#src/student-code/dispatcher.ts';
+import { moduleSourceOf } from '#src/student-code/globals.ts';
+import { decode } from '#src/student-code/json.ts';
+import { NEVER_ENDS, UNREADABLE } from '#src/student-code/mistake.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
 import { upgradeLab } from '#client/sandbox/upgrade-lab.ts';
@@ -6,45 +10,31 @@ import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { QuickJsEngine, MAX_MEMORY_MB, type EngineHost, GuestError } from './quickjs.ts';
 
 /**
- * Runs a student's code in QuickJS, with an engine for each node. Only JSON crosses, and nothing that comes out is
- * trusted: the student's code can replace all of `guest/`. No limit here depends on time or on the computer.
+ * The grader's transport, at the node's end. `../guest/transport.ts` is the code's end. It runs a student's code in
+ * QuickJS, with an engine for each node. Only JSON crosses, and nothing that comes out is trusted: the student's code can
+ * replace all of `guest/`. No limit here depends on time or on the computer.
  */
 
 /** For all nodes of one run together. The model solution's busiest runs take less than a million. */
 const MAX_STEPS = 30_000_000;
 
-/** Crossing the bridge takes about as long as this many steps. Each character that comes out counts as one more. */
+/** Crossing into or out of QuickJS takes as long as this many steps. Each character that comes out is one more. */
 const STEPS_PER_CROSSING = 100;
 
-/** The host functions that a node's code may call, by name. `checkedCall` makes one. */
-export type HostCalls = { readonly [name: string]: (args: readonly unknown[]) => unknown };
+/** Hands one incarnation's guest an input, and returns its result. */
+export type Enter = (input: readonly unknown[]) => unknown;
 
-/** A call whose arguments must fit these schemas. */
-export function checkedCall<const Items extends v.TupleItems>(
-  items: Items,
-  act: (...args: v.InferOutput<v.TupleSchema<Items, undefined>>) => unknown,
-): HostCalls[string] {
-  const schema = v.tuple(items);
-  return (args) => {
-    const { success, output, issues } = v.safeParse(schema, args);
-    if (!success) throw new Error(`The host can’t be called like this. ${issues[0].message}`);
-    return act(...output);
-  };
+interface Incarnation {
+  readonly id: NodeId;
+  /** Null for code without a host. */
+  readonly dispatcher: Dispatcher | null;
 }
 
-/** JSON has no Infinity, so delays cross as text. */
-export const delaySchema = v.pipe(v.string(), v.transform(Number));
-
-/** Calls a function of one incarnation: an entry point of the guest by its name, or a callback by its number. */
-export type Enter = (entry: string | number, ...args: readonly unknown[]) => unknown;
-
-/** The calls that the code has made since it last crossed the bridge, each with its stack trace, and a result. */
+/** The calls that the code has made since it last crossed, each with its stack trace, and a result. */
 const outputSchema = v.tuple([
   v.array(v.tuple([v.string(), v.string(), v.array(v.unknown())])),
   v.optional(v.unknown()),
 ]);
-
-const GARBAGE = 'It sent something that I can’t read.';
 
 export interface SandboxOptions {
   /** A program of `guest/`, as text. */
@@ -59,6 +49,8 @@ export interface SandboxOptions {
 export class Sandbox {
   /** Whether new incarnations print, and say which line makes each call. That's slow, so it's for explanations. */
   isTracing = false;
+  /** What the nodes have printed in this run, while tracing. */
+  printed: (readonly [id: NodeId, line: string])[] = [];
   private readonly options: SandboxOptions;
   private readonly scripts: readonly (readonly [file: string, script: string])[];
   private engines: readonly QuickJsEngine[] = [];
@@ -66,8 +58,7 @@ export class Sandbox {
   private readonly loaded = new Map<QuickJsEngine, unknown>();
   /** The nodes of this run. Each uses the engine with its index. */
   private nodes: NodeId[] = [];
-  /** The host functions of each engine's current incarnation. */
-  private readonly calls = new Map<QuickJsEngine, HostCalls>();
+  private readonly incarnations = new Map<QuickJsEngine, Incarnation>();
   private steps = 0;
   private trace = '';
   /** The first thing that went wrong in this run. The code can't catch it: every later call throws it again. */
@@ -98,26 +89,45 @@ export class Sandbox {
   /** Ends all incarnations, and counts steps from zero. */
   beginRun(): void {
     this.nodes = [];
-    this.calls.clear();
+    this.incarnations.clear();
+    this.printed = [];
     this.steps = 0;
     this.failure = null;
   }
 
+  connect(id: NodeId): Connect {
+    return (dispatcher) => this.incarnate(id, dispatcher);
+  }
+
   /** Gives a node a fresh copy of the code, which shares nothing with other nodes or with its earlier incarnations. */
-  incarnate(id: NodeId, calls: HostCalls): Enter {
+  incarnate(id: NodeId, dispatcher: Dispatcher | null): Enter {
     if (!this.nodes.includes(id)) this.nodes.push(id);
     const engine = this.engines[this.nodes.indexOf(id)];
     if (!engine) throw new RangeError(`This sandbox only has room for ${this.engines.length} nodes.`);
     this.load(engine);
     engine.restoreSnapshot();
-    this.calls.set(engine, calls);
-    const enter: Enter = (...input) => (this.calls.get(engine) === calls ? this.enter(engine, input) : undefined);
-    if (this.isTracing) enter('trace');
+    const incarnation = { id, dispatcher };
+    this.incarnations.set(engine, incarnation);
+    const enter: Enter = (input) =>
+      this.incarnations.get(engine) === incarnation ? this.enter(engine, input) : undefined;
+    if (this.isTracing) enter(['trace']);
     return enter;
   }
 
   /** While tracing, the line of the call that is being carried out, such as `raft.ts:57`. */
   readonly lineNow = (): string | null => FILE_AND_LINE.exec(this.trace)?.slice(1).join(':') ?? null;
+
+  /** Calls are batched, so the error of a refused call has no line. This plays the run again with tracing, to find it. */
+  locate(error: unknown, playAgain: () => void): unknown {
+    if (!(error instanceof BadCode) || error.problem.line !== null) return error;
+    this.isTracing = true;
+    try {
+      playAgain();
+    } catch (traced) {
+      if ((traced as Error).message === error.message) return traced;
+    }
+    return error;
+  }
 
   private load(engine: QuickJsEngine): unknown {
     if (this.loaded.has(engine)) return this.loaded.get(engine);
@@ -127,7 +137,7 @@ export class Sandbox {
     this.guarded(() => {
       engine.evaluate(this.options.guest, 'guest.js');
       for (const [file, script] of this.scripts) {
-        const module = `define(${JSON.stringify(file)}, function (exports, require) {${script}\n})`;
+        const module = `define(${JSON.stringify(file)}, ${moduleSourceOf(script)})`;
         engine.evaluate(module, `${STUDENTS_FOLDER}${file}`);
       }
     });
@@ -154,12 +164,13 @@ export class Sandbox {
   private carryOut(engine: QuickJsEngine, text: string): { readonly answer: unknown; readonly result: unknown } {
     if (!this.countSteps(STEPS_PER_CROSSING + text.length)) throw this.failure;
     const [batch, result] = parseOutput(text);
-    const calls = this.calls.get(engine) ?? {};
+    const incarnation = this.incarnations.get(engine);
     let answer: unknown;
     for (const [name, trace, args] of batch) {
       this.trace = trace;
-      if (!Object.hasOwn(calls, name)) throw new Error(GARBAGE);
-      answer = calls[name]!(args);
+      if (!incarnation?.dispatcher) throw new Error(UNREADABLE);
+      if (name === 'print') this.printed.push([incarnation.id, String(args[0])]);
+      else answer = incarnation.dispatcher.dispatch(name, args);
     }
     this.trace = '';
     return { answer, result };
@@ -168,7 +179,7 @@ export class Sandbox {
   /** Returns false if the code must stop. */
   private countSteps(steps: number): boolean {
     this.steps += steps;
-    if (this.steps > MAX_STEPS) this.fail(`This never ends: one run took more than ${MAX_STEPS / 1e6} million steps.`);
+    if (this.steps > MAX_STEPS) this.fail(NEVER_ENDS);
     return this.failure === null;
   }
 
@@ -195,17 +206,15 @@ function scriptOf(file: string, text: string): string {
   try {
     return toScript(file, text);
   } catch (error) {
-    if (!(error instanceof BadCode)) throw error;
-    if (dependsOnComputer(error.cause)) throw error.cause;
-    throw new Error(`I can’t read line ${error.problem.line ?? 1} of ${file}.`, { cause: error });
+    throw error instanceof BadCode && dependsOnComputer(error.cause) ? error.cause : error;
   }
 }
 
 function parseOutput(text: string): v.InferOutput<typeof outputSchema> {
   try {
-    return v.parse(outputSchema, JSON.parse(text));
+    return v.parse(outputSchema, decode(text));
   } catch {
-    throw new Error(GARBAGE);
+    throw new Error(UNREADABLE);
   }
 }
 

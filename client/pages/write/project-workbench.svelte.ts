@@ -1,7 +1,7 @@
 import type { GenericSchema } from 'valibot';
 import { ownCode, saveOwnCode } from '../../sandbox/own-code.ts';
-import type { CodeProblem } from '../../sandbox/protocol-code.ts';
-import { NO_ANSWER, Sandbox } from '../../sandbox/sandbox.ts';
+import { type CodeProblem, NO_ANSWER } from '../../sandbox/protocol-code.ts';
+import { Sandbox } from '../../sandbox/sandbox.ts';
 import { PassedSteps } from './passed-steps.svelte.ts';
 
 interface Project {

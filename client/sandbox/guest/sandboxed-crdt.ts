@@ -1,8 +1,8 @@
-import { carryOut, crdtIn, type Exports, type Method } from '#src/projects/build-crdt/calls.ts';
+import { carryOut, crdtIn, type Exports, type Method } from '#src/student-code/crdt/calls.ts';
 import type { CrdtCaller } from '#src/projects/build-crdt/checked-crdt.ts';
 import type { Crdt, CrdtAction, CrdtType } from '#src/projects/build-crdt/contract.ts';
 import { replayField } from '#src/projects/build-crdt/replay.ts';
-import { type CheckOptions, checkStep } from '#src/projects/build-crdt/search.ts';
+import { type CheckOptions, checkSteps } from '#src/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { compileCrdt, problemOf } from '../compile.ts';
 import type { CrdtReport, ReplayCrdtRequest, ReplayReport, TryCrdtRequest } from '../crdt-requests.ts';
@@ -24,16 +24,11 @@ export function checkOptionsOf(code: string): CheckOptions {
   return { load, problemOf };
 }
 
-export function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtReport) => void): void {
+export async function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtReport) => void): Promise<void> {
   try {
     const options = checkOptionsOf(code);
-    const passed = new Set<number>();
-    for (const [index, step] of CRDT_STEPS.entries()) {
-      if (step.needs !== undefined && !passed.has(step.needs)) continue;
-      const { stories, finding } = checkStep(step, options);
-      if (finding === null) passed.add(index + 1);
-      report({ step: index + 1, stories, finding });
-    }
+    const numbers = CRDT_STEPS.map((_, i) => i + 1);
+    for await (const [step, result] of checkSteps(numbers, () => options)) if (result) report({ step, ...result });
     report({ isOver: true });
   } catch (error) {
     report({ problem: problemOf(error) });

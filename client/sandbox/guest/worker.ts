@@ -6,10 +6,9 @@ import { play as playRun } from '#src/projects/build-raft/play.ts';
 import { trySteps } from '#src/projects/build-raft/search.ts';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
 import { whatIfOf } from '#src/projects/build-raft/story.ts';
-import { compileLab, compileRaft, lineNow, problemOf } from '../compile.ts';
-import { play } from './sandboxed-player.ts';
+import { builtInLab, compileLab, compileRaft, lineNow, problemOf } from '../compile.ts';
+import { playInClass } from './port-transport.ts';
 import type { PlayRequest, RaftPlayRequest } from '../player-messages.ts';
-import { playRaft } from './sandboxed-raft.ts';
 import type {
   LoadRequest,
   RaftReport,
@@ -34,7 +33,8 @@ Reflect.deleteProperty(globalThis, 'Worker');
 
 function search({ lab, code, builtIn, runs, firstRun, aimed }: TryRequest, report: (report: TryReport) => void): void {
   try {
-    const searching = new Search(compileLab(lab, code), compileLab(lab, builtIn));
+    const usual = builtInLab(lab, builtIn);
+    const searching = new Search(compileLab(usual, code), usual);
     let [totalRuns, done, reportedAt] = [runs, 0, performance.now()];
     const playAll = (numbers: readonly number[], play: (number: number) => void) => {
       for (const number of numbers) {
@@ -98,9 +98,9 @@ function smallestRound(lab: AnyLab): SimulatedRound {
 }
 
 /** Null if the protocol throws. The student sees the error by pressing ‘Try it’. */
-function playAgain({ lab, code, round, changes, before }: WhatIfRequest) {
+function playAgain({ lab, code, builtIn, round, changes, before }: WhatIfRequest) {
   try {
-    const compiled = compileLab(lab, code);
+    const compiled = compileLab(builtInLab(lab, builtIn), code);
     const baseRound = round ?? smallestRound(compiled);
     return whatIf(compiled, { ...baseRound, changes }, before ? { ...baseRound, changes: before } : undefined);
   } catch {
@@ -125,12 +125,11 @@ self.addEventListener(
       | ReplayCrdtRequest
     >) => {
       if (order.does === 'load') port!.postMessage('loaded');
-      else if (order.does === 'play') play(order, port!);
-      else if (order.does === 'play raft') playRaft(order, port!);
+      else if (order.does === 'play' || order.does === 'play raft') playInClass(order, port!);
       else if (order.does === 'what if') port!.postMessage(playAgain(order));
       else if (order.does === 'try raft') tryRaft(order, (report) => port!.postMessage(report));
       else if (order.does === 'what if raft') port!.postMessage(playRaftAgain(order));
-      else if (order.does === 'try crdt') tryCrdt(order, (report) => port!.postMessage(report));
+      else if (order.does === 'try crdt') void tryCrdt(order, (report) => port!.postMessage(report));
       else if (order.does === 'replay crdt') replayCrdt(order, (report) => port!.postMessage(report));
       else search(order, (report) => port!.postMessage(report));
     };

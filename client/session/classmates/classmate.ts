@@ -8,7 +8,7 @@ import type { SharedDisk } from '../../platform/storage/shared-disk.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
 import type { TabLink } from '../../route.ts';
-import type { CodeRunner } from '../../sandbox/channel.ts';
+import type { CodeRunner } from '../../sandbox/port-transport.ts';
 import { teamTextsOf, textsWrittenIn } from '../board-teams.ts';
 import type { Device } from '../device.ts';
 import { StudentNode } from '../student/student-node.ts';

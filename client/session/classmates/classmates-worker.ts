@@ -10,7 +10,7 @@ import { callerOf, handleCalls } from '../../platform/worker/calls.ts';
 import { RemoteConnection } from '../../platform/worker/remote-connection.ts';
 import { RemoteServerLink } from '../../platform/worker/remote-server.ts';
 import { site } from '../../route.ts';
-import type { CodeRunner } from '../../sandbox/channel.ts';
+import type { CodeRunner } from '../../sandbox/port-transport.ts';
 import { consoleOf, type NetsplitConsole, selfOf } from '../student/console/console.ts';
 import type { Outcome, PageCalls, SandboxCalls, WorkerCalls, WorkerSetup } from './calls.ts';
 import { withSharedVerdicts } from './shared-verdicts.ts';

@@ -1,4 +1,4 @@
-import { shortened } from '#src/trace/describe-event.ts';
+import { shortened } from '#src/trace/shortened.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { MAX_EVENT_BYTES } from '#src/wire/event-batch.ts';
 import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';

@@ -1,4 +1,4 @@
-import { shortened } from '#src/trace/describe-event.ts';
+import { shortened } from '#src/trace/shortened.ts';
 import { TraceIndex } from '#src/trace/trace-index.ts';
 import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/trace/file/trace-file.ts';
 import { type Portion, TraceFileReader } from '#src/trace/file/trace-reader.ts';

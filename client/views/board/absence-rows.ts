@@ -1,7 +1,7 @@
 import type { AwayRow, Chip } from '#src/board-scene/picture.ts';
 import { type BoardAction, type EditId, idOf } from '#src/merge/edit.ts';
 import { type Hidden, shownWords } from '#src/room/hidden.ts';
-import { shortened } from '#src/trace/describe-event.ts';
+import { shortened } from '#src/trace/shortened.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { shortNameList } from '../words/sentences.ts';
 import type { Absence } from './class-board.ts';

@@ -1,4 +1,4 @@
-import { shortened } from '#src/trace/describe-event.ts';
+import { shortened } from '#src/trace/shortened.ts';
 import type { Json } from '#src/vocabulary.ts';
 import { listOf } from '../../ui/list.ts';
 

@@ -1,5 +1,6 @@
-import { shortened } from '../../trace/describe-event.ts';
-import { checkedValue, type Method, Mistake, type Reply } from './calls.ts';
+import { shortened } from '../../trace/shortened.ts';
+import { checkedValue, type Method, type Reply } from '../../student-code/crdt/calls.ts';
+import { Mistake } from '../../student-code/mistake.ts';
 import type { CrdtAction, CrdtType, CrdtValue } from './contract.ts';
 
 /** One copy of a student's file, wherever it runs. It throws if the code throws, or never ends. */
@@ -27,6 +28,9 @@ export class FailedCall extends Error {
 /** This many calls are repeated to find hidden state: the first ones at once, and the last ones at the end. */
 const REPEATED_CALLS = 200;
 
+/** The grader limits the work and the memory of each copy of the file, so a fresh one takes over after this many calls. */
+const CALLS_PER_COPY = 500;
+
 /**
  * The most JSON that all states of one step may take together: over a thousand characters for each tested sequence of
  * events.
@@ -43,7 +47,7 @@ const MAX_VALUE_LENGTH = 1_000;
 export class CheckedCrdt {
   private readonly type: CrdtType;
   private readonly load: () => CrdtCaller;
-  private readonly code: CrdtCaller;
+  private code: CrdtCaller;
   private readonly states = new Map<string, State>();
   private readonly results = new Map<string, State>();
   private readonly values = new Map<State, CrdtValue>();
@@ -96,6 +100,7 @@ export class CheckedCrdt {
   private cached(key: string, method: Method, argsOf: () => string): State {
     const known = this.results.get(key);
     if (known) return known;
+    if ((this.results.size + 1) % CALLS_PER_COPY === 0) this.code = this.load();
     const args = argsOf();
     const json = this.call(this.code, method, args);
     if (this.results.size < REPEATED_CALLS) this.assertSameResult(this.code, method, args, json);

@@ -1,6 +1,6 @@
 import { type BoardAction, type Edit, keyOf } from '../../merge/edit.ts';
 import { writerId } from '../../merge/comparison/scene.ts';
-import { shortened } from '../../trace/describe-event.ts';
+import { shortened } from '../../trace/shortened.ts';
 import type { CrdtAction, CrdtType } from './contract.ts';
 import type { StoryEdit } from './meanings.ts';
 import { type CrdtResult, type LetterTrace, resultOf } from './result.ts';

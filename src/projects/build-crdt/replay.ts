@@ -1,5 +1,6 @@
 import { type BoardAction, type Edit, keyOf, knows, type ReplicaKey } from '../../merge/edit.ts';
-import { checkedValue, jsonOf, Mistake } from './calls.ts';
+import { checkedValue, jsonOf } from '../../student-code/crdt/calls.ts';
+import { Mistake } from '../../student-code/mistake.ts';
 import type { Crdt, CrdtAction, CrdtType, CrdtValue } from './contract.ts';
 import type { CrdtOutcome } from './result.ts';
 

@@ -1,9 +1,9 @@
 import { Random } from '../../runtime/random.ts';
-import { Mistake } from './calls.ts';
+import { Mistake } from '../../student-code/mistake.ts';
 import { CheckedCrdt, type CrdtCaller, FailedCall } from './checked-crdt.ts';
 import { type CrdtFinding, findingOf, toldEvents } from './finding.ts';
 import { type Meaning, NODE_NAMES } from './meanings.ts';
-import type { CrdtStep } from './steps.ts';
+import { CRDT_STEPS, type CrdtStep } from './steps.ts';
 import {
   continued,
   editsAt,
@@ -39,6 +39,25 @@ export interface CheckedStep {
   readonly stories: number;
   /** Null if the step is passed. */
   readonly finding: CrdtFinding | null;
+}
+
+/**
+ * Checks the steps with these numbers, in order. A step's result is null if it needs one that hasn't passed.
+ *
+ * @param open makes the student's file ready for this step
+ */
+export async function* checkSteps(
+  numbers: readonly number[],
+  open: (number: number) => CheckOptions | Promise<CheckOptions>,
+): AsyncGenerator<readonly [number: number, result: CheckedStep | null]> {
+  const passed = new Set<number>();
+  for (const number of numbers) {
+    const step = CRDT_STEPS[number - 1]!;
+    const isDue = step.needs === undefined || passed.has(step.needs);
+    const result = isDue ? checkStep(step, await open(number)) : null;
+    if (result?.finding === null) passed.add(number);
+    yield [number, result];
+  }
 }
 
 export function checkStep(step: CrdtStep, { load, problemOf, secret = '' }: CheckOptions): CheckedStep {

@@ -5,7 +5,6 @@ import type { MessageAction } from '../../lab-kit/action.ts';
 import { arrivalsWith, faultsAt, nodeFaultsOf } from '../../simulator/steered-message.ts';
 import { VirtualTime } from '../../simulator/virtual-time.ts';
 import { makeNodeId, type Milliseconds, type NodeId } from '../../vocabulary.ts';
-import { checkedAnswer, checkedEntry, checkedQuestion } from './checked-messages.ts';
 import type { RecordFact } from './facts.ts';
 
 /**
@@ -175,7 +174,7 @@ interface DiskWrite {
   readonly state: Partial<Persisted>;
 }
 
-/** One node, with its computer. */
+/** One node, with its computer. It trusts its Raft's calls: `student-code/raft/calls.ts` has checked a student's. */
 export class SimulatedNode {
   readonly id: NodeId;
   state: 'up' | 'paused' | 'down' = 'down';
@@ -244,10 +243,8 @@ export class SimulatedNode {
   ): void {
     const { group, id } = this;
     const question = (this.questionCount += 1);
-    const checked = checkedQuestion(type, body);
     this.openQuestions.set(question, onAnswer as OnAnswer);
     const [incarnation, other, line] = [this.incarnation, group.node(to), group.options.lineNow()];
-    if (!other) throw new Error(`You can’t ask ‘${to}’: it isn’t in your group.`);
     const askedAt = group.time.now();
     const receiveReply = (answer: Messages[M][1]) => {
       if (incarnation !== this.incarnation || this.state === 'down') return false;
@@ -255,16 +252,16 @@ export class SimulatedNode {
         const onReply = this.openQuestions.get(question);
         this.openQuestions.delete(question);
         if (onReply && type === 'append' && !(answer as Messages['append'][1]).yes)
-          group.options.record(id, { kind: 'is refused', by: to, prevIndex: (checked as Append).prevIndex, askedAt });
+          group.options.record(id, { kind: 'is refused', by: to, prevIndex: (body as Append).prevIndex, askedAt });
         onReply?.(answer as never);
       })();
       return true;
     };
-    if (to === id) return void group.time.after(0, () => other.receiveRequest(id, type, checked, receiveReply));
+    if (to === id) return void group.time.after(0, () => other.receiveRequest(id, type, body, receiveReply));
     this.whenDurable(() => {
       if (type === 'vote') group.options.record(id, { kind: 'votes', term: (body as Vote).term, for: id }, line);
-      if (type === 'append') group.options.record(id, { kind: 'leads', to, ...(checked as Append) }, line);
-      group.carry(id, to, type, null, () => other.receiveRequest(id, type, checked, receiveReply));
+      if (type === 'append') group.options.record(id, { kind: 'leads', to, ...(body as Append) }, line);
+      group.carry(id, to, type, null, () => other.receiveRequest(id, type, body, receiveReply));
     });
   }
 
@@ -278,14 +275,13 @@ export class SimulatedNode {
     if (this.state === 'down') return false;
     const { group, id } = this;
     const answer = (result: Messages[M][1]) => {
-      const checked = checkedAnswer(type, result);
       const line = group.options.lineNow();
-      if (from === id) return void reply(checked);
+      if (from === id) return void reply(result);
       this.whenDurable(() => {
-        const isYes = 'yes' in checked ? checked.yes : checked.done;
+        const isYes = 'yes' in result ? result.yes : result.done;
         if (type === 'vote' && isYes)
           group.options.record(id, { kind: 'votes', term: (body as Vote).term, for: from }, line);
-        group.carry(id, from, `${type}-answer`, isYes, () => reply(checked));
+        group.carry(id, from, `${type}-answer`, isYes, () => reply(result));
       });
     };
     this.inThisIncarnation(() => this.handlers[type]?.(from, copyOfBody(body) as never, answer))();
@@ -326,7 +322,6 @@ export class SimulatedNode {
       random: () => (group.isCalm ? random.next() : random.below(options.diceSides) / options.diceSides),
       monotonic: time.now,
       after: (ms, callback) => {
-        if (!(ms >= 0)) throw new RangeError(`host.after can’t wait for ${ms} ms.`);
         // A pause may hold the callback back after its timer has fired. It can still be cancelled then.
         let isCancelled = false;
         const cancel = time.after(
@@ -342,7 +337,7 @@ export class SimulatedNode {
       },
       persist: (changes) => {
         const { at, state } = this.writes.at(-1)!;
-        const newState = { ...state, ...changes, ...(changes.log && { log: changes.log.map(checkedEntry) }) };
+        const newState = { ...state, ...changes, ...(changes.log && { log: [...changes.log] }) };
         Object.assign(persisted, changes);
         const durableAt = Math.max(at, time.now() + MAX_WRITE_MS * random.next());
         this.writes = [
@@ -354,10 +349,6 @@ export class SimulatedNode {
       ask: (to, type, body, onAnswer) => this.ask(to, type, body, onAnswer),
       report: ({ applied: index, command = '' }) => {
         if (index === undefined) return;
-        if (!Number.isInteger(index) || !/^.+\/\d+$/.test(command))
-          throw new Error(
-            'Report an entry like this: host.report({ applied: index, command: `${client}/${number}` }).',
-          );
         options.record(id, { kind: 'applies', index, command }, options.lineNow());
       },
     };

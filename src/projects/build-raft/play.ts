@@ -80,7 +80,8 @@ export function play(step: ProjectStep, raft: Raft, seed: number, options: PlayO
 
   const record: RecordFact = (id, action, line = null) => {
     if (broken !== null) return;
-    const fact: RaftFact = { ...action, id, line, at: group.time.now() };
+    // A spread would take a tenth of a run's time, because actions have so many shapes.
+    const fact: RaftFact = Object.assign({ id, line, at: group.time.now() }, action);
     facts.push(fact);
     storm.observe(fact);
     for (const [rule, check] of checks) {

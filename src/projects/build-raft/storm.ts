@@ -94,8 +94,8 @@ function aimedFaults(group: SimulatedGroup, faults: ProjectStep['faults'], rando
       soon(15 + 20 * random.next(), () => group.node(fact.id).crash(100 * random.next()));
     if (fact.kind !== 'leads') return;
     const { id, term } = fact;
-    const { out, in: incoming } = linksAround(id, group.ids);
     if (fact.entries.length > 0 && !termsWithEntries.has(term)) {
+      const { out, in: incoming } = linksAround(id, group.ids);
       termsWithEntries.add(term);
       if (random.next() < 0.3)
         soon(60 * random.next(), () => group.block([...out, ...incoming], 1_000 + 1_000 * random.next()));

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { shortened } from '../../trace/describe-event.ts';
+import { shortened } from '../../trace/shortened.ts';
 import { tickOf } from '../../trace/timeline.ts';
 import type { NoteEvent } from '../../trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';

@@ -211,7 +211,7 @@ export class RaftMember {
     if (what === 'vote' && term > this.term && this.heardLeader !== null) return;
     const reply = (result: Messages['vote' | 'append'][1]) => {
       if (this.isOver) return;
-      if (what === 'append' && result.term === term) this.follow(from);
+      if (what === 'append' && result.term === term && from !== this.self) this.follow(from);
       answer({ to: what, ...result });
     };
     this.handlers[what]?.(from, body as never, reply);
@@ -323,7 +323,7 @@ export class RaftMember {
     const answered = ({ term, yes }: Messages['vote' | 'append'][1]) => {
       if (this.isOver || !this.isCredible(term)) return;
       if (term <= this.term) this.answeredAt.set(to, this.now);
-      if (type === 'vote' && yes && term === this.term) this.countVote();
+      if (type === 'vote' && yes && term === this.term && to !== this.self) this.countVote();
       onAnswer({ term, yes });
     };
     // Others would take such a message for garbage, and stop listening to this node.
@@ -333,6 +333,8 @@ export class RaftMember {
   };
 
   private becameCandidate(term: number): void {
+    // A student's Raft may go on asking for votes when the election is decided.
+    if (term < this.term || (term === this.term && this.leader !== null)) return;
     if (this.role === 'candidate' && term === this.term && this.votes > 0) return;
     [this.role, this.leader, this.votes] = ['candidate', null, 0];
     this.countVote();

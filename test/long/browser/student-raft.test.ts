@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MODEL } from '../../support/student-code/raft-bugs.ts';
-import { Classroom, fullMesh, idsOf } from '../../support/tabs/classroom.ts';
+import { REFUSED_RAFTS, RIGHT_RAFTS } from '../../support/student-code/unusual-rafts.ts';
+import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
 import { get, put, putUntilOne } from '../../support/tabs/store-tabs.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
@@ -9,6 +10,12 @@ const STUDENTS = 6;
 
 /** A leader doesn't wait for the others before it says that something is committed. */
 const HASTY = MODEL.replace('longestFirst[Math.floor(group.length / 2)]!', 'longestFirst[0]!');
+
+async function runStoreOn({ page }: Teacher, name: string, code: string): Promise<void> {
+  await page.getByRole('button', { name: /^Class/ }).click();
+  await page.getByLabel('A student’s Raft').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(code) });
+  await page.getByText(`The class’s store runs on ${name.replace('.ts', '')}’s Raft.`).waitFor();
+}
 
 test('the class’s store runs on a student’s Raft, and the page says which rule that breaks', async ({
   onTestFinished,
@@ -25,13 +32,7 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   await tabs.voting();
   const { term } = await tabs.state(students[0]!);
 
-  const run = async (name: string, code: string) => {
-    await page.getByRole('button', { name: /^Class/ }).click();
-    await page
-      .getByLabel('A student’s Raft')
-      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(code) });
-    await page.getByText(`The class’s store runs on ${name.replace('.ts', '')}’s Raft.`).waitFor();
-  };
+  const run = (name: string, code: string) => runStoreOn(teacher, name, code);
   await run('anna.ts', MODEL);
   for (const student of students)
     await student.until('a leader elected by Anna’s Raft', (net, old) => net.election.state().term > old, term);
@@ -94,3 +95,54 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   await new ElectingTabs(rest).agree();
   expect(await put(rest[0]!, 'after', 'works')).toMatchObject({ ok: true });
 }, 240_000);
+
+describe('in a class of five', () => {
+  let classroom: Classroom;
+  let teacher: Teacher;
+  let students: Student[];
+  let fileCount = 0;
+  const run = (code: string) => runStoreOn(teacher, `student${(fileCount += 1)}.ts`, code);
+
+  beforeAll(async () => {
+    classroom = await Classroom.open();
+    teacher = await Teacher.of(classroom);
+    students = await classroom.join(5);
+    await fullMesh(students);
+    await teacher.watches(5);
+    await put(students[0]!, 'raft', 'ours');
+  }, 180_000);
+  afterAll(() => classroom?.close());
+
+  test.each(Object.entries(RIGHT_RAFTS))(
+    'CONTRACT-2 a Raft that %s gets through a crashed leader',
+    async (name, code) => {
+      const tabs = new ElectingTabs(students);
+      await tabs.voting();
+      const { term } = await tabs.state(students[0]!);
+      await run(code);
+      for (const student of students)
+        await student.until('an election by this Raft', (net, old) => net.election.state().term > old, term);
+      await tabs.agree();
+      expect(await put(students[0]!, 'raft', name)).toMatchObject({ ok: true });
+
+      const [leader, ids] = [await tabs.agree(), await idsOf(students)];
+      const rest = students.filter((_, i) => ids[i] !== leader);
+      const victim = students[ids.indexOf(leader)]!;
+      await victim.call('crash');
+      await tabs.agree(rest);
+      expect(await get(rest[0]!, 'raft')).toMatchObject({ ok: true, value: name });
+      await victim.call('restart');
+      await fullMesh(students);
+      // A tab in which the code has stopped goes on with our Raft, and would pass all of the above.
+      expect(await teacher.page.getByText(/The student’s Raft stopped|Must never be/).allTextContents()).toEqual([]);
+    },
+  );
+
+  test('CONTRACT-1 a refused call is told with its line, as in the page', async () => {
+    await run(REFUSED_RAFTS['waits for NaN'][0]);
+    await teacher.page
+      .getByText(/Line 2: host.after can’t wait for NaN ms/)
+      .first()
+      .waitFor();
+  });
+});

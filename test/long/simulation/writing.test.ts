@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { startWith } from '#client/pages/write/lab/starters.ts';
-import { compileLab } from '#client/sandbox/compile.ts';
+import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { LABS } from '#src/course/contents.ts';
 import { Search } from '#src/simulator/search/search.ts';
@@ -11,7 +11,7 @@ const SEEDS = [4, 12, 40];
 
 test.each(LABS)('LAB-2 the deliberate bug of $name is caught', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(name, await startWith(name, builtIn, 'bug'));
+  const lab = compileLab(builtInLab(name, builtIn), await startWith(name, builtIn, 'bug'));
   const isCaught = (seeds: number) =>
     proveLab(lab, { nodes: 12, firstSeed: 1, seeds }).measures.some(({ isOff }) => isOff);
   expect(SEEDS.some(isCaught)).toBe(true);
@@ -19,8 +19,8 @@ test.each(LABS)('LAB-2 the deliberate bug of $name is caught', async ({ name }) 
 
 test.each(LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(name, await startWith(name, builtIn, 'empty'));
-  const search = new Search(lab, compileLab(name, builtIn));
+  const lab = compileLab(builtInLab(name, builtIn), await startWith(name, builtIn, 'empty'));
+  const search = new Search(lab, builtInLab(name, builtIn));
   for (let run = 0; run < 10; run++) search.playRandom(run);
   expect(
     search.shortest(() => null),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { compileLab } from '#client/sandbox/compile.ts';
+import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { upgradeLab } from '#client/sandbox/upgrade-lab.ts';
 import { roomRecordSchema } from '#signaling/rooms/stored-room.ts';
@@ -137,7 +137,7 @@ describe('a lab that a student has saved', () => {
   test.each(Object.entries(saved))('%s plays as ours does', async (name, files) => {
     const sources = Object.fromEntries(await sourcesOf(name));
     const reportsOf = (code: typeof sources) => {
-      const lab = compileLab(name, code);
+      const lab = compileLab(builtInLab(name, sources), code);
       const { stuckAt, groups } = playRound(lab, startingSettings(lab), 1, { nodes: 3, notesLost: 0, isBrief: true });
       expect(stuckAt).toBeNull();
       return groups.flat().map(({ reported }) => reported);
@@ -161,7 +161,9 @@ describe('a lab that a student has saved', () => {
   test('can still import areTwins', async () => {
     const sources = Object.fromEntries(await sourcesOf('one-story'));
     const uses = "import { areTwins } from '../../merge/ledger.ts'; areTwins.length;\n";
-    expect(() => compileLab('one-story', { ...sources, 'typing.ts': uses + sources['typing.ts']! })).not.toThrow();
+    expect(() =>
+      compileLab(builtInLab('one-story', sources), { ...sources, 'typing.ts': uses + sources['typing.ts']! }),
+    ).not.toThrow();
   });
 
   test('is left alone if it isn’t played on the board', () => {

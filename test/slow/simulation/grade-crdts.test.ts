@@ -54,7 +54,7 @@ const CLASS: { readonly [file: string]: readonly [code: string, passed: number, 
     /no ‘node:fs’ to import/,
   ],
   'markup.ts': [counterWith("edit: (state) => ({ ...state, note: '<img src=x>\\u202e' })"), 0, /Dove shows 0/],
-  'unreadable.ts': [`${COUNTER_AND_SET}\n}`, 0, /can’t read line/],
+  'unreadable.ts': [`${COUNTER_AND_SET}\n}`, 0, /\.ts:\d+: I can’t read this line/],
   'right-raft.ts': [MODEL, 4, /^$/],
   'endless-raft.ts': [also('while (true) {}'), 0, /never ends/],
 };

@@ -2,6 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
+import type { GradescopeResults } from '#cli/grader/report/gradescope.ts';
+import { COUNTER_AND_SET } from '../../support/student-code/crdts.ts';
 import { MODEL, NEVER_BACKS_UP, ONLY_ELECTS, withBug } from '../../support/student-code/raft-bugs.ts';
 import { grade, gradeCommand, NODE, rowsOf, tryProgram } from '../../support/student-code/grading.ts';
 import { also } from '../../support/student-code/submissions.ts';
@@ -111,7 +113,7 @@ describe('GRADER-5 one submission’s trouble is one line of the table', () => {
     expect(Object.fromEntries(rows.map(({ name, passed, why }) => [name, `${passed} ${why}`]))).toEqual({
       anna: '4 ',
       ben: expect.stringMatching(/^0 Nobody led/),
-      comments: expect.stringMatching(/^0 .*can’t read line/),
+      comments: expect.stringMatching(/^0 .*\.ts:\d+: I can’t read this line/),
       dangling: '0 dangling.ts is a link. Only real files are graded.',
       exercise: '0 There is no file that ends with .ts or .js.',
       garbage: expect.stringMatching(/^0 garbage.json isn’t a file that/),
@@ -237,6 +239,41 @@ test('GRADER-4 npm run grade gives the same marks with any number of jobs, and w
   // Marks of 0% or 100% would be the same for many different runs.
   for (const { marks } of rows) expect(marks.join(' ')).toMatch(/ [1-9]\d?%/);
   expect(printed).toMatch(/█+░+ \d+%, 1 of 2 graded/);
+});
+
+describe('GRADER-9 --gradescope', () => {
+  function resultsFor(path: string, ...options: string[]) {
+    const out = join(tempFolder(), 'results', 'results.json');
+    const command = [...gradeCommand(), path, '--gradescope', out, '--secret', 'test', ...FEW_RUNS, ...options];
+    const { status } = spawnSync(NODE, command);
+    return { status, ...(JSON.parse(readFileSync(out, 'utf8')) as GradescopeResults) };
+  }
+
+  test('each step is a test with its points and its reason, also those that weren’t played', () => {
+    const code = MODEL.replace('log.push({ term: currentTerm, command });', "throw new Error('Not yet.');");
+    const notPlayed = { score: 0, max_score: 25, output: expect.stringContaining('stopped in step 2') };
+    expect(resultsFor(join(tempFolder({ 'anna.ts': code }), 'anna.ts'))).toMatchObject({
+      status: 0,
+      tests: [
+        { name: '1: Elect a leader', score: 25, max_score: 25, status: 'passed', output: 'All 2 runs went well.' },
+        { score: 0, status: 'failed', output: expect.stringMatching(/^It stopped at anna.ts:\d+: Not yet.$/) },
+        notPlayed,
+        notPlayed,
+      ],
+    });
+  });
+
+  test('work for an easier task gets no points', () => {
+    const folder = tempFolder({ 'raft.ts': COUNTER_AND_SET, 'saga.json': saved({}) });
+    const refused = { score: 0, output: 'The task is build-raft, but this is for another.' };
+    expect(resultsFor(folder, '--task', 'build-raft').tests).toMatchObject([refused, refused, refused, refused]);
+  });
+
+  test('a submission without a mark is told so, and the command fails', () => {
+    const folder = tempFolder({ 'raft.ts': also('[].indexOf.call({ length: 2 ** 53 - 1 }, 1);') });
+    const output = expect.stringMatching(/^No mark. .* Ask your teacher/);
+    expect(resultsFor(folder, '--seconds', '1')).toEqual({ status: 1, score: 0, output, tests: [] });
+  });
 });
 
 describe('node try.mjs', () => {

@@ -48,7 +48,7 @@ export function withBug(name: string): string {
   return parts.join(is);
 }
 
-function changed(source: string, was: string, is: string): string {
+export function changed(source: string, was: string, is: string): string {
   if (source.split(was).length !== 2) throw new Error(`‘${was}’ must be there exactly once.`);
   return source.replace(was, is);
 }

@@ -1,5 +1,5 @@
 import { startWith } from '#client/pages/write/lab/starters.ts';
-import { compileLab } from '#client/sandbox/compile.ts';
+import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { Search } from '#src/simulator/search/search.ts';
 import { changed, type Exercise } from './exercises.ts';
@@ -17,8 +17,9 @@ export interface Written {
 /** Searches for a class that breaks this code, as the page and the grader do. */
 export async function searchOn({ lab, begin, changes }: Written) {
   const builtIn = Object.fromEntries(await sourcesOf(lab));
-  const written = compileLab(lab, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
-  const search = new Search(written, compileLab(lab, builtIn));
+  const usual = builtInLab(lab, builtIn);
+  const written = compileLab(usual, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
+  const search = new Search(written, usual);
   let played = 0;
   return {
     written,

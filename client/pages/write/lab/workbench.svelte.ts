@@ -167,7 +167,8 @@ export class Workbench {
   /** Replays `round` with changes to its messages, for ‘What if?’. Null if the code fails, or takes too long. */
   async playAgain(changes: readonly MessageAction[], before: readonly MessageAction[] | null): Promise<WhatIf | null> {
     const { lab, code, round } = this;
-    const order = { does: 'what if', lab, code, round, changes, before } satisfies WhatIfRequest;
+    const builtIn = Object.fromEntries(this.builtIn);
+    const order = { does: 'what if', lab, code, builtIn, round, changes, before } satisfies WhatIfRequest;
     return (this.whatIfSandbox ??= new Sandbox()).ask(order, whatIfSchema);
   }
 

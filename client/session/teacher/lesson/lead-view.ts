@@ -16,7 +16,7 @@ import { answersOf, countsOf, type Settings, valueText, variantOf } from '#src/l
 import type { Lesson, Measurement } from '#src/room/lesson/lesson.ts';
 import { MAX_LESSON_TEXT } from '#src/room/lesson/lesson-schema.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
-import { shortened } from '#src/trace/describe-event.ts';
+import { shortened } from '#src/trace/shortened.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
 import type { Cell, Dots, Plot, Table } from './charts.ts';
 import type { Fact, TeacherLessonView } from './lesson-view.ts';

@@ -9,7 +9,8 @@ import {
   type ReplayReport,
   replayReportSchema,
 } from '../../../sandbox/crdt-requests.ts';
-import { Sandbox, NO_ANSWER } from '../../../sandbox/sandbox.ts';
+import { NO_ANSWER } from '../../../sandbox/protocol-code.ts';
+import { Sandbox } from '../../../sandbox/sandbox.ts';
 import type { AuthorOf } from '../authors.ts';
 import { crdtRow, emptyRow, type ResultRow } from '../comparison/result-row.ts';
 

@@ -1,16 +1,18 @@
 import { expect, test } from 'vitest';
 import { linkLab } from '#client/sandbox/lab-linker.ts';
+import { type Module, PROTOCOL_GLOBALS } from '#src/student-code/globals.ts';
 
 /** What a file in the folder of this lab gets when it imports the path. */
 function imported(lab: string, path: string): object {
   let module = {};
-  linkLab(lab, (file) => {
+  const moduleOf = (file: string): Module | undefined => {
     if (file !== 'lab.ts') return undefined;
     return (exports, require) => {
       module = require(path);
       Object.assign(exports, { default: {} });
     };
-  });
+  };
+  linkLab(lab, moduleOf, PROTOCOL_GLOBALS);
   return module;
 }
 

@@ -88,7 +88,7 @@ test('LAB-17 a student’s saved protocol that packs its lists has the same resu
     const settings = startingSettings(lab);
     return lab.result(playRound(lab, settings, 1, CLASS).groups as Groups<AnyLabTypes>, settings);
   };
-  expect(resultOf(compileLab(shop.name, saved))).toBe(resultOf(shop));
+  expect(resultOf(compileLab(shop, saved))).toBe(resultOf(shop));
 });
 
 test('LAB-18 a reply knows its request, even after a timer, and a report knows the reply', () => {

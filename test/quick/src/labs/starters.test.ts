@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compileLab } from '#client/sandbox/compile.ts';
+import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { unreadable } from '#client/sandbox/loop-guard.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { startWith } from '#client/pages/write/lab/starters.ts';
@@ -7,10 +7,11 @@ import { LABS } from '#src/course/contents.ts';
 
 test.each(LABS)('$name can be written with a bug, and from nothing', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
+  const usual = builtInLab(name, builtIn);
   for (const how of ['bug', 'empty'] as const) {
     const code = await startWith(name, builtIn, how);
     expect(code).not.toEqual(builtIn);
-    expect(compileLab(name, code).name).toBe(name);
+    expect(compileLab(usual, code).name).toBe(name);
   }
 });
 

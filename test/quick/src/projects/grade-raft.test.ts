@@ -65,8 +65,8 @@ describe('the sandbox', () => {
   test.each([
     ['send("{")', /can’t read/],
     [`send('[[["constructor","",[]]]]')`, /can’t read/],
-    [`send('[[["persist","",[{"log":7}]]]]')`, /can’t be called like this/],
-  ])('GRADER-1 code that uses the bridge itself only stops itself: %s', async (call, why) => {
+    [`send('[[["persist","",[{"log":7}]]]]')`, /host.persist takes term, votedFor and log. log/],
+  ])('GRADER-1 code that uses the transport itself only stops itself: %s', async (call, why) => {
     expect(await problemOf(also(`try { ${call}; } catch {}`))).toMatch(why);
   });
 });

@@ -17,7 +17,7 @@ test('the lane and `recovers` say which faults are fair', () => {
 
 test('WRITE-9 the search plays people: it finds a bug that takes a reload and a second press of a button', async () => {
   const builtIn = Object.fromEntries(await sourcesOf('all-or-nothing'));
-  const search = new Search(compileLab('all-or-nothing', changed(builtIn, ABORT_IS_NOT_FINAL)), allOrNothing);
+  const search = new Search(compileLab(allOrNothing, changed(builtIn, ABORT_IS_NOT_FINAL)), allOrNothing);
   for (const [number, { actions }] of search.aimed.runs.entries()) if (actions.some(isChoice)) search.playAimed(number);
   const found = search.shortest(() => null);
   expect(found).toMatchObject({ property: 'All pay, or nobody does', isUsual: false });

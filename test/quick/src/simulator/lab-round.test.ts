@@ -25,7 +25,7 @@ test('an order goes on if the front desk reloads', async () => {
 test('a commit ends if the coordinator reloads, with the lab’s protocol and with the sample solution', async () => {
   const name = 'all-or-nothing';
   const { solution } = EXERCISES.find(({ lab }) => lab === name)!;
-  const solved = compileLab(name, changed(Object.fromEntries(await sourcesOf(name)), solution));
+  const solved = compileLab((await labNamed(name))!, changed(Object.fromEntries(await sourcesOf(name)), solution));
   expect(stuckIn((await labNamed(name))!, 4)).toEqual([]);
   expect(stuckIn(solved, 4)).toEqual([]);
 });
@@ -36,7 +36,7 @@ test.each([
 ])('code for %s that a student saved before its imports moved still runs', async (name, file, is, was) => {
   const sources = Object.fromEntries(await sourcesOf(name));
   expect(sources[file]).toMatch(is);
-  const lab = compileLab(name, { ...sources, [file]: sources[file]!.replaceAll(is, was) });
+  const lab = compileLab((await labNamed(name))!, { ...sources, [file]: sources[file]!.replaceAll(is, was) });
   const conditions = { nodes: 3, notesLost: 0, isBrief: true };
   expect(playRound(lab, startingSettings(lab), 1, conditions).stuckAt).toBeNull();
 });

@@ -3,7 +3,7 @@
   import { MAX_FANOUT, ROUND_MS, type RoomChoices } from '#src/room/choices.ts';
   import { isHidden } from '#src/room/hidden.ts';
   import { type QueuedRumour, queueOf, spreadOf } from '#src/services/epidemic/spread.ts';
-  import { shortened } from '#src/trace/describe-event.ts';
+  import { shortened } from '#src/trace/shortened.ts';
   import { classAuthors } from '../../../../views/board/authors.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { NumberFieldSpec } from '../../../../ui/field.ts';

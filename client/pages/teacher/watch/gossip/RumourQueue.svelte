@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { QueuedRumour } from '#src/services/epidemic/spread.ts';
-  import { shortened } from '#src/trace/describe-event.ts';
+  import { shortened } from '#src/trace/shortened.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import Button from '../../../../ui/Button.svelte';
   import Words from '../../../../views/Words.svelte';

@@ -1,4 +1,4 @@
-import { shortened } from '#src/trace/describe-event.ts';
+import { shortened } from '#src/trace/shortened.ts';
 import type { TraceIndex } from '#src/trace/trace-index.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';

@@ -54,7 +54,10 @@ declare module 'netsplit' {
     readonly persisted: Partial<Persisted>;
     /** Messages that you send afterwards wait until this is on disk. What you leave out stays as it was. */
     persist(some: Partial<Persisted>): void;
-    /** Asks one node once. Its answer may come late, or never. */
+    /**
+     * Asks one node once. That may be this one. Its answer may come late, or never. In class, an `append` with more than 256
+     * entries is lost.
+     */
     ask<M extends 'vote' | 'append'>(
       to: NodeId,
       type: M,
@@ -73,8 +76,8 @@ declare module 'netsplit' {
       onEnd: (answers: ReadonlyMap<NodeId, Messages[M][1]>) => void,
     ): Cancel;
     /**
-     * From step 2 on, say which entry you apply: its index, and `${client}/${number}` of its command. In class, `leads` tells
-     * the others’ pages that this node leads, or no longer does.
+     * From step 2 on, say which entry you apply: its index, and `${client}/${number}` of its command. You needn’t say
+     * `leads`, unless a node leads without any others, or gives up within its term.
      */
     report(news: { leads?: boolean; applied?: number; command?: string }): void;
   }

@@ -44,7 +44,7 @@ test('WRITE-10 a completion replaces what has been typed, and has the signature 
     signature:
       "ask<M extends 'vote' | 'append'>(to: NodeId, type: M, question: Messages[M][0], " +
       'onAnswer: (answer: Messages[M][1]) => void): void',
-    doc: 'Asks one node once. Its answer may come late, or never.',
+    doc: 'Asks one node once. That may be this one. Its answer may come late, or never. In class, an `append` with more than 256 entries is lost.',
     isMethod: true,
   });
 });

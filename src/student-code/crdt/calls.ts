@@ -1,9 +1,11 @@
-import { shortened } from '../../trace/describe-event.ts';
-import type { Crdt, CrdtType, CrdtValue } from './contract.ts';
+import type { Crdt, CrdtType, CrdtValue } from '../../projects/build-crdt/contract.ts';
+import { shortened } from '../../trace/shortened.ts';
+import { exportsOf, globalsOf, type Module } from '../globals.ts';
+import { Mistake } from '../mistake.ts';
 
 /**
  * Calls a student's functions, with JSON in and JSON out. This runs beside the student's code, which can change it. So
- * it only notices honest mistakes, and whatever decides a mark is in `checked-crdt.ts` and `search.ts`.
+ * it only notices honest mistakes, and whatever decides a mark is in `projects/build-crdt/`.
  */
 
 const METHODS = ['start', 'edit', 'merge', 'value'] as const;
@@ -13,8 +15,18 @@ export type Exports = { readonly [Type in CrdtType]?: unknown };
 
 export type Reply = { readonly json: string } | { readonly mistake: string };
 
-/** The code has broken the contract. The message says how, and what to do. */
-export class Mistake extends Error {}
+const CANNOT_WAIT = 'Nothing can wait here: each function returns its result at once.';
+
+const GLOBALS = globalsOf({
+  clock: 'There’s no clock here, because nodes’ clocks differ. Count in the state instead.',
+  chance:
+    'Math.random() isn’t allowed here. For a unique id, join ‘me’ and a number that grows with each of your edits.',
+  timer: CANNOT_WAIT,
+  promise: CANNOT_WAIT,
+});
+
+/** Runs a student's file afresh. */
+export const crdtsIn = (module: Module): Exports => exportsOf(module, GLOBALS);
 
 /**
  * Calls one function of a student's CRDT. Whatever that code throws is rethrown.
@@ -92,37 +104,4 @@ export function checkedValue(type: CrdtType, value: unknown): CrdtValue {
   throw new Mistake(
     `The value of a ${type} must be ${expected}, but yours is ${shortened(`${JSON.stringify(value)}`)}.`,
   );
-}
-
-function refuseClock(): never {
-  throw new Mistake('There’s no clock here, because nodes’ clocks differ. Count in the state instead.');
-}
-
-function refuseChance(): never {
-  throw new Mistake(
-    'Math.random() isn’t allowed here. For a unique id, join ‘me’ and a number that grows with each of your edits.',
-  );
-}
-
-const mathEntries = Object.getOwnPropertyNames(Math).map((name) => [name, Reflect.get(Math, name)] as const);
-
-/** A student's code sees these instead of the usual globals, so that it does the same in a browser and in the grader. */
-export const CRDT_GLOBALS = {
-  Date: Object.assign(refuseClock, { now: refuseClock }),
-  performance: { now: refuseClock },
-  Math: { ...Object.fromEntries(mathEntries), random: refuseChance },
-  crypto: { randomUUID: refuseChance, getRandomValues: refuseChance },
-  structuredClone: cloneOf,
-  require(path: string): never {
-    throw new Error(`There’s no ‘${path}’ to import: a CRDT is one file.`);
-  },
-};
-
-/** QuickJS has no `structuredClone`. */
-function cloneOf(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(cloneOf);
-  if (value instanceof Set) return new Set([...value].map(cloneOf));
-  if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, cloneOf(item)]));
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, cloneOf(item)]));
 }

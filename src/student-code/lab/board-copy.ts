@@ -1,6 +1,6 @@
-import type { Board } from '#src/services/board/board.ts';
-import type { BoardValue } from '#src/merge/engine.ts';
-import { idOf, type Edit, type EditId } from '#src/merge/edit.ts';
+import type { Board } from '../../services/board/board.ts';
+import type { BoardValue } from '../../merge/engine.ts';
+import { idOf, type Edit, type EditId } from '../../merge/edit.ts';
 
 /** The shared board stays outside of the sandbox. A student's code reads a copy, which crosses as JSON. */
 

@@ -1,0 +1,121 @@
+import { describe, expect, test } from 'vitest';
+import { gradeCrdt } from '#cli/grader/grade-crdt.ts';
+import type { StepResult } from '#cli/grader/result.ts';
+import { openLab } from '#cli/grader/student-lab.ts';
+import { openRaft } from '#cli/grader/student-raft.ts';
+import { startWith } from '#client/pages/write/lab/starters.ts';
+import { builtInLab, compileLab, compileRaft, problemOf } from '#client/sandbox/compile.ts';
+import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
+import { sourcesOf } from '#client/sandbox/sources.ts';
+import { labNamed, LABS } from '#src/course/contents.ts';
+import { checkStep } from '#src/projects/build-crdt/search.ts';
+import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+import { type Attempt, findBroken } from '#src/projects/build-raft/search.ts';
+import { Search } from '#src/simulator/search/search.ts';
+import { RIGHT, TIMES_AS_TEXT, UNFIT, WRONG } from '../../support/student-code/crdts.ts';
+import { changed, EXERCISES } from '../../support/student-code/exercises.ts';
+import { PLACES } from '../../support/student-code/places.ts';
+import {
+  BUGS,
+  IN_SMALL_BATCHES,
+  ONLY_ELECTS,
+  withBug,
+  withCommitBeyondRequest,
+} from '../../support/student-code/raft-bugs.ts';
+import { SUBMISSIONS } from '../../support/student-code/submissions.ts';
+import { SUBTLE_MISTAKES } from '../../support/student-code/subtle-mistakes.ts';
+import type { Written } from '../../support/student-code/try-it.ts';
+import { RIGHT_RAFTS } from '../../support/student-code/unusual-rafts.ts';
+
+/** Every right and wrong solution of these tests, in the page and in the grader. They play the same runs, so few will do. */
+
+/** Of the last step, which has all faults and all rules. */
+const RAFT_RUNS = 20;
+const CLASSES = 6;
+
+describe('CONTRACT-4 Raft', () => {
+  /** Only a real sandbox stops these, and here the page's checks run in the test's own process. */
+  const HOSTILE = ['endless-regex', 'memory-bomb', 'ends-process', 'makes-code'];
+
+  const verdictOf = (opening: Promise<Pick<Attempt, 'raft' | 'onRun'>>) =>
+    opening
+      .then((student) => findBroken({ ...student, step: 4, seeds: Array(RAFT_RUNS).keys() }))
+      .catch((error) => problemOf(error).message);
+  const inPage = (code: string) => verdictOf(Promise.resolve().then(() => ({ raft: compileRaft(code) })));
+  const inGrader = (code: string) =>
+    verdictOf(openRaft('raft.ts', code).then(({ raft, sandbox }) => ({ raft, onRun: () => sandbox.beginRun() })));
+
+  test.each(Object.entries(RIGHT_RAFTS))(
+    'CONTRACT-2 one that %s passes both, and runs a class',
+    async (_name, code) => {
+      expect([await inPage(code), await inGrader(code)]).toEqual([null, null]);
+      expect(await PLACES['a live class'].raft(code)).toBeNull();
+    },
+  );
+
+  const namesByCode = new Map([
+    ...Object.entries(SUBMISSIONS).flatMap(([name, { text, passes }]) =>
+      passes === 4 || HOSTILE.includes(name) ? [] : [[text, name] as const],
+    ),
+    ...Object.keys(BUGS).map((name) => [withBug(name), name] as const),
+    ...Object.entries(IN_SMALL_BATCHES).map(([name, code]) => [withCommitBeyondRequest(code), name] as const),
+    [ONLY_ELECTS, 'it only elects'],
+  ]);
+  test.each([...namesByCode].map(([code, name]) => [name, code] as const))('wrong: %s', async (_name, code) => {
+    expect(await inGrader(code)).toEqual(await inPage(code));
+  });
+});
+
+describe('CONTRACT-4 CRDTs', () => {
+  /** QuickJS only gets to the end of its stack in the grader's own process: see `grade-crdts.test.ts`. */
+  const unfit = Object.entries(UNFIT).filter(([name]) => name !== 'recurses for ever');
+
+  test.each([
+    ...Object.entries(RIGHT).map(([name, [step, code]]) => ({ name, step, code })),
+    ...Object.entries(WRONG).map(([name, { step, code }]) => ({ name, step, code })),
+    ...unfit.map(([name, [code]]) => ({ name, step: 1, code })),
+    { name: 'times as text', step: 3, code: TIMES_AS_TEXT },
+  ])('$name', async ({ name, step, code }) => {
+    const results: StepResult[] = [];
+    const { needs } = CRDT_STEPS[step - 1]!;
+    await gradeCrdt(
+      { crdt: code, steps: needs ? [needs, step] : [step], secret: '' },
+      { onResult: (result) => void results.push(result), onProgress() {} },
+    );
+    const { finding } = checkStep(CRDT_STEPS[step - 1]!, checkOptionsOf(code));
+    const { mark, crdtStory } = results.at(-1)!;
+    expect(mark).toBe(finding ? 0 : 1);
+    // Each engine has its own words for a TypeError, so only what comes before them is compared.
+    const says = name === 'throws' ? expect.stringContaining(finding!.says.split(':')[0]!) : finding?.says;
+    expect(crdtStory?.finding ?? null).toEqual(finding && { ...finding, says });
+  });
+});
+
+describe('CONTRACT-4 labs', () => {
+  test.each<Written & { readonly name: string }>([
+    ...LABS.map(({ name: lab }) => ({ lab, name: 'its deliberate bug', begin: 'bug' as const, changes: [] })),
+    ...EXERCISES.flatMap(({ lab, begin, solution, mistakes }) =>
+      Object.entries({ 'its solution': [], ...mistakes }).map(([name, some]) => ({
+        lab,
+        name,
+        begin,
+        changes: [...solution, ...some],
+      })),
+    ),
+    ...Object.entries(SUBTLE_MISTAKES).flatMap(([lab, mistakes]) =>
+      Object.entries(mistakes).map(([name, changes]) => ({ lab, name, changes })),
+    ),
+  ])('$lab: $name', async ({ lab: name, begin, changes }) => {
+    const sources = Object.fromEntries(await sourcesOf(name));
+    const code = changed(begin ? await startWith(name, sources, begin) : sources, changes);
+    const verdictOf = (search: Search) => {
+      for (let run = 0; run < CLASSES; run++) search.playRandom(run);
+      return { measures: search.measures, properties: search.properties, found: search.shortest(() => null) };
+    };
+    const [inPage, inGrader] = [builtInLab(name, sources), (await labNamed(name))!];
+    const { lab, sandbox } = await openLab(inGrader, code);
+    expect(verdictOf(new Search(lab, inGrader, () => sandbox.beginRun()))).toEqual(
+      verdictOf(new Search(compileLab(inPage, code), inPage)),
+    );
+  });
+});
