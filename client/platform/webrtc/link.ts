@@ -6,7 +6,7 @@ import type { Member, Signal } from '#src/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason, PeerNetwork } from './connection.ts';
 import { Conversation, type ManagementMessage, type TimeShares, sharesOf } from './conversation.ts';
 import type { IceSetup, RelayMemory } from './ice.ts';
-import type { Pacer } from './pacer.ts';
+import { type Pacer, SLOW_CALL_MS } from './pacer.ts';
 import { randomBytes, randomUnit } from '../random.ts';
 import type { Timers } from '../time/timers.ts';
 
@@ -94,7 +94,7 @@ export class Link {
   #calledAt: Milliseconds = -Infinity;
   /** The other end has knocked since the last call. */
   #peerHasKnocked = false;
-  /** The next call doesn't wait for its turn, because calls to sleeping phones can hold up the others for long. */
+  /** The next call doesn't wait for its turn, because calls to sleeping phones can hold up the others for seconds. */
   #isUrgent = false;
   #answeredPingAt: Milliseconds = -Infinity;
   /** The newest nonce with which the other end has called, knocked or changed its mind. */
@@ -339,6 +339,14 @@ export class Link {
     this.#calledAt = this.#mesh.timers.now();
     this.#route = route;
     this.#attempt();
+    this.#makeWayIfUnanswered(this.#nonce);
+  }
+
+  /** A call to a sleeping phone rings for up to 40 seconds, and costs nothing meanwhile. So others needn't wait for it. */
+  #makeWayIfUnanswered(nonce: string): void {
+    this.#mesh.timers.after(SLOW_CALL_MS * this.#mesh.slowdown, () => {
+      if (this.#nonce === nonce && this.connectionStage === 'signaled') this.#releasePacerSlot?.();
+    });
   }
 
   /** Nonces can't be guessed, and each is higher than all before it, over reloads, too. */

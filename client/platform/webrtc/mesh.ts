@@ -64,7 +64,7 @@ export interface MeshOptions {
 
 /**
  * All links of one tab, and the transport of its node. Observers are always linked to nodes. Two nodes are if nobody
- * has cut the link, both are plugged in and running, and either end wants it. LINKS-1 to 29 are in README.md.
+ * has cut the link, both are plugged in and running, and either end wants it. LINKS-1 to 30 are in README.md.
  */
 export class Mesh implements Transport, Links, LinkOwner {
   readonly room: RoomCode;

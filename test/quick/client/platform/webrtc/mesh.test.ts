@@ -143,6 +143,27 @@ test('LINKS-18 calls to a hundred who never answer don’t keep a tab waiting th
   expect(room.links()).toEqual([[1], [0]]);
 });
 
+test('LINKS-30 with a third of the class asleep, two who are awake are linked within three seconds', async () => {
+  const room = new Room(2);
+  const caller = room.meshes.find((mesh) => mesh.link(mesh.members()[0]!.id)!.isCaller)!;
+  const others = Array.from({ length: 26 }, (_, index) => member(index + 2));
+  room.choose(0, []);
+  room.choose(1, []);
+  for (const other of others) {
+    room.network.attach(other.id);
+    caller.updateMember(other);
+  }
+  const sleepers = others.slice(0, 9).map(({ id }) => id);
+  caller.choose(new Set(sleepers));
+  await room.runFor(200);
+  expect(room.links()).toEqual([[], []]);
+
+  const team = new Set([...sleepers, testNodeId(0), testNodeId(1)]);
+  for (const mesh of room.meshes) mesh.choose(team);
+  await room.runFor(3_000);
+  expect(room.links()).toEqual([[1], [0]]);
+});
+
 describe('LINKS-14 a call that a neighbour passes on', () => {
   /** Two tabs and a third that's linked to both. The second would call the first. */
   const withRelay = async () => {
