@@ -275,6 +275,11 @@ export class Mesh implements Transport, Links, LinkOwner {
     return this.#links.get(id);
   }
 
+  /** How many links are wanted, and not open yet. */
+  get openingLinks(): number {
+    return [...this.#links.values()].filter(({ phase }) => phase === 'waiting' || phase === 'connecting').length;
+  }
+
   /** Links to other nodes close without a bye. Observers stay linked, because they watch the machine, not the node. */
   crash(): void {
     this.#node = null;

@@ -49,6 +49,9 @@ const SHOWN_DELIVERIES = 50;
  */
 const BROADCAST_DRAW_DELAY_MS: Milliseconds = 30;
 
+/** Most links are open after this time. Drawing that they aren't yet would only hold them up. */
+const NEW_LINK_DRAW_DELAY_MS: Milliseconds = 500;
+
 export class StudentSession implements StudentActions {
   snapshot: StudentSnapshot;
   /** Kept apart from the snapshot, because clocks change when nothing else does. */
@@ -72,6 +75,8 @@ export class StudentSession implements StudentActions {
   #changed: NodeChange | null = null;
   /** The last drawing showed no change. */
   #isSettled = false;
+  /** How many links were opening at the last change. */
+  #openingLinks = 0;
   #touchedAt: Milliseconds = -Infinity;
   #clockTimer: ReturnType<typeof setTimeout> | undefined;
   #unsubscribe: Cancel | null = null;
@@ -87,7 +92,7 @@ export class StudentSession implements StudentActions {
     this.#unsubscribe = this.#studentNode.subscribe((change) => {
       if (change === 'now') return this.#drawAtOnce();
       if (this.#changed !== 'all') this.#changed = change;
-      this.#publisher.soon(change === 'deliveries' ? BROADCAST_DRAW_DELAY_MS : 0);
+      this.#publisher.soon(change === 'deliveries' ? BROADCAST_DRAW_DELAY_MS : this.#waitForNewLinksMs());
     });
     this.#publisher.start();
     this.#updateClocks();
@@ -170,6 +175,13 @@ export class StudentSession implements StudentActions {
   #drawAtOnce(): void {
     this.#changed = 'all';
     this.#publisher.publishNextFrame();
+  }
+
+  /** Only a link that has just begun to open delays the drawing: one to a sleeping phone may take minutes. */
+  #waitForNewLinksMs(): Milliseconds {
+    const before = this.#openingLinks;
+    this.#openingLinks = this.#studentNode.roomConnection.mesh.openingLinks;
+    return this.#openingLinks > before ? NEW_LINK_DRAW_DELAY_MS : 0;
   }
 
   #takeSnapshot(): StudentSnapshot {
