@@ -316,10 +316,10 @@ export function fitted(action: BoardAction, engine: MergeEngine): BoardAction | 
 export function readerOf<Content>(
   schema: v.GenericSchema<unknown, Content>,
 ): (operation: EngineOperation) => Content | null {
+  const parse = (value: unknown) => v.safeParse(schema, value, { abortEarly: true });
   return (operation) => {
     const body = decodeBody(operation);
     if (!body.ok) return null;
-    const parse = (value: unknown) => v.safeParse(schema, value, { abortEarly: true });
     const asItIs = parse(body.value);
     const parsed = asItIs.success ? asItIs : parse(withPresentNames(body.value, FORMER_BOARD_NAMES));
     return parsed.success ? parsed.output : null;

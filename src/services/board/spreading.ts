@@ -44,7 +44,9 @@ export class EditSender {
   private waiting: Queued[] = [];
   private hasUnsent = false;
   private ownSentAt: Milliseconds = -Infinity;
-  /** The timer of the current batch. While it runs, edits wait. */
+  /** Edits wait until then. */
+  private batchEndsAt: Milliseconds = -Infinity;
+  /** Only set while an edit waits. Most batches stay empty, and a phone needn't wake up for those. */
   private cancelBatchTimer: Cancel | null = null;
 
   /** @param signOwn makes runs of this node's edits since the last message */
@@ -109,7 +111,13 @@ export class EditSender {
   /** Call it after the runs of a message have been `pushed`. */
   passOn(): void {
     for (const [neighbour, origins] of this.links.takePrunes()) this.host.send(neighbour, { type: 'prune', origins });
-    if (this.hasUnsent && this.cancelBatchTimer === null) this.flushAndStartBatch();
+    if (!this.hasUnsent || this.cancelBatchTimer !== null) return;
+    const waitMs = this.batchEndsAt - this.host.monotonic();
+    if (waitMs <= 0) return this.flushAndStartBatch();
+    this.cancelBatchTimer = this.host.after(waitMs, () => {
+      this.cancelBatchTimer = null;
+      if (this.hasUnsent) this.flushAndStartBatch();
+    });
   }
 
   /** This node has made an edit. */
@@ -150,9 +158,6 @@ export class EditSender {
 
   private flushAndStartBatch(): void {
     this.flush();
-    this.cancelBatchTimer = this.host.after(BATCH_MS, () => {
-      this.cancelBatchTimer = null;
-      if (this.hasUnsent) this.flushAndStartBatch();
-    });
+    this.batchEndsAt = this.host.monotonic() + BATCH_MS;
   }
 }

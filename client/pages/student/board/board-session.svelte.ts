@@ -1,5 +1,5 @@
 import type { Cancel } from '#src/runtime/host.ts';
-import { NODE_SHARE, Publisher } from '../../../session/publishing/publisher.ts';
+import { NODE_SHARE, Publisher, TICK_MS } from '../../../session/publishing/publisher.ts';
 import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/services/board/board.ts';
 import { type BoardAction, EditRefused, fieldId } from '#src/merge/edit.ts';
@@ -7,6 +7,7 @@ import type { Atom, MergeEngine } from '#src/merge/engine.ts';
 import { isTeamText } from '../../../session/board-teams.ts';
 import { NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { shownName } from '#src/room/hidden.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
 import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
 import { loadExtrasSoon } from './extras.ts';
@@ -17,6 +18,9 @@ import { shownText } from './shown-board.ts';
 const NO_NODE = 'Your node has crashed, and its board with it. Restart it to get back what was stored.';
 const PAUSED = 'Your node is paused. You can write again when it goes on.';
 
+/** An open board says when it has changed, unlike a download. So this only repeats a drawing that has failed. */
+const OPEN_BOARD_TICK_MS: Milliseconds = 3_000;
+
 /** Publishes snapshots of a tab's board, a few a second, while it changes and is visible. */
 export class BoardSession implements BoardActions {
   state: BoardState = $state.raw({ at: 'fetching', share: null });
@@ -25,7 +29,10 @@ export class BoardSession implements BoardActions {
   readonly comparisons = new WorkerComparisons();
 
   #studentNode: StudentNode;
-  #publisher = new Publisher(() => this.#draw(), { share: NODE_SHARE });
+  #publisher = new Publisher(() => this.#draw(), {
+    share: NODE_SHARE,
+    staleIn: () => (this.state.at === 'open' ? OPEN_BOARD_TICK_MS : TICK_MS),
+  });
   #unsubscribe: Cancel = () => {};
   /** The board whose changes this session listens to. */
   #board: Board | null = null;
