@@ -11,7 +11,7 @@ test.each(LABS)('$name can be written with a bug, and from nothing', async ({ na
   for (const how of ['bug', 'empty'] as const) {
     const code = await startWith(name, builtIn, how);
     expect(code).not.toEqual(builtIn);
-    expect(compileLab(usual, code).name).toBe(name);
+    expect(Object.keys(compileLab(usual, code).protocol.messages)).toEqual(Object.keys(usual.protocol.messages));
   }
 });
 
