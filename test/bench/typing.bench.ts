@@ -52,7 +52,7 @@ async function measure(typists: number, slower: number, say: (line: string) => v
   const browsers = [await launchBrowser(), await launchBrowser({ wrap })] as const;
   try {
     const teacher = await Teacher.in(browsers[1], server.teachUrl);
-    const [author, ...others] = (await teacher.classmates(Math.max(1, typists))) as [Student, ...Student[]];
+    const classmates = await teacher.classmates(Math.max(1, typists));
     const context = await browsers[0].newContext({ viewport: { width: 390, height: 844 } });
     await context.addInitScript(NAMING_HELPER);
     const phone = new Student(await context.newPage());
@@ -64,12 +64,13 @@ async function measure(typists: number, slower: number, say: (line: string) => v
     for (let nth = 0; nth < 2 * RUNS; nth++) {
       const which = nth % 2 === 0 ? 'baseline' : 'ours';
       await teacher.order('choose', { watching: 'board', boardEdition: nth + 1 });
-      await fill(author, [phone, ...others], LETTERS[which]);
-      const typing = typists > 0 ? [author, ...others] : [];
-      const timers = await Promise.all(typing.map(keepsTyping));
+      // A class of this size has teams, and a page shows the text that its own node has written in.
+      await fill(phone, classmates, LETTERS[which]);
+      const timers = await Promise.all(classmates.slice(0, typists).map(keepsTyping));
       const { keystrokeMs, longestTaskMs } = await typeOn(phone.page, slower);
       const words = (await noteOn(phone.page).inputValue()).split(WORD).length - 1;
-      await author.run((_net, all) => all.forEach((timer) => clearInterval(timer)), timers);
+      if (typists > 0 && words === 0) throw new Error('The phone showed none of the others’ words.');
+      await classmates[0]!.run((_net, all) => all.forEach((timer) => clearInterval(timer)), timers);
       say(
         `${LETTERS[which]} letters: ${keystrokeMs.toFixed(1)} ms a keystroke, longest task ${longestTaskMs} ms, ${words} words of others`,
       );
@@ -106,7 +107,7 @@ async function fill(author: Student, readers: readonly Student[], letters: numbe
   await allHave(letters);
 }
 
-const noteOn = (page: Page) => page.getByRole('textbox', { name: USUAL_KEYS.text });
+const noteOn = (page: Page) => page.getByRole('textbox', { name: USUAL_KEYS.text, exact: true });
 
 function keepsTyping(student: Student): Promise<number> {
   return student.run(
