@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import type { LabHost, LabProtocol, Player } from '../../lab-kit/lab.ts';
 import { manyTraitors } from './many-traitors.ts';
-import { messages, reports, type LabTypes } from './terms.ts';
+import { messages, ORDER_WITHIN_MS, reports, type LabTypes } from './terms.ts';
 
 /** A node that's silent for this long counts as having said nothing. */
 const ROUND_MS: Milliseconds = 30_000;
@@ -36,6 +36,11 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
     }
   };
 
+  const giveOrder = (attack: boolean) => {
+    host.report({ attacks: attack });
+    say(attack);
+  };
+
   const hear = (lieutenant: NodeId, attack: boolean | null, signature?: string) => {
     if (heard.has(lieutenant)) return;
     heard.set(lieutenant, attack);
@@ -63,10 +68,8 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (self === commander) {
-        host.choose('order', mustLie ? [true] : [true, false], (attack) => {
-          host.report({ attacks: attack });
-          say(attack);
-        });
+        const until = { withinMs: ORDER_WITHIN_MS, otherwise: () => true };
+        host.choose('order', mustLie ? [true] : [true, false], giveOrder, until);
       } else {
         host.after(ROUND_MS, () => hear(self, null));
         host.after(2 * ROUND_MS, () => lieutenants.forEach((id) => hear(id, null)));

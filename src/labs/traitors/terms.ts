@@ -1,6 +1,9 @@
 import * as v from 'valibot';
-import type { NodeId } from '../../vocabulary.ts';
+import type { Milliseconds, NodeId } from '../../vocabulary.ts';
 import { messagesOf, type Messages, type Reported } from '../../lab-kit/lab.ts';
+
+/** The algorithm assumes that a loyal commander's order arrives before the lieutenants stop waiting for it. */
+export const ORDER_WITHIN_MS: Milliseconds = 20_000;
 
 export const messages = messagesOf({
   order: [
