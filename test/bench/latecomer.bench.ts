@@ -5,7 +5,8 @@ import { compare, type Row } from './section.ts';
 
 /** How long one tab takes to join a class that is already there, compared with y-webrtc. */
 
-const RUNS = 5;
+/** Single joins differ by a third, so a median of five could fall on either side of the bar. */
+const RUNS = 11;
 const ALREADY_THERE = 7;
 
 export async function run(): Promise<Row[]> {

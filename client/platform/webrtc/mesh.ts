@@ -275,9 +275,9 @@ export class Mesh implements Transport, Links, LinkOwner {
     return this.#links.get(id);
   }
 
-  /** How many links are wanted, and not open yet. */
+  /** How many links are in their first attempt to open. */
   get openingLinks(): number {
-    return [...this.#links.values()].filter(({ phase }) => phase === 'waiting' || phase === 'connecting').length;
+    return [...this.#links.values()].filter((link) => link.phase !== 'idle' && !link.open && !link.failures).length;
   }
 
   /** Links to other nodes close without a bye. Observers stay linked, because they watch the machine, not the node. */

@@ -21,7 +21,8 @@ export const NODE_SHARE = 1 / 200;
  */
 const JITTER = 0.5;
 
-const MAX_GAP_MS: Milliseconds = 2_000;
+/** No change waits longer than this to be drawn. */
+export const MAX_GAP_MS: Milliseconds = 2_000;
 
 export interface PublisherOptions {
   /** The largest share of the tab's time that drawing may take. */
@@ -36,6 +37,8 @@ export class Publisher {
   #share: number;
   #staleIn: () => Milliseconds;
   #drawAgainAt: Milliseconds = -Infinity;
+  /** When the next redraw was first requested. */
+  #requestedAt: Milliseconds | null = null;
   #afterPaint = new MessageChannel();
   #frame: number | null = null;
   #delayTimer: ReturnType<typeof setTimeout> | null = null;
@@ -69,7 +72,9 @@ export class Publisher {
   /** Requests a redraw, as soon as the time budget allows. */
   soon(minWaitMs: Milliseconds = 0): void {
     if (this.#isStopped || this.#delayTimer !== null || this.#frame !== null) return;
-    const wait = Math.max(minWaitMs, this.#drawAgainAt - performance.now());
+    const now = performance.now();
+    this.#requestedAt ??= now;
+    const wait = Math.min(this.#requestedAt + MAX_GAP_MS - now, Math.max(minWaitMs, this.#drawAgainAt - now));
     if (wait <= 0) return this.#nextFrame();
     this.#delayTimer = setTimeout(() => {
       this.#delayTimer = null;
@@ -77,17 +82,23 @@ export class Publisher {
     }, wait);
   }
 
-  /** Redraws in the next frame, to answer something that the user has just done. */
-  publishNextFrame(): void {
+  /** Like `soon`, but it also moves a redraw that is waiting already, to a later time or an earlier one. */
+  reschedule(minWaitMs: Milliseconds): void {
     if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
     this.#delayTimer = null;
+    this.soon(minWaitMs);
+  }
+
+  /** Redraws in the next frame, to answer something that the user has just done. */
+  publishNextFrame(): void {
     this.#drawAgainAt = -Infinity;
-    this.soon();
+    this.reschedule(0);
   }
 
   #nextFrame(): void {
     this.#frame = requestAnimationFrame(() => {
       this.#frame = null;
+      this.#requestedAt = null;
       const startedAt = performance.now();
       this.#drawAgainAt = startedAt + MIN_GAP_MS;
       // A message posted within a frame arrives after it has been painted, and painting costs most.

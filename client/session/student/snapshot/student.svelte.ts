@@ -11,7 +11,7 @@ import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
 import { randomUnit } from '../../../platform/random.ts';
 import { byName } from '../../by-name.ts';
 import { otherClocks, type OtherClockView } from './other-clocks.ts';
-import { NODE_SHARE, Publisher, TICK_MS } from '../../publishing/publisher.ts';
+import { MAX_GAP_MS, NODE_SHARE, Publisher, TICK_MS } from '../../publishing/publisher.ts';
 import { relayPlaceOf } from '../../relay-place.ts';
 import type {
   ClocksView,
@@ -49,7 +49,7 @@ const SHOWN_DELIVERIES = 50;
  */
 const BROADCAST_DRAW_DELAY_MS: Milliseconds = 30;
 
-/** Most links are open after this time. Drawing that they aren't yet would only hold them up. */
+/** A link that has opened is drawn this much later, together with its path, its verdict and other new links. */
 const NEW_LINK_DRAW_DELAY_MS: Milliseconds = 500;
 
 export class StudentSession implements StudentActions {
@@ -89,11 +89,7 @@ export class StudentSession implements StudentActions {
   }
 
   start(): void {
-    this.#unsubscribe = this.#studentNode.subscribe((change) => {
-      if (change === 'now') return this.#drawAtOnce();
-      if (this.#changed !== 'all') this.#changed = change;
-      this.#publisher.soon(change === 'deliveries' ? BROADCAST_DRAW_DELAY_MS : this.#waitForNewLinksMs());
-    });
+    this.#unsubscribe = this.#studentNode.subscribe((change) => this.#onChange(change));
     this.#publisher.start();
     this.#updateClocks();
     for (const touch of INPUT_EVENTS) addEventListener(touch, this.#onTouch, { passive: true });
@@ -177,11 +173,17 @@ export class StudentSession implements StudentActions {
     this.#publisher.publishNextFrame();
   }
 
-  /** Only a link that has just begun to open delays the drawing: one to a sleeping phone may take minutes. */
-  #waitForNewLinksMs(): Milliseconds {
+  #onChange(change: NodeChange): void {
+    if (change === 'now') return this.#drawAtOnce();
+    if (this.#changed !== 'all') this.#changed = change;
+    if (change === 'deliveries') return this.#publisher.soon(BROADCAST_DRAW_DELAY_MS);
+
+    // Drawing that a link isn't open yet would only hold it up.
     const before = this.#openingLinks;
     this.#openingLinks = this.#studentNode.roomConnection.mesh.openingLinks;
-    return this.#openingLinks > before ? NEW_LINK_DRAW_DELAY_MS : 0;
+    if (this.#openingLinks > before) this.#publisher.reschedule(MAX_GAP_MS);
+    else if (this.#openingLinks < before) this.#publisher.reschedule(NEW_LINK_DRAW_DELAY_MS);
+    else this.#publisher.soon();
   }
 
   #takeSnapshot(): StudentSnapshot {

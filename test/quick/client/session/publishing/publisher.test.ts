@@ -1,5 +1,13 @@
-import { afterEach, expect, test, vi } from 'vitest';
-import { Publisher, TICK_MS } from '#client/session/publishing/publisher.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { MAX_GAP_MS, Publisher, TICK_MS } from '#client/session/publishing/publisher.ts';
+
+const FRAME_MS = 16;
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.stubGlobal('requestAnimationFrame', (draw: () => void) => setTimeout(draw, FRAME_MS));
+  vi.stubGlobal('cancelAnimationFrame', clearTimeout);
+});
 
 afterEach(() => {
   vi.useRealTimers();
@@ -7,9 +15,6 @@ afterEach(() => {
 });
 
 test.each(['soon', 'publishNextFrame', 'start'] as const)('a stopped publisher stays stopped after %s()', (method) => {
-  vi.useFakeTimers();
-  vi.stubGlobal('requestAnimationFrame', (draw: () => void) => setTimeout(draw, 16));
-  vi.stubGlobal('cancelAnimationFrame', clearTimeout);
   const draw = vi.fn();
   const publisher = new Publisher(draw);
   publisher.start();
@@ -21,4 +26,33 @@ test.each(['soon', 'publishNextFrame', 'start'] as const)('a stopped publisher s
 
   expect(draw).toHaveBeenCalledOnce();
   expect(vi.getTimerCount()).toBe(0);
+});
+
+test.each([
+  { firstMs: 100, thenMs: 1_000 },
+  { firstMs: 1_000, thenMs: 100 },
+])('a redraw can be moved from $firstMs ms to $thenMs ms', ({ firstMs, thenMs }) => {
+  const draw = vi.fn();
+  const publisher = new Publisher(draw);
+  publisher.soon(firstMs);
+
+  publisher.reschedule(thenMs);
+  publisher.soon();
+
+  vi.advanceTimersByTime(thenMs);
+  expect(draw).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(FRAME_MS);
+  expect(draw).toHaveBeenCalledOnce();
+});
+
+test('a page whose redraws are put off again and again is still drawn every two seconds', () => {
+  const draw = vi.fn();
+  const publisher = new Publisher(draw);
+
+  for (let ms = 0; ms < 3.5 * MAX_GAP_MS; ms += 100) {
+    publisher.reschedule(MAX_GAP_MS);
+    vi.advanceTimersByTime(100);
+  }
+
+  expect(draw).toHaveBeenCalledTimes(3);
 });
