@@ -117,9 +117,12 @@ describe('a phone on the board, while a classmate writes', () => {
     const longer = 'It gets longer at its start. '.repeat(3);
     await classmateTypes(0, longer);
     await phoneShows(`${longer}${above}mine${below}`);
+    const beside = '\nThis ends in the caret’s own paragraph, which now wraps, too: ';
+    await classmateTypes(`${longer}${above}`.length, beside);
+    await phoneShows(`${longer}${above}${beside}mine${below}`);
 
     const { selectionEnd, scrollTop, scrollHeight } = await measure();
-    expect(selectionEnd).toBe(`${longer}${above}mine`.length);
+    expect(selectionEnd).toBe(`${longer}${above}${beside}mine`.length);
     expect(Math.abs(scrollTop - (scrollHeight - before.scrollHeight))).toBeLessThan(4);
   });
 

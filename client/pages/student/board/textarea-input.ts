@@ -39,11 +39,11 @@ export class TextareaInput implements TextInput {
 
   write(text: string, { start, end }: TextSelection): void {
     const area = this.#area;
-    const { scrollTop, selectionDirection } = area;
-    const movedBy = this.#hasFocus ? this.#caretShift(text, end) : 0;
+    const { scrollTop, scrollHeight, selectionDirection } = area;
+    const shift = this.#hasFocus ? this.#caretShift(text, end) : 0;
     area.value = text;
     area.setSelectionRange(start, end, selectionDirection);
-    area.scrollTop = scrollTop + movedBy;
+    area.scrollTop = scrollTop + (shift === 'as the end' ? area.scrollHeight - scrollHeight : shift);
   }
 
   revealCaret(): void {
@@ -63,11 +63,15 @@ export class TextareaInput implements TextInput {
     return document.activeElement === this.#area;
   }
 
-  /** How many pixels lower the caret is in the new text. Layout is slow, so only changed paragraphs are measured. */
-  #caretShift(text: string, caret: number): number {
+  /**
+   * How many pixels lower the caret is in the new text. Layout is slow, so only changed paragraphs are measured, and
+   * none if all of them are above the caret's: then it moves as far as the end of the text.
+   */
+  #caretShift(text: string, caret: number): number | 'as the end' {
     const { value, selectionEnd } = this.#area;
     if (value.slice(0, selectionEnd) === text.slice(0, caret)) return 0;
     const [before, after] = [partedAt(value, selectionEnd), partedAt(text, caret)];
+    if (before.ownParagraph === after.ownParagraph && before.position === after.position) return 'as the end';
     const topIn = ({ above, ownParagraph, position }: PartedText, other: PartedText) => {
       const changed = without(above, other.above).join('');
       return this.#lineAt(changed + ownParagraph, changed.length + position).top;
