@@ -206,7 +206,7 @@ export class LabNode implements Protocol<Envelope> {
   }
 
   /**
-   * @param choice null if the node should decide by itself
+   * @param choice null if the node should decide by itself, as many times as that question is open now
    * @returns false if nobody is being asked that
    */
   choose(question: string, choice: Json): boolean {
@@ -288,12 +288,10 @@ class RunningRound {
   }
 
   choose(question: string, choice: Json): boolean {
-    const open = [...this.openQuestions].find(
-      (each) => each.question === question && (choice === null || isAmong(each.from, choice)),
-    );
-    if (open === undefined) return false;
-    open.choose(choice ?? open.fallback());
-    return true;
+    const asked = [...this.openQuestions].filter((open) => open.question === question);
+    const answered = choice === null ? asked : asked.filter(({ from }) => isAmong(from, choice)).slice(0, 1);
+    for (const open of answered) open.choose(choice ?? open.fallback());
+    return answered.length > 0;
   }
 
   receive(from: NodeId, message: Envelope, cause: Cause): void {

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { definitionOf, type LabNode } from '#src/lab-kit/lab-node.ts';
+import { assignmentOf, newRound } from '#src/lab-kit/round.ts';
 import lab from '#src/labs/traitors/lab.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 const withIdleCommanders: AnyLab = {
@@ -16,4 +19,24 @@ test.each([
   const { groups, stuckAt } = playRound(withIdleCommanders, settings, 1, { nodes, notesLost: 0 });
   expect(stuckAt).toBeNull();
   expect(withIdleCommanders.outcome?.(groups, settings)).toBe(outcome);
+});
+
+test('a teacher who goes on without a traitor only has to say so once, for both of its lies', () => {
+  const cluster = new Cluster<LabNode>({ nodes: 4, seed: 1, protocols: (node) => node.add(definitionOf(lab)) });
+  const round = newRound(lab, 1, startingSettings(lab), [cluster.members.map(({ id }) => id)], () => 0);
+  const decideForAll = (question: string) => {
+    for (const { node, protocols } of cluster.members) node.dispatch(() => protocols.choose(question, null));
+    cluster.time.runFor(1_000);
+  };
+  const openQuestions = () =>
+    cluster.members.flatMap(({ protocols }) => protocols.asked()).map(({ question }) => question);
+  cluster.linkAll();
+  for (const { id, node, protocols } of cluster.members) node.dispatch(() => protocols.use(assignmentOf(round, id)));
+  cluster.time.runFor(1_000);
+  decideForAll('order');
+  expect(openQuestions()).toEqual(['say', 'say']);
+
+  decideForAll('say');
+
+  expect(openQuestions()).toEqual([]);
 });
