@@ -19,7 +19,8 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
   const step = story();
 
   const open = async (url: string, size?: typeof PROJECTOR): Promise<Page> => {
-    const page = await (await browser.createBrowserContext()).newPage();
+    // A tab behind another is hidden, and Firefox draws it more and more rarely.
+    const page = await (await browser.createBrowserContext()).newPage({ type: 'window' });
     if (size) await page.setViewport(size);
     page.on('console', (message) => {
       if (message.type() === 'error') errors.push(message.text());
