@@ -18,7 +18,7 @@ test.each([
   const settings = { ...startingSettings(lab), traitors };
   const { groups, stuckAt } = playRound(withIdleCommanders, settings, 1, { nodes, notesLost: 0 });
   expect(stuckAt).toBeNull();
-  expect(withIdleCommanders.outcome?.(groups, settings)).toBe(outcome);
+  expect(withIdleCommanders.outcome?.([groups[0]!, ...groups.slice(1)], settings)).toBe(outcome);
 });
 
 test('a teacher who goes on without a traitor only has to say so once, for both of its lies', () => {
