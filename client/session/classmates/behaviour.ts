@@ -13,7 +13,7 @@ import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, SNACKS, THINGS } from './word
 
 /**
  * What simulated students do without being asked. They only see what a student's page shows, and only do what it
- * offers. README.md has ALIVE-1 to ALIVE-8.
+ * offers. README.md has ALIVE-1 to ALIVE-9.
  */
 
 /** What a student's page shows. */
@@ -29,7 +29,7 @@ export interface Screen {
   /** Of the free board. Null until the board has loaded, and during its scene. */
   readonly boardEdition: number | null;
   /** The board's scene. `moment` differs whenever there may be something new to do. */
-  readonly scene: { readonly moment: string; offers(): Offers } | null;
+  readonly scene: { readonly moment: string; readonly hasWall: boolean; offers(): Offers } | null;
   readonly isSplit: boolean;
   /** Differs for each rumour. Null if this node knows none. */
   readonly rumour: string | null;
@@ -91,6 +91,16 @@ export const PAUSES = {
 
 /** Each writer in the class adds this much to the time over which they begin. */
 const WRITERS_BEGIN_EVERY_MS: Milliseconds = 400;
+
+/** In the board's scene. It's the same for all, or two turns could fall together. */
+const FIRST_TURN_AFTER_MS: Milliseconds = 1_500;
+
+/**
+ * Behind a new wall, every node suspects half of the class and opens new links. Real phones share that work, but here
+ * one thread does it all. Meanwhile an edit takes a second for each hop, and last write wins would lose things that it
+ * keeps in a real class.
+ */
+const WALL_SETTLES_MS_PER_NODE: Milliseconds = 150;
 
 /**
  * Every node of the page has to merge every edit, all on one thread. So in a class larger than this, fewer write: in a
@@ -209,15 +219,18 @@ function* typing(person: Person, sentence: string, mayGoOn: () => boolean, rando
 /** Does once what each step of the board's scene offers. */
 function* playingScene(person: Person, { seat, classSize, deck }: Writer, random: Random): Activity {
   let done: string | null = null;
+  let hadWall = false;
   for (let added = 0; ;) {
-    const { moment } = yield* until(() => {
+    const { moment, hasWall } = yield* until(() => {
       const scene = person.screen()?.scene;
       return scene?.moment !== done && scene;
     });
+    const settlingMs = hasWall && !hadWall ? classSize() * WALL_SETTLES_MS_PER_NODE : 0;
+    hadWall = hasWall;
     const oneIn = Math.ceil(classSize() / ALL_WRITE_UP_TO);
     const writers = Math.ceil(classSize() / oneIn);
     // They take turns by seat. In a lecture, their one thread needs about a second to bring an edit to all.
-    yield pause(PAUSES.beforeWriting, random) + seat * WRITERS_BEGIN_EVERY_MS;
+    yield settlingMs + FIRST_TURN_AFTER_MS + seat * WRITERS_BEGIN_EVERY_MS;
     const scene = person.screen()?.scene;
     if (scene?.moment !== moment) continue;
     done = moment;

@@ -97,6 +97,7 @@ export class Classmate implements Person {
         scene && board?.edition === scene.edition
           ? {
               moment: `${scene.edition} ${scene.step} ${sideOf(scene, mesh.self)}`,
+              hasWall: scene.wall !== null,
               offers: () =>
                 offersFor(scene, {
                   id: mesh.self,

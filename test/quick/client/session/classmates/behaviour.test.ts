@@ -162,9 +162,37 @@ test('ALIVE-4 in the board’s scene, each does once what a step offers, and no 
   const add = (item: string) => [{ do: 'insert', key: 'things', position: added.push(item), item } as const];
   for (const moment of ['together', 'split', 'clock']) {
     const offers = () => ({ add, guess: null, disagree: null, lead: null });
-    expect(seatsOf(only('insert', students.run(MINUTE_MS, { scene: { moment, offers } })))).toHaveLength(28);
+    const acts = students.run(MINUTE_MS, { scene: { moment, hasWall: false, offers } });
+    expect(seatsOf(only('insert', acts))).toHaveLength(28);
   }
   expect([added.length, new Set(added).size]).toEqual([3 * 28, 3 * 28]);
+});
+
+describe('ALIVE-9', () => {
+  const add = (item: string) => [{ do: 'insert', key: 'things', position: 0, item } as const];
+  const offers = () => ({ add, guess: null, disagree: null, lead: null });
+  /** When they add their things, from the start of a step. */
+  const timesIn = (students: Class, moment: string, hasWall: boolean) => {
+    const startedAt = students.time.now();
+    return students.run(MINUTE_MS, { scene: { moment, hasWall, offers } }).map(({ atMs }) => atMs - startedAt);
+  };
+
+  test('in the board’s scene, no two write at the same moment', () => {
+    const students = new Class(28, { watching: 'board' });
+    for (const moment of ['together', 'split', 'pink last']) {
+      const times = timesIn(students, moment, moment !== 'together');
+      const gaps = times.slice(1).map((atMs, nth) => atMs - times[nth]!);
+      expect(gaps).toHaveLength(27);
+      expect(Math.min(...gaps)).toBeGreaterThanOrEqual(100);
+    }
+  });
+
+  test('a whole class lets a new wall settle, but not one that stands already', () => {
+    const students = new Class(28, { watching: 'board' });
+    expect(timesIn(students, 'together', false)[0]).toBeLessThan(2_000);
+    expect(timesIn(students, 'blue first', true)[0]).toBeGreaterThan(5_000);
+    expect(timesIn(students, 'pink last', true)[0]).toBeLessThan(2_000);
+  });
 });
 
 describe('ALIVE-4 on the board', () => {
