@@ -35,6 +35,9 @@ export interface ToPlayer {
 /** Code that calls its host more often is stopped. The busiest built-in protocol makes a tenth as many calls. */
 export const MAX_CALLS_PER_SECOND = 2_000;
 
+/** The same for the length of those calls' JSON, which the node has to parse on the page's thread. */
+export const MAX_JSON_PER_SECOND = 16_000_000;
+
 /** `args` is a JSON array, and `file` and `line` say where the code made the call. */
 const callSchema = v.object({
   name: v.string(),

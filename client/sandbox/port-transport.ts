@@ -4,6 +4,7 @@ import { decode } from '#src/student-code/json.ts';
 import { UNREADABLE } from '#src/student-code/mistake.ts';
 import {
   MAX_CALLS_PER_SECOND,
+  MAX_JSON_PER_SECOND,
   type PlayRequest,
   type RaftPlayRequest,
   type Step,
@@ -46,7 +47,7 @@ export class PortTransport {
   /** A sandbox runs one copy of the code, so each connection ends the one before. */
   connect({ order, clocks, within, onFailed }: ConnectionOptions): Connect {
     return (dispatcher) => {
-      let callsThisSecond = { since: 0, count: 0 };
+      let callsThisSecond = { since: 0, count: 0, jsonLength: 0 };
       /** Steps that the code hasn't finished. The first one is loading. */
       let unfinishedSteps = 1;
       let watchdog: ReturnType<typeof setTimeout> | undefined;
@@ -68,11 +69,14 @@ export class PortTransport {
         clearTimeout(watchdog);
         if (unfinishedSteps > 0) watchdog = setTimeout(() => fail(NO_ANSWER), withinMs);
       };
-      const isFlooding = (newCalls: number) => {
+      /** Counts these calls, and names the limit that they break, if any. */
+      const limitBrokenBy = (calls: Step['calls']) => {
         const [now] = clocks();
-        if (now - callsThisSecond.since > 1_000) callsThisSecond = { since: now, count: 0 };
-        callsThisSecond.count += newCalls;
-        return callsThisSecond.count > MAX_CALLS_PER_SECOND;
+        if (now - callsThisSecond.since > 1_000) callsThisSecond = { since: now, count: 0, jsonLength: 0 };
+        callsThisSecond.count += calls.length;
+        for (const { args } of calls) callsThisSecond.jsonLength += args.length;
+        if (callsThisSecond.count > MAX_CALLS_PER_SECOND) return `${MAX_CALLS_PER_SECOND} calls`;
+        return callsThisSecond.jsonLength > MAX_JSON_PER_SECOND ? `${MAX_JSON_PER_SECOND / 1e6} MB` : null;
       };
 
       /** One step of the code is one step of the node, as in the simulator, so its messages wait for all its writes. */
@@ -91,8 +95,8 @@ export class PortTransport {
         if (isOver) return;
         const step = v.safeParse(stepSchema, data);
         if (unfinishedSteps === 0 || !step.success) return fail(UNREADABLE);
-        if (isFlooding(step.output.calls.length))
-          return fail(`It sends too much: more than ${MAX_CALLS_PER_SECOND} calls in a second.`);
+        const limit = limitBrokenBy(step.output.calls);
+        if (limit !== null) return fail(`It sends too much: more than ${limit} in a second.`);
         unfinishedSteps -= 1;
         resetWatchdog();
         within(() => carryOut(step.output));

@@ -9,6 +9,7 @@ import { labLoader, placeOf, problemOf, raftLoader } from '../compile.ts';
 import { resetLoopGuard } from '../loop-guard.ts';
 import {
   MAX_CALLS_PER_SECOND,
+  MAX_JSON_PER_SECOND,
   type PlayRequest,
   type RaftPlayRequest,
   type Step,
@@ -20,7 +21,11 @@ export function playInClass(order: PlayRequest | RaftPlayRequest, port: MessageP
   /** The node's clocks when it sent the current event. As in the simulator, they stand still during a step. */
   let clocks: ToPlayer['clocks'] = [0, 0];
   const calls: Step['calls'] = [];
-  const endStep = (problem: Step['problem']) => port.postMessage({ calls: calls.splice(0), problem } satisfies Step);
+  let jsonLength = 0;
+  const endStep = (problem: Step['problem']) => {
+    port.postMessage({ calls: calls.splice(0), problem } satisfies Step);
+    jsonLength = 0;
+  };
 
   /** A port can't wait for a result, so the calls that have one are answered on this side. */
   const localCalls: Calls = {
@@ -32,7 +37,10 @@ export function playInClass(order: PlayRequest | RaftPlayRequest, port: MessageP
   const transport: CallTransport = {
     post(name, args) {
       // One call too many is enough for the node to stop the code.
-      if (calls.length <= MAX_CALLS_PER_SECOND) calls.push({ name, args: encode(args), ...placeOf(new Error()) });
+      if (calls.length > MAX_CALLS_PER_SECOND || jsonLength > MAX_JSON_PER_SECOND) return;
+      const json = encode(args);
+      jsonLength += json.length;
+      calls.push({ name, args: json, ...placeOf(new Error()) });
     },
     // What is left is the board, which the node refuses: labs that have one never run students' code in class.
     call: (name, args) => (localCalls[name] ? localCalls[name](...copyOf(args)) : transport.post(name, args)),

@@ -96,3 +96,11 @@ test('code that floods a live node is stopped', async () => {
   const code = 'export default (host) => { for (let i = 0; i < 1e5; i++) host.report({}); return {}; };';
   expect(await PLACES['a live class'].raft(code)).toMatchObject({ message: expect.stringMatching(/sends too much/) });
 });
+
+test('code that floods a live node with a few huge calls is stopped', async () => {
+  const code = `export default (host) => {
+    for (let i = 0; i < 20; i++) host.report({ padding: 'x'.repeat(1e6) });
+    return {};
+  };`;
+  expect(await PLACES['a live class'].raft(code)).toMatchObject({ message: expect.stringMatching(/more than 16 MB/) });
+});
