@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { listKey } from '#src/board-scene/edits.ts';
 import { STEPS } from '#src/board-scene/steps.ts';
+import type { Side } from '#src/room/board-scene.ts';
 import { boardOn, clickTo, misfitsOn, sceneOf } from '../../support/tabs/board-scene.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { press } from '../../support/tabs/press.ts';
@@ -22,6 +23,11 @@ test.each([
     const { page } = teacher;
     const { errors } = new Student(page);
     const classmates = await teacher.classmates(size, { alive: true });
+    const isWriter = (seat: number) => seat % (size / writers) === 0;
+    const ids = await Promise.all(classmates.map(async (classmate) => (await classmate.call('self')).id!));
+    // Sides are dealt by name, so in a lecture one of them may get most of the writers.
+    const writersOn = async (side: Side) =>
+      (await sceneOf(teacher)).sides[side].filter((id) => isWriter(ids.indexOf(id))).length;
     await press(page, 'Open the board');
 
     const sumOf = async (pattern: RegExp) =>
@@ -36,11 +42,11 @@ test.each([
     for (const { name, act } of STEPS) {
       if (name !== 'together') await clickTo(teacher, name);
       if (name === 'together' || name === 'split') await have('written', writers);
-      if (name === 'pink last') await have('written', writers / 2);
+      if (name === 'pink last') await have('written', writers);
       // In a lecture, most simulated students only watch. The others' things are added here, so that the lists are full.
       if (name === 'split' && writers < size) {
         for (const [seat, classmate] of classmates.entries())
-          if (seat % (size / writers) !== 0)
+          if (!isWriter(seat))
             await classmate.run(
               ({ board }, [key, thing]) => void board.insert(key!, 0, thing!),
               [listKey('split'), `thing ${seat}`],
@@ -49,7 +55,7 @@ test.each([
       }
       if (name === 'predict' || name === 'predict again') await have('answered', 1);
       if (name === 'disagree') await boardOn(page).getByText('Captain:').nth(1).waitFor({ timeout: MINUTE_MS });
-      if (name === 'blue first') await have('written', 1);
+      if (name === 'blue first') await have('written', await writersOn('blue'));
       expect(await misfitsOn(page), name).toEqual([]);
       if (name === 'last write wins' || name === 'crdt' || name === 'clock wins') {
         const { things } = (await sceneOf(teacher)).outcomes[act]!;
