@@ -189,6 +189,8 @@ export interface Choice<T extends LabTypes, Value> {
   readonly label: (value: Value, nameOf: (id: NodeId) => string) => string;
   /** The button lets a student break the protocol's rules, to see what happens. The search never presses it. */
   readonly breaksRules?: true;
+  /** Only a player with a secret is asked this, so the projector doesn't say whom it's waiting for. */
+  readonly isSecret?: true;
   /** A simulated student's choice; undefined for none. Without this, the script or a timeout decides. */
   readonly classmate?: (from: readonly Value[], random: () => number, settings: T['settings']) => Value | undefined;
 }

@@ -41,7 +41,7 @@
   });
 
   const roundStep = $derived(lesson?.steps.find(({ isDone }) => !isDone));
-  const isMyTurn = $derived(lesson?.waitingFor.includes(learner.node.roomConnection.self.name) ?? false);
+  const isMyTurn = $derived(lesson?.choosers.includes(learner.node.roomConnection.mesh.self) ?? false);
 
   /** What the bar says now, and the label of its button. Without a button, the learner can only skip the step. */
   const guide = $derived.by((): { readonly says: string; readonly button?: string } => {

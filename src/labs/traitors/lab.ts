@@ -90,6 +90,7 @@ export default {
   choices: {
     order: { label: (attack) => `Order: ${word(attack)}`, classmate: () => true },
     say: {
+      isSecret: true,
       label: ({ to, attack }, nameOf) => `Tell ${nameOf(to)}: ${word(attack)}`,
       classmate: (from, random, { lies }) =>
         lies === 'none' ? undefined : lies === 'any' ? anyOf(from, random) : from.at(-1),

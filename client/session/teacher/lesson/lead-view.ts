@@ -77,12 +77,20 @@ export function leadView({
   const played = { ...lesson, isCounted };
   // A run in the simulator has no question and no script.
   const script = lesson.question ? scriptOf(lab, lesson.settings) : [];
-  const isAwaited = (id: NodeId) =>
-    (isAsleep(id) && players.includes(id)) || choosers.some((chooser) => chooser.id === id);
+  const isSecret = (question: string) => lab.choices?.[question]?.isSecret === true;
+  const choosersAmong = (ids: readonly NodeId[]) => {
+    const asked = choosers.filter(({ id }) => ids.includes(id));
+    const named = new Set(asked.flatMap(({ id, question }) => (isSecret(question) ? [] : id)));
+    return [...namesOf([...named]), ...(asked.some(({ question }) => isSecret(question)) ? ['somebody'] : [])];
+  };
+  const awaitedAmong = (ids: readonly NodeId[]) => [
+    ...namesOf(ids.filter((id) => isAsleep(id) && players.includes(id))),
+    ...choosersAmong(ids),
+  ];
   const cardOf = (group: Group<AnyLabTypes>) => ({
     name: teamNameOf(lesson.groups, group[0].id, lab.groups !== undefined),
     live: lab.live?.(group, lesson.settings) ?? null,
-    waitingFor: namesOf(group.map(({ id }) => id).filter(isAwaited)),
+    waitingFor: awaitedAmong(group.map(({ id }) => id)),
     isDone: lesson.step > 0 && (script[lesson.step]?.until(group) ?? false),
   });
   return {
@@ -108,7 +116,8 @@ export function leadView({
     simulated: nodes.length - students.length,
     away: students.length - people.length,
     missing: open.map(({ name }) => name),
-    waitingFor: [...new Set(choosers.map(({ id }) => nameOf(id)))],
+    choosers: choosers.map(({ id }) => id),
+    waitingFor: choosersAmong([...cast]),
     sleepers: namesOf(players.filter(isAsleep)),
     otherSleepers: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !cast.has(id) ? name : [])),
     dropouts: namesOf(lesson.gone),

@@ -46,7 +46,9 @@ export interface TeacherLessonView {
   readonly away: number;
   /** The names of the students who haven't answered yet. */
   readonly missing: readonly string[];
-  /** Names of people who still have to choose something. */
+  /** The people who still have to choose something. */
+  readonly choosers: readonly NodeId[];
+  /** Their names, for the projector. ‘somebody’ stands for all whose choice is secret. */
   readonly waitingFor: readonly string[];
   /** The names of the players who have fallen asleep, and whom the round hasn't given up yet. */
   readonly sleepers: readonly string[];

@@ -4,6 +4,7 @@ import { startingSettings } from '#src/lab-kit/lab.ts';
 import { RoundState } from '#src/lab-kit/round.ts';
 import shop from '#src/labs/did-it-arrive/lab.ts';
 import lab from '#src/labs/rumours/lab.ts';
+import traitors from '#src/labs/traitors/lab.ts';
 import { NO_LESSON, type Lesson } from '#src/room/lesson/lesson.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -66,4 +67,21 @@ test('a team waits for its sleeper, unless it has finished', () => {
   };
   expect(awaitedBy(begun)).toEqual([['S0'], ['S0']]);
   expect(awaitedBy(finished)).toEqual([[], []]);
+});
+
+test('the projector names a commander who dawdles, but doesn’t give a traitor away', () => {
+  const settings = startingSettings(traitors) as Lesson['settings'];
+  const { groups } = playRound(traitors, settings, 1, { nodes: 7, notesLost: 0 });
+  const ids = groups.map((group) => group.map(({ id }) => id));
+  const nodes = ids.flat().map((id, nth) => ({ id, name: `S${nth}`, isClassmate: false }));
+  const lesson: Lesson = { ...NO_LESSON, lab: traitors.name, phase: 'play', size: 7, groups: ids, settings };
+  const open = [
+    { id: ids[1]![1], question: 'say' },
+    { id: ids[1]![1], question: 'say' },
+    { id: ids[0]![0], question: 'order' },
+  ];
+  const notes = { groups: () => groups, answers: () => new Map(), areReady: true, open } as unknown as RoundState;
+  const { waitingFor, cards } = leadView({ lab: traitors, lesson, notes, nodes, rounds: [] });
+  expect(waitingFor).toEqual(['S0', 'somebody']);
+  expect(cards.map((card) => card.waitingFor)).toEqual([['S0'], ['somebody']]);
 });
