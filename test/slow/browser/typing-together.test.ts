@@ -117,7 +117,8 @@ describe('a phone on the board, while a classmate writes', () => {
     const longer = 'It gets longer at its start. '.repeat(3);
     await classmateTypes(0, longer);
     await phoneShows(`${longer}${above}mine${below}`);
-    const beside = '\nThis ends in the caret’s own paragraph, which now wraps, too: ';
+    // Its first two paragraphs equal one that is there already, and count all the same.
+    const beside = `${above}This ends in the caret’s own paragraph, which now wraps, too: `;
     await classmateTypes(`${longer}${above}`.length, beside);
     await phoneShows(`${longer}${above}${beside}mine${below}`);
 
