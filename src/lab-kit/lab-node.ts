@@ -335,6 +335,10 @@ class RunningRound {
     const persisted: { [field: string]: Json } = {};
     for (const key of disk.keys())
       if (key.startsWith(prefix) && key !== prefix) persisted[key.slice(prefix.length)] = disk.get(key)!;
+    const store = (key: string, value: Json): void => {
+      this.services.beforeStoring();
+      disk.put(key, value);
+    };
     return {
       ...this.services.forHost,
       self,
@@ -350,7 +354,7 @@ class RunningRound {
       persist: (fields) => {
         for (const [field, value] of Object.entries(fields as { [field: string]: Json })) {
           persisted[field] = value;
-          disk.put(prefix + field, value);
+          store(prefix + field, value);
         }
       },
       send: (to, type, body) => this.send(to, { type, round, id: null, body }),
@@ -366,7 +370,7 @@ class RunningRound {
       sign: (text) => signInRound(host, round, text),
       hasSigned: (id, text, signature) => hasSignedInRound(host, round, id, text, signature),
       report: (fields) => {
-        disk.put(prefix, { ...(disk.get(prefix) as object), ...(fields as object) });
+        store(prefix, { ...(disk.get(prefix) as object), ...(fields as object) });
         host.record(REPORT_NOTE, { round, ...noteOfReport(fields), [CAUSE]: this.cause });
         this.environment.onChange?.();
       },

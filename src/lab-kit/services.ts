@@ -46,6 +46,8 @@ export type AllServices = WithTree & WithBoard & WithSimulator<object, object>;
 export interface RoundServices {
   /** The protocol's host gets these members. */
   readonly forHost: Partial<AllServices>;
+  /** Call it before the round stores anything. Otherwise a restarted node could remember an edit that its board lacks. */
+  beforeStoring(): void;
   /** After this, no service calls the protocol back. */
   end(): void;
 }
@@ -62,6 +64,7 @@ export function openServices(services: NodeServices, roundName: string, group: r
     });
   return {
     forHost: { ...(tree && { tree }), ...(board && { board }), ...(simulator && { simulate }) },
+    beforeStoring: () => board?.storeNow(),
     end() {
       isOver = true;
       if (board) board.team = null;

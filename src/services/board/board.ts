@@ -153,8 +153,7 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   stop(): void {
-    this.cancelStoreTimer?.();
-    this.store.flush();
+    this.storeNow();
     this.rounds.stop();
     this.early.clear();
     this.sender.stop();
@@ -257,6 +256,13 @@ export class Board implements Protocol<BoardMessage> {
 
   resumed(): void {
     this.rounds.bringForward(SOON_MS);
+  }
+
+  /** Stores others' edits in this step. Call it before storing anything that relies on the board having them. */
+  storeNow(): void {
+    this.cancelStoreTimer?.();
+    this.cancelStoreTimer = null;
+    this.store.flush();
   }
 
   get engineNames(): readonly EngineName[] {
@@ -528,10 +534,7 @@ export class Board implements Protocol<BoardMessage> {
 
   private storeSoon(runs: readonly SignedRun[]): void {
     this.store.queue(runs.flatMap((run) => [...run.edits, encodeBody(headOf(run))]));
-    this.cancelStoreTimer ??= this.host.after(STORE_WITHIN_MS, () => {
-      this.cancelStoreTimer = null;
-      this.store.flush();
-    });
+    this.cancelStoreTimer ??= this.host.after(STORE_WITHIN_MS, () => this.storeNow());
   }
 
   /** Null if this node has no use for the run, or can't read it. */

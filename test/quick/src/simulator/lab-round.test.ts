@@ -57,6 +57,18 @@ test.each(['the-shared-board', 'eight-fallacies'])(
   },
 );
 
+test('BOARD-27 a lab on the board ends if a node reloads just when it has said that it has the opening', async () => {
+  const lab = (await labNamed('one-story'))!;
+  const calm = { nodes: 2, notesLost: 0, isBrief: true };
+  const stuck = Array.from({ length: tries(32, 96) }, (_, seed) => seed).filter((seed) => {
+    const { messages } = playRound(lab, startingSettings(lab), seed, calm);
+    const { number } = messages.find(({ type }) => type === 'begin-answer')!;
+    const actions = [{ message: number, do: 'crash', node: 'sender' }] as const;
+    return playRound(lab, startingSettings(lab), seed, { ...calm, actions }).stuckAt !== null;
+  });
+  expect(stuck).toEqual([]);
+});
+
 test.for([
   [10_000, [1, 1]],
   [60_000, [1]],
