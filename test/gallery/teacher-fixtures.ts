@@ -139,11 +139,11 @@ export const teacherActions: TeacherActions = {
     back: agreed,
     close: agreed,
     unfold: agreed,
-    chooseForThem: agreed,
     playCodeOf: agreed,
   },
-  scene: { open: agreed, next: agreed, back: agreed, setTask: agreed, restart: agreed, showFreeBoard: agreed },
-  plan: { use: agreed, revise: agreed, next: agreed, back: agreed, goTo: agreed },
+  scene: { open: agreed, setTask: agreed, restart: agreed, showFreeBoard: agreed },
+  plan: { use: agreed, revise: agreed, goTo: agreed },
+  move: agreed,
   change: (change) => {
     if (change.do === 'links') return Promise.resolve(REFUSED);
     const { do: what, ...given } = change;

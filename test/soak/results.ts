@@ -46,8 +46,10 @@ export const results: Soak = async ({ labs, tell }) => {
       const step = lesson.moment.index + 1;
       await teacher.page.getByText(`Step ${step} of`).waitFor({ state: 'attached' });
       await save(`step-${step}`);
+      if (step === lesson.moment.count) break;
       await teacher.callConsole('next', []);
     }
+    await teacher.callConsole('close', []);
   }
 
   async function teachInOneRoom(): Promise<void> {

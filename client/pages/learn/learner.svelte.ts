@@ -7,6 +7,7 @@ import { tabDevice } from '../../session/device.ts';
 import type { NewRoom } from '../../session/lobby.ts';
 import { openConsole } from '../../session/student/console/console.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
+import { moves } from '../../session/teacher/moves.ts';
 import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
 import { achievementOf, isStepDone } from './achievements.ts';
 import { addressOf } from './address.ts';
@@ -28,7 +29,9 @@ export class Learner {
   readonly step: PlanStep = $derived.by(() => this.plan.steps[this.at]!);
   readonly hasBegun: boolean = $derived.by(() => (this.#planView?.at ?? -1) >= 0);
   /** What the plan would do next. Null while the class is arriving, or a move is being made. */
-  readonly move = $derived.by(() => (this.hasBegun && !this.#planView!.isBusy ? this.#planView!.next : null));
+  readonly move = $derived.by(() =>
+    this.hasBegun && !this.#planView!.isBusy ? moves(this.teacher.snapshot).next : null,
+  );
   /** Stored progress isn't reactive, so this reads it again with each snapshot. */
   readonly isStepDone = $derived.by(() => (void this.teacher.snapshot, isStepDone(this.step)));
   readonly #firstStep: number;
@@ -78,7 +81,9 @@ export class Learner {
 
   async next(): Promise<void> {
     const isExample = 'example' in this.step;
-    if (this.move?.kind !== 'step' && !isExample) return this.#showProblemOf(this.teacher.plan.next());
+    const { move } = this;
+    if (move === null) return;
+    if (move.kind !== 'step' && !isExample) return this.#showProblemOf(this.teacher.move('next', move));
     // Demonstrations and examples have no end of their own, so they're done when the learner moves on.
     if ('watch' in this.step || isExample) markDone(achievementOf(this.step));
     await this.skip();

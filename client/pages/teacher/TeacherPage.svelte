@@ -1,7 +1,6 @@
 <script lang="ts">
   import { site } from '../../route.ts';
-  import { onDestroy, untrack } from 'svelte';
-  import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+  import { whyNoWhatIf } from '#src/course/contents.ts';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
@@ -51,6 +50,7 @@
     () => props.actions,
     () => props.snapshot,
   );
+  pageState.start();
   const { lesson, plan } = $derived(snapshot);
   const { hidden } = $derived(snapshot.network.choices);
   setHidden(() => hidden);
@@ -66,24 +66,7 @@
   const { cover, presenter } = pageState;
   const { isPresenting, areToolsAway } = $derived(pageState);
   const hasNodes = $derived(snapshot.nodes.length > 0);
-  const watched = $derived(cover.isShown || !hasNodes ? null : pageState.watched);
-  /** The demonstration that the projector switches to: the open lab's, or else the one that the phones show. */
-  const followed = $derived(
-    lesson ? (LABS.find(({ name }) => name === lesson.name)?.watch ?? null) : snapshot.network.choices.watching,
-  );
-  const labName = $derived(lesson?.name);
-  const planStep = $derived(plan?.at);
-  $effect(() => {
-    // A lab brings its picture back, even if the phones showed the same one before.
-    const isInLab = labName !== undefined;
-    const name = followed;
-    untrack(() => pageState.follow(name, isInLab));
-  });
-  // A new step of the plan shows itself, whatever the teacher was looking at.
-  $effect(() => {
-    if (planStep === -1) pageState.panel = 'plan';
-    else if (planStep !== undefined) untrack(() => pageState.showStep(followed));
-  });
+  const watched = $derived(pageState.shownWatch);
   // Loads the views ahead while the server is there, because all of them must also work without it.
   $effect(() => {
     if (hasNodes) for (const load of Object.values(WATCH_STAGES)) load().catch(() => {});
@@ -145,10 +128,6 @@
   const LOOKS = ['joined', 'joining', 'isolated', 'unplugged', 'paused', 'asleep', 'crashed', 'unknown'] as const;
 
   const asleep = $derived(snapshot.nodes.filter(({ state }) => state === 'asleep').length);
-
-  // An effect, because it announces changes to screen readers.
-  $effect(() => pageState.watchRoster());
-  onDestroy(() => pageState.announcer.stop());
 </script>
 
 <svelte:window

@@ -5,10 +5,13 @@ import { LABS } from '#src/course/contents.ts';
 import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
+import { untrack } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
 import { Announcer } from '../../ui/announcer.svelte.ts';
+import { clickerKey } from '../../ui/dom/clicker.ts';
 import { shortcut } from '../../ui/dom/shortcut.ts';
 import { NetworkTools, type Tool, TOOLS } from './network/network-tools.svelte.ts';
+import { Clicker } from './presenting/clicker.svelte.ts';
 import { Presenter } from './presenting/presenter.svelte.ts';
 import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
 
@@ -22,6 +25,7 @@ export const VIEWS = [
 
 export class TeacherPageState extends StageState {
   readonly networkTools: NetworkTools;
+  readonly clicker: Clicker;
   /** One of `VIEWS` by name; null for the picture. */
   view = $state<string | null>(null);
   /** `view`, if it's one of the four demonstrations in `WATCHES`. Otherwise null. */
@@ -30,6 +34,10 @@ export class TeacherPageState extends StageState {
   readonly cover = new Cover(
     () => this.#snapshot().lesson,
     () => planSlideOf(this.#snapshot()),
+  );
+  /** The demonstration on the stage: `watched`, unless a slide covers it or the room is empty. */
+  readonly shownWatch = $derived.by(() =>
+    this.cover.isShown || this.#snapshot().nodes.length === 0 ? null : this.watched,
   );
   qrOpen = $state(false);
   helpOpen = $state(false);
@@ -80,6 +88,33 @@ export class TeacherPageState extends StageState {
       actions,
       () => this.#onSplit(),
     );
+    this.clicker = new Clicker(actions, snapshot, () => this.isPresenting && this.putToolsDown());
+  }
+
+  /** Makes the page follow the class. Call it while a component is being set up, because it has effects. */
+  start(): void {
+    this.clicker.start();
+    const labName = $derived(this.#snapshot().lesson?.name);
+    const planStep = $derived(this.#snapshot().plan?.at);
+    /** The demonstration that the projector switches to: the open lab's, or else the one that the phones show. */
+    const followed = $derived(
+      labName === undefined
+        ? this.#snapshot().network.choices.watching
+        : (LABS.find(({ name }) => name === labName)?.watch ?? null),
+    );
+    $effect(() => {
+      // A lab brings its picture back, even if the phones showed the same one before.
+      const isInLab = labName !== undefined;
+      const name = followed;
+      untrack(() => this.#follow(name, isInLab));
+    });
+    // A new step of the plan shows itself, whatever the teacher was looking at.
+    $effect(() => {
+      if (planStep === -1) this.panel = 'plan';
+      else if (planStep !== undefined) untrack(() => this.#showStep(followed));
+    });
+    $effect(() => this.#watchRoster());
+    $effect(() => () => this.announcer.stop());
   }
 
   get joinUrl(): string {
@@ -97,7 +132,7 @@ export class TeacherPageState extends StageState {
   }
 
   /** Announces to screen readers which nodes have joined or left, and deselects those that have left. */
-  watchRoster(): void {
+  #watchRoster(): void {
     const { nodes, phase } = this.#snapshot();
     if (phase.at !== 'inside') return;
     const now = new Map(nodes.map((node) => [node.id, node.name]));
@@ -129,14 +164,14 @@ export class TeacherPageState extends StageState {
    * Shows the room's current demonstration, unless this page has requested it: then it was already shown at the click,
    * and the teacher may have moved on since.
    */
-  follow(watching: Watch | null, isInLab: boolean): void {
+  #follow(watching: Watch | null, isInLab: boolean): void {
     const request = isInLab ? -1 : this.#requestedWatches.indexOf(watching);
     this.#requestedWatches = request < 0 ? [] : this.#requestedWatches.slice(request + 1);
     if (request < 0 && (watching !== null || this.watched !== null)) this.view = watching;
   }
 
   /** Clears the stage for a new step of a plan. */
-  showStep(watching: Watch | null): void {
+  #showStep(watching: Watch | null): void {
     this.view = watching;
     this.qrOpen = false;
     this.putToolsDown();
@@ -179,6 +214,7 @@ export class TeacherPageState extends StageState {
   onKeydown(event: KeyboardEvent): void {
     if (this.#snapshot().phase.at !== 'inside') return;
     this.presenter.onKeydown(event);
+    if (this.#takeLessonKey(event)) return event.preventDefault();
     const mayChange = this.#snapshot().server === 'connected';
     if (mayChange && isUndo(event)) {
       event.preventDefault();
@@ -204,6 +240,19 @@ export class TeacherPageState extends StageState {
     else if (key === 'Escape') this.#escape();
     else return;
     event.preventDefault();
+  }
+
+  /** These keys only work while their buttons are on the page. @returns whether it was one of them */
+  #takeLessonKey(event: KeyboardEvent): boolean {
+    const { plan, lesson } = this.#snapshot();
+    const hasBar = plan !== null || lesson !== null;
+    const isOnScene = this.shownWatch === 'board' && this.clicker.next !== null;
+    const [direction, key] = [clickerKey(event), shortcut(event)];
+    if (direction !== null && (hasBar || isOnScene)) this.clicker.press(direction);
+    else if (key === 'End' && this.clicker.next?.kind === 'unfold') this.clicker.skipToEnd();
+    else if (key === 'n' && hasBar) this.presenter.showsNotes = !this.presenter.showsNotes;
+    else return false;
+    return true;
   }
 
   /** Puts down the tool or the selection. If there is neither, it gives the projector back to the class. */

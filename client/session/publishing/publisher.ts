@@ -95,6 +95,11 @@ export class Publisher {
     this.reschedule(0);
   }
 
+  /** Redraws without waiting for a frame, for a caller that goes on with what is drawn. */
+  publishNow(): void {
+    if (!this.#isStopped) this.#tryToDraw();
+  }
+
   #nextFrame(): void {
     this.#frame = requestAnimationFrame(() => {
       this.#frame = null;

@@ -28,9 +28,11 @@ async function playPuzzle(name: string, changes: readonly MessageAction[]): Prom
   return lab && simulator.playPuzzle(puzzle.default, lab, changes);
 }
 
+/** False if the lab can't be loaded, as when the server has just gone. */
 async function canRepeat(name: string, recorded: RecordedRound): Promise<boolean> {
-  const [lab, { repetitionOf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
-  return lab !== null && repetitionOf(lab, recorded) !== null;
+  const loading = Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
+  const [lab, simulator] = await loading.catch(() => [null, null] as const);
+  return lab !== null && simulator.repetitionOf(lab, recorded) !== null;
 }
 
 /** Finds the round that ‘What if?’ begins with. */

@@ -20,7 +20,7 @@ import { playAgain, roundToChange } from '../simulator/simulator.ts';
 import { majorityVerdicts, type ClassBeliefs } from '../observing/beliefs.ts';
 import { help } from '../student/console/console.ts';
 import type { TaughtRoom } from './taught-room.ts';
-import type { Leads } from './plan/plan-lead.ts';
+import type { Leads } from './leads.ts';
 
 const TRACE_LIMIT = 1_000;
 
@@ -86,12 +86,18 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
       open: async (name: string, settings?: { readonly [setting: string]: Json }) =>
         (await leading).lesson.open(name, settings),
       plan: async (input?: unknown) => {
-        const { plan } = await leading;
-        if (input !== undefined) await plan.use(input);
-        const view = plan.view();
-        return view && { ...view.plan, at: view.at, next: view.next?.label ?? null };
+        const leads = await leading;
+        if (input !== undefined) await leads.plan.use(input);
+        const { taught } = leads.plan;
+        return taught && { ...taught.plan, at: taught.at, next: leads.moves().next?.label ?? null };
       },
-      next: async () => (await leading).plan.next(),
+      next: async () => {
+        const leads = await leading;
+        // The free board has no ‘Next’, and the console has no other way from there to the scene.
+        const isOnFreeBoard = observer.network.choices.watching === 'board' && leads.moves().next === null;
+        return isOnFreeBoard ? leads.scene.open() : leads.move('next');
+      },
+      back: async () => (await leading).move('back'),
       close: async () => (await leading).lesson.close(),
       whatIf: async (given: unknown = []) => {
         const changes = checkedChanges(given);

@@ -9,6 +9,7 @@ import type { RelayPlace } from '../relay-place.ts';
 import type { ServerView, JoinPhase } from '../room-connection.ts';
 import type { ClassmateSettings } from '../classmates/settings.ts';
 import type { TeacherLessonView, LessonActions } from './lesson/lesson-view.ts';
+import type { Direction, Move } from './moves.ts';
 import type { PlanView, PlanActions } from './plan/plan-view.ts';
 import type { PlayedRound } from './lesson/played-round.ts';
 import type { RecordingView } from './trace/recording.ts';
@@ -48,8 +49,6 @@ export type PartitionStyle = Extract<NetworkChange, { do: 'partition' }>['style'
 export interface SceneActions {
   /** Puts the board's scene on the phones, where it was left. */
   open(): Promise<string | null>;
-  next(): Promise<string | null>;
-  back(): Promise<string | null>;
   setTask(task: string): Promise<string | null>;
   /** Begins the same task on a new board. */
   restart(): Promise<string | null>;
@@ -61,6 +60,8 @@ export interface TeacherActions {
   readonly scene: SceneActions;
   readonly lesson: LessonActions;
   readonly plan: PlanActions;
+  /** Makes a move, unless the class has gone on since it was offered. */
+  move(direction: Direction, seen: Move): Promise<string | null>;
   setRoom(settings: Settings): Promise<string | null>;
   classmates(changes: Partial<ClassmateSettings>): Promise<string | null>;
   remove(ids: readonly NodeId[]): Promise<string | null>;

@@ -9,12 +9,14 @@ import type { NodeOrder } from '#src/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/vocabulary.ts';
 import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
 import type { ClassmateSettings } from '../classmates/settings.ts';
-import type { Leads } from './plan/plan-lead.ts';
+import type { Leads } from './leads.ts';
+import type { Direction, Move } from './moves.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import type { Observer } from './observer.ts';
 import { TaughtRoom } from './taught-room.ts';
 import { fieldReport } from './field-report.ts';
 import { Publisher } from '../publishing/publisher.ts';
+import { FETCH_AGAIN_MS } from '../student/fetch-again.ts';
 import { relayPlaceOf } from '../relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observing/class-view.svelte.ts';
 import type { LessonActions } from './lesson/lesson-view.ts';
@@ -35,15 +37,12 @@ export class TeacherSession implements TeacherActions {
     next: () => this.#withLeads(({ lesson }) => lesson.next()),
     back: () => this.#withLeads(({ lesson }) => lesson.back()),
     unfold: (by) => this.#withLeads(({ lesson }) => lesson.unfold(by)),
-    chooseForThem: () => this.#withLeads(({ lesson }) => lesson.chooseForThem()),
     playCodeOf: (id) => this.#withLeads(({ lesson }) => lesson.playCodeOf(id)),
     close: () => this.#withLeads(({ lesson }) => lesson.close()),
   };
 
   readonly scene: SceneActions = {
     open: () => this.#withLeads(({ scene }) => scene.open()),
-    next: () => this.#withLeads(({ scene }) => scene.next()),
-    back: () => this.#withLeads(({ scene }) => scene.back()),
     setTask: (task) => this.#withLeads(({ scene }) => scene.setTask(task)),
     restart: () => this.#withLeads(({ scene }) => scene.restart()),
     showFreeBoard: () => this.#withLeads(({ scene }) => scene.showFreeBoard()),
@@ -52,9 +51,7 @@ export class TeacherSession implements TeacherActions {
   readonly plan: PlanActions = {
     use: (plan) => this.#withLeads((leads) => leads.plan.use(plan)),
     revise: (plan) => this.#withLeads((leads) => leads.plan.revise(plan)),
-    next: () => this.#withLeads(({ plan }) => plan.next()),
-    back: () => this.#withLeads(({ plan }) => plan.back()),
-    goTo: (index) => this.#withLeads(({ plan }) => plan.goTo(index)),
+    goTo: (index) => this.#withLeads((leads) => leads.goToStep(index)),
   };
 
   /** The objects that run labs and plans. They're loaded separately, because they bring all labs with them. */
@@ -81,18 +78,20 @@ export class TeacherSession implements TeacherActions {
   start(): void {
     this.#room.start();
     this.#publisher.start();
-    const leading = this.#loadLeads();
-    // A failure to load is ignored here: console calls get the error, and the page retries when a lab is opened.
-    leading.catch(() => {});
-    openTeacherConsole(this.#room, leading);
+    openTeacherConsole(this.#room, this.#loadLeadsInTheEnd());
   }
 
   stop(): void {
     this.#publisher.stop();
-    this.#leads?.lesson.stop();
-    this.#leads?.scene.stop();
-    this.#leads?.plan.stop();
+    this.#leads?.stop();
     this.#room.stop();
+  }
+
+  /** The snapshot is new when it resolves. Otherwise the next press would be for the old position, and be dropped. */
+  async move(direction: Direction, seen: Move): Promise<string | null> {
+    const problem = await this.#withLeads((leads) => leads.move(direction, seen));
+    this.#publisher.publishNow();
+    return problem;
   }
 
   readonly setRoom = (settings: Settings) => this.#redrawAfter(this.#room.commands.changeRoom(settings));
@@ -109,9 +108,22 @@ export class TeacherSession implements TeacherActions {
   readonly fieldReport = () => fieldReport(this.#room.fieldNotes());
   readonly retry = () => void this.#observer.roomConnection.enter();
 
+  /** If the server goes just after this page has loaded, the page must still get its lesson back with the server. */
+  async #loadLeadsInTheEnd(): Promise<Leads> {
+    const { timers } = this.#observer.roomConnection;
+    for (;;) {
+      const isFetched = await import('./leads.ts').catch(() => false);
+      if (isFetched) return this.#loadLeads();
+      await new Promise<void>((resolve) => timers.after(FETCH_AGAIN_MS, resolve));
+    }
+  }
+
   async #loadLeads(): Promise<Leads> {
-    const { startLeads } = await import('./plan/plan-lead.ts');
-    this.#leads ??= startLeads(this.#room, () => this.#publisher.soon());
+    const { Leads } = await import('./leads.ts');
+    if (this.#leads === null) {
+      this.#leads = new Leads(this.#room, () => this.#publisher.soon());
+      this.#leads.start();
+    }
     this.#publisher.soon();
     return this.#leads;
   }
@@ -153,7 +165,7 @@ export class TeacherSession implements TeacherActions {
       joinUrls: roomConnection.admission?.joinUrls ?? [new URL(site.student(this.#code), location.href).href],
       classmates: this.#room.classmates.settings,
       lesson: lesson && roundWithShownNames(hidden, lesson),
-      plan: this.#leads?.plan.view() ?? null,
+      plan: this.#leads?.planView() ?? null,
       rounds: hidden.names.length === 0 ? rounds : rounds.map((round) => roundWithShownNames(hidden, round)),
       ...observed,
       network: this.#observer.network,

@@ -15,6 +15,8 @@ export class Presenter {
   readonly isSecondWindow = location.search === SECOND_WINDOW;
   /** The teacher wants the tools to stay. */
   keepsTools = $state(this.isSecondWindow);
+  /** Closed at first, because this page is usually on the projector. */
+  showsNotes = $state(this.isSecondWindow);
   /** The teacher has reached for the tools, and they haven't gone yet. */
   isReaching = $state(false);
   #timer: ReturnType<typeof setTimeout> | undefined;

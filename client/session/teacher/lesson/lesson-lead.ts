@@ -104,16 +104,9 @@ export class LessonLead {
     await this.#request({ do: 'ask', step: question });
   }
 
-  /**
-   * Moves on to the next phase, or the result's next step. After the last one, it closes the lab. A round that can't end
-   * is played again.
-   */
-  async next(): Promise<void> {
-    const { lab, phase } = this.#lesson;
-    if (lab !== null && phase === 'result') await this.#loadLab(lab);
-    const unfolding = phase === 'result' ? this.view()?.unfolding : null;
-    const hasMoreSteps = unfolding && unfolding.index < unfolding.steps.length - 1;
-    await (hasMoreSteps ? this.unfold(1) : this.#requestInLab({ do: 'next' }));
+  /** Moves on to the next phase. A round that can't end is played again. */
+  next(): Promise<void> {
+    return this.#requestInLab({ do: 'next' });
   }
 
   /** Goes this many steps on or back within the result. */
@@ -149,6 +142,12 @@ export class LessonLead {
     return this.#lesson.recorded as RecordedRound | null;
   }
 
+  /** A page that was reloaded, or that didn't open the lab itself, has to fetch it. */
+  async loadOpenLab(): Promise<void> {
+    const { lab } = this.#lesson;
+    if (lab !== null) await this.#loadLab(lab);
+  }
+
   /** The rounds that this class has played, as far as this page has seen them. */
   get rounds(): readonly PlayedRound[] {
     return this.#played.all;
@@ -159,8 +158,8 @@ export class LessonLead {
     const { observer, classmates } = this.#room;
     const open = this.#openLab();
     if (open === null) {
-      const { lab } = this.#lesson;
-      if (lab !== null) void this.#loadLab(lab).then(this.#changed);
+      // If the server is away, the next drawing tries again.
+      if (this.#lesson.lab !== null) this.loadOpenLab().then(this.#changed, () => {});
       return null;
     }
     const view = leadView({
@@ -207,8 +206,7 @@ export class LessonLead {
   }
 
   async #requestInLab(command: Command): Promise<void> {
-    const { lab } = this.#lesson;
-    if (lab !== null && !this.#labs.has(lab)) await this.#loadLab(lab);
+    await this.loadOpenLab();
     const { simulated } = await this.#request(command);
     // Only closing is worth waiting for: a round waits for its own stand-ins.
     if (this.#lesson.lab === null) await simulated;
@@ -323,9 +321,10 @@ export class LessonLead {
     const { lab, round } = this.#repeatable;
     const recorded = recordedRound(lab, round, this.#room.observer.collector.traceIndex, trueTime(), this.#names());
     if (recorded === null || JSON.stringify(recorded).length > MAX_RECORDED) return;
-    const { canRepeat } = await import('../../simulator/simulator.ts');
-    if (await canRepeat(lab.name, recorded))
-      await this.#request({ do: 'offer', round: number, recorded: recorded as unknown as Json });
+    // The server may be away, or go at any moment. That's no error: ‘What if?’ then takes a simulated round.
+    const simulator = await import('../../simulator/simulator.ts').catch(() => null);
+    if (await simulator?.canRepeat(lab.name, recorded))
+      await this.#request({ do: 'offer', round: number, recorded: recorded as unknown as Json }).catch(() => {});
   }
 
   #names(): (id: NodeId) => string {

@@ -146,8 +146,6 @@ export interface LessonActions {
   back(): Promise<string | null>;
   /** Goes this many steps on or back within the result, at most to its first or last. */
   unfold(by: number): Promise<string | null>;
-  /** Lets nodes choose for the students that the class is waiting for. */
-  chooseForThem(): Promise<string | null>;
   /** Plays the lab again, with that student's code on every node. With null, it plays the lab's own protocol. */
   playCodeOf(id: NodeId | null): Promise<string | null>;
   close(): Promise<string | null>;

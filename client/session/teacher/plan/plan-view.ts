@@ -1,5 +1,4 @@
 import type { Plan } from '#src/plans/plan.ts';
-import type { LabMove } from '../lesson/next-move.ts';
 
 /** The plan that is being taught, as the teacher's page shows and steers it. */
 
@@ -7,11 +6,6 @@ export interface PlanView {
   readonly plan: Plan;
   /** The index of the current step: -1 before the first, and the number of steps after the last. */
   readonly at: number;
-  /** What ‘Next’ will do. Null once the plan is over. */
-  readonly next: {
-    readonly kind: LabMove['kind'] | 'step' | 'scene' | 'merge';
-    readonly label: string;
-  } | null;
   /** The last move hasn't been completed yet. */
   readonly isBusy: boolean;
   /** False if a reload would lose the plan. */
@@ -24,7 +18,5 @@ export interface PlanActions {
   use(plan: Plan | null): Promise<string | null>;
   /** Like `use`, but stays at the current step. */
   revise(plan: Plan): Promise<string | null>;
-  next(): Promise<string | null>;
-  back(): Promise<string | null>;
   goTo(index: number): Promise<string | null>;
 }

@@ -81,9 +81,8 @@ export class SceneLead {
     return this.#begin(boardEdition + Number(isOfThisBoard), task ?? left?.task ?? DEFAULT_TASK, onPhones);
   }
 
-  /** Resolves once the next step is shown, with its outcome. On the free board, it opens the scene. */
+  /** Resolves once the next step is shown, with its outcome. */
   next(): Promise<void> {
-    if (this.shown === null) return this.open();
     return this.#enqueue(async (scene, watch) => {
       if (isOver(scene) && actToJudge(scene) === null) return;
       await this.#move(scene, forward(scene, watch.cast(scene)));

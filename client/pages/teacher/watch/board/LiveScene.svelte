@@ -1,17 +1,16 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { pictureOf } from '#src/board-scene/picture.ts';
-  import { actToJudge, isOver, nextLabel } from '#src/board-scene/steps.ts';
   import { type BoardScene, MAX_TASK_LENGTH } from '#src/room/board-scene.ts';
   import type { NodeId } from '#src/vocabulary.ts';
   import { liveClassOf } from '../../../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import ConfirmButton from '../../../../ui/ConfirmButton.svelte';
-  import { clickerKey } from '../../../../ui/dom/clicker.ts';
   import SceneView from '../../../../views/board/scene/SceneView.svelte';
   import { wordingOf } from '../../../../views/board/scene/wording.ts';
   import UnplugSwitch from '../../network/UnplugSwitch.svelte';
+  import NextButton from '../../presenting/NextButton.svelte';
   import OnPhones from '../OnPhones.svelte';
   import type { TeacherControls } from '../watch.ts';
 
@@ -34,10 +33,9 @@
     return pictureOf(scene, live, wordingOf(snapshot.network.choices.hidden, nameOf));
   });
 
-  /** A plan that has begun has its own ‘Next’, which goes through these steps, too. */
-  const isInPlan = $derived(snapshot.plan !== null && snapshot.plan.at >= 0 && snapshot.plan.next !== null);
+  const { clicker } = $derived(pageState);
+  const isInPlan = $derived(snapshot.plan?.plan.steps[snapshot.plan.at] !== undefined);
   let isMoving = $state(false);
-  const isBusy = $derived(isMoving || actToJudge(scene) !== null);
   let problem = $state<string | null>(null);
   /** Null unless the task is being changed. */
   let task = $state<string | null>(null);
@@ -48,15 +46,9 @@
     problem = await make().finally(() => (isMoving = false));
   }
 
-  const goOn = () => isBusy || move(isOver(scene) ? actions.scene.showFreeBoard : actions.scene.next);
-  const goBack = () => move(actions.scene.back);
-
-  function onkeydown(event: KeyboardEvent): void {
-    const clicked = snapshot.plan?.next ? null : clickerKey(event);
-    if (clicked === null) return;
-    event.preventDefault();
-    void (clicked === 'next' ? goOn() : goBack());
-  }
+  /** With a plan, the bar below the stage has ‘Next’ and ‘Back’, and says what went wrong with them. */
+  const hasButtons = $derived(snapshot.plan === null);
+  const alarm = $derived(problem ?? (hasButtons ? clicker.problem : null) ?? pageState.networkTools.problem);
 
   /** A task that was refused stays in its input. */
   function saveTask(event: SubmitEvent): void {
@@ -71,14 +63,10 @@
   }
 </script>
 
-<svelte:window {onkeydown} />
-
 <div class="stage">
   <section aria-label="The class’s board"><div class="picture"><SceneView {picture} isFitted /></div></section>
   {@render children()}
-  {#if problem ?? pageState.networkTools.problem}
-    <p class="alarm" role="alert">{problem ?? pageState.networkTools.problem}</p>
-  {/if}
+  {#if alarm}<p class="alarm" role="alert">{alarm}</p>{/if}
   <div class="beside wrap tool" role="toolbar" aria-label="Tools for the board">
     {#if task !== null}
       <form class="beside" onsubmit={saveTask}>
@@ -112,14 +100,12 @@
       />
       {#if !isInPlan}<OnPhones name="board" {teacher} />{/if}
       {#if scene.reached === 0}<UnplugSwitch {snapshot} {actions} />{/if}
-      {#if !isInPlan}
+      {#if hasButtons}
         <span class="onward beside">
-          {#if scene.step > 0}
-            <Button look="plain" title="Back (← or Page Up)" onclick={() => void goBack()}>Back</Button>
+          {#if clicker.back}
+            <Button look="plain" title="Back (← or Page Up)" onclick={() => clicker.press('back')}>Back</Button>
           {/if}
-          <Button look="main" title="→ or Page Down" disabled={offline} aria-busy={isBusy} onclick={() => void goOn()}
-            >{isBusy ? 'One moment…' : `Next: ${nextLabel(scene) ?? 'Write freely'}`}</Button
-          >
+          <NextButton {clicker} />
         </span>
       {/if}
     {/if}
