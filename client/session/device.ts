@@ -1,6 +1,6 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { PhoneStorage } from '../platform/identity/phone-storage.ts';
+import { isOneNode, PhoneStorage } from '../platform/identity/phone-storage.ts';
 import { linkToServer } from '../platform/signaling/signaling-client.ts';
 import type { DiskProblem } from '../platform/storage/disk-problem.ts';
 import { deleteOldDisks, openNodeDisk } from '../platform/storage/tab-disk.ts';
@@ -65,4 +65,9 @@ export function tabDevice(room: RoomCode, storageName: string, network = webRtc)
     },
     startAnew: () => location.reload(),
   };
+}
+
+/** The device of a student's page. On a phone, all tabs are one node. */
+export function studentDevice(room: RoomCode): Device {
+  return { ...tabDevice(room, 'node'), ...(isOneNode() && { phone: new PhoneStorage(room) }) };
 }

@@ -103,16 +103,19 @@ export class PageLink {
   }
 }
 
+/** What the server needs of a tab's end. */
+export type TabEnd = Pick<PageLink, 'connected' | 'hear' | 'close'>;
+
 /** The server's end of a connection. */
 class PageSocket implements TabSocket {
   readonly id: string;
   readonly rooms = new Set<string>();
   data!: Visitor;
   connected = true;
-  readonly #link: PageLink;
+  readonly #link: TabEnd;
   readonly #handlers: Handlers;
 
-  constructor(id: string, link: PageLink, handlers: Handlers) {
+  constructor(id: string, link: TabEnd, handlers: Handlers) {
     this.id = id;
     this.#link = link;
     this.#handlers = handlers;
@@ -164,7 +167,7 @@ export class PageTabs implements Tabs {
     channel.deliver = (to, message) => this.#sockets.get(to)?.pass(message);
   }
 
-  accept(link: PageLink): PageSocket {
+  accept(link: TabEnd): PageSocket {
     const { connected, received, lost } = this.handlers;
     const forget = (socket: PageSocket) => {
       this.#sockets.delete(socket.id);

@@ -1,10 +1,9 @@
 import './arriving.css';
 import { download, ownTurnInMs } from '../../platform/download.ts';
-import { isOneNode, PhoneStorage } from '../../platform/identity/phone-storage.ts';
 import { site } from '../../route.ts';
 import { arrive, linkedTo, settled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
-import { tabDevice } from '../../session/device.ts';
+import { studentDevice } from '../../session/device.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 
 /**
@@ -49,8 +48,7 @@ async function showPage(studentNode: StudentNode): Promise<void> {
 
 const route = site.routeOf(location);
 if (route.page === 'student') {
-  const device = { ...tabDevice(route.code, 'node'), ...(isOneNode() && { phone: new PhoneStorage(route.code) }) };
-  const studentNode = new StudentNode(route.code, device);
+  const studentNode = new StudentNode(route.code, studentDevice(route.code));
   studentNode.start();
   openConsole(studentNode);
   const touched = new Promise((resolve) => {
