@@ -25,6 +25,8 @@ export default {
     'test/long/mutants/setup.ts',
     // Bundled by test/soak/watch.ts.
     'test/support/tabs/bare-peers.ts',
+    // Run inside the pages of a virtual class, by their names.
+    'test/support/virtual/pages/*.ts',
     // Started by hand, to take pictures of every page.
     'test/gallery/shoot.ts',
   ],

@@ -7,6 +7,7 @@ import { lessons } from '../soak/lessons.ts';
 import { leader, voters } from '../soak/leader.ts';
 import { lock } from '../soak/lock.ts';
 import { longLesson } from '../soak/long-lesson.ts';
+import { monkey } from '../soak/monkey.ts';
 import { quiet } from '../soak/quiet.ts';
 import { rehearsal } from '../soak/rehearsal/rehearsal.ts';
 import { relay } from '../soak/relay.ts';
@@ -23,12 +24,15 @@ import { writes } from '../soak/writes.ts';
 import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
+npm run soak -- monkey [--seed TEXT] [--runs N | --minutes N]
 npm run soak -- rehearsal [PLAN]
 npm run soak -- results [LAB …]
 
 Tests that take too long for npm test. Exit code 0 if all promises hold,
 1 if not, 2 for wrong options.
 
+  monkey    in virtual time, a teacher and a class do anything at any time. Each run
+            gets a line with its hash. --first N begins with run N
   kill      a tab is killed: how soon do all others declare it dead?
   suspend   a tab is stopped for 3 s: it's suspected, but not declared dead
   quiet     nothing happens (--minutes N): nobody is suspected
@@ -66,6 +70,7 @@ healed: --split cut|blackhole`;
 
 /** Each with the options that it accepts. */
 const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
+  monkey: [monkey, 'seed', 'runs', 'minutes', 'first'],
   kill: [kill, 'trials', 'split'],
   suspend: [suspend, 'trials', 'split'],
   quiet: [quiet, 'minutes', 'split'],
@@ -99,6 +104,8 @@ async function main(): Promise<number> {
       trials: { type: 'string' },
       minutes: { type: 'string' },
       first: { type: 'string' },
+      seed: { type: 'string' },
+      runs: { type: 'string' },
       split: { type: 'string' },
       help: { type: 'boolean' },
     },
@@ -115,16 +122,20 @@ async function main(): Promise<number> {
   if (further.length > 0) throw new UsageError(`${name} can't use '${further.join(' ')}'. See --help.`);
   const ignored = Object.keys(values).find((option) => !taken.includes(option as SoakOption));
   if (ignored !== undefined) throw new UsageError(`${name} takes no --${ignored}. See --help.`);
+  if (values.runs !== undefined && values.minutes !== undefined)
+    throw new UsageError('Give --runs or --minutes, not both.');
   const options: SoakOptions = {
     trials: wholeNumber('trials', values.trials ?? '20', 1, MAX_TRIALS),
     minutes: wholeNumber('minutes', values.minutes ?? '10', 1, MAX_MINUTES),
     first: wholeNumber('first', values.first ?? '0', 0, MAX_TRIALS),
+    seed: values.seed ?? new Date().toISOString().slice(0, 'YYYY-MM-DD'.length),
+    runs: values.runs === undefined ? null : wholeNumber('runs', values.runs, 1, MAX_TRIALS),
     split: splitOf(values.split),
     plan,
     labs,
     tell: (line) => console.log(line),
   };
-  prepareTabs();
+  if (soak !== monkey) prepareTabs();
   const findings = await soak(options);
   for (const finding of findings) console.log(lineOf(finding));
   return findings.every(keeps) ? 0 : 1;

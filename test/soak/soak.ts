@@ -15,6 +15,10 @@ export interface SoakOptions {
   readonly minutes: number;
   /** The number of the first trial. Start there to repeat one that went wrong. */
   readonly first: number;
+  /** Today's date, unless one is given. */
+  readonly seed: string;
+  /** Null to run for `minutes`. */
+  readonly runs: number | null;
   /** How the class is split into halves; null for a whole class. */
   readonly split: 'cut' | 'blackhole' | null;
   /** A bundled plan's name, or a plan's file. It follows the soak's name; null if nothing does. */
@@ -36,11 +40,11 @@ export const none = (figure: string, value: number): Finding => ({ figure, value
 /** A figure without a limit. */
 export const told = (figure: string, value: number, unit = ''): Finding => ({ figure, value, unit, atMost: null });
 
-/** Runs real tabs for as long as it takes. */
+/** Runs for as long as it takes. */
 export type Soak = (options: SoakOptions) => Promise<Finding[]>;
 
 /** The options that a soak may accept. */
-export type SoakOption = 'trials' | 'minutes' | 'first' | 'split' | 'plan' | 'labs';
+export type SoakOption = 'trials' | 'minutes' | 'first' | 'seed' | 'runs' | 'split' | 'plan' | 'labs';
 
 export function keeps({ value, atMost }: Finding): boolean {
   return atMost === null || value <= atMost;

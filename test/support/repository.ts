@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 export const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 
 /** What is installed, built or stored, and Git's own. */
-const NOT_OURS = /^(node_modules|dist(\..*)?|data|rehearsals|\.git)$/;
+const NOT_OURS = /^(node_modules|dist(\..*)?|data|rehearsals|test-results|\.svelte-check|\.git)$/;
 
 /** Their paths from the root, with slashes. It works without Git, as in a downloaded archive. */
 export function repositoryFiles(folder = ''): string[] {

@@ -16,6 +16,8 @@ import { testNodeId } from '../../support/node-ids.ts';
 import { Redis, whyWithout } from '../../support/server/programs.ts';
 import { until } from '../../support/until.ts';
 import { makeFolder } from '../../support/server/signaling.ts';
+import { Device, Network, Page } from '../../support/virtual/browser.ts';
+import { World } from '../../support/virtual/world.ts';
 
 /** The guarantees of all stores, and those that only matter if several servers share one. */
 
@@ -81,8 +83,26 @@ async function aBrowser(): Promise<Open> {
   };
 }
 
+/** The real store of a virtual class's server, on the stand-in for its files. */
+async function aVirtualDisk(): Promise<Open> {
+  const machine = new Device(new Network(new World('store')));
+  let starts = 0;
+  return async (limits = {}, report = () => undefined) => {
+    const server = new Page(machine, `server ${++starts}`);
+    const options = { directory: '/data', clock: () => 0, report, limits: { ...DEFAULT_LIMITS, ...limits } };
+    const { openDiskStore } = server.run<typeof import('../../support/virtual/pages/server.ts')>('server');
+    const store = await server.call(() => openDiskStore(options));
+    return {
+      ...store,
+      read: (code) => server.call(() => store.read(code)),
+      write: (room, version) => server.call(() => store.write(room, version)),
+    };
+  };
+}
+
 describe.for([
   ['on the disk', aDisk, null],
+  ['on a virtual class’s disk', aVirtualDisk, null],
   ['on Redis', async () => onRedis, noRedis],
   ['in the browser', aBrowser, null],
 ] as const)('SIG-80 a store %s', ([, makeOpen, excuse]) => {

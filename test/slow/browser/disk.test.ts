@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { MAX_KEPT_DISKS } from '#client/platform/storage/tab-disk.ts';
+import { diskCompliance } from '../../compliance/disk.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { Phone } from '../../support/phones/phone.ts';
@@ -99,35 +100,9 @@ describe('the disks of a browser', () => {
   let page: Page;
   beforeAll(async () => void (page = await open()));
 
-  test('batches are durable in their order, and keys come back as they were first put', async () => {
-    const batches: [string, number | null][][] = [
-      [
-        ['z', 1],
-        ['a', 2],
-      ],
-      [['m', 3]],
-      [
-        ['z', 4],
-        ['a', null],
-      ],
-      [['a', 5]],
-    ];
-    const { order, found } = await page.evaluate(([id, given]) => window.shelf!.write(id, given), [
-      testNodeId(900),
-      batches,
-    ] as const);
-    expect(order).toEqual([0, 1, 2, 3]);
-    expect(found).toEqual([
-      ['z', 4],
-      ['m', 3],
-      ['a', 5],
-    ]);
-  });
-
-  test('DISK-3 a write of a tab whose disk was taken over is refused as a whole', async () => {
-    const seen = await page.evaluate((id) => window.shelf!.writeLate(id), testNodeId(901));
-    expect(seen).toEqual({ fate: 'broken', found: [] });
-  });
+  diskCompliance(
+    (name, ...args) => page.evaluate(`window.shelf.${name}(...${JSON.stringify(args)})`) as Promise<never>,
+  );
 
   test('of nodes that are gone the last used are kept, and of those that live all', async () => {
     const living = await open();

@@ -1,5 +1,6 @@
 import { diskName, type TabDisk, openNodeDisk, deleteOldDisks } from '#client/platform/storage/tab-disk.ts';
 import { IdentityHolder } from '#client/platform/identity/identity.ts';
+import { openRecordingStore, type RecordingInfo } from '#client/platform/storage/recording-store.ts';
 import { TabTimers } from '#client/platform/time/timers.ts';
 import type { Json, NodeId } from '#src/vocabulary.ts';
 import { TEST_ROOM } from '../node-ids.ts';
@@ -9,7 +10,7 @@ import { TEST_ROOM } from '../node-ids.ts';
 const timers = new TabTimers();
 timers.start();
 
-const shelf = {
+export const shelf = {
   /** Leaves a disk behind, like a tab that has closed. */
   async leave(id: NodeId): Promise<void> {
     (await open(id)).close();
@@ -65,6 +66,22 @@ const shelf = {
     const found = [...again.load()];
     again.close();
     return { order, found };
+  },
+
+  /** Records three chunks twice, evicts each first one, and deletes the first recording. Returns what is left. */
+  async record() {
+    const store = await openRecordingStore();
+    for (const id of ['deleted', 'kept'])
+      for (const next of [1, 2, 3]) {
+        const info = { id, next, names: new Map([['id', 'Otter']]) } as unknown as RecordingInfo;
+        await store.append(info, { text: `${id} ${next}`, events: 1, told: 0 }, next === 3 ? [0] : []);
+      }
+    await store.delete('deleted');
+    const chunks = ['deleted', 'kept'].flatMap((id) => [0, 1, 2].map((number) => store.chunk(id, number)));
+    const texts = (await Promise.all(chunks)).flatMap((chunk) => chunk?.text ?? []);
+    const recordings = (await store.list()).map(({ id, next, names }) => [id, next, ...names.values()]);
+    store.close();
+    return { recordings, texts };
   },
 };
 

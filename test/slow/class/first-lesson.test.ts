@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { LESSONS } from '#src/plans/bundled.ts';
+import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+
+/** How long the teacher gives the class to answer, or to write on the board. */
+const [ANSWERING_MS, WRITING_MS]: [Milliseconds, Milliseconds] = [20_000, 18_000];
+
+test('28 students get through the first lesson with one key, while another third of them sleeps in each step', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const students = await room.join(CLASS_SIZES.class);
+  const { plan } = LESSONS.find(({ name }) => name === 'first-lesson')!;
+  await teacher.order((orders) => orders.plan(plan));
+
+  for (const index of plan.steps.keys()) {
+    const asleep = students.filter((_, seat) => seat % 3 === index % 3);
+    const awake = students.filter((student) => !asleep.includes(student));
+    for (const student of awake) student.wake();
+    for (const student of asleep) student.sleep();
+    await room.until('a projector that knows who sleeps', () =>
+      students.every((student) => teacher.stateOf(student) === (asleep.includes(student) ? 'asleep' : 'joined')),
+    );
+    await teacher.next('step');
+    expect(teacher.shows.plan!.at).toBe(index);
+
+    if (teacher.shows.lesson !== null) {
+      await room.until('all answers', () => teacher.shows.lesson!.answered === awake.length, ANSWERING_MS);
+      expect(teacher.shows.lesson).toMatchObject({ missing: [], away: asleep.length });
+      await teacher.next('answers');
+      await teacher.next('play');
+      const { name, players, outcome, isDisturbed, dropouts } = await teacher.reaches('result');
+      expect({ name, isDisturbed, dropouts }).toEqual({ name, isDisturbed: false, dropouts: [] });
+      if (name !== OWN_QUESTION) expect(outcome, name).not.toBeNull();
+      expect(asleep.filter(({ id }) => players.flat().includes(id))).toEqual([]);
+      for (const student of awake) await student.reaches('result');
+    }
+    while (!['step', undefined].includes(teacher.clicker.next?.kind)) {
+      const { boardScene } = teacher.shows.network.choices;
+      if (teacher.clicker.next!.kind === 'scene' && (boardScene!.wall || boardScene!.step === 0))
+        await room.pass(WRITING_MS);
+      await teacher.next();
+    }
+  }
+  await teacher.next('step');
+
+  const { things, crdts } = room.server.roomState.choices.boardScene!.outcomes.split!;
+  expect(things.length).toBeGreaterThanOrEqual(18);
+  expect(things.filter(({ fate }) => fate === 'kept').length).toBeLessThan(things.length);
+  expect(crdts).toEqual(['crdt', 'yjs', 'automerge', 'loro'].map((name) => ({ engine: name, kept: things.length })));
+  const rounds = plan.steps.filter((step) => 'lab' in step || 'question' in step);
+  expect(teacher.shows.rounds).toHaveLength(rounds.length);
+});

@@ -1,0 +1,234 @@
+import type { Milliseconds } from '#src/vocabulary.ts';
+import { type Student, type TeacherWindow, VirtualClass } from '../virtual-class.ts';
+import {
+  disagreementOfWindows,
+  EVENTUALLY,
+  type Invariant,
+  openPhones,
+  openWindows,
+  positionOf,
+  Watch,
+} from './invariants.ts';
+import { type Circumstance, knownFaultOf } from './known-faults.ts';
+import { type Action, PLANS, type Story } from './story.ts';
+
+/** A teacher and a class that do anything at any time. Afterwards all is quiet, and everything has to come right. */
+
+export interface Run {
+  readonly hash: string;
+  /** The invariants that broke, with what was wrong. */
+  readonly broken: ReadonlyMap<Invariant, string>;
+  readonly circumstances: ReadonlySet<Circumstance>;
+  /** What happened, a line for each action. */
+  readonly log: readonly string[];
+}
+
+const LOOK_EVERY_MS: Milliseconds = 100;
+
+/** Long enough for whatever is on its way, and for sleepers to link again. */
+const SETTLING_MS: Milliseconds = 8_000;
+
+/** Longer than the lead waits for anybody, and than the server takes to miss a phone whose battery is flat. */
+const EVENTUALLY_MS: Milliseconds = 60_000;
+
+/** The longest lab takes two minutes, and may have to start over. */
+const ROUND_MS: Milliseconds = 300_000;
+
+/** After this long, the teacher goes on without the students whom a round waits for. */
+const PATIENCE_MS: Milliseconds = 20_000;
+
+/** Gossip, the board, clocks, the leader, and the table of links. */
+const VIEW_KEYS = ['g', 'm', 'k', 'e', 't'];
+
+export async function play(story: Story): Promise<Run> {
+  const room = await VirtualClass.open(story.seed);
+  try {
+    return await new Monkey(room).play(story);
+  } finally {
+    room.world.end();
+  }
+}
+
+/** The invariants that broke without a known fault to explain it. */
+export function newFaultsOf({ broken, circumstances }: Run): Invariant[] {
+  return [...broken.keys()].filter((invariant) => knownFaultOf(invariant, circumstances) === undefined);
+}
+
+class Monkey {
+  readonly #room: VirtualClass;
+  readonly #watch: Watch;
+  readonly #log: string[] = [];
+  readonly #circumstances = new Set<Circumstance>();
+
+  constructor(room: VirtualClass) {
+    this.#room = room;
+    this.#watch = new Watch(room, (line) => this.#tell(line));
+  }
+
+  async play({ students, plan: name, step, actions }: Story): Promise<Run> {
+    const { world, teacher } = this.#room;
+    for (let seat = 0; seat < students; seat++) this.#scan();
+    await this.#pass(3_000);
+    const { plan } = PLANS.find((each) => each.name === name)!;
+    await teacher.act(({ session }) => session.plan.use(plan).then(() => session.plan.goTo(step)));
+    this.#tell(`${students} students are at step ${step + 1} of ‘${name}’`);
+    await this.#pass(500);
+    for (const action of actions) {
+      const said = await this.#act(action);
+      if (said) this.#tell(said);
+      await this.#pass(action.waitMs);
+    }
+    await this.#calmDown();
+    return { hash: world.hash, broken: this.#watch.broken, circumstances: this.#circumstances, log: this.#log };
+  }
+
+  /** @returns what was done. Nothing if that isn't possible now: without its server, for one, no page loads */
+  async #act({ kind, pick }: Action): Promise<string | undefined> {
+    const room = this.#room;
+    const { server } = room;
+    const oneOf = <Item>(items: readonly Item[]): Item | undefined => items[pick % items.length];
+    const window = oneOf(openWindows(room).filter(({ shows }) => shows.phase.at === 'inside'));
+    const student = oneOf(openPhones(room));
+    switch (kind) {
+      case 'next':
+        return window && this.#press(window, 'PageDown');
+      case 'next twice':
+        return window && `${await this.#press(window, 'PageDown')}, and ${await this.#press(window, 'PageDown')}`;
+      case 'back':
+        this.#circumstances.add('Back');
+        return window && this.#press(window, 'PageUp');
+      case 'look':
+        this.#circumstances.add('a look');
+        return window && this.#press(window, oneOf(VIEW_KEYS)!);
+      case 'heal all':
+        return window && this.#press(window, 'h');
+      case 'go to step': {
+        const plan = window?.shows.plan;
+        if (!plan || plan.isBusy) return;
+        const index = pick % plan.plan.steps.length;
+        await window.act(({ session }) => void session.plan.goTo(index));
+        return `${window.title} goes to step ${index + 1}`;
+      }
+      case 'reload window':
+      case 'reload phone': {
+        const tab = kind === 'reload window' ? window : student;
+        if (!tab || !server.isUp) return;
+        await tab.close();
+        tab.open();
+        return `${tab.title} reloads`;
+      }
+      case 'second window': {
+        const second = room.windows.slice(1).find(({ page }) => page.isAlive);
+        if (second === undefined) return server.isUp ? `${room.openWindow().title} opens` : undefined;
+        if (pick % 3 > 0) return;
+        await second.close();
+        return `${second.title} closes`;
+      }
+      case 'tap':
+        return student && !student.isHidden ? this.#tap(student, pick) : undefined;
+      case 'sleep':
+        student?.sleep();
+        return student && `${student.title} falls asleep`;
+      case 'wake':
+        for (const each of openPhones(room)) each.wake();
+        return 'all wake up';
+      case 'leave':
+        await student?.close();
+        return student && `${student.title} leaves`;
+      case 'flat battery':
+        student?.kill();
+        return student && `the battery of ${student.title} is flat`;
+      case 'join':
+        return server.isUp ? `${this.#scan().title} joins` : undefined;
+      case 'server':
+        if (server.isUp) server.kill();
+        else await server.start();
+        return server.isUp ? 'the server returns' : 'the server dies';
+    }
+  }
+
+  async #press(window: TeacherWindow, key: string): Promise<string> {
+    const { next, isBusy } = window.clicker;
+    const what = key === 'PageDown' ? `Next (${isBusy ? 'busy' : next?.label})` : key === 'PageUp' ? 'Back' : key;
+    await window.press(key);
+    return `${window.title} presses ${what}`;
+  }
+
+  /** Students answer, choose and write by themselves. This is whatever else their page offers. */
+  #tap(student: Student, pick: number): Promise<string | undefined> {
+    return student.act(({ session }) => {
+      const { lesson, watching, self, isReadyForRumours } = session.snapshot;
+      if (lesson?.phase === 'ask') session.answer(lesson.answers[pick % lesson.answers.length]!);
+      else if (lesson !== null) return undefined;
+      else if (watching === 'gossip' && isReadyForRumours) session.startRumour('Free cake', 'when picked');
+      else if (watching === 'clocks') session.sendNote('Lunch?', null);
+      else if (self.plugged) session.unplug();
+      else session.plug();
+      return `${student.title} taps (${lesson ? 'an answer' : (watching ?? 'the plug')})`;
+    });
+  }
+
+  #scan(): Student {
+    const student = this.#room.scan();
+    student.onLoad = (content) => this.#watch.followMessagesOf(content);
+    return student;
+  }
+
+  async #calmDown(): Promise<void> {
+    const room = this.#room;
+    const { server, teacher } = room;
+    if (!server.isUp) {
+      await this.#expect('two windows agree without a server', () => disagreementOfWindows(room), PATIENCE_MS);
+      await server.start();
+    }
+    this.#tell('all wake up and plug in, and all is quiet');
+    for (const student of openPhones(room)) {
+      student.wake();
+      await student.act(({ session }) => session.plug());
+    }
+    await this.#pass(SETTLING_MS);
+    for (const [name, problemIn] of Object.entries(EVENTUALLY))
+      await this.#expect(
+        name as Invariant,
+        () => problemIn(room, this.#watch),
+        name === 'a round ends' ? ROUND_MS : EVENTUALLY_MS,
+      );
+    const { next } = teacher.clicker;
+    if (next === null || next.kind === 'end early' || this.#watch.broken.has('every press is answered')) return;
+    const before = positionOf(teacher);
+    await room.until('a page that isn’t busy', () => !teacher.clicker.isBusy);
+    this.#tell(await this.#press(teacher, 'PageDown'));
+    // If a class has shrunk, ‘Play’ asks its question again. That moves it, too.
+    await this.#expect(
+      'Next goes on',
+      () => positionOf(teacher) === before && `${teacher.clicker.problem}`,
+      EVENTUALLY_MS,
+    );
+  }
+
+  /** Meanwhile the teacher does what the button asks of them to get a round to its end. */
+  async #expect(invariant: Invariant, problem: () => unknown, withinMs: Milliseconds): Promise<void> {
+    const { teacher } = this.#room;
+    for (let waitedMs = LOOK_EVERY_MS; problem(); waitedMs += LOOK_EVERY_MS) {
+      if (waitedMs > withinMs) return this.#watch.fail(invariant, String(problem()));
+      await this.#pass(LOOK_EVERY_MS);
+      if (invariant !== 'a round ends' || waitedMs % PATIENCE_MS > 0) continue;
+      const kind = teacher.clicker.next?.kind;
+      if (kind === 'stop waiting' || kind === 'start over') this.#tell(await this.#press(teacher, 'PageDown'));
+    }
+  }
+
+  async #pass(ms: Milliseconds): Promise<void> {
+    for (let leftMs = ms; leftMs > 0; leftMs -= LOOK_EVERY_MS) {
+      await this.#room.pass(Math.min(leftMs, LOOK_EVERY_MS));
+      this.#watch.look();
+      if (openWindows(this.#room).length < 2) continue;
+      this.#circumstances.add('two windows');
+      if (!this.#room.server.isUp) this.#circumstances.add('two windows without a server');
+    }
+  }
+
+  #tell(line: string): void {
+    this.#log.push(`${(this.#room.world.now / 1_000).toFixed(2).padStart(7)} s  ${line}`);
+  }
+}

@@ -1,0 +1,49 @@
+import { TabTimers } from '#client/platform/time/timers.ts';
+import { enliven, pause, type Person } from '#client/session/classmates/behaviour.ts';
+import { NodeUser } from '#client/session/classmates/node-user.ts';
+import { studentDevice } from '#client/session/device.ts';
+import { consoleOf } from '#client/session/student/console/console.ts';
+import { StudentSession } from '#client/session/student/snapshot/student.svelte.ts';
+import { StudentNode } from '#client/session/student/student-node.ts';
+import { Random } from '#src/runtime/random.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
+
+/** How long a student takes over a lab's choice. */
+const CHOOSING_MS = [500, 2_500] as const;
+
+/** What a student's page runs below its components, and the student who holds it. */
+export class StudentPage extends NodeUser implements Person {
+  readonly node: StudentNode;
+  readonly session: StudentSession;
+  readonly netsplit: ReturnType<typeof consoleOf>;
+  readonly habit = null;
+
+  constructor(code: RoomCode) {
+    super();
+    this.node = new StudentNode(code, studentDevice(code));
+    this.node.start();
+    this.netsplit = consoleOf(this.node);
+    this.session = new StudentSession(this.node);
+    this.session.start();
+  }
+
+  /** From now on, the student answers and writes as a simulated one would, and taps one of the choices on offer. */
+  playAlong(seat: number, seed: string): void {
+    const timers = new TabTimers();
+    const random = new Random(seed);
+    enliven(this, seat, () => this.node.roomConnection.mesh.classSize(), random, timers);
+    const own = random.fork(`choices ${seat}`);
+    const choose = (): void => {
+      const choices = this.session.snapshot.lesson?.choices ?? [];
+      const choice = choices.length === 0 ? undefined : choices[own.below(choices.length)];
+      if (choice) this.session.decide(choice.question, choice.value);
+      timers.after(pause(CHOOSING_MS, own), choose);
+    };
+    choose();
+  }
+
+  // Only a student with a habit does these by themselves. Here, the test does them to the whole page.
+  sleep(): void {}
+  wake(): void {}
+  reload(): void {}
+}

@@ -1,0 +1,26 @@
+import { TeacherPageState } from '#client/pages/teacher/teacher-page-state.svelte.ts';
+import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
+import { TeacherSession } from '#client/session/teacher/teacher.svelte.ts';
+import type { RoomCode } from '#src/vocabulary.ts';
+
+/** What a teacher's page runs below its components. */
+export class TeacherPage {
+  readonly session: TeacherSession;
+  readonly pageState: TeacherPageState;
+  readonly netsplit: TeacherConsole;
+
+  constructor(code: RoomCode, key: string) {
+    this.session = new TeacherSession(code, key);
+    this.pageState = new TeacherPageState(
+      () => this.session,
+      () => this.session.snapshot,
+    );
+    $effect.root(() => this.pageState.start());
+    this.session.start();
+    this.netsplit = window.netsplit as unknown as TeacherConsole;
+  }
+
+  pressKey(key: string): void {
+    this.pageState.onKeydown({ key, preventDefault() {} } as KeyboardEvent);
+  }
+}

@@ -1,0 +1,376 @@
+import { SECOND_WINDOW } from '#client/pages/teacher/presenting/presenter.svelte.ts';
+import type { LessonView } from '#client/session/student/snapshot/lesson-view.ts';
+import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
+import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
+import type { NextMove } from '#client/session/teacher/moves.ts';
+import type { TeacherLessonView } from '#client/session/teacher/lesson/lesson-view.ts';
+import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
+import type { RoomRecord } from '#signaling/rooms/stored-room.ts';
+import type { RoomState } from '#src/room/room-state.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import { Device, Network, Page } from './browser.ts';
+import { WebStorage } from './globals.ts';
+import type { StudentPage } from './pages/student.ts';
+import type { TeacherPage } from './pages/teacher.svelte.ts';
+import { ServerLine } from './stand-ins/websocket.ts';
+import { World } from './world.ts';
+
+/** A whole class in one process, in virtual time: the server, the teacher's windows and the students' phones. */
+
+const PAGE_LOAD_MS = [100, 600] as const;
+
+/** A phone runs a hidden page for a moment longer. */
+const FREEZES_AFTER_MS: Milliseconds = 50;
+
+const DATA_FOLDER = '/data';
+
+export class VirtualClass {
+  readonly world: World;
+  readonly network: Network;
+  readonly server: Server;
+  /** The teacher's windows, which are all on one laptop. */
+  readonly windows: TeacherWindow[] = [];
+  readonly students: Student[] = [];
+  readonly #laptop: Device;
+
+  private constructor(seed: string) {
+    this.world = new World(seed);
+    this.network = new Network(this.world);
+    this.server = new Server(this.network);
+    this.#laptop = new Device(this.network);
+  }
+
+  /** Starts a server, and the teacher's page on the projector. The same seed and the same story give the same run. */
+  static async open(seed: string): Promise<VirtualClass> {
+    const room = new VirtualClass(seed);
+    await room.server.start();
+    await room.openWindow().isInside();
+    return room;
+  }
+
+  /** The window on the projector. */
+  get teacher(): TeacherWindow {
+    return this.windows[0]!;
+  }
+
+  openWindow(): TeacherWindow {
+    const window = new TeacherWindow(this, this.#laptop, this.windows.length);
+    this.windows.push(window);
+    window.open();
+    return window;
+  }
+
+  /** A student scans the code. It doesn't wait for the page. */
+  scan(options: StudentOptions = {}): Student {
+    const student = new Student(this, this.students.length, options);
+    this.students.push(student);
+    student.open();
+    return student;
+  }
+
+  /** Students scan the code at once. Resolves when the projector shows them as joined. */
+  async join<const Count extends number>(count: Count, options: StudentOptions = {}): Promise<Students<Count>> {
+    const students = Array.from({ length: count }, () => this.scan(options));
+    await this.until(`${count} students`, () =>
+      students.every((student) => student.isLoaded && this.teacher.stateOf(student) === 'joined'),
+    );
+    return students as Students<Count>;
+  }
+
+  /** Resolves once the projector has noticed. */
+  async killServer(): Promise<void> {
+    this.server.kill();
+    await this.until('a projector without its server', () => this.teacher.shows.server === 'gone');
+  }
+
+  /** Waits until every two students have an open link. */
+  async isFullMesh(): Promise<void> {
+    const ids = this.students.map(({ id }) => id);
+    await this.until('a full mesh', () =>
+      this.students.every(({ id, openLinks }) => ids.every((other) => other === id || openLinks.includes(other))),
+    );
+  }
+
+  pass(ms: Milliseconds): Promise<void> {
+    return this.world.pass(ms);
+  }
+
+  until<Found>(what: string, look: () => Found | false | null | undefined, withinMs?: Milliseconds): Promise<Found> {
+    return this.world.until(what, look, withinMs);
+  }
+}
+
+type Students<Count extends number, Found extends Student[] = []> = number extends Count
+  ? Student[]
+  : Found['length'] extends Count
+    ? Found
+    : Students<Count, [...Found, Student]>;
+
+export class Server {
+  code!: RoomCode;
+  key!: string;
+  readonly #machine: Device;
+  #process: Page | null = null;
+  #starts = 0;
+  #stored: { readonly text: string; readonly roomState: RoomState } | undefined;
+
+  constructor(network: Network) {
+    this.#machine = new Device(network);
+  }
+
+  get isUp(): boolean {
+    return this.#machine.network.server !== null;
+  }
+
+  /** The room's state on its disk. It's the same object for as long as the file stays the same. */
+  get roomState(): RoomState {
+    const text = this.#machine.files.get(`${DATA_FOLDER}/rooms/${this.code}.json`)!;
+    if (text !== this.#stored?.text) this.#stored = { text, roomState: (JSON.parse(text) as RoomRecord).network };
+    return this.#stored.roomState;
+  }
+
+  async start(): Promise<void> {
+    const process = new Page(this.#machine, `server ${++this.#starts}`);
+    this.#process = process;
+    const { tabs, code, key } = await process.call(() =>
+      process.run<typeof import('./pages/server.ts')>('server').startServer(DATA_FOLDER),
+    );
+    Object.assign(this, { code, key });
+    this.#machine.network.server = { process, tabs };
+  }
+
+  kill(): void {
+    this.#machine.network.server = null;
+    this.#process?.end('killed');
+  }
+}
+
+/** A browser's tab. It lasts through reloads, each of which makes a new page. */
+abstract class Tab<Content> {
+  readonly room: VirtualClass;
+  /** Such as 'student 3'. */
+  readonly title: string;
+  readonly device: Device;
+  readonly line = new ServerLine();
+  page!: Page;
+  readonly #path: string;
+  readonly #sessionStorage = new WebStorage();
+  #content: Content | null = null;
+  #loads = 0;
+
+  constructor(room: VirtualClass, device: Device, title: string, path: string) {
+    this.room = room;
+    this.device = device;
+    this.title = title;
+    this.#path = path;
+  }
+
+  protected abstract load(page: Page): Content;
+
+  get isLoaded(): boolean {
+    return this.#content !== null && this.page.isAlive;
+  }
+
+  /** What runs in its present page. Read it from anywhere, but change it by `act`. */
+  get content(): Content {
+    if (this.#content === null) throw new Error(`${this.title} is still loading`);
+    return this.#content;
+  }
+
+  /** Does something in its page, and lets time pass until that has answered. */
+  act<Answer>(act: (content: Content) => Answer | Promise<Answer>): Promise<Answer> {
+    return this.page.call(() => act(this.content));
+  }
+
+  open(): void {
+    const reload = () => void this.reload();
+    const options = { path: this.#path, sessionStorage: this.#sessionStorage, line: this.line, reload };
+    const page = new Page(this.device, `${this.title}, load ${++this.#loads}`, options);
+    this.page = page;
+    this.#content = null;
+    page.after(page.between(...PAGE_LOAD_MS), () => (this.#content = this.load(page)));
+  }
+
+  async close(): Promise<void> {
+    const { page } = this;
+    page.thaw();
+    page.after(0, () => page.window.dispatch('pagehide'));
+    await this.room.pass(0);
+    page.end('closed');
+  }
+
+  /** The battery is flat: nobody is told. */
+  kill(): void {
+    this.page.end('killed');
+  }
+
+  /** Resolves once the new page runs. It may not have joined yet. */
+  async reload(): Promise<void> {
+    await this.close();
+    this.open();
+    const { page } = this;
+    await this.room.until(`the page of ${this.title}`, () => this.isLoaded || !page.isAlive);
+  }
+}
+
+export interface StudentOptions {
+  /** The student answers, chooses and writes without being told. */
+  readonly playsAlong?: boolean;
+  readonly hasLaptop?: boolean;
+}
+
+export class Student extends Tab<StudentPage> {
+  /** Called for each of its pages, as soon as that runs. */
+  onLoad: (content: StudentPage) => void = () => {};
+  readonly #seat: number;
+  readonly #playsAlong: boolean;
+
+  constructor(room: VirtualClass, seat: number, { playsAlong = true, hasLaptop = false }: StudentOptions) {
+    const device = new Device(room.network, { isPhone: !hasLaptop });
+    super(room, device, `student ${seat + 1}`, `/r/${room.server.code}`);
+    this.#seat = seat;
+    this.#playsAlong = playsAlong;
+  }
+
+  protected load(page: Page): StudentPage {
+    const content = new (page.run<typeof import('./pages/student.ts')>('student').StudentPage)(this.room.server.code);
+    if (this.#playsAlong) content.playAlong(this.#seat, this.room.world.seed);
+    this.onLoad(content);
+    return content;
+  }
+
+  /** What its page has drawn last. */
+  get shows(): StudentSnapshot {
+    return this.content.session.snapshot;
+  }
+
+  get id(): NodeId {
+    return this.content.id;
+  }
+
+  get name(): string {
+    return this.content.node.roomConnection.self.name;
+  }
+
+  get openLinks(): NodeId[] {
+    return this.content.node.peers().flatMap(({ id, link }) => (link === 'open' ? id : []));
+  }
+
+  /** Waits until the open lab shows this phase. */
+  reaches(phase: LessonView['phase']): Promise<LessonView> {
+    const look = () => this.shows.lesson?.phase === phase && this.shows.lesson;
+    return this.room.until(`the phase ‘${phase}’ at ${this.title}`, look);
+  }
+
+  get isHidden(): boolean {
+    return this.page.document.hidden;
+  }
+
+  /** The screen locks, or the student goes to another tab. Only a phone then freezes the page. */
+  sleep(): void {
+    const { page } = this;
+    this.#setHidden(true);
+    if (this.device.isPhone) page.after(FREEZES_AFTER_MS, () => page.document.hidden && page.freeze());
+  }
+
+  wake(): void {
+    this.page.thaw();
+    this.#setHidden(false);
+  }
+
+  #setHidden(isHidden: boolean): void {
+    const { document } = this.page;
+    if (document.hidden === isHidden) return;
+    document.hidden = isHidden;
+    this.page.after(0, () => document.dispatch('visibilitychange'));
+  }
+}
+
+export class TeacherWindow extends Tab<TeacherPage> {
+  constructor(room: VirtualClass, laptop: Device, index: number) {
+    const path = `/r/${room.server.code}/teach${index === 0 ? '' : SECOND_WINDOW}`;
+    super(room, laptop, `window ${index + 1}`, path);
+  }
+
+  protected load(page: Page): TeacherPage {
+    const { code, key } = this.room.server;
+    return new (page.run<typeof import('./pages/teacher.svelte.ts')>('teacher.svelte').TeacherPage)(code, key);
+  }
+
+  /** What its page has drawn last. */
+  get shows(): TeacherSnapshot {
+    return this.content.session.snapshot;
+  }
+
+  get clicker() {
+    return this.content.pageState.clicker;
+  }
+
+  stateOf({ id }: Student) {
+    return this.shows.nodes.find((node) => node.id === id)?.state;
+  }
+
+  async isInside(): Promise<void> {
+    await this.room.until(`${this.title} in its room`, () => this.isLoaded && this.shows.phase.at === 'inside');
+  }
+
+  /** Presses a key, whatever the page shows. */
+  press(key: string): Promise<void> {
+    return this.act((content) => content.pressKey(key));
+  }
+
+  /** Waits until ‘Next’ offers this kind of move, presses the clicker once, and waits until the page has done it. */
+  async next(kind?: NextMove['kind']): Promise<void> {
+    await this.offers(kind);
+    await this.#click('PageDown');
+  }
+
+  async back(): Promise<void> {
+    await this.#isReady();
+    await this.#click('PageUp');
+  }
+
+  offers(kind?: NextMove['kind']): Promise<NextMove> {
+    return this.room.until(`‘Next’ to offer ${kind ?? 'something'}`, () => {
+      const { next, isBusy } = this.clicker;
+      return !isBusy && (kind === undefined || next?.kind === kind) && next;
+    });
+  }
+
+  /** Uses `netsplit.teacher`, and waits until the page shows what has come of it. */
+  async order<Answer>(call: (teacher: TeacherConsole['teacher']) => Answer | Promise<Answer>): Promise<Answer> {
+    const answer = await this.act(({ netsplit }) => call(netsplit.teacher));
+    const { version } = this.content.netsplit.teacher.observe();
+    await this.room.until('the next drawing', () => this.shows.network.version >= version);
+    return answer;
+  }
+
+  /** Waits until the open lab shows this phase. */
+  reaches(phase: TeacherLessonView['phase']): Promise<TeacherLessonView> {
+    return this.room.until(`the phase ‘${phase}’`, () => this.shows.lesson?.phase === phase && this.shows.lesson);
+  }
+
+  /** Opens a lab, and presses ‘Next’ until its round runs. */
+  async startLab(name: string, settings?: TeacherLessonView['settings']): Promise<void> {
+    await this.order((teacher) => teacher.open(name, settings));
+    await this.next('answers');
+    await this.next('play');
+  }
+
+  /** Goes to the last step of a result. */
+  async skipResult(): Promise<void> {
+    await this.offers('unfold');
+    await this.#click('End');
+    await this.offers('step');
+  }
+
+  async #click(key: 'PageDown' | 'PageUp' | 'End'): Promise<void> {
+    await this.press(key);
+    await this.#isReady();
+    if (this.clicker.problem !== null) throw new Error(`the button said: ${this.clicker.problem}`);
+  }
+
+  async #isReady(): Promise<void> {
+    await this.room.until('a page that isn’t busy', () => !this.clicker.isBusy);
+  }
+}
