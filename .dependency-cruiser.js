@@ -41,7 +41,7 @@ export default {
   options: {
     // Type imports count, too.
     tsPreCompilationDeps: true,
-    exclude: { path: '^(cli|client)/dist[./]|^client/pages/write/(raft|crdt)/download/' },
+    exclude: { path: '^(cli|client)/dist[./]|^client/\\.svelte-check/|^client/pages/write/(raft|crdt)/download/' },
     doNotFollow: { path: 'node_modules' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],

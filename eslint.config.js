@@ -6,7 +6,7 @@ import { directionsRule } from './test/tools/directions-rule.js';
 
 /**
  * Finds what the compiler misses and a reader would notice. Prettier does the formatting, knip finds unused
- * code, and dependency-cruiser finds cycles.
+ * code, and dependency-cruiser finds cycles. The rules that need types are oxlint's: see `.oxlintrc.json`.
  */
 
 /** Globals that would tie the core to this machine and this moment, and what to use instead. */
@@ -66,20 +66,12 @@ const LOOKBEHIND = { selector: 'Literal[regex.pattern=/\\(\\?<[=!]/]', message: 
 
 export default defineConfig(
   // The last one is what students begin with.
-  globalIgnores(['**/dist/', '**/dist.*/', 'data/', 'client/pages/write/*/download/']),
+  globalIgnores(['**/dist/', '**/dist.*/', '**/.svelte-check/', 'data/', 'client/pages/write/*/download/']),
   {
     files: ['**/*.{ts,js,svelte}'],
     extends: [ts.configs.base, svelte.configs['flat/recommended']],
     plugins: { netsplit: { rules: { 'import-directions': directionsRule } } },
     linterOptions: { reportUnusedDisableDirectives: 'error' },
-    languageOptions: {
-      parserOptions: {
-        // A service worker has other types than a page.
-        projectService: { allowDefaultProject: ['client/demo/offline.js'] },
-        tsconfigRootDir: import.meta.dirname,
-        extraFileExtensions: ['.svelte'],
-      },
-    },
     rules: {
       'netsplit/import-directions': 'error',
       eqeqeq: 'error',
@@ -98,9 +90,6 @@ export default defineConfig(
       'require-atomic-updates': 'error',
       'prefer-const': ['error', { destructuring: 'all' }],
       '@typescript-eslint/no-explicit-any': 'error',
-      '@typescript-eslint/no-floating-promises': 'error',
-      '@typescript-eslint/no-misused-promises': ['error', { checksVoidReturn: false }],
-      '@typescript-eslint/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
       '@typescript-eslint/no-unused-vars': [
         'error',
         { argsIgnorePattern: '^_', varsIgnorePattern: '^_', ignoreRestSiblings: true },

@@ -44,7 +44,13 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
   const testsIn = (folder: string) => posix.join('test', tier, folder, '**/*.test.ts');
   const project = (name: string, folder: string, options: ProjectOptions): TestProjectInlineConfiguration => ({
     extends: true,
-    test: { name: `${tier}/${name}`, include: [testsIn(folder)], testTimeout: TEST_TIMEOUT_MS[tier], ...options },
+    test: {
+      name: `${tier}/${name}`,
+      include: [testsIn(folder)],
+      testTimeout: TEST_TIMEOUT_MS[tier],
+      env: { NETSPLIT_TIER: tier },
+      ...options,
+    },
   });
   const inTurn = (turn: number) => ({ sequence: { groupOrder: 3 * TIERS.indexOf(tier) + turn } });
   // Quick tests share their modules, which halves their time. A mutant is put in its place for each file anew.
@@ -57,12 +63,13 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
       plugins: [svelte({ configFile: false })],
       resolve: { conditions: ['browser'] },
     },
-    // Real tabs get the pages of this very source. Dozens of them need the machine for themselves.
+    // Real tabs get the pages of this very source. The long tier has dozens, which need the machine for themselves.
     project('browser', 'browser', {
       ...inTurn(1),
       globalSetup: 'test/support/browsers/prepare-tabs.ts',
+      setupFiles: 'test/tools/watch-pages.ts',
       hookTimeout: 180_000,
-      fileParallelism: tier === 'quick',
+      fileParallelism: tier !== 'long',
     }),
     // Real server processes, under attack.
     project('server', 'server', inTurn(2)),

@@ -43,8 +43,8 @@ export const COMMAND = {
   ingredients: ['cli', 'client', 'signaling', 'src', 'package.json', 'package-lock.json'],
 };
 
-/** The names of a finished build, `dist`, and of builds in progress, `dist.*`. */
-const BUILD_OUTPUT = /^dist(\.|$)/;
+/** The names of a finished build, `dist`, of builds in progress, `dist.*`, and of the type check's files. */
+const BUILD_OUTPUT = /^dist(\.|$)|^\.svelte-check$/;
 
 /** This file has the hash of a build's ingredients, and is replaced with it. */
 const STAMP = '.ingredients';
@@ -74,7 +74,7 @@ export function stamp(build) {
  * Depends only on the files' contents, because a fresh clone changes all their times.
  *
  * @param {string} root of the repository
- * @param {Build} build
+ * @param {Pick<Build, 'ingredients'>} build
  */
 export function hashIngredients(root, { ingredients }) {
   const hash = createHash('sha256');

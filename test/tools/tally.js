@@ -1,8 +1,15 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
 /** @import { Reporter, TestCase, TestModule, Vitest } from 'vitest/node' */
+
+/** The times of this many files are printed. All are saved. */
+const SLOWEST_SHOWN = 10;
 
 /**
  * Counts a Vitest run and ends it with a summary: what was skipped, what failed, and how many. A test may only
- * be skipped with a note that says what this machine lacks; without one it counts as failed.
+ * be skipped with a note that says what this machine lacks; without one it counts as failed. With
+ * `NETSPLIT_NO_SKIPS` set, the machine should lack nothing, so every skip fails.
  *
  * @implements {Reporter}
  */
@@ -20,6 +27,8 @@ export class Tally {
   #counted = new Set();
   /** Files that have not ended yet. @type {Set<string>} */
   #waiting = new Set();
+  /** By file. @type {Map<string, number>} */
+  #seconds = new Map();
   /** Whether tests are chosen by their titles or by `.only`, so that the others are skipped. */
   #isFiltered = false;
   #limitMinutes;
@@ -49,11 +58,25 @@ export class Tally {
     if (this.#passed + this.#failures.length === 0) this.failed('not one test ran');
     const [passed, failed, skipped] = [this.#passed, this.#failures.length, this.#skipped.length];
     return [
+      ...(this.#seconds.size > SLOWEST_SHOWN ? ['The slowest files:', ...this.#times().slice(0, SLOWEST_SHOWN)] : []),
       ...this.#skipped.map((skip) => `skipped: ${skip}`),
       ...this.#notes,
       ...this.#failures.map((failure) => `failed: ${failure}`),
       `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`,
     ].join('\n');
+  }
+
+  /** A line for each file, the slowest first. */
+  #times() {
+    const sorted = [...this.#seconds].sort(([, a], [, b]) => b - a);
+    return sorted.map(([file, seconds]) => `${seconds.toFixed(1).padStart(7)} s  ${file}`);
+  }
+
+  /** @param {string} root of the project */
+  #saveTimes(root) {
+    const folder = join(root, 'test-results');
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, `times-${process.env['NETSPLIT_PART'] ?? 'last'}.txt`), `${this.#times().join('\n')}\n`);
   }
 
   // --- Called by Vitest ---
@@ -65,6 +88,7 @@ export class Tally {
     this.#isFiltered = config.testNamePattern !== undefined || config.allowOnly;
     // At the very end, whatever causes it, so that these lines are the last.
     process.on('exit', () => {
+      this.#saveTimes(config.root);
       console.log(this.lastLines());
       if (!this.isGood) process.exitCode = 1;
     });
@@ -105,6 +129,8 @@ export class Tally {
   /** @param {TestModule} module */
   onTestModuleEnd(module) {
     this.#waiting.delete(module.relativeModuleId);
+    const { collectDuration, duration } = module.diagnostic();
+    this.#seconds.set(module.relativeModuleId, (collectDuration + duration) / 1_000);
     const tests = [...module.children.allTests()];
     for (const test of tests) {
       const result = test.result();
@@ -115,6 +141,8 @@ export class Tally {
       const reason = result.note ?? /\(skipped: (.*?)\)/.exec(test.fullName)?.[1];
       if (reason === undefined && this.#isFiltered) continue;
       if (reason === undefined) this.failed(`${nameOf(test)}: skipped without a reason`);
+      else if (process.env['NETSPLIT_NO_SKIPS'] && module.state() !== 'failed')
+        this.failed(`${nameOf(test)}: skipped on a machine that should have everything: ${reason}`);
       else this.#skipped.push(`${test.fullName}: ${reason}`);
     }
     // A file that breaks before its first test has no test that could fail.

@@ -12,6 +12,7 @@ import { checkStep } from '#src/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
 import { type Attempt, findBroken } from '#src/projects/build-raft/search.ts';
 import { Search } from '#src/simulator/search/search.ts';
+import { sample } from '../../support/matrix.ts';
 import { RIGHT, TIMES_AS_TEXT, UNFIT, WRONG } from '../../support/student-code/crdts.ts';
 import { changed, EXERCISES } from '../../support/student-code/exercises.ts';
 import { PLACES } from '../../support/student-code/places.ts';
@@ -33,6 +34,8 @@ import { RIGHT_RAFTS } from '../../support/student-code/unusual-rafts.ts';
 const RAFT_RUNS = 20;
 const CLASSES = 6;
 
+const some = <Case>(cases: readonly Case[]) => sample(cases, { name: 'verdicts', oneIn: 25 });
+
 describe('CONTRACT-4 Raft', () => {
   /** Only a real sandbox stops these, and here the page's checks run in the test's own process. */
   const HOSTILE = ['endless-regex', 'memory-bomb', 'ends-process', 'makes-code'];
@@ -45,7 +48,7 @@ describe('CONTRACT-4 Raft', () => {
   const inGrader = (code: string) =>
     verdictOf(openRaft('raft.ts', code).then(({ raft, sandbox }) => ({ raft, onRun: () => sandbox.beginRun() })));
 
-  test.each(Object.entries(RIGHT_RAFTS))(
+  test.each(some(Object.entries(RIGHT_RAFTS)))(
     'CONTRACT-2 one that %s passes both, and runs a class',
     async (_name, code) => {
       expect([await inPage(code), await inGrader(code)]).toEqual([null, null]);
@@ -61,7 +64,7 @@ describe('CONTRACT-4 Raft', () => {
     ...Object.entries(IN_SMALL_BATCHES).map(([name, code]) => [withCommitBeyondRequest(code), name] as const),
     [ONLY_ELECTS, 'it only elects'],
   ]);
-  test.each([...namesByCode].map(([code, name]) => [name, code] as const))('wrong: %s', async (_name, code) => {
+  test.each(some([...namesByCode].map(([code, name]) => [name, code] as const)))('wrong: %s', async (_name, code) => {
     expect(await inGrader(code)).toEqual(await inPage(code));
   });
 });
@@ -70,12 +73,13 @@ describe('CONTRACT-4 CRDTs', () => {
   /** QuickJS only gets to the end of its stack in the grader's own process: see `grade-crdts.test.ts`. */
   const unfit = Object.entries(UNFIT).filter(([name]) => name !== 'recurses for ever');
 
-  test.each([
+  const solutions = [
     ...Object.entries(RIGHT).map(([name, [step, code]]) => ({ name, step, code })),
     ...Object.entries(WRONG).map(([name, { step, code }]) => ({ name, step, code })),
     ...unfit.map(([name, [code]]) => ({ name, step: 1, code })),
     { name: 'times as text', step: 3, code: TIMES_AS_TEXT },
-  ])('$name', async ({ name, step, code }) => {
+  ];
+  test.each(some(solutions))('$name', async ({ name, step, code }) => {
     const results: StepResult[] = [];
     const { needs } = CRDT_STEPS[step - 1]!;
     await gradeCrdt(
@@ -92,7 +96,7 @@ describe('CONTRACT-4 CRDTs', () => {
 });
 
 describe('CONTRACT-4 labs', () => {
-  test.each<Written & { readonly name: string }>([
+  const solutions: (Written & { readonly name: string })[] = [
     ...LABS.map(({ name: lab }) => ({ lab, name: 'its deliberate bug', begin: 'bug' as const, changes: [] })),
     ...EXERCISES.flatMap(({ lab, begin, solution, mistakes }) =>
       Object.entries({ 'its solution': [], ...mistakes }).map(([name, some]) => ({
@@ -105,7 +109,8 @@ describe('CONTRACT-4 labs', () => {
     ...Object.entries(SUBTLE_MISTAKES).flatMap(([lab, mistakes]) =>
       Object.entries(mistakes).map(([name, changes]) => ({ lab, name, changes })),
     ),
-  ])('$lab: $name', async ({ lab: name, begin, changes }) => {
+  ];
+  test.each(some(solutions))('$lab: $name', async ({ lab: name, begin, changes }) => {
     const sources = Object.fromEntries(await sourcesOf(name));
     const code = changed(begin ? await startWith(name, sources, begin) : sources, changes);
     const verdictOf = (search: Search) => {

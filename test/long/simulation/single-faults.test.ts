@@ -5,6 +5,7 @@ import { Search } from '#src/simulator/search/search.ts';
 import { isChoice } from '#src/lab-kit/action.ts';
 import { propertiesOf } from '#src/lab-kit/property.ts';
 import type { AimedRun } from '#src/simulator/search/aimed-runs.ts';
+import { sample } from '../../support/matrix.ts';
 
 /**
  * A variant without a property that holds `always` only has to end. Some have 14,000 faults, so each class gets as many
@@ -18,7 +19,7 @@ const MAX_MESSAGES_IF_SAFE = 1_500_000;
 const table: { [lab: string]: { 'safe variants: all': number; 'other variants: tried': number; of: number } } = {};
 afterAll(() => console.table(table));
 
-test.for(LABS)(
+test.for(sample(LABS, { name: 'labs with single faults', oneIn: 6 }))(
   'WRITE-8 $name survives every fair single fault, and whatever people choose',
   { timeout: 900_000 },
   async ({ name, load }) => {
@@ -30,7 +31,8 @@ test.for(LABS)(
     const broken = search.calmRuns().flatMap(({ variant, nodes, faults, choices, sent }) => {
       const settings = { ...startingSettings(lab), ...lab.variants[variant] };
       const isSafe = propertiesOf(lab, settings).some(({ kind, isRequired }) => kind === 'always' && isRequired);
-      const tried = faults.slice(0, (isSafe ? MAX_MESSAGES_IF_SAFE : MAX_MESSAGES) / sent);
+      const affordable = faults.slice(0, (isSafe ? MAX_MESSAGES_IF_SAFE : MAX_MESSAGES) / sent);
+      const tried = sample(affordable, { name: `faults of ${name}`, oneIn: 25 });
       const isComplete = isSafe && tried.length === faults.length;
       row[isComplete ? 'safe variants: all' : 'other variants: tried'] += tried.length;
       if (!isComplete) row.of += faults.length;
@@ -39,7 +41,7 @@ test.for(LABS)(
       );
     });
     const withPeople = search.aimed.runs.filter(({ actions }) => actions.some(isChoice));
-    broken.push(...withPeople.flatMap(problemsOf));
+    broken.push(...sample(withPeople, { name: `people in ${name}`, oneIn: 25 }).flatMap(problemsOf));
     expect(broken).toEqual([]);
   },
 );

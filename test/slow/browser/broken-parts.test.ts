@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { epidemic, MAX_RUMOURS } from '#src/services/epidemic/epidemic.ts';
 import { writeTraceFile } from '#src/trace/file/trace-file.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
+import { expectPageErrors } from '../../support/evidence.ts';
 import { TraceBuilder } from '../../support/traces/trace-builder.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
@@ -12,6 +13,7 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 
 const PHONE = { width: 390, height: 844 };
 const BUG = 'A planted bug';
+expectPageErrors(new RegExp(BUG));
 
 declare global {
   interface Window {

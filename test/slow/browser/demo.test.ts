@@ -280,7 +280,7 @@ test('a learner on a phone predicts and plays a lab, and the map knows it after 
 
 test('after ‘Back’, it starts again', async () => {
   // Outside tests, browsers keep the page that you leave, and show it again as it was.
-  const browser = await launchBrowser({ without: ['--disable-back-forward-cache'] });
+  const browser = await launchBrowser({ isWhole: true, without: ['--disable-back-forward-cache'] });
   onTestFinished(() => browser.close());
   const page = await (await browser.newContext()).newPage();
   await page.goto(address);

@@ -3,10 +3,10 @@ import { LABS } from '#src/course/contents.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
 import { ServerLine } from '../../support/tabs/server-line.ts';
-import { Teacher, waitForNetwork } from '../../support/tabs/teacher.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
-/** The teacher's page leads a lesson although the machine is busy, the class changes, or the server is gone. */
+/** What the teacher's page says and offers when a lesson meets trouble. `quick/class/leading.test.ts` has the logic. */
 
 /** The page adds simulated students up to this number. */
 const CLASS = 7;
@@ -29,7 +29,6 @@ afterEach(() => classroom.close());
 
 const open = (lab: string, settings = {}) => teacher.callConsole('open', [lab, settings]);
 const next = () => teacher.callConsole('next', []);
-const close = () => teacher.callConsole('close', []);
 const sharedLesson = async () => (await teacher.observe()).choices.lesson!;
 
 const pageShows = (phase: string) =>
@@ -37,93 +36,28 @@ const pageShows = (phase: string) =>
 const phoneShows = (phase: string) =>
   student.until(`‘${phase}’`, (net, wanted) => net.lab.state()?.phase === wanted, phase);
 
-describe('LEAD-1 a page that is out of step with the server catches up by itself', () => {
-  test.each(['deliverHeld', 'loseHeld'] as const)('after it has given up on a reply (%s)', async (fate) => {
-    await open('two-generals');
-    await phoneShows('ask');
-    // This tab never gets the next lab, so the round waits for it, and only the teacher changes the lesson.
-    await student.page.route('**/assets/**', () => {});
-    await open('rumours');
-    await next();
-    await next();
-    await teacher.page.getByRole('button', { name: 'End it now' }).waitFor();
-    line.hold();
-    await teacher.page.getByRole('button', { name: 'End it now' }).click();
-    await phoneShows('result');
-    const complaint = teacher.page.getByText('The server does not answer');
-    await complaint.waitFor();
-    line[fate]();
-    await pageShows('result');
-    await complaint.waitFor({ state: 'hidden' });
-    await teacher.page.getByRole('button', { name: 'Close the lab' }).click();
-    await student.until('no lab', (net) => net.lab.state() === null);
-  });
-
-  test('after it went on alone, and the server’s state has the same version as its own', async () => {
-    await open('two-generals');
-    const { id } = await student.call('self');
-    const { version } = await teacher.observe();
-    line.hold();
-    const changed = teacher.order('node', id!, { wallOffsetMs: 1_000 }).catch(() => {});
-    await waitForNetwork([student], version + 1);
-    await line.cut();
-    await changed;
-    await next();
-    await pageShows('answers');
-    line.mend();
-    await phoneShows('answers');
-    await next();
-    await phoneShows('play');
-  });
-});
-
-test('LEAD-2 a round doesn’t begin if the lab was closed while the page waited for a node', async () => {
-  await teacher.classmates(3);
-  await teacher.watches(4);
-  // The lab needs more simulated students, and the page waits for them.
-  const letThemJoin = line.holdNewSockets();
-  const opened = open('rumours');
-  await pageShows('ask');
+test('LEAD-1 a page complains when a reply is late, and stops once it has caught up', async () => {
+  await open('two-generals');
+  await phoneShows('ask');
+  // This tab never gets the next lab, so the round waits for it, and only the teacher changes the lesson.
+  await student.page.route('**/assets/**', () => {});
+  await open('rumours');
   await next();
-  const played = next();
-  await teacher.page.evaluate('netsplit.teacher.lesson()');
-  const closed = close();
-  await student.until('no lab', (net) => net.lab.state() === null);
-  letThemJoin();
-  await Promise.all([opened, played, closed]);
-  expect(await sharedLesson()).toMatchObject({ lab: null, phase: 'ask', groups: [] });
-});
-
-test('PLAN-5 a page that is reloaded while it opens a step isn’t one step behind its class', async () => {
-  const steps = ['First?', 'Second?'].map((question) => ({ question, answers: ['Yes', 'No'] }));
-  await teacher.callConsole('plan', [{ title: 'Two questions', steps }]);
-  for (const _press of ['the question', 'its answers', 'its solution']) await next();
+  await next();
+  await teacher.page.getByRole('button', { name: 'End it now' }).waitFor();
   line.hold();
-  next().catch(() => {});
-  await student.until('the second question', (net) => net.lab.state()?.question === 'Second?');
-  await teacher.page.reload();
-  const plan = () => teacher.callConsole('plan', []) as Promise<{ at: number }>;
-  await until(async () => (await plan()).at === 1, { what: 'the second step' }, plan);
-  expect(await lessonOf(teacher)).toMatchObject({ question: 'Second?', phase: 'ask' });
+  await teacher.page.getByRole('button', { name: 'End it now' }).click();
+  await phoneShows('result');
+  const complaint = teacher.page.getByText('The server does not answer');
+  await complaint.waitFor();
+  line.deliverHeld();
+  await pageShows('result');
+  await complaint.waitFor({ state: 'hidden' });
+  await teacher.page.getByRole('button', { name: 'Close the lab' }).click();
+  await student.until('no lab', (net) => net.lab.state() === null);
 });
 
 describe('LEAD-3 as many play as the question says', () => {
-  test('if simulated students are slow to join, the round waits for them', async () => {
-    await teacher.classmates(3);
-    await teacher.watches(4);
-    const letThemJoin = line.holdNewSockets();
-    const opened = open('rumours');
-    await pageShows('ask');
-    await next();
-    const played = next();
-    await teacher.page.evaluate('netsplit.teacher.lesson()');
-    letThemJoin();
-    await Promise.all([opened, played]);
-    const { question, groups } = await sharedLesson();
-    expect([question!.ask, groups.flat().length]).toEqual([expect.stringContaining(`all ${CLASS} of you`), CLASS]);
-    expect((await playToTheEnd(teacher, [student])).result).toMatch(`All ${CLASS} of you`);
-  });
-
   test('a latecomer takes the place of a simulated student, and is counted when the teacher asks again', async () => {
     await open('rumours');
     await next();
@@ -138,15 +72,6 @@ describe('LEAD-3 as many play as the question says', () => {
     for (const back of ['Back to the answers', 'Ask again'])
       await teacher.page.getByRole('button', { name: back }).click();
     await teacher.page.getByRole('heading', { name: `all ${CLASS + 1} of you` }).waitFor();
-  });
-
-  test('a simulated student takes the place of somebody who has left', async () => {
-    await open('rumours');
-    await next();
-    await student.page.goto('about:blank');
-    await teacher.watches(CLASS - 1);
-    await next();
-    expect((await sharedLesson()).groups.flat()).toHaveLength(CLASS);
   });
 
   test('if nobody can take that place, the class is asked again', async () => {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf, playLab, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
+import { lessonOf, type LessonState, playLab, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
@@ -37,15 +37,17 @@ describe('students’ own code in a class', () => {
   }, 180_000);
   afterAll(() => classroom?.close());
 
-  test.each(['two-kings', 'all-or-nothing'])('WRITE-5 two students’ own code plays %s with the others', async (lab) => {
-    const authors = students.slice(0, 2);
-    for (const student of authors) await write(student, lab, ['/**', '// mine\n/**']);
-    const lesson = await playLab(teacher, students, lab);
+  async function expectTwoAuthors(lesson: LessonState): Promise<void> {
     expect(lesson.result).toMatch(/\.$/);
     expect(new Set(lesson.authors)).toEqual(new Set(names.slice(0, 2)));
     expect(lesson.isCounted).toBe(false);
-    for (const student of authors) expect(await codeOf(student)).toEqual({ problem: null });
+    for (const student of students.slice(0, 2)) expect(await codeOf(student)).toEqual({ problem: null });
     await teacher.page.getByText('used their own code').waitFor();
+  }
+
+  test('WRITE-5 two students’ own code plays all-or-nothing with the others', async () => {
+    for (const student of students.slice(0, 2)) await write(student, 'all-or-nothing', ['/**', '// mine\n/**']);
+    await expectTwoAuthors(await playLab(teacher, students, 'all-or-nothing'));
     await teacher.callConsole('close', []);
   });
 
@@ -58,16 +60,15 @@ describe('students’ own code in a class', () => {
     await teacher.callConsole('close', []);
   });
 
-  test('it plays on after a reload', async () => {
+  test('WRITE-5 so it does in two-kings, where it plays on after a reload', async () => {
+    for (const student of students.slice(0, 2)) await write(student, 'two-kings', ['/**', '// mine\n/**']);
     await startLab(teacher, students, 'two-kings');
     const [author] = students as [Student];
     await until(() => codeOf(author), { what: 'own code' });
     await author.page.reload();
     await author.is('joined');
     await until(() => codeOf(author), { what: 'own code after the reload' });
-    const { result, authors } = await playToTheEnd(teacher, students);
-    expect(result).toMatch(/\.$/);
-    expect(authors).toContain(names[0]);
+    await expectTwoAuthors(await playToTheEnd(teacher, students));
   });
 
   test('the teacher lets everybody play one student’s code, and goes back', async () => {
@@ -78,7 +79,7 @@ describe('students’ own code in a class', () => {
     for (const student of students) expect(await codeOf(student)).toEqual({ problem: null });
     await teacher.page.getByRole('button', { name: 'Play the lab’s own protocol' }).click();
     await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
-    await playToTheEnd(teacher, students);
+    expect((await lessonOf(teacher))!.sharedBy).toBeNull();
     await teacher.callConsole('close', []);
   });
 

@@ -11,7 +11,7 @@ const LABEL = 'Keep the screen on';
 let classroom: Classroom;
 
 beforeAll(async () => {
-  classroom = await Classroom.open({ isInsecure: true });
+  classroom = await Classroom.open({ isInsecure: true, browser: { isWhole: true } });
 });
 afterAll(() => classroom?.close());
 

@@ -88,34 +88,24 @@ describe('a class of four phones and a laptop', () => {
     await teacher.order('choose', { watching: null });
   });
 
-  step('LEAD-4 sleepers aren’t ‘still thinking’ and get no role, but a laptop’s hidden tab does', async () => {
-    const sleepers = ids().slice(2);
-    await laptop.page.evaluate(() => {
-      Object.defineProperty(document, 'hidden', { value: true });
-      document.dispatchEvent(new Event('visibilitychange'));
-    });
-    for (const id of sleepers) await phoneOf(id).freeze();
-    await teacher.callConsole('open', ['rumours']);
-    await areAsleep(...sleepers);
-    const thinking = await teacher.page.getByText('Still thinking').textContent();
-    expect(ids().filter((id) => thinking!.split(/[:,\s]+/).includes(nameOf(id)))).toEqual(ids().slice(0, 2));
-    await shows(`Asleep: ${sleepers.map(nameOf).toSorted().join(' and ')}.`);
-    await next();
-    await next();
-    const players = (await sharedLesson()).groups.flat();
-    expect(players).toHaveLength(7);
-    expect(players).toContain((await laptop.call('self')).id);
-    expect(ids().filter((id) => players.includes(id))).toEqual(ids().slice(0, 2));
-    const awake = [
-      laptop,
-      ...ids()
-        .slice(0, 2)
-        .map((id) => phoneOf(id).student),
-    ];
-    expect((await playToTheEnd(teacher, awake)).result).toMatch('All 7 of you');
-    for (const id of sleepers) await phoneOf(id).thaw();
-    await areAsleep();
-  });
+  step(
+    'LEAD-4 sleepers are named apart from those who are still thinking, and a laptop’s hidden tab isn’t one',
+    async () => {
+      const sleepers = ids().slice(2);
+      await laptop.page.evaluate(() => {
+        Object.defineProperty(document, 'hidden', { value: true });
+        document.dispatchEvent(new Event('visibilitychange'));
+      });
+      for (const id of sleepers) await phoneOf(id).freeze();
+      await teacher.callConsole('open', ['rumours']);
+      await areAsleep(...sleepers);
+      const thinking = await teacher.page.getByText('Still thinking').textContent();
+      expect(ids().filter((id) => thinking!.split(/[:,\s]+/).includes(nameOf(id)))).toEqual(ids().slice(0, 2));
+      await shows(`Asleep: ${sleepers.map(nameOf).toSorted().join(' and ')}.`);
+      for (const id of sleepers) await phoneOf(id).thaw();
+      await areAsleep();
+    },
+  );
 
   step('LEAD-5 those who woke up play next, and if one falls asleep, the page names it and goes on', async () => {
     await teacher.callConsole('open', ['two-generals']);

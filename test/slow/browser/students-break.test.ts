@@ -262,18 +262,6 @@ describe('students break the network', () => {
     await scissors(replay).waitFor({ state: 'attached' });
     await replay.context().close();
   });
-
-  step('if the server dies, a pulled plug still goes back in', async () => {
-    await teacher.order('heal');
-    await fullMesh([...all, hostile.student]);
-    const id = await idOf(hostile.student);
-    // Cem has pulled no plug so far.
-    await cem.call('unplug', id);
-    await hostile.student.is('unplugged');
-    await classroom.server.kill();
-    await fullMesh([...all, hostile.student]);
-    await projector.getByText(`${await nameOf(cem)} unplugged`).waitFor({ state: 'detached' });
-  });
 });
 
 describe('in a lecture, where each node has a few neighbours', () => {

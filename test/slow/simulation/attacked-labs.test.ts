@@ -2,17 +2,24 @@ import { expect, test } from 'vitest';
 import { CHAPTERS } from '#src/course/contents.ts';
 import { startingSettings } from '#src/lab-kit/lab.ts';
 import { playAfterAttack } from '../../support/attacks/attacked-lab.ts';
+import { sample } from '../../support/matrix.ts';
 
 test.each(CHAPTERS.flatMap(({ labs }) => labs))(
   '$name: a player’s extreme messages make no node throw, and the round after its removal comes to its result',
-  async ({ load }) => {
+  async ({ name, load }) => {
     const { default: lab } = await load();
-    for (const variant of [{}, ...Object.values(lab.variants)])
-      // The first two often have roles of their own.
-      for (const place of [0, 1, -1]) {
-        const { stuckAt, groups } = playAfterAttack(lab, { ...startingSettings(lab), ...variant }, place);
-        expect(stuckAt, `${JSON.stringify(variant)}, place ${place}`).toBeNull();
-        expect(groups).not.toEqual([]);
-      }
+    // The first two often have roles of their own.
+    const attacks = [{}, ...Object.values(lab.variants)].flatMap((variant) =>
+      [0, 1, -1].map((place) => ({ variant, place })),
+    );
+    for (const { variant, place } of sample(attacks, {
+      name: `attacks on ${name}`,
+      oneIn: 12,
+      folders: [`src/labs/${name}`],
+    })) {
+      const { stuckAt, groups } = playAfterAttack(lab, { ...startingSettings(lab), ...variant }, place);
+      expect(stuckAt, `${JSON.stringify(variant)}, place ${place}`).toBeNull();
+      expect(groups).not.toEqual([]);
+    }
   },
 );

@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { sample } from '../../support/matrix.ts';
 import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.ts';
 
 /** `test/quick/client/views/round/ended-rounds.test.ts` has a sample of these. */
@@ -23,13 +24,15 @@ test.for(LABS)(
   async ({ name, load }) => {
     const { default: lab } = await load();
     const problems: string[] = [];
-    for (const variant of ['As it is', ...Object.keys(lab.variants)])
-      for (const plan of CLASSES) {
-        const found = await endEverywhere(name, { ...plan, variant });
-        problems.push(...found.problems);
-        total.endings += found.endings;
-        total.pictures += found.pictures;
-      }
+    const plans = ['As it is', ...Object.keys(lab.variants)].flatMap((variant) =>
+      CLASSES.map((plan) => ({ ...plan, variant })),
+    );
+    for (const plan of sample(plans, { name: `ends of ${name}`, oneIn: 12, folders: [`src/labs/${name}`] })) {
+      const found = await endEverywhere(name, plan);
+      problems.push(...found.problems);
+      total.endings += found.endings;
+      total.pictures += found.pictures;
+    }
     expect(problems).toEqual([]);
   },
 );

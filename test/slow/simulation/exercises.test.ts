@@ -1,16 +1,20 @@
 import { expect, test } from 'vitest';
+import { hasChanged, sample } from '../../support/matrix.ts';
 import { EXERCISES } from '../../support/student-code/exercises.ts';
 import { RANDOM_CLASSES, searchOn } from '../../support/student-code/try-it.ts';
 
 /** Against false marks, in both directions. `test/long/simulation/try-it.test.ts` has every lab and every mistake. */
 
-test.for(EXERCISES)('WRITE-3 WRITE-7 $lab: its solution passes', async ({ lab, begin, solution }) => {
+const drawn = sample(EXERCISES, { name: 'exercises', oneIn: EXERCISES.length });
+const PLAYED = EXERCISES.filter((each) => drawn.includes(each) || hasChanged([`src/labs/${each.lab}`]));
+
+test.for(PLAYED)('WRITE-3 WRITE-7 $lab: its solution passes', async ({ lab, begin, solution }) => {
   const { gamble, aim } = await searchOn({ lab, begin, changes: solution });
   expect(gamble(RANDOM_CLASSES)).toBeNull();
   expect(aim()?.isUsual ?? true).toBe(true);
 });
 
-test.for(EXERCISES)('WRITE-2 WRITE-3 $lab: a typical mistake fails', async ({ lab, begin, solution, mistakes }) => {
+test.for(PLAYED)('WRITE-2 WRITE-3 $lab: a typical mistake fails', async ({ lab, begin, solution, mistakes }) => {
   const { gamble } = await searchOn({ lab, begin, changes: [...solution, ...Object.values(mistakes)[0]!] });
   expect(gamble(RANDOM_CLASSES)?.isUsual).toBe(false);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sample } from '../matrix.ts';
 import { AttackedClass, POSITIONS, type Position } from './attacked-class.ts';
 import type { Extreme } from './extremes.ts';
 
@@ -7,19 +8,31 @@ interface Campaign {
   readonly groupOf: (extreme: Extreme) => string;
   /** How many of the four honest nodes hear the lies. */
   readonly victims: number;
+  /** One of this many groups is played, unless the whole matrix is due. */
+  readonly oneIn: number;
 }
 
-export const groupByField = ({ type, field }: Extreme): string => `${type}, field ${field}`;
+/** The folders of the protocols that aren't named as their service is. */
+const FOLDERS = new Map([
+  ['election', ['src/services/raft', 'src/services/store']],
+  ['overlay', ['src/services/membership']],
+  ['lab', ['src/labs/one-lock-for-all']],
+]);
 
-/** Adds a test for every protocol of a tab, and every group of its extreme messages. */
-export function testRecovery({ groupOf, victims }: Campaign): void {
-  const sample = new AttackedClass('a follower');
-  for (const liar of sample.liars) {
+/** Adds tests for every protocol of a tab, and the groups of its extreme messages. */
+export function testRecovery({ groupOf, victims, oneIn }: Campaign): void {
+  const { liars, ids } = new AttackedClass('a follower');
+  for (const liar of liars) {
     const protocol = liar.definition.name;
     // Only the store treats its nodes differently.
     const positions: readonly Position[] = protocol === 'election' ? POSITIONS : ['a follower'];
-    for (const group of new Set(liar.extremes(sample.ids).map(groupOf)))
-      test.each(positions)(`a class recovers from ${protocol} (${group}), sent by a node that is %s`, (position) => {
+    const groups = [...new Set(liar.extremes(ids).map(groupOf))];
+    const cases = groups.flatMap((group) => positions.map((position) => [group, position] as const));
+    const folders = FOLDERS.get(protocol) ?? [`src/services/${protocol}`];
+
+    test.for(sample(cases, { name: `${protocol} to ${victims}`, oneIn, folders }))(
+      `a class recovers from ${protocol} (%s), sent by a node that is %s`,
+      ([group, position]) => {
         const room = new AttackedClass(position);
         const extremes = room
           .liar(protocol)
@@ -32,6 +45,7 @@ export function testRecovery({ groupOf, victims }: Campaign): void {
         room.reloadLeader();
         expect(room.problems(), 'after the leader has reloaded').toEqual([]);
         expect(room.playsLab(), 'a lab comes to its result').toBe(true);
-      });
+      },
+    );
   }
 }

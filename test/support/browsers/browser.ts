@@ -1,6 +1,7 @@
 import { chmod, writeFile } from 'node:fs/promises';
 import { chromium, type Browser, type BrowserContext } from 'playwright-core';
-import { findInstalledBrowser } from './find-browser.js';
+import { witness } from '../evidence.ts';
+import { findHeadlessShell, findInstalledBrowser } from './find-browser.js';
 
 /**
  * Features that test browsers switch off. Chromium only honours the last such list, so this repeats some of
@@ -44,6 +45,8 @@ export interface BrowserOptions {
   readonly args?: readonly string[];
   /** Playwright's default switches to leave out. */
   readonly without?: readonly string[];
+  /** Only the whole browser has a back-forward cache and a wake lock. */
+  readonly isWhole?: boolean;
   /** Returns the path of an executable that starts the browser elsewhere, such as in a network namespace. */
   readonly wrap?: (executable: string) => Promise<string>;
 }
@@ -53,24 +56,30 @@ export interface BrowserOptions {
  * BroadcastChannel, like tabs on one computer.
  */
 export async function launchBrowser(options: BrowserOptions = {}): Promise<Browser> {
-  const { args = [], without = [], wrap } = options;
-  const path = wrap ? await wrap(executable()) : executable();
-  return chromium.launch({
+  const { args = [], without = [], wrap, isWhole = false } = options;
+  // Every context of the whole browser is a window, which costs more than most pages do. Benchmarks keep paying for it.
+  const program = (!isWhole && process.env['VITEST'] && findHeadlessShell()) || executable();
+  const path = wrap ? await wrap(program) : program;
+  const browser = await chromium.launch({
     executablePath: path,
     args: [...QUIET, ...sandboxSwitch(), ...args],
     ignoreDefaultArgs: [...without],
   });
+  browser.on('context', witness);
+  return browser;
 }
 
 /** A real Chromium that keeps its storage in `folder`, even after it has closed. */
-export function launchPersistent(
+export async function launchPersistent(
   folder: string,
   { args = [] }: Pick<BrowserOptions, 'args'> = {},
 ): Promise<BrowserContext> {
-  return chromium.launchPersistentContext(folder, {
+  const context = await chromium.launchPersistentContext(folder, {
     executablePath: executable(),
     args: [...QUIET, ...sandboxSwitch(), ...args],
   });
+  witness(context);
+  return context;
 }
 
 /**

@@ -58,6 +58,15 @@ function inPath(commands, environment) {
 }
 
 /**
+ * Chromium without its windows, as Debian packs it. A browser that `NETSPLIT_BROWSER` names comes first.
+ *
+ * @returns {string | undefined} the path of a program
+ */
+export function findHeadlessShell() {
+  return process.env['NETSPLIT_BROWSER'] ? undefined : inPath(['chromium-headless-shell'], process.env).find(isFile);
+}
+
+/**
  * Firefox, for the tests with two browsers. Installs Debian's if there is none.
  *
  * @returns {string | undefined} the path of a program
@@ -78,12 +87,12 @@ export function findOrInstall(commands, debianPackage) {
   return find() ?? (installOfDebian(debianPackage) ? find() : undefined);
 }
 
-/** @param {string} name of a package */
-function installOfDebian(name) {
+/** @param {string[]} names of packages */
+function installOfDebian(...names) {
   if (!existsSync('/etc/debian_version') || process.getuid?.() !== 0) return false;
-  console.log(`The tests need Debian’s ${name}: installing it (apt-get install ${name}) …`);
+  console.log(`The tests need Debian’s packages: apt-get install ${names.join(' ')} …`);
   const options = { env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } };
-  const install = ['install', '-y', '-qq', '--no-install-recommends', name];
+  const install = ['install', '-y', '-qq', '--no-install-recommends', ...names];
   return run('apt-get', ['update', '-qq'], options) && run('apt-get', install, options);
 }
 
@@ -116,7 +125,7 @@ export function findOrFetchBrowser() {
 }
 
 function fetchBrowser() {
-  if (installOfDebian('chromium')) return;
+  if (installOfDebian('chromium', 'chromium-headless-shell')) return;
   console.log('No browser found: downloading Playwright’s Chromium …');
   const folder = createRequire(import.meta.url).resolve('playwright-core/package.json');
   run(process.execPath, [join(folder, '..', 'cli.js'), 'install', 'chromium'], {});

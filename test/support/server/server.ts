@@ -3,10 +3,11 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buildIfStale, COMMAND } from '#cli/setup/build.js';
+import { noteEvidence } from '../evidence.ts';
 import { REPOSITORY } from '../repository.ts';
 import { until } from '../until.ts';
 
-/** A cold start compiles the server's sources, which takes seconds on a busy machine. */
 const START_LIMIT_MS = 30_000;
 
 /** The server says goodbye to its tabs before it exits. After this long it's killed. */
@@ -72,6 +73,7 @@ export class TestServer {
       stream.setEncoding('utf8').on('data', (text: string) => {
         said += text;
         this.output += text;
+        noteEvidence('server', text.trimEnd());
       });
 
     const outcome = await until(
@@ -118,7 +120,7 @@ export class TestServer {
   #command(): string[] {
     const { within = [], args = [] } = this.#options;
     const options = ['--host', this.#host(), '--port', String(this.#port), '--data', this.#data];
-    const words = ['--import', 'tsx', 'cli/main.ts', ...options, ...args];
+    const words = ['cli/dist/netsplit.js', ...options, ...args];
     return [...within, process.execPath, ...words];
   }
 
@@ -137,6 +139,7 @@ export class TestServer {
 
 /** Starts a server on a free port. Tests stop it in `afterAll` or `onTestFinished`. */
 export async function startTestServer(options: ServerOptions = {}): Promise<TestServer> {
+  buildIfStale(REPOSITORY, COMMAND);
   const server = new TestServer(await mkdtemp(join(tmpdir(), 'netsplit-data-')), options);
   await server.start();
   return server;

@@ -5,7 +5,7 @@ import { RemoteConnection, serveConnection } from '#client/platform/worker/remot
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { FakeConnection, listenerInto } from '../../../../support/fake-connection.ts';
 
-/** Over real data channels, it passes the transport's suite in `long/browser/transport-compliance.test.ts`. */
+/** Over real data channels, it passes the transport's suite in `slow/browser/transport-compliance.test.ts`. */
 
 function workersEnd() {
   const time = new VirtualTime();
