@@ -98,7 +98,7 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
 
     /** The same button as ‘End it now’. */
     const startOver = async (): Promise<void> => {
-      await teacher.callConsole('next', []);
+      await teacher.callConsole('endRound', []);
     };
 
     const playRound = async (name: string) => {

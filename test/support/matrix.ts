@@ -1,60 +1,62 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { afterAll, type RunnerTask } from 'vitest';
 import { hashIngredients } from '#cli/setup/build.js';
 import { Random } from '#src/runtime/random.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
 import { REPOSITORY } from './repository.ts';
 
 /**
- * A matrix is a test with a case for every lab and variant, or for every field of every message. The long tier plays
- * all cases. The slow tier plays a sample, and all cases of a lab or a service that has changed since then.
+ * A matrix is a test with a case for every lab and variant, every field of every message, or every attack in every
+ * browser. The long tier plays all cases. The slow tier plays a sample, and every case whose code has changed since then.
  */
 
-/** The hash that each lab's and each service's folder had when `long/simulation/whole-matrices.test.ts` last passed. */
-const RECORD = join(REPOSITORY, 'test/long/whole-matrices.json');
-
-const isWhole = process.env['NETSPLIT_TIER'] === 'long';
-
-const hashOf = (folder: string): string => hashIngredients(REPOSITORY, { ingredients: [folder] }).slice(0, 16);
-
-function presentHashes(): { readonly [folder: string]: string } {
-  const folders = ['src/labs', 'src/services'].flatMap((parent) =>
-    readdirSync(join(REPOSITORY, parent), { withFileTypes: true }).flatMap((entry) =>
-      entry.isDirectory() ? `${parent}/${entry.name}` : [],
-    ),
-  );
-  return Object.fromEntries(folders.map((folder) => [folder, hashOf(folder)]));
-}
-
-const hashes = presentHashes();
-const recorded = JSON.parse(readFileSync(RECORD, 'utf8')) as typeof hashes;
-
-/** The same core gives the same sample, so a failure can be repeated. Every change to it draws another one. */
-const random = new Random(hashOf('src'));
-
-export function noteWholeMatricesPassed(): void {
-  writeFileSync(RECORD, `${JSON.stringify(hashes, null, 2)}\n`);
-}
-
-export interface Sampling {
-  /** Tells this sample from others. */
+export interface Sampling<Case> {
+  /** Tells this matrix from others. */
   readonly name: string;
   /** One of this many cases is played, and at least one in all. */
   readonly oneIn: number;
-  /** If one of these has changed, all cases are played. Leave it out if that would take too long. */
-  readonly folders?: readonly string[];
+  /** The folders with the code that a case is about. Leave it out if playing all of them would take too long. */
+  readonly foldersOf?: (one: Case) => readonly string[];
 }
+
+/** By matrix and folder: the hash that the folder had when the whole matrix last passed. */
+const RECORD = join(REPOSITORY, 'test/long/whole-matrices.json');
+
+const readRecord = () => JSON.parse(readFileSync(RECORD, 'utf8')) as { readonly [entry: string]: string };
+
+const recorded = readRecord();
+
+/** The entries that this run has asked for, with their present hashes. */
+const present = new Map<string, string>();
+
+const hashOf = (...ingredients: string[]): string => hashIngredients(REPOSITORY, { ingredients }).slice(0, 12);
+
+/** The same code gives the same sample, so a failure can be repeated. Every change draws another one. */
+const random = new Random(hashOf('src', 'client'));
 
 /** The cases to play in this tier, in their order. */
-export function sample<Case>(cases: readonly Case[], { name, oneIn, folders = [] }: Sampling): readonly Case[] {
-  if (isWhole || hasChanged(folders)) return cases;
-  const drawn = new Set(shuffled([...cases.keys()], random.fork(name).next).slice(0, Math.ceil(cases.length / oneIn)));
-  return cases.filter((_, index) => drawn.has(index));
+export function sample<Case>(cases: readonly Case[], { name, oneIn, foldersOf }: Sampling<Case>): readonly Case[] {
+  const drawn = shuffled([...cases.keys()], random.fork(name).next).slice(0, Math.ceil(cases.length / oneIn));
+  const isWhole = process.env['NETSPLIT_TIER'] === 'long';
+  return cases.filter((one, index) => {
+    const changed = foldersOf?.(one).filter((folder) => hasChanged(`${name}: ${folder}`, folder)) ?? [];
+    return isWhole || changed.length > 0 || drawn.includes(index);
+  });
 }
 
-export function hasChanged(folders: readonly string[]): boolean {
-  return folders.some((folder) => {
-    if (hashes[folder] === undefined) throw new Error(`${folder} is no lab's or service's folder`);
-    return hashes[folder] !== recorded[folder];
+function hasChanged(entry: string, folder: string): boolean {
+  if (!present.has(entry)) present.set(entry, hashOf(folder));
+  return present.get(entry) !== recorded[entry];
+}
+
+/** For a file of the long tier that imports matrices. If all of its tests pass, their code counts as unchanged again. */
+export function recordIfAllPass(): void {
+  const hasPassed = (task: RunnerTask): boolean =>
+    task.type === 'suite' ? task.tasks.every(hasPassed) : task.result?.state === 'pass';
+  afterAll(({}, file) => {
+    if (!hasPassed(file)) return;
+    const entries = Object.entries({ ...readRecord(), ...Object.fromEntries(present) }).sort();
+    writeFileSync(RECORD, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`);
   });
 }

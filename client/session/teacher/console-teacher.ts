@@ -98,6 +98,10 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
         return isOnFreeBoard ? leads.scene.open() : leads.move('next');
       },
       back: async () => (await leading).move('back'),
+      endRound: async () => {
+        const { lesson } = await leading;
+        if (observer.network.choices.lesson?.phase === 'play') await lesson.next();
+      },
       close: async () => (await leading).lesson.close(),
       whatIf: async (given: unknown = []) => {
         const changes = checkedChanges(given);

@@ -1,13 +1,12 @@
-import { afterAll } from 'vitest';
-import '../../slow/simulation/attacked-labs.test.ts';
-import '../../slow/simulation/ended-rounds.test.ts';
-import '../../slow/simulation/recovery-from-lies.test.ts';
-import { noteWholeMatricesPassed } from '../../support/matrix.ts';
+import { describe } from 'vitest';
+import { recordIfAllPass } from '../../support/matrix.ts';
 
-/** The slow tier plays samples of these. Commit `../whole-matrices.json` after a run, so that it knows what has changed. */
+/** The slow tier plays samples of these. Commit `../whole-matrices.json` after a run. */
 
-afterAll(({}, file) => {
-  const havePassed = (tasks: typeof file.tasks): boolean =>
-    tasks.every((task) => (task.type === 'suite' ? havePassed(task.tasks) : task.result?.state === 'pass'));
-  if (havePassed(file.tasks)) noteWholeMatricesPassed();
-});
+describe('attacked labs', async () => void (await import('../../slow/simulation/attacked-labs.test.ts')));
+describe('ended rounds', async () => void (await import('../../slow/simulation/ended-rounds.test.ts')));
+describe('exercises', async () => void (await import('../../slow/simulation/exercises.test.ts')));
+describe('the grader', async () => void (await import('../../slow/simulation/grade.test.ts')));
+describe('recovery from lies', async () => void (await import('../../slow/simulation/recovery-from-lies.test.ts')));
+
+recordIfAllPass();

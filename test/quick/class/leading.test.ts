@@ -115,8 +115,8 @@ describe('LEAD-3 as many play as the question says', () => {
     await room.until('a class without that student', () => teacher.stateOf(student) === undefined);
     await room.killServer();
     await teacher.press('PageDown');
-    expect(await teacher.reaches('ask')).toMatchObject({ size: CLASS - 1 });
-    expect(await room.until('the reason', () => teacher.clicker.problem)).toContain(`${CLASS - 1} of ${CLASS}`);
+    const { size, before } = await teacher.reaches('ask');
+    expect([size, before]).toEqual([CLASS - 1, expect.stringContaining(`${CLASS - 1} of ${CLASS}`)]);
   });
 });
 

@@ -32,8 +32,8 @@ test('every link in the docs leads to a file, and to a heading if it names one',
 /** A path of a source file or of a folder, such as `mesh/wall.ts` or `views/mesh/`. */
 const PATH = /(?<=^|[\s`(])(?:[a-z][\w-]*\/)+(?:[\w.-]+\.(?:ts|js|svelte|md)\b|(?=[\s`]))/gm;
 
-/** Those of a build, of a server's data, or of an example that the reader makes. */
-const NOT_IN_THE_REPOSITORY = /(^|\/)(dist|data|toss-for-it)\//;
+/** Those of a build, of a test run, of a server's data, or of an example that the reader makes. */
+const NOT_IN_THE_REPOSITORY = /(^|\/)(dist|data|test-results|toss-for-it)\//;
 
 test('every path that a README names is in the repository', () => {
   const forDevelopers = DOCUMENTS.filter((file) => /\/README\.md$|^CONTRIBUTING|architecture/.test(file));

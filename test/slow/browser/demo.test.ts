@@ -6,6 +6,7 @@ import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { sample } from '../../support/matrix.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { launchBrowser, launchPersistent } from '../../support/browsers/browser.ts';
 import { guideOf, learnLab, playAlong } from '../../support/tabs/taught-plan.ts';
@@ -72,7 +73,13 @@ const whole = (tab: Tab, nodes: number) => until(() => isWhole(tab, nodes), { wh
 
 const start = `document.querySelector('button.main').click()`;
 
-describe.each(['Chromium', 'Firefox'] as const)('a class without a server in %s', (name) => {
+const ENGINES = sample(['Chromium', 'Firefox'] as const, {
+  name: 'demo, engines',
+  oneIn: 2,
+  foldersOf: () => ['client/demo', 'client/platform', 'signaling/in-page'],
+});
+
+describe.each(ENGINES)('a class without a server in %s', (name) => {
   let browser: AnyBrowser;
   let teacher: Tab;
   let student: Tab;

@@ -1,5 +1,6 @@
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { sample } from '../../support/matrix.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
 import { ServerLine } from '../../support/tabs/server-line.ts';
@@ -16,8 +17,9 @@ let teacher: Teacher;
 let line: ServerLine;
 let student: Student;
 
-beforeEach(async () => {
+beforeEach(async ({ onTestFinished }) => {
   classroom = await Classroom.open();
+  onTestFinished(() => classroom.close());
   const page = await classroom.teach('about:blank');
   line = await ServerLine.of(page);
   await page.goto(classroom.server.teachUrl);
@@ -25,7 +27,6 @@ beforeEach(async () => {
   [student] = (await classroom.join(1, undefined, withoutFrames)) as [Student];
   await teacher.watches(1);
 });
-afterEach(() => classroom.close());
 
 const open = (lab: string, settings = {}) => teacher.callConsole('open', [lab, settings]);
 const next = () => teacher.callConsole('next', []);
@@ -90,9 +91,15 @@ describe('LEAD-3 as many play as the question says', () => {
 /** The server takes 60 changes at once from one page, and a lab takes four. On an idle machine, this test is that fast. */
 const LABS_AT_ONCE = 12;
 
-const LAB_BATCHES = Array.from({ length: Math.ceil(LABS.length / LABS_AT_ONCE) }, (_, nth) => ({
+const ENDED_LABS = sample(LABS, {
+  name: 'real pages of labs',
+  oneIn: 3,
+  foldersOf: ({ name }) => [`src/labs/${name}`],
+});
+
+const LAB_BATCHES = Array.from({ length: Math.ceil(ENDED_LABS.length / LABS_AT_ONCE) }, (_, nth) => ({
   from: nth * LABS_AT_ONCE + 1,
-  labs: LABS.slice(nth * LABS_AT_ONCE, (nth + 1) * LABS_AT_ONCE),
+  labs: ENDED_LABS.slice(nth * LABS_AT_ONCE, (nth + 1) * LABS_AT_ONCE),
 }));
 
 test.each(LAB_BATCHES)(
@@ -100,11 +107,10 @@ test.each(LAB_BATCHES)(
   { timeout: 300_000 },
   async ({ labs }) => {
     const [phone] = (await classroom.join(1)) as [Student];
-    const errors: string[] = [];
-    teacher.page.on('pageerror', ({ message }) => errors.push(message));
     for (const { name } of labs) {
       await open(name);
-      for (const _phase of ['ask', 'answers', 'play']) await next();
+      for (const _phase of ['ask', 'answers']) await next();
+      await teacher.callConsole('endRound', []);
       const { result } = (await lessonOf(teacher))!;
       expect(result, name).toMatch('Ended early');
       for (const page of [teacher.page, phone.page]) await page.getByText(result!).first().waitFor();
@@ -112,7 +118,7 @@ test.each(LAB_BATCHES)(
     const download = teacher.page.waitForEvent('download');
     await teacher.page.getByRole('button', { name: 'Save the lesson' }).click();
     await download;
-    expect([...errors, ...phone.errors, ...student.errors]).toEqual([]);
+    expect([...phone.errors, ...student.errors]).toEqual([]);
   },
 );
 

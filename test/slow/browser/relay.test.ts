@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import type { NodeId } from '#src/vocabulary.ts';
+import { sample } from '../../support/matrix.ts';
 import { firefox } from '../../support/tabs/both-browsers.ts';
 import { fullMesh, idsOf, openLinks, Student, studentIn } from '../../support/tabs/classroom.ts';
 import { type Capture, Lan, whyNoLan } from '../../support/browsers/lan.ts';
@@ -20,10 +21,17 @@ const LAPTOPS = [
   ['Firefox', 1],
 ] as const;
 
-const NETWORKS = [
-  { title: 'a network that blocks everything but the port of the pages', blocked: [0, 1, 2, 3] },
-  { title: 'the same for half of the class', blocked: [2, 3] },
-];
+const NETWORKS = sample(
+  [
+    { title: 'a network that blocks everything but the port of the pages', blocked: [0, 1, 2, 3] },
+    { title: 'the same for half of the class', blocked: [2, 3] },
+  ],
+  {
+    name: 'relay, networks',
+    oneIn: 2,
+    foldersOf: () => ['client/platform/webrtc', 'signaling/relay', 'signaling/stun'],
+  },
+);
 
 describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${excuse})` : ''}`, ({ blocked }) => {
   const lan = new Lan();

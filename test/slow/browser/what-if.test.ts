@@ -56,7 +56,7 @@ test('WHATIF-8 after a round with a student’s own code, every page offers a si
 test('WHATIF-9 a lab without messages of its own says why it has no ‘What if?’', async () => {
   await startLab(teacher, [student], 'one-lock-for-all');
   await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'the round' });
-  await teacher.callConsole('next', []);
+  await teacher.callConsole('endRound', []);
   await button(teacher.page, 'Details').click();
   for (const page of [teacher.page, student.page]) {
     await page.getByText('because it sends no messages of its own').waitFor();

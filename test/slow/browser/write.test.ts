@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { sample } from '../../support/matrix.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
 import { tries } from '../../support/tries.ts';
@@ -18,7 +19,10 @@ interface Found {
 /** In messages: short enough for a student to follow. */
 const SHORT = 700;
 
-describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name) => {
+const foldersOf = () => ['client/sandbox', 'client/pages/write', 'src/student-code', 'signaling/http'];
+const ENGINES = sample(['Chromium', 'Firefox'] as const, { name: 'sandbox, engines', oneIn: 2, foldersOf });
+
+describe.each(ENGINES)('students’ code in %s', (name) => {
   let server: TestServer;
   let browser: AnyBrowser;
   let tab: Tab;
@@ -98,19 +102,22 @@ describe.each(['Chromium', 'Firefox'] as const)('students’ code in %s', (name)
     expect(await shown()).toMatch('You found the bug.');
   });
 
-  test.each(ATTACKS)('WRITE-4 $name fails', async ({ code, stops, mayPass = false }) => {
-    await open('two-generals');
-    heard = [];
-    const { port } = outside.address() as AddressInfo;
-    const protocol = (await tab.evaluate('netsplit.write.source()')) as string;
-    const { problem, runs } = await attempt({ 'generals.ts': `${code(port)}\n${protocol}` }, 20);
-    if (stops && !(mayPass && problem === null)) expect(problem?.message).toMatch(stops);
-    else expect({ problem, runs }).toEqual({ problem: null, runs: 20 });
-    // By now anything that was sent has arrived, and the page still works.
-    const next = await attempt({ 'generals.ts': protocol }, 20);
-    expect(next).toMatchObject({ problem: null, runs: 20 });
-    expect(heard).toEqual([]);
-  });
+  test.each(sample(ATTACKS, { name: 'sandbox, attacks', oneIn: 3, foldersOf }))(
+    'WRITE-4 $name fails',
+    async ({ code, stops, mayPass = false }) => {
+      await open('two-generals');
+      heard = [];
+      const { port } = outside.address() as AddressInfo;
+      const protocol = (await tab.evaluate('netsplit.write.source()')) as string;
+      const { problem, runs } = await attempt({ 'generals.ts': `${code(port)}\n${protocol}` }, 20);
+      if (stops && !(mayPass && problem === null)) expect(problem?.message).toMatch(stops);
+      else expect({ problem, runs }).toEqual({ problem: null, runs: 20 });
+      // By now anything that was sent has arrived, and the page still works.
+      const next = await attempt({ 'generals.ts': protocol }, 20);
+      expect(next).toMatchObject({ problem: null, runs: 20 });
+      expect(heard).toEqual([]);
+    },
+  );
 
   test('the same requests get through from a page without a sandbox', async () => {
     const { port } = outside.address() as AddressInfo;

@@ -15,7 +15,7 @@ test.each(CHAPTERS.flatMap(({ labs }) => labs))(
     for (const { variant, place } of sample(attacks, {
       name: `attacks on ${name}`,
       oneIn: 12,
-      folders: [`src/labs/${name}`],
+      foldersOf: () => [`src/labs/${name}`],
     })) {
       const { stuckAt, groups } = playAfterAttack(lab, { ...startingSettings(lab), ...variant }, place);
       expect(stuckAt, `${JSON.stringify(variant)}, place ${place}`).toBeNull();

@@ -27,7 +27,7 @@ test.for(LABS)(
     const plans = ['As it is', ...Object.keys(lab.variants)].flatMap((variant) =>
       CLASSES.map((plan) => ({ ...plan, variant })),
     );
-    for (const plan of sample(plans, { name: `ends of ${name}`, oneIn: 12, folders: [`src/labs/${name}`] })) {
+    for (const plan of sample(plans, { name: `ends of ${name}`, oneIn: 12, foldersOf: () => [`src/labs/${name}`] })) {
       const found = await endEverywhere(name, plan);
       problems.push(...found.problems);
       total.endings += found.endings;

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { hasChanged, sample } from '../../support/matrix.ts';
+import { sample } from '../../support/matrix.ts';
 import { EXERCISES } from '../../support/student-code/exercises.ts';
 import { RANDOM_CLASSES, searchOn } from '../../support/student-code/try-it.ts';
 
 /** Against false marks, in both directions. `test/long/simulation/try-it.test.ts` has every lab and every mistake. */
 
-const drawn = sample(EXERCISES, { name: 'exercises', oneIn: EXERCISES.length });
-const PLAYED = EXERCISES.filter((each) => drawn.includes(each) || hasChanged([`src/labs/${each.lab}`]));
+const PLAYED = sample(EXERCISES, { name: 'exercises', oneIn: 5, foldersOf: ({ lab }) => [`src/labs/${lab}`] });
 
 test.for(PLAYED)('WRITE-3 WRITE-7 $lab: its solution passes', async ({ lab, begin, solution }) => {
   const { gamble, aim } = await searchOn({ lab, begin, changes: solution });

@@ -15,6 +15,9 @@ interface Campaign {
 /** The folders of the protocols that aren't named as their service is. */
 const FOLDERS = new Map([
   ['election', ['src/services/raft', 'src/services/store']],
+  ['kv', ['src/services/store']],
+  ['lock', ['src/services/store']],
+  ['self-fencing', ['src/services/membership']],
   ['overlay', ['src/services/membership']],
   ['lab', ['src/labs/one-lock-for-all']],
 ]);
@@ -30,7 +33,7 @@ export function testRecovery({ groupOf, victims, oneIn }: Campaign): void {
     const cases = groups.flatMap((group) => positions.map((position) => [group, position] as const));
     const folders = FOLDERS.get(protocol) ?? [`src/services/${protocol}`];
 
-    test.for(sample(cases, { name: `${protocol} to ${victims}`, oneIn, folders }))(
+    test.for(sample(cases, { name: `${protocol} to ${victims}`, oneIn, foldersOf: () => folders }))(
       `a class recovers from ${protocol} (%s), sent by a node that is %s`,
       ([group, position]) => {
         const room = new AttackedClass(position);

@@ -45,7 +45,7 @@ export interface BrowserOptions {
   readonly args?: readonly string[];
   /** Playwright's default switches to leave out. */
   readonly without?: readonly string[];
-  /** Only the whole browser has a back-forward cache and a wake lock. */
+  /** Only the whole browser has a back-forward cache, a wake lock and `chrome.benchmarking`. */
   readonly isWhole?: boolean;
   /** Returns the path of an executable that starts the browser elsewhere, such as in a network namespace. */
   readonly wrap?: (executable: string) => Promise<string>;

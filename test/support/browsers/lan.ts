@@ -220,7 +220,7 @@ export class Lan {
   }
 
   /** A Chromium on that host. */
-  async launch(within: readonly string[], options: Pick<BrowserOptions, 'args'> = {}): Promise<Browser> {
+  async launch(within: readonly string[], options: Pick<BrowserOptions, 'args' | 'isWhole'> = {}): Promise<Browser> {
     const browser = await launchBrowser({ ...options, wrap: (program) => this.#wrap(within, program) });
     this.#running.push(browser);
     return browser;

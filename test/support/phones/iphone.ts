@@ -44,7 +44,7 @@ export class IPhone extends Phone {
   static async on(lan: Lan): Promise<IPhone> {
     const { within } = lan.addHost();
     const processes = new BrowserProcesses();
-    const browser = await lan.launch(within, { args: [processes.mark, NETWORK_CONTROLS] });
+    const browser = await lan.launch(within, { args: [processes.mark, NETWORK_CONTROLS], isWhole: true });
     const context = await browser.newContext(PHONE_SCREEN);
     const phone = new IPhone(context, { lan, within, processes });
     // A stopped browser can't close.

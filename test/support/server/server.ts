@@ -13,6 +13,7 @@ const START_LIMIT_MS = 30_000;
 /** The server says goodbye to its tabs before it exits. After this long it's killed. */
 const STOP_LIMIT_MS = 10_000;
 
+const QR_CODE = /^[█▀▄ ]+\n/gm;
 const JOIN_LINE = /^Join\s+\S+\/r\/(\w+)/m;
 const TEACH_LINE = /^Teach\s+(\S+)\/r\/\w+\/teach#(\w+)/m;
 
@@ -73,7 +74,7 @@ export class TestServer {
       stream.setEncoding('utf8').on('data', (text: string) => {
         said += text;
         this.output += text;
-        noteEvidence('server', text.trimEnd());
+        noteEvidence('server', text.replace(QR_CODE, '').trimEnd());
       });
 
     const outcome = await until(

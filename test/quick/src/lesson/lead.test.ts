@@ -5,7 +5,7 @@ import { ARRIVALS_WITHIN_MS } from '#src/lesson/starting.ts';
 import type { Phase } from '#src/room/lesson/lesson.ts';
 import { LedClass, MODEL_LABS } from '../../../support/simulated/led-class.ts';
 
-/** One story for each rule. `lead-model.test.ts` has them all at once, by chance. */
+/** One story for each rule. `slow/simulation/lead-model.test.ts` has them all at once, by chance. */
 
 const TEN_SECONDS = 10_000;
 

@@ -3,8 +3,8 @@ import { hasFinished } from '#src/lab-kit/director.ts';
 import { anyOf } from '#src/lab-kit/lab.ts';
 import { MAX_ARRIVING_MS } from '#src/lesson/presence.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { labNamed, LedClass, MODEL_LABS, type ModelStudent } from '../../../support/simulated/led-class.ts';
-import { NOTICED_AFTER_MS } from '../../../support/simulated/led-class.ts';
+import { labNamed, LedClass, MODEL_LABS, type ModelStudent } from '../../support/simulated/led-class.ts';
+import { NOTICED_AFTER_MS } from '../../support/simulated/led-class.ts';
 
 /** Lessons in which phones sleep, pages reload, students come late and the server dies, all by chance. */
 
