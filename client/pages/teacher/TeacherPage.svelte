@@ -309,7 +309,7 @@
       {/if}
     </main>
     {#if lesson}
-      <div class="round-status">
+      <div class="round-status" role="region" aria-label="Progress">
         <Boundary what="how far the lab is">
           <RoundStatus {lesson} hasCards={cover.isShown && cover.content === 'teams'} />
         </Boundary>

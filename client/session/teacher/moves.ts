@@ -52,7 +52,7 @@ export interface Moves {
 
 export type Direction = 'next' | 'back';
 
-/** An open lab or the board's scene goes to its end first. Then the plan goes on or, outside of one, the course. */
+/** An open lab or the board's scene goes to its end first. Then the plan goes on or, without one, the course. */
 export function moves({ network: { choices }, plan, lesson: view }: ClassPosition): Moves {
   const lesson = choices.lesson?.lab ? choices.lesson : null;
   const scene = shownScene(choices);
@@ -62,7 +62,7 @@ export function moves({ network: { choices }, plan, lesson: view }: ClassPositio
 
   if (lesson !== null)
     return {
-      next: nextInLab(lesson, view) ?? (isInPlan ? nextStep : nextInCourse(lesson)),
+      next: nextInLab(lesson, view) ?? nextStep ?? nextInCourse(lesson),
       back: backInLab(lesson, view) ?? (isInPlan ? previousStep : null),
       awaitsResult: lesson.phase === 'result' && view === null,
     };

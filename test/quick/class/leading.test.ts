@@ -134,6 +134,19 @@ test('PLAN-5 a page that is reloaded while it opens a step isn’t one step behi
   expect(await teacher.reaches('ask')).toMatchObject({ ask: 'Second?' });
 });
 
+test('a page whose server goes just after a reload has its lesson again when the server is back', async () => {
+  const { room, teacher } = await classOfOne();
+  await teacher.order(({ plan }) => plan({ title: 'One lab', steps: [{ lab: 'did-it-arrive' }] }));
+  await teacher.next('step');
+  await teacher.reload();
+  room.server.kill();
+  await room.pass(5_000);
+  expect(teacher.shows.plan).toBeNull();
+  await room.server.start();
+  await teacher.reaches('ask');
+  expect(teacher.shows.plan!.at).toBe(0);
+});
+
 test('without the server, the open lab and its variants can be played, and the server catches up', async () => {
   const { room, teacher, student, sharedLesson } = await classOfOne();
   await teacher.startLab('two-generals');

@@ -24,6 +24,17 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     expect(teacher.clicker.back).toBeNull();
   });
 
+  test('a plan that is chosen during a lab begins after it', async () => {
+    const room = await openClass();
+    const { teacher } = room;
+    await room.join(2);
+    await teacher.startLab(LABS[0]!.name);
+    await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
+    await teacher.skipResult();
+    await teacher.next('step');
+    expect(teacher.shows).toMatchObject({ plan: { at: 0 }, lesson: { ask: QUESTION.question } });
+  });
+
   test('a plan goes through a question, an example, a puzzle and free play, and back again', async () => {
     const room = await openClass();
     const { teacher } = room;

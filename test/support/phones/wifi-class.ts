@@ -45,6 +45,7 @@ export class WifiClass {
   /** The teacher asks a question that hasn't been asked before. @returns its text */
   async ask(): Promise<string> {
     const question = `Is question ${++this.#questions} easy?`;
+    await this.teacher.callConsole('close', []);
     await this.teacher.callConsole('plan', [{ title: question, steps: [{ question, answers: ['Yes', 'No'] }] }]);
     await this.teacher.callConsole('next', []);
     await this.laptops[0]!.until('the question', (net, text) => net.lab.state()?.question === text, question);
