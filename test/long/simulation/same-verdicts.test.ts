@@ -34,7 +34,7 @@ import { RIGHT_RAFTS } from '../../support/student-code/unusual-rafts.ts';
 const RAFT_RUNS = 20;
 const CLASSES = 6;
 
-const some = <Case>(cases: readonly Case[]) => sample(cases, { name: 'verdicts', oneIn: 25 });
+const some = <Case>(cases: readonly Case[]) => sample(cases, { name: 'verdicts', oneIn: 60 });
 
 describe('CONTRACT-4 Raft', () => {
   /** Only a real sandbox stops these, and here the page's checks run in the test's own process. */

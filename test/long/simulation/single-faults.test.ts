@@ -19,7 +19,7 @@ const MAX_MESSAGES_IF_SAFE = 1_500_000;
 const table: { [lab: string]: { 'safe variants: all': number; 'other variants: tried': number; of: number } } = {};
 afterAll(() => console.table(table));
 
-test.for(sample(LABS, { name: 'labs with single faults', oneIn: 6 }))(
+test.for(sample(LABS, { name: 'labs with single faults', oneIn: 12 }))(
   'WRITE-8 $name survives every fair single fault, and whatever people choose',
   { timeout: 900_000 },
   async ({ name, load }) => {

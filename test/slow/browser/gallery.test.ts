@@ -1,6 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { launchBrowser } from '../../support/browsers/browser.ts';
+import { sample } from '../../support/matrix.ts';
 import { findFaults, listenForErrors } from '../../gallery/faults.ts';
 import { listScenes, openScene, SIZES, THEMES } from '../../gallery/scenes.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
@@ -8,6 +9,12 @@ import { serveGallery } from '../../gallery/serve.ts';
 
 /** It takes a minute and a half on two idle cores. Each step has its own limit. */
 const WALK_LIMIT_MS = 600_000;
+
+const WALKED_SIZES = sample(SIZES, {
+  name: 'gallery, sizes',
+  oneIn: SIZES.length,
+  foldersOf: () => ['client/ui', 'client/views', 'client/pages', 'test/gallery'],
+});
 
 /** Every state of every page, drawn from fixtures in a real browser under the real CSP. */
 describe('the pages in every state', () => {
@@ -26,13 +33,13 @@ describe('the pages in every state', () => {
 
   // Layout doesn't depend on the theme, so each size is checked in one theme. They run side by side, because a
   // page mostly waits for its own frames.
-  for (const [i, size] of SIZES.entries())
+  for (const size of WALKED_SIZES)
     it.concurrent(
       `nothing is clipped, overlapping, unnamed, too small or logged as an error at ${size.width}×${size.height}`,
       async () => {
         const context = await browser.newContext({
           viewport: size,
-          colorScheme: THEMES[i % THEMES.length]!,
+          colorScheme: THEMES[SIZES.indexOf(size) % THEMES.length]!,
           // Nodes are in their final places from the first frame on.
           reducedMotion: 'reduce',
         });

@@ -36,8 +36,9 @@ function netsplit(cwd: string, ...args: string[]) {
 test('CLI-4 it brings no sources that it could build, and no tools for tests', () => {
   expect(readdirSync(join(installed, 'cli'))).toEqual(['dist']);
   expect(existsSync(join(installed, 'src'))).toBe(false);
-  const broughtByEngineIo = ['@types/node', '@types/ws'];
-  const tools = Object.keys(manifest.devDependencies).filter((name) => !broughtByEngineIo.includes(name));
+  // Engine.IO brings the first two along, and Vite the third.
+  const broughtAlong = ['@types/node', '@types/ws', 'rolldown'];
+  const tools = Object.keys(manifest.devDependencies).filter((name) => !broughtAlong.includes(name));
   expect(tools.filter((name) => existsSync(join(home, 'node_modules', name)))).toEqual([]);
 });
 

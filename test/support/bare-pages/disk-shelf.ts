@@ -26,7 +26,8 @@ export const shelf = {
   tidy: () => deleteOldDisks(timers),
 
   async kept(): Promise<(string | undefined)[]> {
-    return (await indexedDB.databases()).map(({ name }) => name).sort();
+    const names = (await indexedDB.databases()).map(({ name }) => name);
+    return names.filter((name) => name !== 'netsplit.recordings').sort();
   },
 
   nameOf: (id: NodeId) => diskName(TEST_ROOM, id),

@@ -22,7 +22,7 @@ export type Always =
 export type Invariant = Always | keyof typeof EVENTUALLY | 'two windows agree without a server' | 'Next goes on';
 
 /** Watches a class for breaches of the invariants that always hold. */
-export class Watch {
+export class Checker {
   /** The first breach of each invariant, with what was wrong. */
   readonly broken = new Map<Invariant, string>();
   /** The results that the projector has shown, by round. */
@@ -153,7 +153,7 @@ export const EVENTUALLY = {
       teacher.shows.rounds.some((saved) => saved.round === round && saved.result === result);
     return [...shownResults].find((shown) => !isSaved(shown))?.join(': ');
   },
-} satisfies { readonly [name: string]: (room: VirtualClass, watch: Watch) => Problem };
+} satisfies { readonly [name: string]: (room: VirtualClass, checker: Checker) => Problem };
 
 export const openWindows = ({ windows }: VirtualClass): TeacherWindow[] => windows.filter(({ isLoaded }) => isLoaded);
 

@@ -7,7 +7,7 @@ import {
   openPhones,
   openWindows,
   positionOf,
-  Watch,
+  Checker,
 } from './invariants.ts';
 import { type Circumstance, knownFaultOf } from './known-faults.ts';
 import { type Action, PLANS, type Story } from './story.ts';
@@ -56,13 +56,13 @@ export function newFaultsOf({ broken, circumstances }: Run): Invariant[] {
 
 class Monkey {
   readonly #room: VirtualClass;
-  readonly #watch: Watch;
+  readonly #checker: Checker;
   readonly #log: string[] = [];
   readonly #circumstances = new Set<Circumstance>();
 
   constructor(room: VirtualClass) {
     this.#room = room;
-    this.#watch = new Watch(room, (line) => this.#tell(line));
+    this.#checker = new Checker(room, (line) => this.#tell(line));
   }
 
   async play({ students, plan: name, step, actions }: Story): Promise<Run> {
@@ -79,7 +79,7 @@ class Monkey {
       await this.#pass(action.waitMs);
     }
     await this.#calmDown();
-    return { hash: world.hash, broken: this.#watch.broken, circumstances: this.#circumstances, log: this.#log };
+    return { hash: world.hash, broken: this.#checker.broken, circumstances: this.#circumstances, log: this.#log };
   }
 
   /** @returns what was done. Nothing if that isn't possible now: without its server, for one, no page loads */
@@ -170,7 +170,7 @@ class Monkey {
 
   #scan(): Student {
     const student = this.#room.scan();
-    student.onLoad = (content) => this.#watch.followMessagesOf(content);
+    student.onLoad = (content) => this.#checker.followMessagesOf(content);
     return student;
   }
 
@@ -190,11 +190,11 @@ class Monkey {
     for (const [name, problemIn] of Object.entries(EVENTUALLY))
       await this.#expect(
         name as Invariant,
-        () => problemIn(room, this.#watch),
+        () => problemIn(room, this.#checker),
         name === 'a round ends' ? ROUND_MS : EVENTUALLY_MS,
       );
     const { next } = teacher.clicker;
-    if (next === null || next.kind === 'end early' || this.#watch.broken.has('every press is answered')) return;
+    if (next === null || next.kind === 'end early' || this.#checker.broken.has('every press is answered')) return;
     const before = positionOf(teacher);
     await room.until('a page that isn’t busy', () => !teacher.clicker.isBusy);
     this.#tell(await this.#press(teacher, 'PageDown'));
@@ -210,7 +210,7 @@ class Monkey {
   async #expect(invariant: Invariant, problem: () => unknown, withinMs: Milliseconds): Promise<void> {
     const { teacher } = this.#room;
     for (let waitedMs = LOOK_EVERY_MS; problem(); waitedMs += LOOK_EVERY_MS) {
-      if (waitedMs > withinMs) return this.#watch.fail(invariant, String(problem()));
+      if (waitedMs > withinMs) return this.#checker.fail(invariant, String(problem()));
       await this.#pass(LOOK_EVERY_MS);
       if (invariant !== 'a round ends' || waitedMs % PATIENCE_MS > 0) continue;
       const kind = teacher.clicker.next?.kind;
@@ -221,7 +221,7 @@ class Monkey {
   async #pass(ms: Milliseconds): Promise<void> {
     for (let leftMs = ms; leftMs > 0; leftMs -= LOOK_EVERY_MS) {
       await this.#room.pass(Math.min(leftMs, LOOK_EVERY_MS));
-      this.#watch.look();
+      this.#checker.look();
       if (openWindows(this.#room).length < 2) continue;
       this.#circumstances.add('two windows');
       if (!this.#room.server.isUp) this.#circumstances.add('two windows without a server');

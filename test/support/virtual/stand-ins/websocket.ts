@@ -25,8 +25,6 @@ export class ServerLine {
   held: (() => void)[] | null = null;
   refusesNewSockets = false;
   readonly sockets = new Set<VirtualWebSocket>();
-  /** Everything that the server has sent. */
-  readonly listeners = new Set<(packet: string) => void>();
 
   hold(): void {
     this.held ??= [];
@@ -101,7 +99,6 @@ export class VirtualWebSocket extends Listeners {
     const deliver = () =>
       this.#sendToPage(() => {
         this.#page.world.noteDelivery(data);
-        for (const listener of this.#line.listeners) listener(data);
         this.dispatch('message', { data });
       });
     if (this.#line.held === null) deliver();
