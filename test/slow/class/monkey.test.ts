@@ -39,6 +39,13 @@ describe('the known faults are still there. If one of these fails, take its faul
       ['server', 1_000],
       ['next', 1_000, 1],
     ),
+    'phones stay with a window that has led them alone, and closed': inFirstLesson(
+      QUESTION,
+      ['second window', 3_000],
+      ['server', 1_000],
+      ['next', 1_000, 1],
+      ['second window', 1_000],
+    ),
   };
 
   test.for(KNOWN_FAULTS)('$name', async ({ name, breaks }) => {

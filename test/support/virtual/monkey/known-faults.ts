@@ -34,6 +34,11 @@ export const KNOWN_FAULTS = [
     ],
     needs: 'two windows without a server',
   },
+  {
+    name: 'phones stay with a window that has led them alone, and closed',
+    breaks: ['every page has the server’s state', 'every page shows the open lab'],
+    needs: 'two windows without a server',
+  },
 ] as const satisfies readonly KnownFault[];
 
 export function knownFaultOf(broken: Invariant, circumstances: ReadonlySet<Circumstance>): KnownFault | undefined {

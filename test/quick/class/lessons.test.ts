@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { openClass } from '../../support/virtual/open-class.ts';
+
+/** What one part of a lesson leaves behind for the next. */
+
+const questionOf = (question: string) => ({ question, answers: ['Yes', 'No'] });
+
+test('a second question begins without answers, on the projector and on the phone', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(1, { playsAlong: false });
+  await teacher.order(({ plan }) => plan({ title: 'Two questions', steps: ['First?', 'Second?'].map(questionOf) }));
+  for (const question of ['First?', 'Second?']) {
+    await teacher.next('step');
+    await room.until(question, () => student.shows.lesson?.ask === question);
+    expect([teacher.shows.lesson!.answered, student.shows.lesson!.chosen]).toEqual([0, null]);
+    await student.act(({ session }) => session.answer('Yes'));
+    await room.until('the answer', () => teacher.shows.lesson!.answered === 1, 2_000);
+    await teacher.next('answers');
+    await teacher.next('play');
+  }
+});
+
+test('a wall from a plan’s free play is gone in its next step', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const ids = (await room.join(4)).map(({ id }) => id);
+  await teacher.order(({ plan }) => plan({ title: 'A wall', steps: [{ watch: 'gossip' }, questionOf('Why?')] }));
+  await teacher.next('step');
+  await teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
+  await teacher.next('step');
+  expect(room.server.roomState.rules).toEqual([]);
+  await room.isFullMesh();
+});
+
+test('the board’s scene keeps what was written over a look at something else, and ‘Start again’ wipes it', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(1, { playsAlong: false });
+  const edits = () => student.content.node.board?.records.length;
+  await teacher.press('m');
+  await room.until('the scene', () => student.content.screen()?.scene);
+  await student.act((page) => page.screen()!.scene!.offers().add!('tent').forEach((action) => page.edit(action)));
+  for (const key of ['g', 'm']) {
+    await teacher.press(key);
+    await room.pass(2_000);
+  }
+  expect(edits()).toBeGreaterThan(0);
+  await teacher.act(({ session }) => session.scene.restart());
+  await room.until('an empty board', () => edits() === 0, 5_000);
+});
+
+test('the tool that cuts a link mends it again', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [ada, ben] = await room.join(2);
+  await teacher.press('x');
+  for (const links of [0, 1]) {
+    await teacher.act(({ pageState }) => pageState.networkTools.clickLink(ada.id, ben.id));
+    await room.until(`${links} links`, () => ada.openLinks.length === links, 5_000);
+    await room.pass(1_000);
+  }
+});
