@@ -30,6 +30,7 @@ export const KNOWN_FAULTS = [
     breaks: [
       'two windows agree without a server',
       'a round has one result',
+      'the plan is where the class is',
       'the saved lesson has every result that was shown',
     ],
     needs: 'two windows without a server',
