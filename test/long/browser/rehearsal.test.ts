@@ -7,6 +7,7 @@ import { saveContactSheet } from '../../soak/rehearsal/contact-sheet.ts';
 import type { PhoneStudent } from '../../soak/rehearsal/phone-student.ts';
 import { type Pace, RehearsedClass, USUAL_PACE } from '../../soak/rehearsal/rehearsed-class.ts';
 import type { ProblemKind, Report } from '../../soak/rehearsal/report.ts';
+import { expectPageErrors } from '../../support/evidence.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { classmatesWorkerOf } from '../../support/tabs/teacher.ts';
 
@@ -21,6 +22,8 @@ const CLASS_SIZE = 8;
 
 /** The sleepy phone never wakes up, so the round can't end. */
 const PACE: Pace = { ...USUAL_PACE, awakeMs: 0, asleepMs: REHEARSAL_MS, roundMs: 20_000 };
+
+expectPageErrors(/planted in the (page|worker)/);
 
 let classroom: Classroom;
 let report: Report;
