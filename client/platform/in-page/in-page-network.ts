@@ -1,20 +1,17 @@
 import type { Cancel } from '#src/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { SendOutcome } from '#src/wire/lane.ts';
 import type { Path } from '#src/wire/link-messages.ts';
 import { randomHex } from '../random.ts';
-import {
-  type AttemptSignal,
-  type CloseReason,
-  type Connection,
-  type ConnectionLane,
-  type ConnectionListener,
-  MAX_DATAGRAM_BACKLOG_BYTES,
-  MAX_STREAM_BACKLOG_BYTES,
-  type PeerNetwork,
-  totalBytes,
+import type {
+  AttemptSignal,
+  CloseReason,
+  Connection,
+  ConnectionLane,
+  ConnectionListener,
+  PeerNetwork,
 } from '../webrtc/connection.ts';
 import { type Caller, callerOf, handleCalls } from '../worker/calls.ts';
+import { CountedConnection } from './counted-connection.ts';
 
 /** After delivering for this long, the thread's timers, clicks and frames get their turn. */
 const SLICE_MS: Milliseconds = 8;
@@ -147,24 +144,22 @@ const isUrgent = (packet: Packet): boolean =>
   packet.type === 'open' || (packet.type === 'data' && packet.lane === 'datagram');
 
 /** The offer and the answer each carry their end's address. The caller opens once it has the answer, and says so. */
-class MemoryConnection implements Connection {
+class MemoryConnection extends CountedConnection implements Connection {
   readonly hasPath = true;
   readonly #address: Address;
   readonly #post: (packet: Packet) => void;
   readonly #listener: ConnectionListener;
   #peer: Address | null = null;
-  #state: 'connecting' | 'open' | 'closed' = 'connecting';
-  /** By lane: the bytes that the other end hasn't taken yet. */
-  readonly #backlog = { stream: 0, datagram: 0, management: 0 };
 
   constructor(address: Address, post: (packet: Packet) => void, listener: ConnectionListener) {
+    super();
     this.#address = address;
     this.#post = post;
     this.#listener = listener;
   }
 
   signal(signal: AttemptSignal): void {
-    if (signal.type === 'candidate' || this.#peer !== null || this.#state === 'closed') return;
+    if (signal.type === 'candidate' || this.#peer !== null || this.state === 'closed') return;
     // The other end didn't know yet that this tab lives here, and has used WebRTC. Its next attempt won't.
     if (!ADDRESS.test(signal.sdp)) return this.#end('failed');
     this.#peer = signal.sdp;
@@ -175,13 +170,12 @@ class MemoryConnection implements Connection {
   receive(packet: Packet): void {
     switch (packet.type) {
       case 'open':
-        this.#state = 'open';
+        this.state = 'open';
         return this.#listener.open();
       case 'close':
         return this.#end('closed-there');
       case 'taken':
-        this.#backlog[packet.lane] -= packet.count;
-        return;
+        return this.wasTaken(packet.lane, packet.count);
       case 'data': {
         const { from, lane, bytes } = packet;
         this.#post({ type: 'taken', from: this.#address, to: from, lane, count: bytes.length });
@@ -190,45 +184,22 @@ class MemoryConnection implements Connection {
     }
   }
 
-  sendStream(chunks: readonly Uint8Array[]): SendOutcome {
-    if (this.#state !== 'open') return 'no-link';
-    if (this.#backlog.stream + totalBytes(chunks) > MAX_STREAM_BACKLOG_BYTES) return 'overflow';
-    for (const chunk of chunks) this.#sendData('stream', chunk);
-    return 'sent';
-  }
-
-  sendDatagram(bytes: Uint8Array): SendOutcome {
-    if (this.#state !== 'open') return 'no-link';
-    if (this.#backlog.datagram > MAX_DATAGRAM_BACKLOG_BYTES) return 'overflow';
-    this.#sendData('datagram', bytes.slice());
-    return 'sent';
-  }
-
-  sendManagement(bytes: Uint8Array): void {
-    if (this.#state === 'open') this.#sendData('management', bytes.slice());
-  }
-
-  get managementBacklogBytes(): number {
-    return this.#backlog.management;
-  }
-
   path(): Promise<Path> {
     return Promise.resolve('memory');
   }
 
   close(): void {
-    if (this.#state === 'closed') return;
+    if (this.state === 'closed') return;
     if (this.#peer !== null) this.#post({ type: 'close', from: this.#address, to: this.#peer });
     this.#end('closed-here');
   }
 
-  #sendData(lane: ConnectionLane, bytes: Uint8Array): void {
-    this.#backlog[lane] += bytes.length;
+  protected carry(lane: ConnectionLane, bytes: Uint8Array): void {
     this.#post({ type: 'data', from: this.#address, to: this.#peer!, lane, bytes });
   }
 
   #end(reason: CloseReason): void {
-    this.#state = 'closed';
+    this.state = 'closed';
     this.#listener.close(reason);
   }
 }

@@ -1,16 +1,13 @@
-import {
-  type AttemptSignal,
-  type CloseReason,
-  type Connection,
-  type ConnectionLane,
-  type ConnectionListener,
-  MAX_DATAGRAM_BACKLOG_BYTES,
-  MAX_STREAM_BACKLOG_BYTES,
-  type PeerNetwork,
-  totalBytes,
+import { CountedConnection } from '#client/platform/in-page/counted-connection.ts';
+import type {
+  AttemptSignal,
+  CloseReason,
+  Connection,
+  ConnectionLane,
+  ConnectionListener,
+  PeerNetwork,
 } from '#client/platform/webrtc/connection.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import type { SendOutcome } from '#src/wire/lane.ts';
 import type { Path } from '#src/wire/link-messages.ts';
 import { latencyFrom, OrderedPath, type Process } from '../process.ts';
 
@@ -42,20 +39,18 @@ export function dataChannelsOf(page: Process, wifi: Wifi) {
   return { DataChannels, webRtc };
 }
 
-class VirtualConnection implements Connection {
+class VirtualConnection extends CountedConnection implements Connection {
   hasPath = false;
   readonly #page: Process;
   readonly #wifi: Wifi;
   readonly #address: string;
   readonly #listener: ConnectionListener;
   readonly #paths: { readonly stream: OrderedPath; readonly management: OrderedPath };
-  /** By lane: the bytes that haven't reached the other device yet. */
-  readonly #backlog = { stream: 0, datagram: 0, management: 0 };
   readonly #stopWatchingPage: () => void;
   #peer: VirtualConnection | null = null;
-  #state: 'connecting' | 'open' | 'closed' = 'connecting';
 
   constructor(page: Process, wifi: Wifi, isCaller: boolean, listener: ConnectionListener) {
+    super();
     this.#page = page;
     this.#wifi = wifi;
     this.#listener = listener;
@@ -67,7 +62,7 @@ class VirtualConnection implements Connection {
   }
 
   signal(signal: AttemptSignal): void {
-    if (signal.type === 'candidate' || this.#peer !== null || this.#state === 'closed') return;
+    if (signal.type === 'candidate' || this.#peer !== null || this.state === 'closed') return;
     if (!signal.sdp.startsWith('virtual ')) return this.#endIn(0, 'failed');
     const peer = this.#wifi.ends.get(signal.sdp) ?? null;
     this.#peer = peer;
@@ -79,34 +74,12 @@ class VirtualConnection implements Connection {
     for (const end of [this, peer]) end.#later(handshakeMs, () => end.#open());
   }
 
-  sendStream(chunks: readonly Uint8Array[]): SendOutcome {
-    if (this.#state !== 'open') return 'no-link';
-    if (this.#backlog.stream + totalBytes(chunks) > MAX_STREAM_BACKLOG_BYTES) return 'overflow';
-    for (const chunk of chunks) this.#send('stream', chunk);
-    return 'sent';
-  }
-
-  sendDatagram(bytes: Uint8Array): SendOutcome {
-    if (this.#state !== 'open') return 'no-link';
-    if (this.#backlog.datagram > MAX_DATAGRAM_BACKLOG_BYTES) return 'overflow';
-    this.#send('datagram', bytes);
-    return 'sent';
-  }
-
-  sendManagement(bytes: Uint8Array): void {
-    if (this.#state === 'open') this.#send('management', bytes);
-  }
-
-  get managementBacklogBytes(): number {
-    return this.#backlog.management;
-  }
-
   path(): Promise<Path | null> {
     return Promise.resolve(this.hasPath ? 'host' : null);
   }
 
   close(): void {
-    if (this.#state === 'closed') return;
+    if (this.state === 'closed') return;
     this.#shutDown(true);
     this.#page.after(0, () => this.#listener.close('closed-here'));
   }
@@ -116,17 +89,16 @@ class VirtualConnection implements Connection {
   }
 
   #open(): void {
-    this.#state = 'open';
+    this.state = 'open';
     this.hasPath = true;
     this.#listener.open();
   }
 
-  #send(lane: ConnectionLane, sent: Uint8Array): void {
+  protected carry(lane: ConnectionLane, sent: Uint8Array): void {
     const { world } = this.#page;
     const [peer, bytes] = [this.#peer!, new Uint8Array(sent)];
-    this.#backlog[lane] += bytes.length;
     const arrive = (): void => {
-      this.#backlog[lane] -= bytes.length;
+      this.wasTaken(lane, bytes.length);
       world.noteDelivery(bytes);
       peer.#later(0, () => peer.#listener.message(lane, bytes));
     };
@@ -136,7 +108,7 @@ class VirtualConnection implements Connection {
 
   /** @param saysSo false if its device has died. Then the other end looks open for a while */
   #shutDown(saysSo: boolean): void {
-    const wasOpen = this.#state === 'open';
+    const wasOpen = this.state === 'open';
     this.#forget();
     const peer = this.#peer;
     if (peer === null) return;
@@ -153,12 +125,12 @@ class VirtualConnection implements Connection {
   }
 
   #forget(): void {
-    this.#state = 'closed';
+    this.state = 'closed';
     this.#wifi.ends.delete(this.#address);
     this.#stopWatchingPage();
   }
 
   #later(delayMs: Milliseconds, run: () => void): void {
-    this.#page.after(delayMs, () => this.#state === 'closed' || run());
+    this.#page.after(delayMs, () => this.state === 'closed' || run());
   }
 }
