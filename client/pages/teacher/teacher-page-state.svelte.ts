@@ -4,6 +4,7 @@
 import { LABS } from '#src/course/contents.ts';
 import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
 import type { NodeId } from '#src/vocabulary.ts';
+import { currentStepOf } from '../../session/teacher/plan/taught-plans.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
 import { untrack } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
@@ -47,7 +48,7 @@ export class TeacherPageState extends StageState {
   /** A lab or a plan runs, so this page belongs to the class. */
   readonly isPresenting = $derived.by(() => {
     const { lesson, plan } = this.#snapshot();
-    const isRunning = lesson !== null || (plan !== null && plan.plan.steps[plan.at] !== undefined);
+    const isRunning = lesson !== null || currentStepOf(plan) !== null;
     return (isRunning || this.cover.isShown) && this.#isWide.current && !this.presenter.keepsTools;
   });
   readonly areToolsAway = $derived.by(() => {
@@ -271,7 +272,7 @@ export class TeacherPageState extends StageState {
 /** A plan has a slide before its first step and after its last, unless the class is busy with something else. */
 function planSlideOf({ plan, nodes, network: { choices } }: TeacherSnapshot): string | null {
   const isBusy = choices.watching !== null || Boolean(choices.exercise);
-  if (plan === null || plan.plan.steps[plan.at] !== undefined || nodes.length === 0 || isBusy) return null;
+  if (plan === null || currentStepOf(plan) !== null || nodes.length === 0 || isBusy) return null;
   return `${plan.at} ${plan.plan.title}`;
 }
 

@@ -91,12 +91,7 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
         const { taught } = leads.plan;
         return taught && { ...taught.plan, at: taught.at, next: leads.moves().next?.label ?? null };
       },
-      next: async () => {
-        const leads = await leading;
-        // The free board has no ‘Next’, and the console has no other way from there to the scene.
-        const isOnFreeBoard = observer.network.choices.watching === 'board' && leads.moves().next === null;
-        return isOnFreeBoard ? leads.scene.open() : leads.move('next');
-      },
+      next: async () => (await leading).nextFromConsole(),
       back: async () => (await leading).move('back'),
       endRound: async () => {
         const { lesson } = await leading;

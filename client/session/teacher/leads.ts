@@ -1,5 +1,14 @@
 import { LessonLead } from './lesson/lesson-lead.ts';
-import { type Command, type Direction, isSameMove, type Move, type Moves, moves } from './moves.ts';
+import {
+  type ClassPosition,
+  type Command,
+  type Direction,
+  isSameMove,
+  type Move,
+  type Moves,
+  moves,
+  nextForConsole,
+} from './moves.ts';
 import { PlanLead } from './plan/plan-lead.ts';
 import type { PlanView } from './plan/plan-view.ts';
 import { SceneLead } from './scene/scene-lead.ts';
@@ -44,20 +53,35 @@ export class Leads {
   }
 
   moves(): Moves {
-    return moves({ network: this.#room.observer.network, plan: this.plan.taught, lesson: this.lesson.view() });
+    return moves(this.#position());
   }
 
   /** @param seen the move that the teacher was offered. If the class has gone on since then, nothing happens */
   move(direction: Direction, seen?: Move): Promise<void> {
-    return this.#enqueue(async () => {
-      await this.lesson.loadOpenLab();
-      const move = this.moves()[direction];
-      if (move !== null && (seen === undefined || isSameMove(move, seen))) await this.#carryOut(move.command);
+    return this.#make((position) => {
+      const move = moves(position)[direction];
+      return move !== null && (seen === undefined || isSameMove(move, seen)) ? move : null;
     });
+  }
+
+  nextFromConsole(): Promise<void> {
+    return this.#make(nextForConsole);
   }
 
   goToStep(index: number): Promise<void> {
     return this.#enqueue(() => this.plan.enter(index));
+  }
+
+  #position(): ClassPosition {
+    return { network: this.#room.observer.network, plan: this.plan.taught, lesson: this.lesson.view() };
+  }
+
+  #make(choose: (position: ClassPosition) => Move | null): Promise<void> {
+    return this.#enqueue(async () => {
+      await this.lesson.loadOpenLab();
+      const move = choose(this.#position());
+      if (move !== null) await this.#carryOut(move.command);
+    });
   }
 
   #carryOut(command: Command): Promise<void> {
@@ -75,6 +99,8 @@ export class Leads {
         return lesson.open(command.name);
       case 'close lab':
         return lesson.close();
+      case 'open scene':
+        return scene.open();
       case 'next in scene':
         return scene.next();
       case 'previous in scene':

@@ -7,7 +7,7 @@ import type { RoomChoices } from '#src/room/choices.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
 import type { TeacherLessonView } from './lesson/lesson-view.ts';
-import type { TaughtPlan } from './plan/taught-plans.ts';
+import { currentStepOf, type TaughtPlan } from './plan/taught-plans.ts';
 
 /**
  * What ‘Next’ and ‘Back’ do. Only this file decides that: the buttons, the clicker, the console and the learner's guide
@@ -24,7 +24,7 @@ export interface ClassPosition {
 
 export type Command =
   | { readonly do: 'next phase' | 'previous phase' | 'choose for them' | 'close lab' }
-  | { readonly do: 'next in scene' | 'previous in scene' | 'show free board' | 'merge example' }
+  | { readonly do: 'open scene' | 'next in scene' | 'previous in scene' | 'show free board' | 'merge example' }
   | { readonly do: 'unfold'; readonly by: number }
   | { readonly do: 'open lab'; readonly name: string }
   | { readonly do: 'enter step'; readonly index: number };
@@ -56,7 +56,7 @@ export type Direction = 'next' | 'back';
 export function moves({ network: { choices }, plan, lesson: view }: ClassPosition): Moves {
   const lesson = choices.lesson?.lab ? choices.lesson : null;
   const scene = shownScene(choices);
-  const isInPlan = plan?.plan.steps[plan.at] !== undefined;
+  const isInPlan = currentStepOf(plan) !== null;
   const nextStep = plan && plan.at < plan.plan.steps.length ? stepMove(plan.plan.steps, plan.at + 1) : null;
   const previousStep = plan && plan.at >= 0 ? backBy({ do: 'enter step', index: plan.at - 1 }) : null;
 
@@ -74,6 +74,12 @@ export function moves({ network: { choices }, plan, lesson: view }: ClassPositio
     };
   const isUnmerged = isInPlan && choices.exercise?.kind === 'example';
   return { next: isUnmerged ? MERGE : nextStep, back: previousStep, awaitsResult: false };
+}
+
+/** The free board has a button that leads to the scene, and no ‘Next’. A console has no buttons, so its ‘Next’ does that. */
+export function nextForConsole(position: ClassPosition): Move | null {
+  const isOnBoard = position.network.choices.watching === 'board';
+  return moves(position).next ?? (isOnBoard ? { command: { do: 'open scene' } } : null);
 }
 
 export const isSameMove = (a: Move, b: Move): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { CONFIRM_WITHIN_MS, RESULT_STAYS_MS } from '#client/pages/teacher/presenting/clicker.svelte.ts';
 import { STEPS } from '#src/board-scene/steps.ts';
 import { LABS } from '#src/course/contents.ts';
+import { shownScene } from '#src/room/shown-scene.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** What ‘Next’ and ‘Back’ do, by the clicker's keys. */
@@ -134,4 +135,16 @@ test('MOVE-4 a page that is still loading its result doesn’t offer to skip it'
   teacher.page.stallDownloads(/labs\/did-it-arrive/);
   await room.until('the plan', () => teacher.shows.plan && teacher.shows.phase.at === 'inside');
   expect([teacher.shows.lesson, teacher.clicker.isBusy]).toEqual([null, true]);
+});
+
+test('on the free board the clicker does nothing, and the console’s ‘next’ opens the scene', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await room.join(1);
+  await teacher.order(({ choose }) => choose({ watching: 'board' }));
+  await teacher.press('PageDown');
+  await room.pass(1_000);
+  expect(shownScene(teacher.shows.network.choices)).toBeNull();
+  await teacher.order(({ next }) => next());
+  expect(shownScene(teacher.shows.network.choices)).toMatchObject({ step: 0 });
 });

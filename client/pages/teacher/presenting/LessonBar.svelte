@@ -1,8 +1,10 @@
 <script lang="ts">
   import { titleOf } from '#src/plans/plan.ts';
+  import { currentStepOf } from '../../../session/teacher/plan/taught-plans.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
+  import BackButton from './BackButton.svelte';
   import NextButton from './NextButton.svelte';
 
   /** The quiet line below the stage while a lab or a plan runs: who is here, and the button that moves on. */
@@ -16,7 +18,7 @@
   const { snapshot, actions, pageState, secondWindowUrl }: Props = $props();
   const { presenter, clicker, areToolsAway } = $derived(pageState);
   const { lesson, plan: taught, nodes } = $derived(snapshot);
-  const step = $derived(taught?.plan.steps[taught.at]);
+  const step = $derived(currentStepOf(taught));
   const asleep = $derived(nodes.filter(({ state }) => state === 'asleep').length);
   const { showsNotes } = $derived(presenter);
 </script>
@@ -30,20 +32,21 @@
   <div class="beside line">
     <p class="where clip" role="status" title={step && titleOf(step)}>
       {#if taught && step}
-        <span class="dim">{taught.at + 1} of {taught.plan.steps.length}</span> <b>{titleOf(step)}</b>
+        <span data-testid="plan-step" class="dim">{taught.at + 1} of {taught.plan.steps.length}</span>
+        <b>{titleOf(step)}</b>
       {:else if lesson}
         <b>{lesson.title}</b>
       {:else if taught}
         <b>{taught.plan.title}</b>
-        <span class="dim"
-          >{taught.at < 0
-            ? '· Press Next, → or your clicker. If you are alone, simulated students join.'
-            : 'is over.'}</span
-        >
+        {#if taught.at < 0}
+          <span class="dim">· Press Next, → or your clicker. If you are alone, simulated students join.</span>
+        {:else}
+          <span class="dim" data-testid="plan-over">is over.</span>
+        {/if}
       {/if}
     </p>
     <div class="middle">
-      <p class="here dim">
+      <p data-testid="present" class="here dim">
         Room {snapshot.code} · {nodes.length - asleep} here{asleep > 0 ? `, ${asleep} asleep` : ''}
       </p>
       <div class="beside buttons tool">
@@ -70,9 +73,7 @@
             >Skip to the end</Button
           >
         {/if}
-        {#if clicker.back}<Button look="plain" title="Back (← or Page Up)" onclick={() => clicker.press('back')}
-            >Back</Button
-          >{/if}
+        <BackButton {clicker} />
       </div>
     </div>
     <div class="onward">

@@ -1,4 +1,4 @@
-import type { Plan } from '#src/plans/plan.ts';
+import type { Plan, PlanStep } from '#src/plans/plan.ts';
 import { RoomRecord } from '../room-record.ts';
 
 /**
@@ -14,5 +14,9 @@ export interface TaughtPlan {
 }
 
 export const TAUGHT_PLANS = new RoomRecord<TaughtPlan>('netsplit.taught-plans');
+
+/** Null without a plan, before its first step and after its last. */
+export const currentStepOf = (taught: Pick<TaughtPlan, 'plan' | 'at'> | null): PlanStep | null =>
+  taught?.plan.steps[taught.at] ?? null;
 
 export const notBegun = (plan: Plan): TaughtPlan => ({ plan, at: -1 });

@@ -5,11 +5,13 @@
   import type { NodeId } from '#src/vocabulary.ts';
   import { liveClassOf } from '../../../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
+  import { currentStepOf } from '../../../../session/teacher/plan/taught-plans.ts';
   import Button from '../../../../ui/Button.svelte';
   import ConfirmButton from '../../../../ui/ConfirmButton.svelte';
   import SceneView from '../../../../views/board/scene/SceneView.svelte';
   import { wordingOf } from '../../../../views/board/scene/wording.ts';
   import UnplugSwitch from '../../network/UnplugSwitch.svelte';
+  import BackButton from '../../presenting/BackButton.svelte';
   import NextButton from '../../presenting/NextButton.svelte';
   import OnPhones from '../OnPhones.svelte';
   import type { TeacherControls } from '../watch.ts';
@@ -34,7 +36,6 @@
   });
 
   const { clicker } = $derived(pageState);
-  const isInPlan = $derived(snapshot.plan?.plan.steps[snapshot.plan.at] !== undefined);
   let isMoving = $state(false);
   let problem = $state<string | null>(null);
   /** Null unless the task is being changed. */
@@ -98,13 +99,11 @@
         disabled={offline}
         onconfirm={() => void move(actions.scene.restart)}
       />
-      {#if !isInPlan}<OnPhones name="board" {teacher} />{/if}
+      {#if currentStepOf(snapshot.plan) === null}<OnPhones name="board" {teacher} />{/if}
       {#if scene.reached === 0}<UnplugSwitch {snapshot} {actions} />{/if}
       {#if hasButtons}
         <span class="onward beside">
-          {#if clicker.back}
-            <Button look="plain" title="Back (← or Page Up)" onclick={() => clicker.press('back')}>Back</Button>
-          {/if}
+          <BackButton {clicker} />
           <NextButton {clicker} />
         </span>
       {/if}

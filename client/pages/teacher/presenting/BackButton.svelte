@@ -1,0 +1,11 @@
+<script lang="ts">
+  import Button from '../../../ui/Button.svelte';
+  import type { Clicker } from './clicker.svelte.ts';
+
+  /** The clicker's other key. There's no button while there is nothing to go back to. */
+  const { clicker }: { clicker: Clicker } = $props();
+</script>
+
+{#if clicker.back}
+  <Button look="plain" title="Back (← or Page Up)" onclick={() => clicker.press('back')}>Back</Button>
+{/if}
