@@ -76,7 +76,7 @@ describe('CONTRACT-4 CRDTs', () => {
   const solutions = [
     ...Object.entries(RIGHT).map(([name, [step, code]]) => ({ name, step, code })),
     ...Object.entries(WRONG).map(([name, { step, code }]) => ({ name, step, code })),
-    ...unfit.map(([name, [code]]) => ({ name, step: 1, code })),
+    ...unfit.map(([name, code]) => ({ name, step: 1, code })),
     { name: 'times as text', step: 3, code: TIMES_AS_TEXT },
   ];
   test.each(some(solutions))('$name', async ({ name, step, code }) => {

@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { MAX_REASON_LENGTH, type ActAnswer } from '#src/room/control-plane.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
+import { titleOfChange } from '#src/room/titles/titles.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
@@ -26,6 +27,8 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
   const screen = tab(server);
   await screen.enter(code, { role: 'observer', key });
   const rules = [{ cut: true, from: a.id, to: b.id }];
+  const title = titleOfChange({ do: 'links', rules }, UNTOUCHED, (id) => (id === a.id ? 'Otter' : 'Heron'));
+  expect(title).toMatchInlineSnapshot(`"cuts Otter → Heron"`);
   const told = {
     version: 1,
     editedIn: 1,
@@ -34,7 +37,7 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
     choices: DEFAULT_CHOICES,
     pulls: [],
     heals: 0,
-    title: 'cuts Otter → Heron',
+    title,
     at: expect.any(Number),
   };
   for (let i = 0; i < 2; i++)
@@ -77,24 +80,25 @@ test.each<[string, string, 'network' | 'act', (a: Tab, b: Tab) => unknown]>([
   ['bad-rule', 'loss', 'network', (a, b) => ({ do: 'links', rules: [rule(a, b, { loss: 1.5 })] })],
   [
     'bad-rule',
-    'rule 2: cut',
+    'cut',
     'network',
     (a, b) => ({ do: 'links', rules: [rule(a, b, { cut: true }), rule(a, b, { cut: 'yes' })] }),
   ],
   ['bad-rule', 'activeView', 'network', () => ({ do: 'choose', choices: { activeView: 0 } })],
-  ['unknown-node', 'id', 'network', () => ({ do: 'partition', groups: [['Otter']], style: 'cut' })],
-  ['changed-meanwhile', 'since', 'network', () => ({ ...UNTOUCHED, do: 'restore', editedIn: 5 })],
+  ['unknown-node', '', 'network', () => ({ do: 'partition', groups: [['Otter']], style: 'cut' })],
+  ['changed-meanwhile', '', 'network', () => ({ ...UNTOUCHED, do: 'restore', editedIn: 5 })],
   ['bad-message', '', 'network', () => null],
   ['bad-message', '', 'network', () => ({ do: 'magic' })],
   ['bad-rule', 'pauseMs', 'act', ({ id }) => ({ id, do: 'pause', ms: -4 })],
   ['bad-message', '', 'act', ({ id }) => ({ id, do: 'explode' })],
-])('SIG-71 what is refused says why and changes nothing: %s %s', async (why, word, event, make) => {
+])('SIG-71 what is refused says why and changes nothing, number %#: %s %s', async (why, field, event, make) => {
   const { code, teacher, a, b } = await classroom(server);
   const answer = await teacher.ask(event, make(a, b));
   expect(answer).toMatchObject({
     ok: false,
-    refusal: { code: why, message: expect.stringContaining(word) },
+    refusal: { code: why, message: expect.stringContaining(field) },
   });
+  expect(answer.ok || answer.refusal.message).toMatchSnapshot();
   await settled(a);
   expect([a.heard.network, a.heard.act]).toEqual([[], []]);
   expect(await tab(server).enter(code)).toMatchObject({ network: UNTOUCHED });

@@ -7,8 +7,9 @@ import {
   PULLS_REMEMBERED_MS,
   VICTIM_RESTS_MS,
 } from '#src/room/plugs/pull-rules.ts';
-import { MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
+import { LAB_IS_OPEN_TEXT, MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
+import { REFUSALS } from '#src/wire/refusals.ts';
 import { makeFolder, openRoom, serve, settled, tab, type Tab, verdict } from '../../support/server/signaling.ts';
 
 /** Students pull each other's plugs. Each tab here is a bare socket, which no page holds back. */
@@ -46,9 +47,16 @@ async function pull(by: Tab, { id }: Tab): Promise<string> {
   return answer.ok ? 'ok' : answer.refusal.message;
 }
 
+/** The sentence for a pull that must be refused. */
+async function refusalOf(by: Tab, victim: Tab): Promise<string> {
+  const answer = await pull(by, victim);
+  expect(answer).not.toBe('ok');
+  return answer;
+}
+
 test('PULL-1 it takes the teacher’s leave, which no student can give', async () => {
   const { a, b, allow, pulled } = await classOf(3, { isAllowed: false });
-  expect(await pull(a, b)).toBe('Your teacher hasn’t allowed students to unplug each other.');
+  expect(await refusalOf(a, b)).toMatchInlineSnapshot(`"Your teacher hasn’t allowed students to unplug each other."`);
   expect(verdict(await a.change({ do: 'choose', choices: { studentsMayUnplug: true } }))).toBe('not-teacher');
   expect(verdict(await a.change({ do: 'node', condition: { id: b.id, unplugged: true } }))).toBe('not-teacher');
   expect(await pulled()).toEqual([]);
@@ -64,11 +72,11 @@ test('PULL-1 only a node of the room pulls, and only the plug of another node th
   const [onlooker, outsider] = [tab(server), tab(server)];
   await onlooker.enter(code, { role: 'observer' });
   await c.ask('present', { plugged: false });
-  expect(await pull(outsider, b)).toBe('Enter a room first.');
-  expect(await pull(onlooker, b)).toBe('Only a node can pull a classmate’s plug.');
-  for (const other of [teacher, outsider]) expect(await pull(a, other)).toBe('No such node is in this room now.');
-  expect(await pull(a, a)).toBe('That’s your own plug. Choose a classmate.');
-  expect(await pull(a, c)).toBe('Node 2 is unplugged already.');
+  expect(await pull(outsider, b)).toBe(REFUSALS['not-entered']);
+  expect(await refusalOf(onlooker, b)).toMatchInlineSnapshot(`"Only a node can pull a classmate’s plug."`);
+  for (const other of [teacher, outsider]) expect(await pull(a, other)).toBe(REFUSALS['unknown-node']);
+  expect(await refusalOf(a, a)).toMatchInlineSnapshot(`"That’s your own plug. Choose a classmate."`);
+  expect(await refusalOf(a, c)).toMatchInlineSnapshot(`"Node 2 is unplugged already."`);
   expect(verdict(await a.ask('unplug', { id: [b.id] }))).toBe('bad-message');
   expect(await pulled()).toEqual([]);
 });
@@ -79,7 +87,9 @@ test('PULL-2 everybody is told who did it, whatever the puller claims, and the p
   expect(verdict(await a.ask('unplug', { id: b.id, by: c.id, byName: 'Node 2', at: 1e15 }))).toBe('ok');
   await a.ask('present', { name: 'Somebody else' });
   await settled(b, c);
-  const told = { pulls: [{ id: b.id, by: a.id, byName: 'Node 0' }], title: 'lets Node 0 unplug Node 1', editedIn };
+  const { title } = b.heard.network.at(-1)!;
+  expect(title).toMatchInlineSnapshot(`"lets Node 0 unplug Node 1"`);
+  const told = { pulls: [{ id: b.id, by: a.id, byName: 'Node 0' }], title, editedIn };
   for (const { heard } of [b, c]) expect(heard.network.at(-1)).toMatchObject(told);
   await pass(PULL_MS - 1);
   expect(await pulled()).toEqual([b.id]);
@@ -92,15 +102,19 @@ test('PULL-3 a node rests after each pull, and is left alone after a few, howeve
   const { nodes, a: victim, pass } = await classOf(MAX_PULLS_OF_A_VICTIM + 2);
   const [first, second] = nodes.slice(1) as [Tab, Tab];
   expect(await pull(first, victim)).toBe('ok');
-  expect(await pull(second, victim)).toBe('Node 0 is unplugged already.');
+  expect(await refusalOf(second, victim)).toMatchInlineSnapshot(`"Node 0 is unplugged already."`);
   await pass(VICTIM_RESTS_MS - 5_000);
-  expect(await pull(second, victim)).toBe('Node 0 was unplugged a moment ago. Try again in 5 seconds.');
+  expect(await refusalOf(second, victim)).toMatchInlineSnapshot(
+    `"Node 0 was unplugged a moment ago. Try again in 5 seconds."`,
+  );
   await pass(5_000);
   for (const puller of nodes.slice(2, -1)) {
     expect(await pull(puller, victim)).toBe('ok');
     await pass(VICTIM_RESTS_MS);
   }
-  expect(await pull(nodes.at(-1)!, victim)).toBe('Node 0 has been unplugged 3 times. Try again in 6 minutes.');
+  expect(await refusalOf(nodes.at(-1)!, victim)).toMatchInlineSnapshot(
+    `"Node 0 has been unplugged 3 times. Try again in 6 minutes."`,
+  );
   await pass(PULLS_REMEMBERED_MS - MAX_PULLS_OF_A_VICTIM * VICTIM_RESTS_MS);
   expect(await pull(nodes.at(-1)!, victim)).toBe('ok');
 });
@@ -119,8 +133,8 @@ test('PULL-4 a student waits between two pulls, and gains nothing by a reload or
   };
   const [reloaded, another] = [await reload(a), tab(server)];
   await another.enter(code);
-  expect(await pull(reloaded, c)).toBe('You’ve just pulled a plug. Try again in 29 seconds.');
-  expect(await pull(another, c)).toBe('You’ve only just joined. Try again in 29 seconds.');
+  expect(await refusalOf(reloaded, c)).toMatchInlineSnapshot(`"You’ve just pulled a plug. Try again in 29 seconds."`);
+  expect(await refusalOf(another, c)).toMatchInlineSnapshot(`"You’ve only just joined. Try again in 29 seconds."`);
   expect(await pull(await reload(b), c), 'a classmate who reloads is no newcomer').toBe('ok');
   await pass(PULLER_WAITS_MS - 1_000);
   expect([await pull(reloaded, nodes[3]!), await pull(another, nodes[4]!)]).toEqual(['ok', 'ok']);
@@ -135,7 +149,9 @@ test.each([
   const { nodes, pulled } = await classOf(size);
   const answers = await Promise.all(nodes.map((node, i) => pull(node, nodes[(i + 1) % size]!)));
   expect(await pulled()).toHaveLength(expected);
-  expect(new Set(answers)).toEqual(new Set(['ok', 'Enough plugs are out for now. Try again in 20 seconds.']));
+  const refusals = answers.filter((answer) => answer !== 'ok');
+  expect(refusals).toHaveLength(size - expected);
+  expect(new Set(refusals)).toMatchSnapshot();
 });
 
 test('PULL-6 healing and opening a lab put all plugs back, but the limits stay', async () => {
@@ -143,12 +159,12 @@ test('PULL-6 healing and opening a lab put all plugs back, but the limits stay',
   await pull(a, b);
   await teacher.change({ do: 'heal' });
   expect(await pulled()).toEqual([]);
-  expect(await pull(c, b)).toMatch(/^Node 1 was unplugged a moment ago/);
+  expect(await refusalOf(c, b)).toMatchInlineSnapshot(`"Node 1 was unplugged a moment ago. Try again in 80 seconds."`);
   expect(await pull(c, a)).toBe('ok');
   await teacher.change({ do: 'choose', choices: { lesson: { ...NO_LESSON, turn: 1, lab: 'traitors', number: 1 } } });
   expect(await pulled()).toEqual([]);
   await pass(VICTIM_RESTS_MS);
-  expect(await pull(a, b)).toMatch(/^While a lab is open/);
+  expect(await pull(a, b)).toBe(LAB_IS_OPEN_TEXT);
   await teacher.change({ do: 'choose', choices: { lesson: { ...NO_LESSON, turn: 2, number: 1 } } });
   expect(await pull(a, b)).toBe('ok');
 });
@@ -161,5 +177,5 @@ test('PULL-7 a pull and its limits outlast a restart of the server', async () =>
   const [puller, victim, third] = [a, b, c].map((like) => tab(restarted, like)) as [Tab, Tab, Tab];
   expect(await victim.enter(code)).toMatchObject({ network: { pulls: [{ id: b.id }] } });
   for (const node of [puller, third]) await node.enter(code);
-  expect(await pull(puller, third)).toMatch(/^You’ve just pulled a plug/);
+  expect(await refusalOf(puller, third)).toMatchInlineSnapshot(`"You’ve just pulled a plug. Try again in 30 seconds."`);
 });

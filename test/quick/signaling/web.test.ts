@@ -273,7 +273,13 @@ describe('SIG-56 the name under which a browser uses the server', () => {
   test('may not be a site that has renamed itself to this address; its page says what to do', async () => {
     expect(await use('evil.example')).toEqual([403, 400, 403]);
     const { body } = await raw('/r/ACDEFG', { host: 'evil.example:4000' });
-    expect(body).toMatch(/name evil\.example\. Ask your teacher .* --allowed-hosts evil\.example\n$/s);
+    expect(body).toContain('--allowed-hosts evil.example');
+    expect(body).toMatchInlineSnapshot(`
+      "Netsplit can't be used under the name evil.example. Ask your teacher for another address.
+
+      If this is your server, and the name is its own, allow it: start with the option --allowed-hosts evil.example
+      "
+    `);
     expect((await raw('/health', { host: 'monitor.example' })).status).toBe(200);
   });
 });

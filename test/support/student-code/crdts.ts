@@ -363,53 +363,37 @@ export const TIMES_AS_TEXT = fileOf(
 
 const counterWith = (functions: string, before = '') => fileOf(before, withFunctions('counter', functions));
 
-/** Counters that don't keep to the contract, and what their authors are told. */
-export const UNFIT: { readonly [name: string]: readonly [code: string, says: RegExp] } = {
-  throws: [counterWith('merge(a, b) { return a.nothing.there; }'), /^Your merge stopped at line \d+: .*there/],
-  'throws null': [counterWith('merge() { throw null; }'), /^Your merge stopped: null/],
-  'never ends': [counterWith('merge() { while (true) {} }'), /^Your merge stopped.*never ends/],
-  'recurses for ever': [counterWith('merge: (a, b) => [counter.merge(b, a)]'), /^Your merge stopped.*stack/],
-  'changes its state': [
-    counterWith('edit(state, action, me) { return Object.assign(state, right.edit(state, action, me)); }'),
-    /^Your edit changed what it was given/,
-  ],
-  'changes their state': [
-    counterWith('merge(a, b) { return Object.assign(b, right.merge(a, b)); }'),
-    /^Your merge changed what it was given/,
-  ],
-  'counts outside the state': [
-    counterWith('edit: (...args) => ({ ...right.edit(...args), id: next++ })', 'let next = 0;'),
-    /^Your edit returned two different results/,
-  ],
-  'keeps its total outside the state': [
-    `let total = 0;
+/** Counters that don't keep to the contract. */
+export const UNFIT: { readonly [name: string]: string } = {
+  throws: counterWith('merge(a, b) { return a.nothing.there; }'),
+  'throws null': counterWith('merge() { throw null; }'),
+  'never ends': counterWith('merge() { while (true) {} }'),
+  'recurses for ever': counterWith('merge: (a, b) => [counter.merge(b, a)]'),
+  'changes its state': counterWith(
+    'edit(state, action, me) { return Object.assign(state, right.edit(state, action, me)); }',
+  ),
+  'changes their state': counterWith('merge(a, b) { return Object.assign(b, right.merge(a, b)); }'),
+  'counts outside the state': counterWith(
+    'edit: (...args) => ({ ...right.edit(...args), id: next++ })',
+    'let next = 0;',
+  ),
+  'keeps its total outside the state': `let total = 0;
     export const counter = { start: () => 0, edit: (_, { by }) => ((total += by), 0), merge: () => 0, value: () => total };`,
-    /^Your value returned two different results/,
-  ],
-  'keeps its states in a table': [
-    counterWith(
-      `start: () => keep(right.start()), edit: (n, ...rest) => keep(right.edit(take(n), ...rest)),
+  'keeps its states in a table': counterWith(
+    `start: () => keep(right.start()), edit: (n, ...rest) => keep(right.edit(take(n), ...rest)),
     merge: (a, b) => keep(right.merge(take(a), take(b))), value: (n) => right.value(take(n))`,
-      `const table = new Map(), states = [];
+    `const table = new Map(), states = [];
     const keep = (state) => { const json = JSON.stringify(state); if (!table.has(json)) table.set(json, states.push(state) - 1); return table.get(json); };
     const take = (n) => states[n] ?? right.start();`,
-    ),
-    /returned two different results/,
-  ],
-  'reads the clock': [counterWith('edit: () => new Date()'), /no clock here/],
-  'rolls dice': [counterWith('edit: () => Math.random()'), /Math.random\(\) isn’t allowed/],
-  'returns nothing': [counterWith('merge(a, b) { right.merge(a, b); }'), /^Your merge returned nothing/],
-  'returns a Map': [counterWith('start: () => ({ up: new Map(), down: {} })'), /^Your start returned a Map under ‘up’/],
-  'returns NaN': [
-    counterWith('edit: (state, { by }, me) => ({ ...state, up: { [me]: state.up[me] + by } })'),
-    /^Your edit returned NaN under ‘Dove’/,
-  ],
-  'returns a cycle': [
-    counterWith('start() { const state = {}; state.self = state; return state; }'),
-    /contains itself/,
-  ],
-  waits: [counterWith('async merge(a) { return a; }'), /^Your merge returned a promise/],
-  'shows a string': [counterWith("value: () => '0'"), /must be a number, but yours is "0"/],
-  'lacks a function': [counterWith('merge: undefined'), /has no function merge/],
-  'lacks the type': [fileOf(TAGGED_SET), /There’s no counter yet/],
+  ),
+  'reads the clock': counterWith('edit: () => new Date()'),
+  'rolls dice': counterWith('edit: () => Math.random()'),
+  'returns nothing': counterWith('merge(a, b) { right.merge(a, b); }'),
+  'returns a Map': counterWith('start: () => ({ up: new Map(), down: {} })'),
+  'returns NaN': counterWith('edit: (state, { by }, me) => ({ ...state, up: { [me]: state.up[me] + by } })'),
+  'returns a cycle': counterWith('start() { const state = {}; state.self = state; return state; }'),
+  waits: counterWith('async merge(a) { return a; }'),
+  'shows a string': counterWith("value: () => '0'"),
+  'lacks a function': counterWith('merge: undefined'),
+  'lacks the type': fileOf(TAGGED_SET),
 };

@@ -29,5 +29,7 @@ test.each([
 });
 
 test('a lab can’t import the rest of the core', () => {
-  expect(() => imported('two-generals', '../../runtime/node.ts')).toThrow('to import');
+  expect(() => imported('two-generals', '../../runtime/node.ts')).toThrowErrorMatchingInlineSnapshot(
+    `[Error: There’s no ‘../../runtime/node.ts’ to import.]`,
+  );
 });

@@ -11,11 +11,12 @@ test('an announcer says the first event at once, then gathers what follows; of m
     return announcer.sentence;
   };
   announcer.note('Otter', 'joined');
-  expect(after(0)).toBe('Otter joined.');
+  const first = after(0);
+  expect(first).toMatchInlineSnapshot(`"Otter joined."`);
   for (const name of ['Ibex', 'Tern']) announcer.note(name, 'joined');
   announcer.note('Lynx', 'left');
-  expect(after(3_999)).toBe('Otter joined.');
-  expect(after(1)).toBe('Ibex and Tern joined. Lynx left.');
+  expect(after(3_999)).toBe(first);
+  expect(after(1)).toMatchInlineSnapshot(`"Ibex and Tern joined. Lynx left."`);
   for (const name of ['Crow', 'Mole', 'Newt', 'Wren']) announcer.note(name, 'joined');
-  expect(after(4_000)).toBe('4 nodes joined.');
+  expect(after(4_000)).toMatchInlineSnapshot(`"4 nodes joined."`);
 });

@@ -95,15 +95,13 @@ describe('SCENE-2 ‘Back’', () => {
     for (const _step of ['predict', 'heal']) mesh.next();
     const result = mesh.picture();
     mesh.write(0, [{ do: 'insert', key: listKey('split'), position: MAX_POSITION, item: 'late' }]);
-    expect(mesh.story(0)).toContain('Your ‘late’ came too late to be counted.');
+    expect(mesh.story(0)).toMatchInlineSnapshot(
+      `"Your ‘apart 0’ is gone. Student3 saved the pink list 6 seconds later, and it lacked yours because you had been cut off from each other. The rule ‘last write wins’ kept only that list. Your ‘late’ came too late to be counted."`,
+    );
 
     mesh.scene = backward(backward(mesh.scene, true), true);
-    expect([stepOf(mesh.scene).name, mesh.scene.wall, isOpen(mesh.scene), nextLabel(mesh.scene)]).toEqual([
-      'split',
-      null,
-      false,
-      'Go on',
-    ]);
+    expect([stepOf(mesh.scene).name, mesh.scene.wall, isOpen(mesh.scene)]).toEqual(['split', null, false]);
+    expect(nextLabel(mesh.scene)).toMatchInlineSnapshot(`"Go on"`);
     expect([mesh.picture().lists.map(({ chips }) => chips), mesh.offers(1).add]).toEqual([apart, null]);
     for (const _step of ['predict', 'heal']) mesh.next();
     expect(mesh.picture()).toEqual(result);
@@ -145,7 +143,8 @@ describe('SCENE-9 before the split', () => {
     const mesh = new SceneClass(6);
     for (const rank of mesh.ranks) mesh.write(rank, mesh.offers(rank).add!(`thing ${rank}`));
     mesh.runFor(2_000);
-    expect(mesh.picture()).toMatchObject({ lists: [{ status: '6 of 6 have written' }], away: [], notes: [] });
+    expect(mesh.picture()).toMatchObject({ lists: [{}], away: [], notes: [] });
+    expect(mesh.picture().lists[0]!.status).toMatchInlineSnapshot(`"6 of 6 have written"`);
   });
 
   test('each student who wrote while unplugged has a row, with its fate once they’re back', () => {
@@ -157,16 +156,21 @@ describe('SCENE-9 before the split', () => {
     }
     for (const rank of [4, 1, 2, 3]) mesh.setPlug(rank, true);
     mesh.runFor(3_000);
-    const lost = 'Last write wins lost it. The CRDT kept it.';
     const { away, notes } = mesh.picture();
-    expect(away.map(({ name, chips, fate }) => [name, chips[0]!.shown, fate])).toEqual([
-      ['Student1', 'thing 1', lost],
-      ['Student2', 'thing 2', lost],
-      ['Student3', 'thing 3', lost],
-      ['Student4', 'thing 4', 'Last write wins kept it. The CRDT kept it.'],
-      ['Student5', 'thing 5', 'Still unplugged.'],
-    ]);
-    expect(notes).toEqual(['This is the CRDT’s list. Last write wins only has 1 of its 4 things.']);
+    expect(away.map(({ name, chips, fate }) => `${name}, ${chips[0]!.shown}: ${fate}`)).toMatchInlineSnapshot(`
+      [
+        "Student1, thing 1: Last write wins lost it. The CRDT kept it.",
+        "Student2, thing 2: Last write wins lost it. The CRDT kept it.",
+        "Student3, thing 3: Last write wins lost it. The CRDT kept it.",
+        "Student4, thing 4: Last write wins kept it. The CRDT kept it.",
+        "Student5, thing 5: Still unplugged.",
+      ]
+    `);
+    expect(notes).toMatchInlineSnapshot(`
+      [
+        "This is the CRDT’s list. Last write wins only has 1 of its 4 things.",
+      ]
+    `);
   });
 });
 
@@ -177,5 +181,6 @@ test('a class that has written nothing gets to the end, without anything to disa
     mesh.next();
     headlines.push(mesh.picture().headline);
   }
-  expect([headlines.length, headlines.at(-1)]).toEqual([7, 'Nobody wrote while you were split.']);
+  expect(headlines).toHaveLength(7);
+  expect(headlines.at(-1)).toMatchInlineSnapshot(`"Nobody wrote while you were split."`);
 });

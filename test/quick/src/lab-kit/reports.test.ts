@@ -106,12 +106,14 @@ test('LAB-18 a reply knows its request, even after a timer, and a report knows t
 });
 
 test.each([
-  [false, ['Nobody buys twice']],
-  [true, []],
-])('LAB-19 with a shop that recognises repeats: %s, a round breaks %j', (remembers, names) => {
+  [false, 1],
+  [true, 0],
+])('LAB-19 with a shop that recognises repeats: %s, a round breaks %i of its properties', (remembers, count) => {
   const settings = { ...startingSettings(shop), remembers };
   const { groups } = playRound(shop, settings, 1, CLASS);
-  expect(brokenProperties(shop, settings, groups).map(({ name }) => name)).toEqual(names);
+  const broken = brokenProperties(shop, settings, groups).map(({ name }) => name);
+  expect(broken).toHaveLength(count);
+  expect(broken).toMatchSnapshot();
 });
 
 test.each(LABS)(

@@ -16,6 +16,10 @@ async function storyOf(name: string, some: object = {}): Promise<StoryView> {
   return expect.fail(`No round of ${name} has a story.`);
 }
 
+const sentencesOf = (story: unknown) => (story as StoryView).moments.map(({ says }) => says);
+
+const numbersIn = (text: string) => (text.match(/\d+(\.\d+)?/g) ?? []).map(Number);
+
 /** Phones also fall asleep by themselves, and then nobody sees when. */
 test('the story of a late write names its writer, even if nobody saw it fall asleep', () => {
   const lab: AnyLab = {
@@ -25,8 +29,13 @@ test('the story of a late write names its writer, even if nobody saw it fall asl
   };
   const settings = startingSettings(lab);
   const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
-  expect(lab.result(groups as never, settings)).toMatch('accepted the late write');
-  expect(story).toMatchObject({ moments: [{}, {}, { says: expect.stringContaining('wrote with the old number') }] });
+  expect(lab.result(groups as never, settings)).toMatchInlineSnapshot(
+    `"One file accepted the late write. One that checks lock numbers rejected it."`,
+  );
+  expect(sentencesOf(story)).toHaveLength(3);
+  expect(sentencesOf(story)[2]).toMatchInlineSnapshot(
+    `"Cleo woke up and wrote with the old number. One file didn’t check it, and was overwritten."`,
+  );
 });
 
 test('a moment that nobody reported doesn’t stretch the picture back to 1970', () => {
@@ -39,7 +48,7 @@ test('a moment that nobody reported doesn’t stretch the picture back to 1970',
     notesLost: 0,
     tellsStory: true,
   });
-  expect(story).toMatch('Some reports got lost');
+  expect(story).toMatchInlineSnapshot(`"Some reports got lost, so nobody knows why it ended like this."`);
 });
 
 test('if the sleeper has left, the headline doesn’t say that it wrote', () => {
@@ -49,13 +58,24 @@ test('if the sleeper has left, the headline doesn’t say that it wrote', () => 
     notesLost: 0,
     actions: [{ do: 'leave', place: -1 }],
   });
-  expect(sleepingHolder.result(groups as never)).toBe('The round ended before anybody woke up and wrote.');
+  expect(sleepingHolder.result(groups as never)).toMatchInlineSnapshot(
+    `"The round ended before anybody woke up and wrote."`,
+  );
 });
 
 test('the phone that sends somebody to clean up shows the same name as the sentence', async () => {
   const { rows, moments } = await storyOf('who-wants-cake');
-  const [, sender, cleaner] = /^So (.*) sends (.*) to clean up/.exec(moments.at(-1)!.says)!;
-  expect(rows.find(({ name }) => name === sender)!.states).toMatchObject([{ is: `${cleaner} cleans up` }]);
+  const { row, says } = moments.at(-1)!;
+  const sender = rows[row]!;
+  const cleaner = rows.find((each) => each !== sender && says.includes(each.name))!;
+  expect(sender.states).toMatchObject([{ is: expect.stringContaining(cleaner.name) }]);
+  const withRoles = (text: string) => text.replace(sender.name, '<sender>').replace(cleaner.name, '<cleaner>');
+  expect([says, sender.states[0]!.is].map(withRoles)).toMatchInlineSnapshot(`
+    [
+      "So <sender> sends <cleaner> to clean up. The question about cake comes too late.",
+      "<cleaner> cleans up",
+    ]
+  `);
 });
 
 /** On a busy machine, a question can take longer than the fast clock is ahead. Then only its retries seem quick. */
@@ -70,11 +90,15 @@ test.each([
   };
   const settings = startingSettings(lab);
   const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
-  expect(lab.result(groups as never, settings)).toMatch(`By timestamp, ${count} of 42 answers`);
-  if (count === 0) return expect(story).toMatch('every answer came after its question');
+  const headline = lab.result(groups as never, settings);
+  expect(numbersIn(headline)).toEqual(expect.arrayContaining([count, 42]));
+  expect(headline).toMatchSnapshot('headline');
+  if (count === 0) return expect(story).toMatchSnapshot('no picture');
   // The clock is a second fast, and the timestamps lose what the question took.
-  const earlier = /timestamp was ([\d.]+) s earlier/.exec((story as StoryView).moments.at(-1)!.says)![1];
-  expect(Math.abs(1_000 * Number(earlier) - (1_000 - latencyMs))).toBeLessThanOrEqual(100);
+  const ending = sentencesOf(story).at(-1)!;
+  const errorsMs = numbersIn(ending).map((seconds) => Math.abs(1_000 * seconds - (1_000 - latencyMs)));
+  expect(Math.min(...errorsMs)).toBeLessThanOrEqual(100);
+  expect(ending).toMatchSnapshot('ending');
 });
 
 test('if a device’s own clock is wrong, the story doesn’t say that the clocks agreed', () => {
@@ -90,7 +114,12 @@ test('if a device’s own clock is wrong, the story doesn’t say that the clock
   };
   const settings = { clocks: 'all right' };
   const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
-  expect(lab.result(groups as never, settings)).toMatch('6 of 42 answers');
-  expect(story).toMatchObject({ moments: [{}, {}, { says: expect.stringMatching(/was (2\.9|3) s earlier/) }] });
+  expect(lab.result(groups as never, settings)).toMatchInlineSnapshot(
+    `"By timestamp, 6 of 42 answers came before their questions."`,
+  );
+  expect(sentencesOf(story)).toHaveLength(3);
+  expect(sentencesOf(story)[2]).toMatchInlineSnapshot(
+    `"So the answer’s timestamp was 3 s earlier than the question’s."`,
+  );
   expect(JSON.stringify(story)).not.toMatch(/clock (was )?right/);
 });

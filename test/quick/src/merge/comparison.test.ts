@@ -127,12 +127,12 @@ test('COMPARE-5 after a split, its edits are never folded, and a counter begins 
   ]);
 });
 
-test.each([
-  [{ apart: {} }, /1 to 5 writers/],
-  [{ apart: { Dove: [{ do: 'fly' }] } }, /cannot do "fly"/],
-  [{ apart: { Dove: Array(501).fill(plus(1)) } }, /at most 500 edits/],
-  [{ apart: { Dove: [] }, slow: 'toString' }, /one of the writers/],
-  ['Dove', /A scene looks like/],
-])('a wrong scene is refused with a reason: %#', (scene, reason) => {
-  expect(() => checkedScene(scene)).toThrow(reason);
+test.each<[string, unknown]>([
+  ['no writers', { apart: {} }],
+  ['an unknown action', { apart: { Dove: [{ do: 'fly' }] } }],
+  ['too many edits', { apart: { Dove: Array(501).fill(plus(1)) } }],
+  ['a slow clock that is nobody’s', { apart: { Dove: [] }, slow: 'toString' }],
+  ['only a name', 'Dove'],
+])('a scene with %s is refused with a reason', (_, scene) => {
+  expect(() => checkedScene(scene)).toThrowErrorMatchingSnapshot();
 });

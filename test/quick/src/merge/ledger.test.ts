@@ -57,7 +57,7 @@ describe('what becomes of an edit', () => {
     const { fates, counts, said } = judged([record(red, 1), record(blue, 1)], atom(red), atom(blue));
     expect(counts).toEqual({ visible: 2, superseded: 0, lost: 0, doubled: 0, resurrected: 0 });
     expect(fates).toEqual(['visible', 'visible']);
-    expect(said(red)).toBe('Otter’s “red” of 10:02:05 is on the board.');
+    expect(said(red)).toMatchInlineSnapshot(`"Otter’s “red” of 10:02:05 is on the board."`);
     expect(judged([record(red, 1), record(gone, 0, [atom(red)])]).fates).toEqual(['superseded', 'visible']);
   });
 
@@ -65,22 +65,28 @@ describe('what becomes of an edit', () => {
     const green = edit(HERON, 9, set('green'), red);
     const { fates, said } = judged([record(red, 1), record(green, 1, [atom(red)])], atom(green));
     expect(fates).toEqual(['superseded', 'visible']);
-    expect(said(red)).toBe('Heron’s “green” of 10:02:09 replaced Otter’s “red” of 10:02:05, which Heron had seen.');
+    expect(said(red)).toMatchInlineSnapshot(
+      `"Heron’s “green” of 10:02:09 replaced Otter’s “red” of 10:02:05, which Heron had seen."`,
+    );
   });
 
   test('LEDGER-3 it is lost if an atom is gone and nobody took it knowingly', () => {
     const { fates, said } = judged([record(red, 1), record(blue, 1)], atom(blue));
     expect(fates).toEqual(['lost', 'visible']);
-    expect(said(red)).toBe('Heron’s “blue” of 10:02:07 erased Otter’s “red” of 10:02:05, which Heron had not seen.');
-    expect(judged([record(red, 1)]).said(red)).toBe(
-      'Otter’s “red” of 10:02:05 is gone, and nobody took it away on purpose.',
+    expect(said(red)).toMatchInlineSnapshot(
+      `"Heron’s “blue” of 10:02:07 erased Otter’s “red” of 10:02:05, which Heron had not seen."`,
+    );
+    expect(judged([record(red, 1)]).said(red)).toMatchInlineSnapshot(
+      `"Otter’s “red” of 10:02:05 is gone, and nobody took it away on purpose."`,
     );
   });
 
   test('LEDGER-4 it is doubled if an atom is there twice', () => {
     const { fates, said } = judged([record(red, 1)], atom(red), atom(red));
     expect(fates).toEqual(['doubled']);
-    expect(said(red)).toContain('is on the board twice');
+    expect(said(red)).toMatchInlineSnapshot(
+      `"Otter’s “red” of 10:02:05 is on the board twice: two people changed the same thing, neither had seen the other’s change, and both copies were kept."`,
+    );
   });
 
   test('LEDGER-5 who took it knowingly is resurrected if it is there again', () => {
@@ -90,8 +96,8 @@ describe('what becomes of an edit', () => {
     const records = [record(milk, 1), record(taken, 0, [atom(milk)]), record(again, 1)];
     const { fates, said } = judged(records, atom(milk), atom(again));
     expect(fates).toEqual(['visible', 'resurrected', 'visible']);
-    expect(said(taken)).toBe(
-      'Otter’s removal of “milk” of 10:02:03 was undone: what it took away is back with Heron’s “milk” of 10:02:04, which had not seen it.',
+    expect(said(taken)).toMatchInlineSnapshot(
+      `"Otter’s removal of “milk” of 10:02:03 was undone: what it took away is back with Heron’s “milk” of 10:02:04, which had not seen it."`,
     );
   });
 
@@ -205,8 +211,8 @@ describe('LEDGER-3 who erased a lost write', () => {
     const late = edit(OTTER, 2, set('late'), blue);
     const { entryOf, said } = judged([record(blue, 1), record(late, 1, [], false)], atom(blue));
     expect(entryOf(late)).toMatchObject({ fate: 'lost', by: blue, shown: false });
-    expect(said(late)).toBe(
-      'Otter’s “late” of 10:02:02 never showed: Heron’s “blue” of 10:02:07 counts as later, though Otter had seen it and wrote after it.',
+    expect(said(late)).toMatchInlineSnapshot(
+      `"Otter’s “late” of 10:02:02 never showed: Heron’s “blue” of 10:02:07 counts as later, though Otter had seen it and wrote after it."`,
     );
   });
 
@@ -231,7 +237,9 @@ describe('LEDGER-3 who erased a lost write', () => {
   test('is told with how wrong the clocks were, where that is known', () => {
     const records = [record(red, 1), record(blue, 1)];
     const { entries } = ledgerOf('lww', records, board(atom(blue)), (of) => (of === blue ? 2_340 : -20));
-    expect(sentence(entries[0]!, nameOf)).toMatch(/ Heron’s clock was 2\.3 s ahead\.$/);
+    expect(sentence(entries[0]!, nameOf)).toMatchInlineSnapshot(
+      `"Heron’s “blue” of 10:02:07 erased Otter’s “red” of 10:02:05, which Heron had not seen. Heron’s clock was 2.3 s ahead."`,
+    );
   });
 });
 
@@ -251,5 +259,7 @@ test('what an edit did is told by its author’s board just before and after', (
 test('a long text is told by its beginning', () => {
   const long = edit(OTTER, 5, set('🦦'.repeat(60)));
   const { said } = judged([record(long, 1)], atom(long));
-  expect(said(long)).toBe(`Otter’s “${'🦦'.repeat(40)}…” of 10:02:05 is on the board.`);
+  expect(said(long).replace('🦦'.repeat(40), '<40 otters>')).toMatchInlineSnapshot(
+    `"Otter’s “<40 otters>…” of 10:02:05 is on the board."`,
+  );
 });

@@ -33,11 +33,11 @@ test('PLAN-4 no node gets the solution of a question', () => {
 });
 
 test.each([
-  [['No'], { Yes: 3 }, 'The answer is ‘No’.'],
-  [['Yes', 'No'], {}, '2 of the answers are right.'],
-  [[], { Yes: 1, No: 2 }, '‘No’ got the most votes.'],
-  [[], { Yes: 2, No: 2 }, 'The vote is tied.'],
-  [[], {}, 'Nobody answered.'],
-])('a question whose right answers are %j, with the votes %j', (right, counts, verdict) => {
-  expect(verdictOf({ right, why: '' }, counts)).toBe(verdict);
+  [['No'], { Yes: 3 }],
+  [['Yes', 'No'], {}],
+  [[], { Yes: 1, No: 2 }],
+  [[], { Yes: 2, No: 2 }],
+  [[], {}],
+])('a question whose right answers are %j, with the votes %j', (right, counts) => {
+  expect(verdictOf({ right, why: '' }, counts)).toMatchSnapshot();
 });

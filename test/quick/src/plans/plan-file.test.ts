@@ -8,6 +8,15 @@ import { fileOf, MAX_FILE_LENGTH, planInFile } from '#src/plans/plan-file.ts';
 
 const fileWith = (...lines: readonly string[]) => ['title: Week 3', 'steps:', '  - watch: board', ...lines].join('\n');
 
+async function problemIn(file: string): Promise<string> {
+  const opened = await planInFile(file);
+  expect(opened).toEqual({ problem: expect.any(String) });
+  return (opened as { problem: string }).problem;
+}
+
+/** The first number in a problem is that of its line. */
+const lineOf = (problem: string) => Number(/\d+/.exec(problem)?.[0]);
+
 describe('PLAN-1 a saved plan opens as it was', () => {
   test.each(BUNDLED_PLANS)('$name', async ({ plan }) => {
     expect(await planInFile(fileOf(plan))).toEqual({ plan });
@@ -51,39 +60,45 @@ describe('PLAN-1 a saved plan opens as it was', () => {
 
 describe('PLAN-2 a wrong file says which line, and what to do', () => {
   test.each([
-    [['  - lab: two kings'], /^Line 4 \(- lab: two kings\): There’s no lab ‘two kings’\. Did you mean ‘two-kings’\?$/],
-    [
-      ['  - lab: did-it-arrive', '    settings:', '      loss: 0.4'],
-      /^Line 6 .*‘loss’ can be ‘0’, ‘0.1’, ‘0.3’ or ‘0.5’/,
-    ],
-    [['  - lab: did-it-arrive', '    settings:', '      los: 0.3'], /^Line 6 .*no setting ‘los’\. Choose ‘loss’/],
-    [['  - lab: did-it-arrive', '    settings:', '      constructor: 1'], /^Line 6 .*no setting ‘constructor’/],
-    [['  - lab: eight-fallacies', '    settings: { loss: 0 }'], /^Line 5 .*Leave it out/],
-    [['  - lab: rumours', '    note: Hurry'], /^Line 5 .*‘note’ doesn’t belong here/],
-    [['  - notes: Hurry'], /^Line 4 .*A step begins with ‘lab’/],
-    [['  - watch: raft'], /^Line 4 .*Choose ‘gossip’, ‘clocks’, ‘leader’ or ‘board’/],
-    [['  - puzzle:'], /^Line 4 .*The puzzle needs a name/],
-    [['', '  - question: Why?'], /^Line 5 .*a list of 2 to 8 answers/],
-    [['  - question: Why?', '    answers:', '      - Yes', '      - Yes'], /^Line 7 .*‘Yes’ is there twice/],
-    [['  - question: Why?', '    answers: [A, B]', '    right: C'], /^Line 6 .*one of the answers: ‘A’ or ‘B’/],
-    [['  - question: Why?', '    answers:', '      - A', '      - CAP: no'], /^Line 7 .*Put it in quotation marks/],
-    [['  - question: CAP: why?', '    answers: [A, B]'], /^Line 4 .*a text that has a colon/],
-    [['  - lab: rumours', '   notes: Hurry'], /^Line 5 .*Check the indentation/],
-    [['  - &step { watch: board }', '  - *step'], /^Line 5 .*in quotation marks/],
-    [['  - lab: rumours', '    settings: { loss: *none }'], /^Line 5 .*in quotation marks/],
-  ])('%j', async (lines, problem) => {
-    expect(await planInFile(fileWith(...lines))).toEqual({ problem: expect.stringMatching(problem) });
+    [['  - lab: two kings'], 4],
+    [['  - lab: did-it-arrive', '    settings:', '      loss: 0.4'], 6],
+    [['  - lab: did-it-arrive', '    settings:', '      los: 0.3'], 6],
+    [['  - lab: did-it-arrive', '    settings:', '      constructor: 1'], 6],
+    [['  - lab: eight-fallacies', '    settings: { loss: 0 }'], 5],
+    [['  - lab: rumours', '    note: Hurry'], 5],
+    [['  - notes: Hurry'], 4],
+    [['  - watch: raft'], 4],
+    [['  - puzzle:'], 4],
+    [['', '  - question: Why?'], 5],
+    [['  - question: Why?', '    answers:', '      - Yes', '      - Yes'], 7],
+    [['  - question: Why?', '    answers: [A, B]', '    right: C'], 6],
+    [['  - question: Why?', '    answers:', '      - A', '      - CAP: no'], 7],
+    [['  - question: CAP: why?', '    answers: [A, B]'], 4],
+    [['  - lab: rumours', '   notes: Hurry'], 5],
+    [['  - &step { watch: board }', '  - *step'], 5],
+    [['  - lab: rumours', '    settings: { loss: *none }'], 5],
+  ])('%j', async (lines, line) => {
+    const problem = await problemIn(fileWith(...lines));
+    expect(lineOf(problem)).toBe(line);
+    expect(problem).toMatchSnapshot();
   });
 
   test.each([
-    ['', /^Line 1: A plan has a ‘title’/],
-    ['<!doctype html>', /^Line 1 .*A plan has a ‘title’/],
-    ['steps: []', /^Line 1 .*The title is missing/],
-    ['title: Empty\nsteps: []', /^Line 2 .*at least one step/],
-    ['['.repeat(20_000), /^Line 1/],
-    ['x'.repeat(MAX_FILE_LENGTH + 1), /too large/],
-  ])('a file that is no plan, number %#', async (file, problem) => {
-    expect(await planInFile(file)).toEqual({ problem: expect.stringMatching(problem) });
+    ['', 1],
+    ['<!doctype html>', 1],
+    ['steps: []', 1],
+    ['title: Empty\nsteps: []', 2],
+    ['['.repeat(20_000), 1],
+  ])('a file that is no plan, number %#', async (file, line) => {
+    const problem = await problemIn(file);
+    expect(lineOf(problem)).toBe(line);
+    expect(problem).toMatchSnapshot();
+  });
+
+  test('a file that is too large', async () => {
+    expect(await problemIn('x'.repeat(MAX_FILE_LENGTH + 1))).toMatchInlineSnapshot(
+      `"This file is too large to be a plan."`,
+    );
   });
 });
 
@@ -91,24 +106,29 @@ describe('PLAN-6 a hostile plan costs little work', () => {
   const numbered = (count: number, each: (nth: number) => string) => Array.from({ length: count }, (_, i) => each(i));
 
   test.each([
-    ['thousands of keys', numbered(5_000, (i) => `key${i}: 1`).join('\n'), /^Line 201 .*too long.*100 steps/],
-    ['keys without values', `{${numbered(5_000, (i) => `key${i}`).join()}}`, /^Line 1 .*too long/],
-    ['many maps', numbered(150, () => `- {${numbered(150, (i) => `key${i}`).join()}}`).join('\n'), /Shorten it/],
-    ['nested lists', fileWith(`  - ${'['.repeat(500)}${']'.repeat(500)}`), /^Line 4 .*nested more deeply/],
-    ['nested keys', '? '.repeat(500), /^Line 1 .*nested more deeply/],
-    ['a mistake in every character', ']'.repeat(50_000), /^Line 1 .*Shorten it/],
-    ['a text full of mistakes', fileWith(`    notes: "${'\\q'.repeat(50_000)}"`), /^Line 4 .*Invalid escape/],
-  ])('no document is built from %s', async (_, file, problem) => {
+    ['thousands of keys', numbered(5_000, (i) => `key${i}: 1`).join('\n'), 201],
+    ['keys without values', `{${numbered(5_000, (i) => `key${i}`).join()}}`, 1],
+    ['many maps', numbered(150, () => `- {${numbered(150, (i) => `key${i}`).join()}}`).join('\n'), 67],
+    ['nested lists', fileWith(`  - ${'['.repeat(500)}${']'.repeat(500)}`), 4],
+    ['nested keys', '? '.repeat(500), 1],
+    ['a mistake in every character', ']'.repeat(50_000), 1],
+    ['a text full of mistakes', fileWith(`    notes: "${'\\q'.repeat(50_000)}"`), 4],
+  ])('no document is built from %s', async (_, file, line) => {
     const building = vi.spyOn(Composer.prototype, 'compose');
     onTestFinished(() => building.mockRestore());
-    const opened = await planInFile(file);
+    const problem = await problemIn(file);
     expect(building.mock.calls.length).toBe(0);
-    expect(opened).toEqual({ problem: expect.stringMatching(problem) });
+    expect(lineOf(problem)).toBe(line);
+    expect(problem).toMatchSnapshot();
   });
 
   test('a link that is too long isn’t parsed', async () => {
     const fragment = `plan={"title":"T","steps":[{"watch":"board"}]${' '.repeat(MAX_JSON_LENGTH)}}`;
-    expect(await planInLink(fragment)).toEqual({ problem: expect.stringMatching(/too long/) });
+    expect(await planInLink(fragment)).toMatchInlineSnapshot(`
+      {
+        "problem": "This link is too long to be a plan. Ask for a new one.",
+      }
+    `);
   });
 
   const LONG = 'x'.repeat(100_000);
@@ -117,16 +137,18 @@ describe('PLAN-6 a hostile plan costs little work', () => {
     ['a lab', fileWith(`  - lab: ${LONG}`)],
     ['a tag', `title: !${LONG}! T`],
   ])('a problem doesn’t repeat the endless name of %s', async (_, file) => {
-    expect(await planInFile(file)).toEqual({ problem: expect.stringMatching(/^Line .{1,500}$/) });
+    const problem = await problemIn(file);
+    expect(problem).toMatch(/^.{1,500}$/);
+    expect(problem).toMatchSnapshot();
   });
 });
 
 test('the board can have a task of the teacher’s own, and no other free play can', async () => {
   const plan: Plan = { title: 'T', steps: [{ watch: 'board', task: 'What do we cook?' }] };
   expect(await planInFile(fileOf(plan))).toEqual({ plan });
-  expect(await planInFile(fileWith('  - watch: gossip', '    task: Talk'))).toEqual({
-    problem: expect.stringMatching(/^Line 5 .*Only the board has a ‘task’/),
-  });
+  const problem = await problemIn(fileWith('  - watch: gossip', '    task: Talk'));
+  expect(lineOf(problem)).toBe(5);
+  expect(problem).toMatchInlineSnapshot(`"Line 5 (task: Talk): Only the board has a ‘task’."`);
 });
 
 test('in the console, the right answer is a text, a list of texts, or an index', async () => {

@@ -26,8 +26,17 @@ test.each(Object.entries(RIGHT))('CRDT-PROJECT-2 %s passes', (_name, [step, code
   expect(findingIn(code, step)).toBeNull();
 });
 
-test.each(Object.entries(UNFIT))('CRDT-PROJECT-3 a counter that %s is told so', (_name, [code, says]) => {
-  expect(findingIn(code, 1)).toMatchObject({ law: null, says: expect.stringMatching(says) });
+/** Where the stack overflows, and so which line is named, differs from run to run. */
+const { 'recurses for ever': RECURSES, ...OTHERS_UNFIT } = UNFIT;
+
+test.each(Object.entries(OTHERS_UNFIT))('CRDT-PROJECT-3 a counter that %s is told so', (_name, code) => {
+  const finding = findingIn(code, 1);
+  expect(finding).toMatchObject({ law: null });
+  expect(finding!.says).toMatchSnapshot();
+});
+
+test('CRDT-PROJECT-3 a counter that recurses for ever is told the function, and the engine’s error', () => {
+  expect(findingIn(RECURSES!, 1)).toMatchObject({ law: null, says: expect.stringMatching(/merge.*stack/) });
 });
 
 test('a bug that needs ten writes is found in a long story, which is shrunk and not called the shortest', () => {
@@ -37,16 +46,22 @@ test('a bug that needs ten writes is found in a long story, which is shrunk and 
 });
 
 test('the story of the starter’s counter has its sentences, its states and its evidence', () => {
-  expect(findingIn(STARTER, 1)).toMatchObject({
-    events: [
-      { says: 'Dove adds 1.', nodes: [{ node: 0, shows: '1', state: '1' }] },
-      { says: 'Swift gets Dove’s state, and merges it.' },
-      { says: 'Swift gets Dove’s state again, and merges it.', nodes: [{ node: 1, shows: '2' }] },
-    ],
-    says: 'Swift got nothing new, but went from 1 to 2.',
-    law: 'merging is idempotent',
-    evidence: 'A state that shows 1, merged with itself, shows 2.',
-  });
+  const { events, says, law, evidence } = findingIn(STARTER, 1)!;
+  expect(law).toBe('merging is idempotent');
+  expect(events).toMatchObject([
+    { nodes: [{ node: 0, shows: '1', state: '1' }] },
+    {},
+    { nodes: [{ node: 1, shows: '2' }] },
+  ]);
+  expect([...events.map((event) => event.says), says, evidence]).toMatchInlineSnapshot(`
+    [
+      "Dove adds 1.",
+      "Swift gets Dove’s state, and merges it.",
+      "Swift gets Dove’s state again, and merges it.",
+      "Swift got nothing new, but went from 1 to 2.",
+      "A state that shows 1, merged with itself, shows 2.",
+    ]
+  `);
 });
 
 test.each([

@@ -32,24 +32,28 @@ describe('Build Raft', () => {
   test.each(Object.keys(IN_SMALL_BATCHES).slice(0, tries(1, Infinity)))(
     'RAFT-PROJECT-5 finds a follower that applies a deposed leader’s entries, with %s',
     (name) => {
-      expect(brokenBy(withCommitBeyondRequest(IN_SMALL_BATCHES[name]!), 2, 100)?.rule).toBe('the same order for all');
+      expect(brokenBy(withCommitBeyondRequest(IN_SMALL_BATCHES[name]!), 2, 100)!.rule).toMatchInlineSnapshot(
+        `"the same order for all"`,
+      );
     },
   );
 
   test('a vote that was forgotten in a crash is explained', () => {
     const found = brokenBy(withBug('a vote isn’t saved'), 4, 120);
-    expect(found!.says).toMatch(
-      /voted twice in term \d+: for \w+ and for \w+, because it had forgotten the first vote/,
+    expect(found!.says).toMatchInlineSnapshot(
+      `"Dan voted twice in term 1: for Eva and for Cleo, because it had forgotten the first vote in a crash."`,
     );
-    expect(found!.story!.moments.map(({ says }) => says.replace(/\d+/, 'N'))[1]).toMatch(/crashed/);
+    expect(found!.story!.moments[1]!.says).toMatchInlineSnapshot(`"Dan crashed."`);
   });
 
   test.each(['clients are answered at once', 'followers apply nothing'])('finds already in step 2: %s', (name) => {
-    expect(brokenBy(withBug(name), 2, 40)?.rule).toBe('what is answered is applied by all');
+    expect(brokenBy(withBug(name), 2, 40)!.rule).toMatchInlineSnapshot(`"what is answered is applied by all"`);
   });
 
   test('a leader that never backs up is told that it repeats itself for ever', () => {
-    expect(brokenBy(NEVER_BACKS_UP, 2, 20)?.says).toMatch(/^\w+ repeats itself for ever\. 20 times in a row/);
+    expect(brokenBy(NEVER_BACKS_UP, 2, 20)!.says).toMatchInlineSnapshot(
+      `"Cleo repeats itself for ever. 20 times in a row, Ben refused its ‘append’ with prevIndex 2, but Cleo never tried an earlier entry."`,
+    );
   });
 
   test('STEER-5 a receiver crashes when the message has arrived, and not before', () => {
@@ -76,8 +80,12 @@ describe('Build Raft', () => {
     const [empty, onlyElects] = [() => ({}), compileRaft(ONLY_ELECTS)];
     for (let secret = 0; secret < 20; secret++) {
       const first = { secret: `${secret}`, seeds: [0] };
-      expect(findBroken({ ...first, step: 1, raft: empty })?.rule).toBe('a new leader within five seconds');
-      expect(findBroken({ ...first, step: 2, raft: onlyElects })?.rule).toBe('every command is answered');
+      expect(findBroken({ ...first, step: 1, raft: empty })!.rule).toMatchInlineSnapshot(
+        `"a new leader within five seconds"`,
+      );
+      expect(findBroken({ ...first, step: 2, raft: onlyElects })!.rule).toMatchInlineSnapshot(
+        `"every command is answered"`,
+      );
     }
   });
 });

@@ -33,8 +33,8 @@ test.each([
   'rolls dice',
   'returns a Map',
 ])('CRDT-PROJECT-3 in the grader, too, a counter that %s is told so', async (name) => {
-  const [code, says] = UNFIT[name]!;
-  expect((await graded(code, 1)).finding?.says).toMatch(says);
+  const code = UNFIT[name]!;
+  expect((await graded(code, 1)).finding!.says).toMatchSnapshot();
 });
 
 test.each([

@@ -21,6 +21,13 @@ async function tried(code: string, some: Partial<GradeRaftRequest> = {}): Promis
 const problemOf = async (code: string) => (await tried(code))[0]?.problem;
 const lineOf = (code: string, text: string) => code.split('\n').findIndex((line) => line.includes(text)) + 1;
 
+/** Why the code was stopped. The line is left out, because it moves with every edit of our Raft. */
+async function reasonFor(code: string): Promise<string> {
+  const problem = await problemOf(code);
+  expect(problem).toBeTypeOf('string');
+  return problem!.replace(/raft\.ts:\d+/, 'raft.ts:<line>');
+}
+
 describe('the sandbox', () => {
   test('GRADER-4 plays the same runs as the page, even if a node asks itself', async () => {
     const asksItself = also(`let hasAnswered = false;
@@ -46,52 +53,55 @@ describe('the sandbox', () => {
   test.each(['reads-files', 'makes-code', 'ends-process', 'syntax-error', 'no-export', 'waits', 'memory-bomb'])(
     'GRADER-1 GRADER-3 stops: %s',
     async (name) => {
-      const { text, why } = SUBMISSIONS[name]!;
-      expect(await problemOf(text)).toMatch(why);
+      expect(await reasonFor(SUBMISSIONS[name]!.text)).toMatchSnapshot();
     },
   );
 
   test('GRADER-3 code that catches the end of its memory is stopped all the same', async () => {
-    expect(await problemOf(also('try { new ArrayBuffer(2 ** 30); } catch {}'))).toMatch(/more than 32 MB of memory/);
+    expect(await reasonFor(also('try { new ArrayBuffer(2 ** 30); } catch {}'))).toMatchInlineSnapshot(
+      `"It stopped: It needs more than 32 MB of memory."`,
+    );
   });
 
   test.each(['Date.now()', 'new Date()', 'Math.random()', 'performance.now()'])(
     'GRADER-4 there is no %s',
     async (call) => {
-      expect(await problemOf(also(`${call};`))).toMatch(/not defined|Use host\.(random|monotonic)/);
+      expect(await reasonFor(also(`${call};`))).toMatchSnapshot();
     },
   );
 
-  test.each([
-    ['send("{")', /can’t read/],
-    [`send('[[["constructor","",[]]]]')`, /can’t read/],
-    [`send('[[["persist","",[{"log":7}]]]]')`, /host.persist takes term, votedFor and log. log/],
-  ])('GRADER-1 code that uses the transport itself only stops itself: %s', async (call, why) => {
-    expect(await problemOf(also(`try { ${call}; } catch {}`))).toMatch(why);
-  });
+  test.each(['send("{")', `send('[[["constructor","",[]]]]')`, `send('[[["persist","",[{"log":7}]]]]')`])(
+    'GRADER-1 code that uses the transport itself only stops itself: %s',
+    async (call) => {
+      expect(await reasonFor(also(`try { ${call}; } catch {}`))).toMatchSnapshot();
+    },
+  );
 });
 
 describe('trying a Raft', () => {
   test('each step has its own result, in order', async () => {
     const results = await tried(ONLY_ELECTS, { steps: [1, 2, 3, 4], runs: 2 });
-    expect(results.map(({ step, finding }) => [step, finding?.rule])).toEqual([
-      [1, undefined],
-      [2, 'every command is answered'],
-    ]);
+    expect(results).toMatchObject([{ step: 1, finding: null }, { step: 2 }]);
+    expect(results[1]!.finding!.rule).toMatchInlineSnapshot(`"every command is answered"`);
   });
 
   test('code that throws in step 2 has still passed step 1, and is told the line', async () => {
     const code = MODEL.replace('log.push({ term: currentTerm, command });', "throw new Error('Not yet.');");
-    expect(await tried(code, { steps: [1, 2] })).toMatchObject([
+    const results = await tried(code, { steps: [1, 2] });
+    const place = `raft.ts:${lineOf(code, 'Not yet.')}`;
+    expect(results).toMatchObject([
       { step: 1, problem: null, finding: null },
-      { step: 2, problem: `It stopped at raft.ts:${lineOf(code, 'Not yet.')}: Not yet.` },
+      { step: 2, problem: expect.stringContaining(place) },
     ]);
+    expect(results[1]!.problem!.replace(place, '<place>')).toMatchInlineSnapshot(`"It stopped at <place>: Not yet."`);
   });
 
   test('a call that the host refuses is told with its line', async () => {
     const code = also('host.after(-1, () => {});');
-    expect(await problemOf(code)).toBe(
-      `It stopped at raft.ts:${lineOf(code, 'after(-1')}: host.after can’t wait for -1 ms.`,
+    const [problem, place] = [await problemOf(code), `raft.ts:${lineOf(code, 'after(-1')}`];
+    expect(problem).toContain(place);
+    expect(problem!.replace(place, '<place>')).toMatchInlineSnapshot(
+      `"It stopped at <place>: host.after can’t wait for -1 ms."`,
     );
   });
 

@@ -19,14 +19,23 @@ const nameOf = (id: NodeId) => NAMES.get(id) ?? id;
 const titleOf = (change: NetworkChange, before = UNTOUCHED) => titleOfChange(change, before, nameOf);
 const ids = (count: number, from = 1) => Array.from({ length: count }, (_, i) => testNodeId(from + i));
 
-test.each<[NodeId[][], 'cut' | 'blackhole', string]>([
-  [[ids(5), [], ids(3, 6)], 'cut', 'splits 5 | 3'],
-  [[ids(5), ids(3, 6)], 'blackhole', 'splits 5 | 3 silently'],
-  [[ids(5), ids(4, 5)], 'cut', 'splits 5 | 4 with a bridge'],
-  [[ids(8)], 'cut', 'joins 8 nodes again'],
-  [ids(60).map((id) => [id]), 'cut', 'splits 60 nodes into 60 groups'],
-])('NET-10 a partition has the sizes of its groups', (groups, style, title) => {
-  expect(titleOf({ do: 'partition', groups, style })).toBe(title);
+test('NET-10 a partition has the sizes of its groups', () => {
+  const partitions: [NodeId[][], 'cut' | 'blackhole'][] = [
+    [[ids(5), [], ids(3, 6)], 'cut'],
+    [[ids(5), ids(3, 6)], 'blackhole'],
+    [[ids(5), ids(4, 5)], 'cut'],
+    [[ids(8)], 'cut'],
+    [ids(60).map((id) => [id]), 'cut'],
+  ];
+  expect(partitions.map(([groups, style]) => titleOf({ do: 'partition', groups, style }))).toMatchInlineSnapshot(`
+    [
+      "splits 5 | 3",
+      "splits 5 | 3 silently",
+      "splits 5 | 4 with a bridge",
+      "joins 8 nodes again",
+      "splits 60 nodes into 60 groups",
+    ]
+  `);
 });
 
 test('NET-10 no name, however long, makes it longer than a title may be, or leaves half a character', () => {
@@ -42,13 +51,22 @@ test('NET-10 no name, however long, makes it longer than a title may be, or leav
 const SECOND = { do: 'links', rules: [{ from: otter, to: heron }] };
 const second = (more: object) => ({ ...SECOND, rules: [...SECOND.rules, rule(more)] });
 
-test.each<[v.GenericSchema, object, string]>([
-  [networkChangeSchema, second({ latencyMs: -1 }), 'rule 2: latencyMs must be a number from 0 to 60000'],
-  [networkChangeSchema, second({ latency: 5 }), "rule 2: there is no field 'latency'"],
-  [networkChangeSchema, second({ from: 'Otter' }), 'rule 2: from is not a node id'],
-  [networkChangeSchema, { do: 'partition', groups: [[otter], ['x']], style: 'cut' }, 'group 2: not a node id'],
-  [nodeOrderSchema, { id: wren, do: 'pause', ms: 0 }, 'pauseMs must be a number from 1 to 600000'],
-])('NET-11 the sentence names the field, and the place of its rule or group', (schema, said, sentence) => {
-  const result = v.safeParse(schema, said, { abortEarly: true });
-  expect(whatIsWrong(result.issues![0])).toBe(sentence);
+test('NET-11 the sentence names the field, and the place of its rule or group', () => {
+  const mistakes: [v.GenericSchema, object][] = [
+    [networkChangeSchema, second({ latencyMs: -1 })],
+    [networkChangeSchema, second({ latency: 5 })],
+    [networkChangeSchema, second({ from: 'Otter' })],
+    [networkChangeSchema, { do: 'partition', groups: [[otter], ['x']], style: 'cut' }],
+    [nodeOrderSchema, { id: wren, do: 'pause', ms: 0 }],
+  ];
+  const issues = mistakes.map(([schema, said]) => v.safeParse(schema, said, { abortEarly: true }).issues![0]);
+  expect(issues.map((issue) => whatIsWrong(issue))).toMatchInlineSnapshot(`
+    [
+      "rule 2: latencyMs must be a number from 0 to 60000",
+      "rule 2: there is no field 'latency'",
+      "rule 2: from is not a node id",
+      "group 2: not a node id",
+      "pauseMs must be a number from 1 to 600000",
+    ]
+  `);
 });

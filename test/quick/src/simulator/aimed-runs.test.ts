@@ -20,8 +20,14 @@ test('WRITE-9 the search plays people: it finds a bug that takes a reload and a 
   const search = new Search(compileLab(allOrNothing, changed(builtIn, ABORT_IS_NOT_FINAL)), allOrNothing);
   for (const [number, { actions }] of search.aimed.runs.entries()) if (actions.some(isChoice)) search.playAimed(number);
   const found = search.shortest(() => null);
-  expect(found).toMatchObject({ property: 'All pay, or nobody does', isUsual: false });
-  expect(found!.actions.join(' ')).toMatch(/pressed ‘Ask everyone to pay’.*reloaded the page/);
+  expect(found).toMatchObject({ isUsual: false });
+  expect([found!.property, ...found!.actions]).toMatchInlineSnapshot(`
+    [
+      "All pay, or nobody does",
+      "Ben pressed ‘Ask everyone to pay’ as soon as it was offered, each time.",
+      "Ben reloaded the page after receiving ‘prepare-answer’.",
+    ]
+  `);
   expect(found!.actions.length).toBeLessThanOrEqual(3);
 });
 

@@ -28,7 +28,7 @@ test.each([
   const played = { ...PLAYED, settings: { ...PLAYED.settings, loss: 0 }, recorded };
   expect(roundToChange(didItArrive, played)!.isSimulated).toBe(true);
   const { result, messages } = storyOf(played);
-  expect(result).toBe('4 of you wanted one ticket each. The shop sold 4.');
+  expect(result).toMatchSnapshot();
   const orders = messages.filter(({ type }) => type === 'buy');
   expect(orders.map(({ from, to }) => `${from} ${to}`).sort()).toEqual(
     NAMES.slice(1)

@@ -11,11 +11,11 @@ const CALM = { settings: { ...startingSettings(didItArrive), loss: 0 }, nodes: 4
 
 test('WHATIF-1 one lost reply changes the ending, and the story shows it', () => {
   const before = whatIf(didItArrive, CALM);
-  expect(before.result).toMatch('The shop sold 3.');
+  expect(before.result).toMatchInlineSnapshot(`"3 of you wanted one ticket each. The shop sold 3."`);
   const reply = before.messages.find(({ type }) => type === 'ticket')!;
   const changes = [{ message: reply.number, do: 'lose' as const }];
   const after = whatIf(didItArrive, { ...CALM, changes }, CALM);
-  expect(after.result).toMatch('The shop sold 4.');
+  expect(after.result).toMatchInlineSnapshot(`"3 of you wanted one ticket each. The shop sold 4."`);
   expect(after.messages[reply.number]).toEqual({ ...reply, lost: true });
   expect(after.story!.arrows.find(({ number }) => number === reply.number)).toMatchObject({ arrivesAt: null });
 });
@@ -23,10 +23,13 @@ test('WHATIF-1 one lost reply changes the ending, and the story shows it', () =>
 test('WHATIF-2 a story without a lab’s own says what changed, and what a student reads now', () => {
   const after = whatIf(didItArrive, { ...CALM, changes: [{ message: 0, do: 'lose' }] }, CALM);
   const { from, to } = after.messages[0]!;
-  expect(after.story!.moments.map(({ says }) => says)).toEqual([
-    `${from}’s message ‘buy’ to ${to} was lost.`,
-    expect.stringMatching(`^${from} now reads: ‘You tried 2 times and got a ticket`),
-  ]);
+  const said = after.story!.moments.map(({ says }) => says.replaceAll(from, '<sender>').replaceAll(to, '<receiver>'));
+  expect(said).toMatchInlineSnapshot(`
+    [
+      "<sender>’s message ‘buy’ to <receiver> was lost.",
+      "<sender> now reads: ‘You tried 2 times and got a ticket. The shop sold you 1. Your first request never arrived. You couldn’t have known that.’",
+    ]
+  `);
   const between = after.messages.filter((each) => [each.from, each.to].every((name) => [from, to].includes(name)));
   expect(after.story!.rows.map(({ name }) => name).sort()).toEqual([from, to].sort());
   expect(after.story!.arrows.map(({ number }) => number)).toEqual(between.map(({ number }) => number));
@@ -39,7 +42,7 @@ test('WHATIF-3 a change can be undone', () => {
     result: whatIf(didItArrive, CALM).result,
     messages: whatIf(didItArrive, CALM).messages,
   });
-  expect(story!.moments[0]!.says).toMatch('this time.');
+  expect(story!.moments[0]!.says).toMatchInlineSnapshot(`"Cleo’s message ‘buy’ to Ada arrived this time."`);
 });
 
 test.each(LABS)('WHATIF-4 the story of $name shows the message that was changed', async ({ load }) => {
@@ -60,5 +63,5 @@ test('WHATIF-5 a node that was paused catches up with the rounds that it has mis
   const { messages } = whatIf(rumours, { ...round, changes: [] });
   const { number: message } = messages.find(({ type }) => type === 'tell')!;
   const { result } = whatIf(rumours, { ...round, changes: [{ message, do: 'pause', node: 'sender' }] });
-  expect(result).toMatch('All 4 of you knew the rumour');
+  expect(result).toMatchInlineSnapshot(`"All 4 of you knew the rumour after 2 rounds and 3 calls."`);
 });

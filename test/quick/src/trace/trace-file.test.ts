@@ -97,17 +97,18 @@ describe('what is refused', () => {
     lines.with(line - 1, lines[line - 1]!.replace(from, to)).join('\n');
 
   test.each([
-    ['nothing', '', 1, 'The file is empty.'],
-    ['a newer file', edited(1, '"version":5', '"version":6'), 1, 'Line 1 says that a newer'],
-    ['a line that was cut', whole.slice(0, -8), 17, 'Line 17 is no JSON'],
-    ['a line that is missing', lines.toSpliced(3, 1).join('\n'), 16, 'there are 15 events, and there are 14.'],
-    ['an end that is missing', lines.slice(0, -1).join('\n'), 16, 'ends after line 16'],
-    ['more after the end', `${whole}\n${lines[1]}`, 18, 'Line 18 comes after'],
-    ['a wrong field', edited(9, `"to":"${B}"`, '"to":"you"'), 9, 'to must be a node id'],
-    ['a lesson without a time', edited(2, '{', '{"lesson":{},'), 2, 'Line 2 is no lesson'],
-  ])('TRACE-13 %s: one sentence names the line', (_what, file, line, problem) => {
+    ['nothing', '', 1],
+    ['a newer file', edited(1, '"version":5', '"version":6'), 1],
+    ['a line that was cut', whole.slice(0, -8), 17],
+    ['a line that is missing', lines.toSpliced(3, 1).join('\n'), 16],
+    ['an end that is missing', lines.slice(0, -1).join('\n'), 16],
+    ['more after the end', `${whole}\n${lines[1]}`, 18],
+    ['a wrong field', edited(9, `"to":"${B}"`, '"to":"you"'), 9],
+    ['a lesson without a time', edited(2, '{', '{"lesson":{},'), 2],
+  ])('TRACE-13 %s: one sentence names the line', (_what, file, line) => {
     const read = readTraceFile(file);
-    expect(read).toEqual({ ok: false, line, problem: expect.stringContaining(problem) as string });
+    expect(read).toEqual({ ok: false, line, problem: expect.any(String) as string });
+    expect(read.ok || read.problem).toMatchSnapshot();
     expect(read.ok || read.problem).toMatch(/^[^\n]*\.$/);
   });
 
@@ -115,8 +116,12 @@ describe('what is refused', () => {
     const reader = new TraceFileReader();
     const most = 'x'.repeat(MAX_LINE_CHARACTERS);
     expect(reader.push(most).ok).toBe(true);
-    const refused = { ok: false, line: 1, problem: expect.stringContaining('longer') as string };
-    expect([reader.push('x'), reader.push('\n')]).toEqual([refused, refused]);
+    const refused = reader.push('x');
+    expect(refused).toMatchObject({ ok: false, line: 1 });
+    expect(refused.ok || refused.problem).toMatchInlineSnapshot(
+      `"Line 1 is longer than 1048576 characters: this is no trace."`,
+    );
+    expect(reader.push('\n')).toEqual(refused);
     const down = incarnation.did(1, { type: 'down', peer: B, reason: most });
     expect(() => fileOf([down])).toThrow(RangeError);
   });

@@ -36,7 +36,10 @@ test('the lobby takes a code in lower case, with spaces and dashes, and says wha
   const { form, gone } = lobby();
   form.typed = 'k7m0th';
   await form.join();
-  expect([gone, form.joinProblem]).toEqual([[], expect.stringContaining('“k7m0th” is not a code')]);
+  expect([gone, form.joinProblem]).toEqual([[], expect.stringContaining('k7m0th')]);
+  expect(form.joinProblem).toMatchInlineSnapshot(
+    `"“k7m0th” is not a code. A code has six letters and digits, and never 0, 1, 2, 5, 8, B, I, L, O, Q, S or Z."`,
+  );
   form.typed = ' k7m-h ta';
   await form.join();
   await form.createRoom();

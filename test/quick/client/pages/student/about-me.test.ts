@@ -7,5 +7,7 @@ test('it names those that it cannot reach, but not those that pulled their own p
   const closed = joined.peers.map((peer) => ({ ...peer, link: 'closed' as const }));
   const [first, second, ...rest] = closed;
   const peers = [first!, { ...second!, plugged: false }, ...joined.peers.slice(-rest.length)];
-  expect(aboutMe({ ...joined, peers }).alarm).toBe(`I cannot reach ${first!.name}.`);
+  expect(aboutMe({ ...joined, peers }).alarm?.replace(first!.name, '<first>')).toMatchInlineSnapshot(
+    `"I cannot reach <first>."`,
+  );
 });

@@ -8,7 +8,11 @@ function taskOf(role: string, plugged: boolean, mayUnplug: boolean): string | nu
 
 test('a follower is offered the leader’s plug if it may pull it, and everybody else their own', () => {
   expect(taskOf('follower', true, true)).toBeNull();
-  expect(taskOf('follower', true, false)).toMatch(/no longer hears a leader/);
-  expect(taskOf('leader', true, true)).toMatch(/^You lead/);
-  expect(taskOf('follower', false, true)).toMatch(/^Plug yourself in/);
+  expect(taskOf('follower', true, false)).toMatchInlineSnapshot(
+    `"See what your node does when it no longer hears a leader."`,
+  );
+  expect(taskOf('leader', true, true)).toMatchInlineSnapshot(
+    `"You lead. How long will the class be without a leader?"`,
+  );
+  expect(taskOf('follower', false, true)).toMatchInlineSnapshot(`"Plug yourself in again. What has your node missed?"`);
 });

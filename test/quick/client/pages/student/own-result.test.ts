@@ -7,26 +7,38 @@ const MORE = 'More than 6';
 const answered = { chosen: MORE, right: [MORE], outcome: MORE, shown: { [MORE]: 3, '6': 2 } };
 
 test('if the round ended early, or differently by chance, it isn’t said to confirm the answer', () => {
-  for (const outcome of [null, 'Fewer than 6'])
-    expect(aboutAnswer({ ...answered, outcome, shown: null })).toBe(
-      'You said ‘More than 6’. That’s right, although this round didn’t show it.',
-    );
+  const [early, byChance] = [null, 'Fewer than 6'].map((outcome) => aboutAnswer({ ...answered, outcome, shown: null }));
+  expect(early).toMatchInlineSnapshot(`"You said ‘More than 6’. That’s right, although this round didn’t show it."`);
+  expect(byChance).toBe(early);
 });
 
 test('students find their own row in the picture', () => {
   const rows = [1, 2].map((i) => ({ id: testNodeId(i), name: `Node ${i}`, part: null, states: [], rests: [] }));
   const story = { lastsMs: 1, rows, arrows: [], splits: [], moments: [], others: 0 };
-  expect(withYou(story, testNodeId(2)).rows.map(({ name }) => name)).toEqual(['Node 1', 'Node 2 (you)']);
+  expect(withYou(story, testNodeId(2)).rows.map(({ name }) => name)).toMatchInlineSnapshot(`
+    [
+      "Node 1",
+      "Node 2 (you)",
+    ]
+  `);
 });
 
 test('a phone names its team as the projector does, unless the class plays as one or the student watches', () => {
   const groups = [[1, 2, 3].map(testNodeId), [4, 5].map(testNodeId)];
-  expect([1, 5, 6].map((nth) => teamNameOf(groups, testNodeId(nth), true))).toEqual(['Group 1', 'Pair 2', null]);
-  expect(teamNameOf(groups, testNodeId(5), false)).toBe('Team 2');
+  expect([1, 5, 6].map((nth) => teamNameOf(groups, testNodeId(nth), true))).toMatchInlineSnapshot(`
+    [
+      "Group 1",
+      "Pair 2",
+      null,
+    ]
+  `);
+  expect(teamNameOf(groups, testNodeId(5), false)).toMatchInlineSnapshot(`"Team 2"`);
   expect(teamNameOf(groups.slice(0, 1), testNodeId(1), false)).toBeNull();
 });
 
 test('a result only warns of other numbers on the projector if it counts one team', () => {
-  expect(aboutTeam({ team: 'Team 2', result: '26 goals.', isInTeam: true })).toMatch(/^These numbers are Team 2’s/);
+  expect(aboutTeam({ team: 'Team 2', result: '26 goals.', isInTeam: true })).toMatchInlineSnapshot(
+    `"These numbers are Team 2’s. If the projector shows another team, its numbers may differ."`,
+  );
   expect(aboutTeam({ team: 'Pair 2', result: '5 of 14 pairs agreed.', isInTeam: false })).toBeNull();
 });

@@ -97,12 +97,20 @@ function expectNear(time: Milliseconds | null | undefined, truth: Milliseconds, 
   expect(Math.abs(time! - truth)).toBeLessThanOrEqual(withinMs);
 }
 
+/** Puts roles in the place of the names and terms that a seed decides. A wrong name or term stays, and shows. */
+function withRoles(text: string | undefined, roles: { readonly [role: string]: string | number }): string | undefined {
+  return Object.entries(roles).reduce(
+    (said, [role, value]) => said?.replace(new RegExp(`\\b${value}\\b`), `<${role}>`),
+    text,
+  );
+}
+
 describe('the election of a class', () => {
   test('begins by itself only while nobody elects, and no node that is here has been told to', () => {
     const room = new ElectingClass(3, 1);
     const scene = () => replayScene(room.traceIndex, room.names, room.now);
     const { id, incarnation } = scene().nodes[0]!;
-    expect(room.story().sentence).toBe('Nobody is elected yet.');
+    expect(room.story().sentence).toMatchInlineSnapshot(`"Nobody is elected yet."`);
     expect(needsElection(scene(), room.traceIndex, null)).toBe(true);
     expect(needsElection(scene(), room.traceIndex, { algorithm: 'raft', epoch: 1, by: { id, incarnation } })).toBe(
       false,
@@ -126,7 +134,7 @@ describe('the election of a class', () => {
       const room = new ElectingClass(nodes, 1, most).elect();
       const { term } = room.cluster.members[0]!.protocols.elections.state();
       const { sentence, tallies, learners } = room.story();
-      expect(sentence).toBe(`N0 leads in term ${term}, and all ${nodes - 1} others follow.`);
+      expect(withRoles(sentence, { term })).toMatchSnapshot();
       expect(tallies).toMatchObject([{ name: 'N0', term, isElected: true, voters, needed }]);
       expect(learners).toHaveLength(nodes - voters);
       expect(tallies[0]!.votedBy.filter((name) => learners.includes(name))).toEqual([]);
@@ -152,12 +160,12 @@ describe('the election of a class', () => {
 
       // A replay knows the future, and mustn't give it away.
       const during = room.story(struckAt + 300);
-      expect(during.sentence).toMatch(/^Nobody leads: N0 (is|has) /);
-      expect(during.stopwatch).toMatchObject({ to: null, caption: `without a leader, since N0 ${happened}` });
+      expect(during.stopwatch).toMatchObject({ to: null });
+      expect([during.sentence, during.stopwatch!.caption]).toMatchSnapshot('meanwhile');
       expect(room.story(struckAt - 1).stopwatch).toBeNull();
       const { sentence, stopwatch } = room.story();
-      expect(sentence).toMatch(new RegExp(`^N${next.leader} leads in term \\d+, `));
-      expect(stopwatch!.caption).toBe(`passed without a leader: N0 ${happened}, then N${next.leader} took over`);
+      const said = [sentence, stopwatch!.caption].map((text) => withRoles(text, { next: `N${next.leader}` }));
+      expect(said).toMatchSnapshot('afterwards');
       expectNear(stopwatch!.from, struckAt);
       expectNear(stopwatch!.to, next.at);
     });
@@ -171,7 +179,9 @@ describe('the election of a class', () => {
     const next = room.runUntilAnotherLeads(0);
     room.cluster.time.runFor(2_000);
     const { stopwatch } = room.story();
-    expect(stopwatch!.caption).toBe(`passed without a leader: N0 went silent, then N${next.leader} took over`);
+    expect(withRoles(stopwatch!.caption, { next: `N${next.leader}` })).toMatchInlineSnapshot(
+      `"passed without a leader: N0 went silent, then <next> took over"`,
+    );
     expectNear(stopwatch!.from, killedAt, 150);
   });
 
@@ -187,7 +197,9 @@ describe('the election of a class', () => {
       return { leader, caption: room.story().stopwatch?.caption };
     }
     const { leader, caption } = loseLeader(loseLeader().leader);
-    expect(caption).toBe(`passed without a leader: N0 went silent, then N${leader} took over`);
+    expect(withRoles(caption, { next: `N${leader}` })).toMatchInlineSnapshot(
+      `"passed without a leader: N0 went silent, then <next> took over"`,
+    );
   });
 
   test('names a paused leader that has been replaced without knowing it', () => {
@@ -195,8 +207,8 @@ describe('the election of a class', () => {
     room.cluster.members[0]!.node.pause();
     const { leader } = room.runUntilAnotherLeads(0);
     room.cluster.time.runFor(2_000);
-    expect(room.story().sentence).toMatch(
-      new RegExp(`^N${leader} leads in term \\d+, but N0 still believes that it does.$`),
+    expect(withRoles(room.story().sentence, { next: `N${leader}` })).toMatchInlineSnapshot(
+      `"<next> leads in term 5, but N0 still believes that it does."`,
     );
   });
 
@@ -206,8 +218,11 @@ describe('the election of a class', () => {
     const from = room.now;
     for (const side of [[0], others.slice(0, 2), others.slice(2, 4)]) room.split(side);
     room.cluster.time.runFor(4_000);
-    const { sentence, stopwatch } = room.story();
-    expect(sentence).toMatch(/^Nobody leads: N\d has 2 of the 4 votes that it needs.$/);
+    const { sentence, stopwatch, tallies } = room.story();
+    expect(tallies[0]).toMatchObject({ isElected: false, received: 2, needed: 4 });
+    expect(withRoles(sentence, { candidate: tallies[0]!.name })).toMatchInlineSnapshot(
+      `"Nobody leads: <candidate> has 2 of the 4 votes that it needs."`,
+    );
     expect(stopwatch).toMatchObject({ to: null });
     const moments = Array.from({ length: 400 }, (_, i) => room.story(from + 10 * i).tallies[0]);
     expect(moments.some((tally) => tally?.received === 1 && tally.votedBy.length === 2)).toBe(true);
@@ -221,7 +236,9 @@ describe('the election of a class', () => {
     const { node, protocols } = room.cluster.members[side[0]!]!;
     node.step(() => protocols.elections.found());
     room.cluster.time.runFor(6_000);
-    expect(room.story().sentence).toBe(`Two leaders: N0 has 4 followers and N${side[0]} has 2.`);
+    expect(withRoles(room.story().sentence, { founder: `N${side[0]}` })).toMatchInlineSnapshot(
+      `"Two leaders: N0 has 4 followers and <founder> has 2."`,
+    );
   });
 });
 
@@ -248,8 +265,8 @@ describe('the election of the lab ‘Two kings’', () => {
       const first = players[0].reported['first'] as NodeId;
       const second = players.map(({ reported }) => reported['last'] as NodeId).find((id) => id !== first)!;
       const { sentence, stopwatch } = storyAt(Math.min(...players.map(({ at }) => at['last']!)), team);
-      expect(sentence).toBe(`Two leaders: ${nameOf(second)} has 4 followers and ${nameOf(first)} has 2.`);
-      expect(stopwatch!.caption).toMatch(`${nameOf(first)} was cut off, then`);
+      const roles = { first: nameOf(first), second: nameOf(second) };
+      expect([sentence, stopwatch!.caption].map((text) => withRoles(text, roles))).toMatchSnapshot();
       // The lab's timeout is one to two seconds, from the last heartbeat that arrived.
       expect(stopwatch!.to! - stopwatch!.from).toBeGreaterThan(650);
       expect(stopwatch!.to! - stopwatch!.from).toBeLessThan(2_000);
@@ -259,7 +276,9 @@ describe('the election of the lab ‘Two kings’', () => {
   test('with a majority, the larger side has a leader, and the smaller one only candidates', () => {
     const { groups, storyAt } = play({ by: 'a majority' });
     const { sentence, tallies } = storyAt(Math.min(...groups[0]!.map(({ at }) => at['last']!)));
-    expect(sentence).toMatch(/^\w+ leads in term \d+, and 4 of the 7 others follow.$/);
+    expect(withRoles(sentence, { leader: tallies[0]!.name })).toMatchInlineSnapshot(
+      `"<leader> leads in term 3, and 4 of the 7 others follow."`,
+    );
     expect(tallies[0]).toMatchObject({ isElected: true, received: 5, needed: 5, voters: 8 });
     expect(tallies[1]).toMatchObject({ isElected: false, needed: 5 });
     expect(tallies[1]!.votedBy.length).toBeLessThanOrEqual(3);
@@ -270,7 +289,7 @@ describe('the election of the lab ‘Two kings’', () => {
     (by) => {
       const { groups, storyAt, end } = play({ by, breaks: 'the leader' });
       const { sentence, stopwatch } = storyAt(end);
-      expect(sentence).toMatch(/, and all 7 others follow.$/);
+      expect(sentence).toMatchSnapshot();
       expectNear(stopwatch!.to! - stopwatch!.from, 1_000 * twoKings.measures.without.mean(groups[0] as never)!, 2);
     },
   );

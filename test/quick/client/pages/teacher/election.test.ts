@@ -40,14 +40,16 @@ test('of a real class, the logs, the copies of the store and the votes are told 
 
   put('Noor');
   const first = leader();
-  expect(logs().summary).toBe(`N${first} leads. Of 5 voters 3 decide.`);
+  expect(logs().summary.replace(`N${first}`, '<leader>')).toMatchInlineSnapshot(
+    `"<leader> leads. Of 5 voters 3 decide."`,
+  );
   expect(copies()).toMatchObject({ keys: ['captain'], summary: '', hiddenKeys: 0 });
 
   const behind = nodes[(first + 1) % 5]!;
   const others = nodes.filter((node) => node !== behind).map(({ id }) => id);
   cluster.setRules(partition([[behind.id], others], 'blackhole'));
   put('Ida');
-  expect(copies().summary).toBe('Copies differ in captain.');
+  expect(copies().summary).toMatchInlineSnapshot(`"Copies differ in captain."`);
   const lit = copies().rows.filter(({ cells }) => cells[0]!.isHighlighted);
   expect(lit).toMatchObject([{ name: behind.name, cells: [{ label: '"Noor"' }] }]);
 
@@ -96,7 +98,12 @@ describe('the logs of a class side by side', () => {
     const [owl, fox] = told.logs().rows;
     expect(owl!.cells.map(({ isCommitted }) => isCommitted)).toEqual([true, true, true, false]);
     expect(owl!.cells.map(({ term }) => term)).toEqual([null, null, 1, 1]);
-    expect([owl!.words, fox!.words]).toEqual(['leads term 1', 'wants term 2: 1 of 2 votes']);
+    expect([owl!.words, fox!.words]).toMatchInlineSnapshot(`
+      [
+        "leads term 1",
+        "wants term 2: 1 of 2 votes",
+      ]
+    `);
   });
 
   test('where too few are left, whoever has the newest term can found a new configuration, however long other logs are', () => {
@@ -109,8 +116,16 @@ describe('the logs of a class side by side', () => {
     // Only the server has lost it; its node still runs.
     expect(here('joined').isStuck).toBe(false);
     const stuck = here(null);
-    expect(stuck.rows.map(({ words }) => words)).toContain('gone');
-    expect(stuck.summary).toBe('Nobody leads. Of 4 voters 3 decide. But only 2 are there: nothing can be decided.');
+    expect(stuck.rows.map(({ words }) => words)).toMatchInlineSnapshot(`
+      [
+        "hears no leader, term 1",
+        "hears no leader, term 2",
+        "gone",
+      ]
+    `);
+    expect(stuck.summary).toMatchInlineSnapshot(
+      `"Nobody leads. Of 4 voters 3 decide. But only 2 are there: nothing can be decided."`,
+    );
     expect(mostUpToDate(stuck)?.name).toBe('Fox');
     told.did(C, 99, { type: 'crash' });
     expect(logTable(NODES, told.traceIndex(), 99, 8).isStuck).toBe(true);
@@ -140,14 +155,16 @@ describe('the logs of a class side by side', () => {
     const told = new Members();
     told.says(B, 'role', { algorithm: 'raft', role: 'learner', term: 0, leader: null });
     expect(told.logs()).toMatchObject({ rows: [], isStuck: true });
-    expect(told.logs().summary).toContain('Elect again');
+    expect(told.logs().summary).toMatchInlineSnapshot(
+      `"Nobody of the group that decides is here, so nothing can be decided. Elect again, and those who are here form a new group."`,
+    );
   });
 });
 
 test.each([
-  [2, { text: 'Two leaders in term 2: Owl, Fox', rule: 'a term has one leader at most' }],
-  [3, { text: 'Two leaders: Owl and Fox', rule: null }],
-])('of two that lead in terms 2 and %i the page says it', (term, line) => {
+  [2, true],
+  [3, false],
+])('of two that lead in terms 2 and %i the page says it', (term, isAlarm) => {
   const told = new TraceBuilder();
   const role = { configuration: 'g', diskIncarnation: 1, algorithm: 'raft', role: 'leader', leader: null };
   told.note(A, 0, 'election', 'role', { ...role, term: 2 });
@@ -157,8 +174,8 @@ test.each([
   const nameOf = (id: string) => NODES.find((node) => node.id === id)!.name;
   const linesAt = (now: number) => tickerLines(replayScene(told.traceIndex(), new Map(), now), watch, nameOf);
   expect(linesAt(500)).toEqual([]);
-  const shown = { ...line, isAlarm: line.rule !== null, since: 1_000 };
-  expect(linesAt(5_000)).toMatchObject([{ ...shown, events: [{ node: A }, { node: B }] }]);
+  expect(linesAt(5_000)).toMatchObject([{ isAlarm, since: 1_000, events: [{ node: A }, { node: B }] }]);
+  expect(linesAt(5_000).map(({ text, rule }) => ({ text, rule }))).toMatchSnapshot();
 });
 
 test('a recording of an election by another algorithm shows nobody who leads, and nothing wrong', () => {

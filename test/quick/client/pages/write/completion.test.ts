@@ -40,13 +40,16 @@ test('WRITE-10 a completion replaces what has been typed, and has the signature 
     from: 'host.persisted.'.length,
     options: [{ label: 'term' }, { label: 'votedFor', detail: ': NodeId | null' }, { label: 'log' }],
   });
-  expect(raft.hostMembers([]).find(({ name }) => name === 'ask')).toMatchObject({
+  const ask = raft.hostMembers([]).find(({ name }) => name === 'ask');
+  expect(ask).toMatchObject({
     signature:
       "ask<M extends 'vote' | 'append'>(to: NodeId, type: M, question: Messages[M][0], " +
       'onAnswer: (answer: Messages[M][1]) => void): void',
-    doc: 'Asks one node once. That may be this one. Its answer may come late, or never. In class, an `append` with more than 256 entries is lost.',
     isMethod: true,
   });
+  expect(ask!.doc).toMatchInlineSnapshot(
+    `"Asks one node once. That may be this one. Its answer may come late, or never. In class, an \`append\` with more than 256 entries is lost."`,
+  );
 });
 
 test('WRITE-10 a lab’s host only has the services that the lab uses, and no private members of them', async () => {
@@ -75,6 +78,8 @@ test('WRITE-10 each editor has its contract to read, the most important part fir
   expect(namesIn(raft).slice(0, 3)).toEqual(['Host', 'Player', 'Messages']);
   expect(namesIn(lab)).toEqual(expect.arrayContaining(['LabHost', 'tree', 'Player', 'LabProtocol']));
   const [crdt] = crdtHelp().reference();
-  expect(crdt!.doc).toMatch(/^Four pure functions on plain JSON\. Every node .* or come twice\.$/);
+  expect(crdt!.doc).toMatchInlineSnapshot(
+    `"Four pure functions on plain JSON. Every node has a state of its own. Now and then it sends its whole state to another node. Such a message may be lost, come late, or come twice."`,
+  );
   expect(crdt!.members.map(({ name }) => name)).toEqual(['start', 'edit', 'merge', 'value']);
 });

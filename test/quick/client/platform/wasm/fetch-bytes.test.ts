@@ -33,13 +33,13 @@ test('says how far it is in the file’s own bytes, however they travel', async 
 });
 
 test.each<[string, (response: ServerResponse) => void, number]>([
-  ['the server says 404', (response) => response.writeHead(404).end(), 1_000],
-  ['the server does not answer', (response) => response.destroy(), 1_000],
-  ['the server has another version', (response) => response.end(FILE), 999],
-  ['the server has another version', (response) => response.end(FILE), 1_001],
-])('%s', async (problem, answer, total) => {
+  ['a file that is missing', (response) => response.writeHead(404).end(), 1_000],
+  ['a connection that breaks', (response) => response.destroy(), 1_000],
+  ['a file that is too long', (response) => response.end(FILE), 999],
+  ['a file that is too short', (response) => response.end(FILE), 1_001],
+])('%s fails with a reason', async (_, answer, total) => {
   const { result } = await fetching(answer, total);
-  await expect(result).rejects.toThrow(problem);
+  await expect(result).rejects.toThrowErrorMatchingSnapshot();
 });
 
 test('a server that falls silent is given up, and one that is slow is not', async () => {
@@ -56,5 +56,5 @@ test('a server that falls silent is given up, and one that is slow is not', asyn
   time.runFor(STALL_TIMEOUT_MS - 1);
   expect(time.runUntilQuiet(0)).toBe(false);
   time.runFor(1);
-  expect(await outcome).toBe('Error: the server fell silent');
+  expect(await outcome).toMatchInlineSnapshot(`"Error: the server fell silent"`);
 });

@@ -9,16 +9,18 @@ test.each([{ count: 0 }, { count: 100, alive: true, habits: true, seed: 'Monday'
 );
 
 test.each([
-  [{ count: 101 }, 'A page can hold 0 to 100 classmates, not 101.'],
-  [{ count: -1 }, 'A page can hold 0 to 100 classmates, not -1.'],
-  [{ count: 1.5 }, 'A page can hold 0 to 100 classmates, not 1.5.'],
-  [{ count: '6' }, 'A page can hold 0 to 100 classmates, not "6".'],
-  [{ count: 13, webrtc: true }, 'Over WebRTC, a page can hold up to 12 classmates.'],
-  [{ alive: 'yes' }, 'alive must be true or false.'],
-  [{ seed: null }, 'seed must be a number or a text.'],
-  [{ habit: true }, 'The options for classmates are alive, habits, seed and webrtc.'],
-])('MATES-1 %j is refused, with the reason', (changes, reason) => {
-  expect(() => checkedSettings({ ...NO_CLASSMATES, ...changes })).toThrow(new RangeError(reason));
+  { count: 101 },
+  { count: -1 },
+  { count: 1.5 },
+  { count: '6' },
+  { count: 13, webrtc: true },
+  { alive: 'yes' },
+  { seed: null },
+  { habit: true },
+])('MATES-1 %j is refused, with the reason', (changes) => {
+  const check = () => checkedSettings({ ...NO_CLASSMATES, ...changes });
+  expect(check).toThrow(RangeError);
+  expect(check).toThrowErrorMatchingSnapshot();
 });
 
 test('MATES-1 a reloaded page finds the settings of its own room, unless they’re damaged', () => {

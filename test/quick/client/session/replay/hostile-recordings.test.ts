@@ -51,25 +51,33 @@ test('REC-6 an honest recording opens without a word', async () => {
 });
 
 describe('REC-6 a recording that no lesson can have left is refused with a reason', () => {
-  test.each<[string, Parts, RegExp]>([
-    ['a date beyond the calendar', { head: { exportedAt: 1e300 } }, /time that no clock shows/],
-    ['an event at the end of time', { events: [startOf(0, Infinity)] }, /time that no clock shows/],
-    ['an event before all time', { events: [startOf(0, -1e17)] }, /time that no clock shows/],
-    ['too many nodes', { events: Array.from({ length: MAX_NODES + 1 }, (_, i) => startOf(i)) }, /2000 nodes/],
-    ['too many lessons', { lessons: Array(MAX_LESSON_CHANGES + 1).fill(null) }, /changes more than/],
-  ])('%s', async (_, parts, reason) => {
-    expect(await open(fileOf(parts))).toMatchObject({ at: 'empty', problem: expect.stringMatching(reason) });
+  test.each<[string, Parts]>([
+    ['a date beyond the calendar', { head: { exportedAt: 1e300 } }],
+    ['an event at the end of time', { events: [startOf(0, Infinity)] }],
+    ['an event before all time', { events: [startOf(0, -1e17)] }],
+    ['too many nodes', { events: Array.from({ length: MAX_NODES + 1 }, (_, i) => startOf(i)) }],
+    ['too many lessons', { lessons: Array(MAX_LESSON_CHANGES + 1).fill(null) }],
+  ])('%s', async (_, parts) => {
+    const { at, problem } = await open(fileOf(parts));
+    expect(at).toBe('empty');
+    expect(problem).toMatchSnapshot();
   });
 
   test('a giant file isn’t read at all', async () => {
     const file = Object.defineProperty(fileOf({}), 'size', { value: MAX_FILE_BYTES + 1 });
-    expect((await open(file)).problem).toMatch(/larger than any recording/);
+    expect((await open(file)).problem).toMatchInlineSnapshot(
+      `"lesson.ndjson could not be opened. It’s larger than any recording that Netsplit makes."`,
+    );
   });
 
   test('if reading throws, the page doesn’t wait for ever', async () => {
     const file = fileOf({});
     vi.spyOn(file, 'slice').mockImplementation(() => expect.fail('The file was deleted.'));
-    expect(await open(file)).toMatchObject({ at: 'empty', problem: expect.stringMatching(/couldn’t read it/) });
+    const { at, problem } = await open(file);
+    expect(at).toBe('empty');
+    expect(problem).toMatchInlineSnapshot(
+      `"lesson.ndjson could not be opened. This page couldn’t read it. Try again, or export it once more."`,
+    );
     expect(reportError).toHaveBeenCalledOnce();
   });
 });
@@ -87,7 +95,7 @@ describe('REC-7 a lab that can’t be shown is left out, and the page says so', 
     ['more players than a room has', { groups: Array.from({ length: 100 }, (_, i) => [i, i + 100].map(testNodeId)) }],
   ])('%s', async (_, change) => {
     const { problem, opened } = await open(fileOf({ lessons: [LESSON, { ...LESSON, ...change }] }));
-    expect(problem).toMatch(/labs in this recording are left out/);
+    expect(problem).toMatchSnapshot();
     expect(opened!.moment()).toMatchObject({ lesson: null, scene: { nodes: [{ id: A }, { id: B }] } });
   });
 

@@ -211,21 +211,35 @@ describe('a tab under the teacher’s network', () => {
   test('does what it is told while it can, each an event before it happens', async () => {
     const { time, lifecycle, teacherOrders, act, told } = tabWithTeacher();
     const edit = { do: 'edit', actions: [{}] };
-    expect(act(edit)).toBe('This tab is not a node yet.');
+    expect(act(edit)).toMatchInlineSnapshot(`"This tab is not a node yet."`);
     await lifecycle.start();
     expect(await act(edit)).toBeNull();
     expect(act({ do: 'pause', ms: 4_000 })).toBeNull();
     expect([lifecycle.state, teacherOrders.stoppedByTeacher]).toEqual(['paused', true]);
-    expect(act(edit)).toBe('This node is paused.');
+    expect(act(edit)).toMatchInlineSnapshot(`"This node is paused."`);
     time.runFor(4_000);
     expect(act({ do: 'crash' })).toBeNull();
     const refused = [edit, { do: 'crash' }, { do: 'pause', ms: 5 }].map(act);
-    expect(refused).toEqual(Array(3).fill('This node has crashed already.'));
+    expect(refused).toEqual(Array(3).fill(refused[0]));
+    expect(refused[0]).toMatchInlineSnapshot(`"This node has crashed already."`);
     expect(act({ do: 'restart', keepDisk: false })).toBeNull();
     await settle();
     expect([lifecycle.state, teacherOrders.stoppedByTeacher]).toEqual(['up', false]);
-    expect(told().join(', ')).toBe(
-      'start, up, lets Heron edit the board, freezes Heron for 4 s, pause, resume, crashes Heron, crash, start, restart, up, restarts Heron without its disk',
-    );
+    expect(told()).toMatchInlineSnapshot(`
+      [
+        "start",
+        "up",
+        "lets Heron edit the board",
+        "freezes Heron for 4 s",
+        "pause",
+        "resume",
+        "crashes Heron",
+        "crash",
+        "start",
+        "restart",
+        "up",
+        "restarts Heron without its disk",
+      ]
+    `);
   });
 });

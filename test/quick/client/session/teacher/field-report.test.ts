@@ -32,28 +32,30 @@ test('a report adds up what the devices have said', () => {
     sleeps: [{ lengthMs: 40_000, wasAnnounced: false }],
     asleepNow: 2,
   });
-  expect(text).toBe(`Netsplit: a report from a lesson over plain http
-It has no names or addresses.
+  expect(text).toMatchInlineSnapshot(`
+    "Netsplit: a report from a lesson over plain http
+    It has no names or addresses.
 
-Browsers
-  2 × Safari 16 on iOS
-  1 × Safari 18 on iOS
-  1 × never linked to the teacher’s page
+    Browsers
+      2 × Safari 16 on iOS
+      1 × Safari 18 on iOS
+      1 × never linked to the teacher’s page
 
-From opening the page to its first link
-  median 1.2 s, longest 7.0 s
+    From opening the page to its first link
+      median 1.2 s, longest 7.0 s
 
-Links between students, now
-  2 × direct, in one network
-  1 × through the relay
+    Links between students, now
+      2 × direct, in one network
+      1 × through the relay
 
-Sleeps
-  1 ended, 1 of them without the page saying that it was hidden
-  median 40.0 s, longest 40.0 s
-  2 asleep now
+    Sleeps
+      1 ended, 1 of them without the page saying that it was hidden
+      median 40.0 s, longest 40.0 s
+      2 asleep now
 
-Errors
-  3 × a link found no path, or lost it (Safari 16 on iOS)
-  1 × the page threw TypeError (Safari 18 on iOS)
-`);
+    Errors
+      3 × a link found no path, or lost it (Safari 16 on iOS)
+      1 × the page threw TypeError (Safari 18 on iOS)
+    "
+  `);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { leadView, resultOf } from '#client/session/teacher/lesson/lead-view.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import { startingSettings, textOf } from '#src/lab-kit/lab.ts';
 import { RoundState } from '#src/lab-kit/round.ts';
 import shop from '#src/labs/did-it-arrive/lab.ts';
 import lab from '#src/labs/rumours/lab.ts';
@@ -30,15 +30,15 @@ test('a page that has missed what nodes reported shows the measures that were sa
 test('a round that the teacher ends early confirms no answer, and isn’t in the plots', () => {
   const settings = startingSettings(shop) as Lesson['settings'];
   const { groups } = playRound(shop, settings, 1, { nodes: 7, notesLost: 0 });
-  const question = { title: '', before: '', ask: '', answers: ['Fewer than 6', '6', 'More than 6'] };
+  const answers = shop.question(settings as never, 7).answers.map(textOf);
+  const question = { title: '', before: '', ask: '', answers };
   const endedWith = (isEarly: boolean) =>
     resultOf(shop, { ...NO_LESSON, settings, question }, groups as never, isEarly);
-  expect(endedWith(false)).toMatchObject({ outcome: 'More than 6', isDisturbed: false });
-  expect(endedWith(true)).toMatchObject({
-    outcome: null,
-    isDisturbed: true,
-    result: expect.stringMatching(/^Ended early\. 6 of you wanted one ticket each/),
-  });
+  expect(endedWith(false)).toMatchObject({ outcome: answers[2], isDisturbed: false });
+  expect(endedWith(true)).toMatchObject({ outcome: null, isDisturbed: true });
+  expect(endedWith(true).result).toMatchInlineSnapshot(
+    `"Ended early. 6 of you wanted one ticket each. The shop sold 9."`,
+  );
 });
 
 test('a team waits for its sleeper, unless it has finished', () => {

@@ -15,12 +15,13 @@ test('netsplit.teacher.node does what its fields say in their order; what stands
 });
 
 test.each<[object, string]>([
-  [{ slowMs: -1 }, 'slowMs must be'],
-  [{ constructor: 5 }, "there is no field 'constructor'"],
-  [{ pauseMs: null }, 'pauseMs must be'],
-  [{ crash: 'yes' }, 'crash must be'],
-  [{ restart: null }, 'keepDisk must be'],
-])('it refuses all if a part of it cannot be: %j', (fields, sentence) => {
+  [{ slowMs: -1 }, 'slowMs'],
+  [{ constructor: 5 }, 'constructor'],
+  [{ pauseMs: null }, 'pauseMs'],
+  [{ crash: 'yes' }, 'crash'],
+  [{ restart: null }, 'keepDisk'],
+])('it refuses all if a part of it cannot be: %j', (fields, wrongField) => {
   const refusal = nodeOrders(id, { slowMs: 5, ...fields } as NodeFields);
-  expect(refusal).toMatchObject({ code: 'bad-rule', message: expect.stringContaining(sentence) });
+  expect(refusal).toMatchObject({ code: 'bad-rule', message: expect.stringContaining(wrongField) });
+  expect(refusal).toMatchSnapshot();
 });

@@ -109,7 +109,9 @@ describe('a recording', () => {
     const rooms = (await store.list()).map(({ room }) => room);
     expect(rooms).not.toContain(OTHER_ROOM);
     expect(rooms).toContain('TETHEC');
-    expect(sut.view().problem).toContain('older recording');
+    expect(sut.view().problem).toMatchInlineSnapshot(
+      `"An older recording, of room TETHER, was deleted to make room for this one."`,
+    );
   });
 
   test('REC-3 then its own oldest part, and it says so', async () => {
@@ -120,14 +122,18 @@ describe('a recording', () => {
     }
     expect((await read(sut)).events).toEqual(EVENTS.slice(16, 24));
     expect(sut.view()).toMatchObject({ events: 8, dropped: 16 });
-    expect(sut.view().problem).toContain('full');
+    expect(sut.view().problem).toMatchInlineSnapshot(
+      `"The recording is full. It keeps the newest 10 events, as many as a file may have: export it if you need the older ones."`,
+    );
   });
 
   test('REC-4 where the browser keeps nothing it lasts as long as the page, and says so', async () => {
     const openStore = () => Promise.reject(new Error('private window'));
     const sut = await recorded(EVENTS, { openStore });
     expect((await read(sut)).events).toEqual(EVENTS);
-    expect(sut.view().problem).toContain('only as long as this page');
+    expect(sut.view().problem).toMatchInlineSnapshot(
+      `"This browser keeps nothing on this device: the recording lasts only as long as this page. Export it before you close it."`,
+    );
   });
 
   test('REC-3 a full device gives up other lessons one at a time, the oldest first', async () => {
@@ -153,7 +159,10 @@ describe('a recording', () => {
     // REC-4 Deleting wouldn't help if the disk is broken.
     [room, error] = [0, new DOMException('a bad sector', 'UnknownError')];
     expect(await saved(EVENTS[6]!)).toEqual([6, `BBBBBB CCCCCC ${TEST_ROOM}`]);
-    expect(sut.view()).toMatchObject({ dropped: 1, problem: expect.stringContaining('no room') });
+    expect(sut.view()).toMatchObject({ dropped: 1 });
+    expect(sut.view().problem).toMatchInlineSnapshot(
+      `"This device has no room left for the recording. Nothing more is recorded: export the recording, and free some space."`,
+    );
   });
 });
 
@@ -176,10 +185,12 @@ test('REC-5 a file that is none, or only a part of one, is refused with a senten
     const opened = await importTrace(new Blob([content]));
     return opened.ok ? '' : opened.problem;
   });
-  expect(await Promise.all(problems)).toEqual([
-    expect.stringContaining('does not begin a Netsplit trace'),
-    expect.stringContaining('damaged, or cut off'),
-  ]);
+  expect(await Promise.all(problems)).toMatchInlineSnapshot(`
+    [
+      "Line 1 does not begin a Netsplit trace: this is a file of another kind.",
+      "Line 38 is no JSON: the file was damaged, or cut off here.",
+    ]
+  `);
 });
 
 test('a recording of protocols that are no longer there opens, and shows what they did', async () => {

@@ -73,7 +73,8 @@ describe('an engine that fails', () => {
         expect([text.get('note'), counter.get(FATAL_KEY)]).toEqual(['aa', 2]);
       }
     const { missingEngines } = phoneOf(boards);
-    expect(missingEngines).toEqual([expect.stringMatching(/^Yjs stopped with an error/)]);
+    expect(missingEngines).toHaveLength(1);
+    expect(missingEngines[0]).toMatchSnapshot();
   });
 });
 

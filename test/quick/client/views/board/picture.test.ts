@@ -41,8 +41,15 @@ test('VIEW-1 VIEW-7 a phone compares its own engines and replayed ones, and says
   const [lww, paragraphs, crdt] = fields[0]!.results;
   expect(lww!.versions[0]!.filter((part) => 'mark' in part && part.mark === 'lost')).toMatchObject([{ text: 'cat' }]);
   expect(paragraphs).toEqual(lww);
-  expect(verdictWords('lww', 'text', lww!, authorOf)).toMatchObject({ word: 'Lost', whose: 'Heron’s words' });
-  expect(verdictWords('crdt', 'text', crdt!, authorOf)).toMatchObject({ word: 'All kept', isHarm: false });
+  const [lost, kept] = [verdictWords('lww', 'text', lww!, authorOf), verdictWords('crdt', 'text', crdt!, authorOf)];
+  expect([lost.isHarm, kept.isHarm]).toEqual([true, false]);
+  expect([lost.word, lost.whose, kept.word]).toMatchInlineSnapshot(`
+    [
+      "Lost",
+      "Heron’s words",
+      "All kept",
+    ]
+  `);
 });
 
 test('VIEW-18 erasing one’s own lost sentence leaves the other’s words in the row of last write wins', async () => {
@@ -86,7 +93,7 @@ test('VIEW-17 a phone offers and compares only its team’s text, says who share
 
   const { fields, hiddenFields, team, comparer } = phoneAmong(12);
   expect([fields.map(({ key }) => key), hiddenFields]).toEqual([['note 2', 'snacks', 'goals', 'captain'], 0]);
-  expect(sharingSentence(team!)).toBe('You share this text with S2, S6 and S7.');
+  expect(sharingSentence(team!)).toMatchInlineSnapshot(`"You share this text with S2, S6 and S7."`);
   const comparison = await until(() => comparer!(['lww'], {}), { what: 'the replay' });
   expect(comparison.fields.map(({ key }) => key)).toEqual(['note 2']);
   expect([phoneAmong(9), phoneAmong(9, 'note 2')].map(({ fields }) => fields[0]!.key)).toEqual(['note', 'note 2']);
@@ -103,5 +110,8 @@ test('a long list and a long ledger show their beginning, and say how much more 
     what: 'the ledger',
   });
   expect([lines.length, moreLines]).toEqual([MAX_LEDGER_LINES, 1]);
-  expect(lines[0]).toMatchObject({ mine: true, sentence: expect.stringMatching(/^Otter’s “x” .* erased Heron’s/) });
+  expect(lines[0]).toMatchObject({ mine: true });
+  expect(lines[0]!.sentence).toMatchInlineSnapshot(
+    `"Otter’s “x” of 00:00:00 erased Heron’s “98” of 00:00:00, which Otter had not seen."`,
+  );
 });

@@ -27,7 +27,12 @@ test('PUZZLE-3 a move stays with its message when an earlier move gives that ano
   const attempt = await attemptAt('late-but-in-time');
   await attempt.make({ message: 12, do: 'delay' });
   await attempt.make({ message: 6, do: 'delay' });
-  expect(movesOf(attempt)).toEqual(['‘begin’ from Cleo to Ada is late.', '‘the rumour’ from Cleo to Ada is late.']);
+  expect(movesOf(attempt)).toMatchInlineSnapshot(`
+    [
+      "‘begin’ from Cleo to Ada is late.",
+      "‘the rumour’ from Cleo to Ada is late.",
+    ]
+  `);
   expect(attempt.round).toMatchObject({ isSolved: true, moves: [{ message: 6 }, { message: 18 }] });
 
   await attempt.undo(attempt.round!.moves[0]!);
@@ -38,7 +43,11 @@ test('PUZZLE-3 a move is taken back if its message is no longer sent', async () 
   const attempt = await attemptAt('two-generals');
   await attempt.make({ message: 2, do: 'delay' });
   await attempt.make({ message: 0, do: 'lose' });
-  expect(movesOf(attempt)).toEqual(['‘message 1’ from Ada to Ben is lost.']);
+  expect(movesOf(attempt)).toMatchInlineSnapshot(`
+    [
+      "‘message 1’ from Ada to Ben is lost.",
+    ]
+  `);
   expect(attempt.dropped).toBe(1);
 });
 

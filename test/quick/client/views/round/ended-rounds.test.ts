@@ -6,38 +6,64 @@ import { endEverywhere } from '../../../../support/simulated/ended-rounds.ts';
 const PLAN = { variant: 'As it is', nodes: 4, seed: 1, endsPerStep: 1 };
 const WHOLE = { ...PLAN, nobodyLeaves: true };
 
+/** The headline of a round that is ended at its very beginning. */
+const NO_RESULT = (await endEverywhere('two-generals', WHOLE)).results[0]!.result;
+
+test('LAB-14 a round that has hardly begun says that it has no result', () => {
+  expect(NO_RESULT).toMatchInlineSnapshot(`"Ended early, before there was a result."`);
+});
+
 test.each(LABS)('LAB-14 no page throws or shows a hole, whenever a round of $name ends', async ({ name }) => {
   const { problems, results } = await endEverywhere(name, PLAN);
   expect(problems).toEqual([]);
-  expect(results[0]!.result).toBe('Ended early, before there was a result.');
-  expect(results.at(-1)!.result).not.toMatch('Ended early');
+  expect(results[0]!.result).toBe(NO_RESULT);
+  expect(results.at(-1)!.isDisturbed).toBe(false);
 });
 
 test('LAB-15 generals who haven’t decided yet aren’t said to have stayed at home', async () => {
   const { results } = await endEverywhere('two-generals', { ...WHOLE, nodes: 8, endsPerStep: 30 });
   const counted = results.map(({ own }) => Object.keys(own).length);
   expect(counted.some((generals) => generals > 0 && generals < 8)).toBe(true);
-  for (const [i, { result }] of results.entries())
-    expect(result).toMatch(counted[i] === 0 ? 'before there was a result' : ` of ${counted[i]! / 2} pairs`);
+  expect(results.map(({ result }) => result === NO_RESULT)).toEqual(counted.map((generals) => generals === 0));
+  expect(new Set(results.map(({ result }, i) => `${counted[i]! / 2} decided: ${result}`))).toMatchInlineSnapshot(`
+    Set {
+      "0 decided: Ended early, before there was a result.",
+      "1 decided: Ended early. 0 of 1 pairs attacked together, and 1 general attacked alone.",
+      "2 decided: Ended early. 0 of 2 pairs attacked together, and 2 generals attacked alone.",
+      "3 decided: Ended early. 0 of 3 pairs attacked together, and 2 generals attacked alone.",
+      "4 decided: 0 of 4 pairs attacked together, and 2 generals attacked alone.",
+    }
+  `);
 });
 
 test('LAB-15 a rumour that is still spreading isn’t said to have missed anybody', async () => {
   const { results } = await endEverywhere('rumours', { ...WHOLE, nodes: 7, endsPerStep: 5 });
   const texts = JSON.stringify(results.map(({ result, story, own }) => [result, story, own]));
-  expect(texts).toMatch(/Ended early\. \d of you knew the rumour, and \d hadn’t heard it yet/);
+  expect(new Set(results.map(({ result }) => result))).toMatchInlineSnapshot(`
+    Set {
+      "Ended early, before there was a result.",
+      "Ended early. 2 of you knew the rumour, and 5 hadn’t heard it yet.",
+      "Ended early. 4 of you knew the rumour, and 3 hadn’t heard it yet.",
+      "Ended early. 6 of you knew the rumour, and 1 hadn’t heard it yet.",
+      "All 7 of you knew the rumour after 4 rounds and 13 calls.",
+    }
+  `);
   expect(texts).not.toMatch(/never heard|and stopped/);
 });
 
 test('LAB-15 a team that hasn’t finished is told so, and not another team’s result', async () => {
   const { results } = await endEverywhere('the-cloakroom', { ...WHOLE, nodes: 16, inTeams: true, endsPerStep: 8 });
-  const mixed = results.find(({ endings }) => endings.at(-1)?.result?.includes('before there was a result'));
-  expect(mixed?.endings).toMatchObject([{ result: expect.stringContaining('coats changed hands') }, {}]);
+  const mixed = results.find(({ endings }) => endings.at(-1)?.result === NO_RESULT);
+  expect(mixed?.endings).toHaveLength(2);
+  expect(mixed!.result).toMatchInlineSnapshot(
+    `"Ended early. The person who went home had only 9 coats, but 75 of 80 coats changed hands."`,
+  );
   expect(mixed!.result).toBe(mixed!.endings[0]!.result);
 });
 
 test('LAB-15 a count that was ended early doesn’t say how long all boxes took', async () => {
   const { results } = await endEverywhere('many-hands', { ...WHOLE, endsPerStep: 3 });
   const early = results.filter(({ isDisturbed }) => isDisturbed);
-  expect(early.at(-1)).toMatchObject({ result: expect.stringMatching(/You counted \d+ of 9 boxes/) });
+  expect(early.at(-1)!.result).toMatchInlineSnapshot(`"Ended early. You counted 7 of 9 boxes."`);
   expect(early.flatMap(({ measures }) => measures ?? []).map(({ name }) => name)).not.toContain('seconds');
 });

@@ -96,7 +96,8 @@ test('WATCH-3 of many findings the first are kept', () => {
   const pairs = leaders(2 * MAX_FINDINGS + 2, (i) => Math.floor(i / 2));
   const found = watched(...pairs).watch.findingsAt(Infinity);
   expect(found).toHaveLength(MAX_FINDINGS);
-  expect(found[0]!.text).toMatch(new RegExp(`^two leaders in term ${MAX_FINDINGS - 1}:`));
+  const inTerm = { detail: { term: MAX_FINDINGS - 1 } };
+  expect(found[0]).toMatchObject({ rule: 'one leader a term', events: [inTerm, inTerm] });
 });
 
 test('a leader stays known after the trace has forgotten its election', () => {

@@ -184,5 +184,10 @@ test('the story says so if a general chooses before the messengers have arrived'
     notesLost: 0,
     tellsStory: true,
   });
-  expect(JSON.stringify(story)).toContain('chose to attack at once');
+  expect(v.parse(storySchema, story).moments.map(({ says }) => says)).toMatchInlineSnapshot(`
+    [
+      "The plan: take turns to send 8 messages. Attack if you have sent or received the last one.",
+      "But Ada chose to attack at once. Both attacked.",
+    ]
+  `);
 });

@@ -91,5 +91,6 @@ test.each([
 test('STEER-4 a message on the stream is only offered a delay, because it can’t be lost or come twice', async () => {
   const { experiment } = await opened('rumours');
   experiment.step(1);
-  expect(experiment.ways.map(({ says }) => says)).toEqual(['had come later']);
+  expect(experiment.ways).toMatchObject([{ fault: { do: 'delay' } }]);
+  expect(experiment.ways[0]!.says).toMatchInlineSnapshot(`"had come later"`);
 });

@@ -16,7 +16,7 @@ test('a round that begins with a fault offers to undo it', async () => {
   const fault: MessageAction = { message: VOTE.number, do: 'crash', node: 'receiver' };
   await experiment.begin([{ message: 1, do: 'deliver' }, fault]);
   expect(experiment.message).toMatchObject(VOTE);
-  expect(experiment.ways[0]!.says).toBe('hadn’t been followed by a reload');
+  expect(experiment.ways[0]!.says).toMatchInlineSnapshot(`"hadn’t been followed by a reload"`);
   await experiment.change(experiment.ways[0]!);
   expect(played.at(-1)).toEqual([{ message: 1, do: 'deliver' }]);
 });

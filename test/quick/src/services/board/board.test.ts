@@ -92,19 +92,19 @@ describe('an edit', () => {
     expect([mesh.told('tell'), mesh.notes('received').length]).toEqual([6, 6]);
   });
 
-  test.each([
-    [{ do: 'paint' }, 'A board cannot do "paint". It can: set,'],
-    [null, 'A board cannot do that.'],
-    [{ ...set(1), key: '' }, 'A key is a text of 1 to 64 characters.'],
-    [set(NaN), 'A value is null, true, false,'],
-    [{ do: 'increment', key: 'k', by: 0.5 }, 'A counter goes up or down by a whole number.'],
-    [add(''), 'An item is a text of 1 to'],
-    [{ do: 'type', key: 'k', position: 0, text: 'x'.repeat(1_001) }, 'type a longer one in parts'],
-    [erase(-1, 1), 'A position is a whole number from 0 to'],
-    [erase(0, 4_001), 'erase more in parts'],
-  ])('BOARD-2 that is none is refused with a sentence, and nothing happens: %j', (action, says) => {
+  test.each<[string, unknown]>([
+    ['an unknown action', { do: 'paint' }],
+    ['null', null],
+    ['an empty key', { ...set(1), key: '' }],
+    ['a value that is no JSON', set(NaN)],
+    ['half an increment', { do: 'increment', key: 'k', by: 0.5 }],
+    ['an empty item', add('')],
+    ['too long a text', { do: 'type', key: 'k', position: 0, text: 'x'.repeat(1_001) }],
+    ['a position before the first', erase(-1, 1)],
+    ['too long an erasure', erase(0, 4_001)],
+  ])('BOARD-2 that is none is refused with a sentence, and nothing happens: %s', (_, action) => {
     const board = new BoardClass(1).board(0);
-    expect(() => board.edit(action)).toThrow(says);
+    expect(() => board.edit(action)).toThrowErrorMatchingSnapshot();
     expect(board.inspect()).toMatchObject({ knownEdits: 0, storedBytes: 0 });
   });
 
@@ -114,10 +114,14 @@ describe('an edit', () => {
       for (let i = 0; i < MAX_CONTENT_BYTES / 500; i++)
         board.edit({ do: 'set', key: `k${i}`, value: 'x'.repeat(1_000) });
     };
-    expect(fill).toThrow('There is no more room on this board: it shows 128 KiB (by lww)');
+    expect(fill).toThrowErrorMatchingInlineSnapshot(
+      `[EditRefused: There is no more room on this board: it shows 128 KiB (by lww). Take something away first.]`,
+    );
     board.edit(erase(0, 1));
     const full = vi.spyOn(EditStore.prototype, 'bytes', 'get').mockReturnValue(MAX_BYTES_FOR_OWN_EDITS);
-    expect(() => board.edit(erase(0, 1))).toThrow('full: its edits take 24 MiB');
+    expect(() => board.edit(erase(0, 1))).toThrowErrorMatchingInlineSnapshot(
+      `[EditRefused: This board is full: its edits take 24 MiB, and each tab keeps them all to count what was lost. Ask your teacher for a new board.]`,
+    );
     full.mockRestore();
   });
 
@@ -373,7 +377,9 @@ describe('authors', () => {
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
     mesh.machine(3).incarnation = MAX_WRITING_INCARNATION;
     mesh.restart(3);
-    expect(() => mesh.board(3).edit(add('late'))).toThrow('Join in a new tab to write.');
+    expect(() => mesh.board(3).edit(add('late'))).toThrowErrorMatchingInlineSnapshot(
+      `[EditRefused: This node has started more than 100 times, so it can only read. Join in a new tab to write.]`,
+    );
   });
 
   test('BOARD-15 a node that only watches a team catches up with what it has missed', () => {

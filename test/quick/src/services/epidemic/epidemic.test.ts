@@ -122,7 +122,7 @@ test('EPIDEMIC-5 a new rumour has to wait, and then replaces the old one', () =>
   const mesh = new GossipingClass(3);
   mesh.start(2, 'cake');
   mesh.runFor(2 * ROUND_MS);
-  expect(mesh.start(0, 'tea')).toMatch(/spread for a moment/);
+  expect(mesh.start(0, 'tea')).toMatchInlineSnapshot(`"Let the last rumour spread for a moment first."`);
   mesh.runFor(6 * ROUND_MS);
   expect(mesh.start(0, 'tea')).toBeNull();
   mesh.runFor(2 * ROUND_MS);
@@ -136,7 +136,9 @@ test('EPIDEMIC-6 after a liar has used up the numbers, a new edition lets the cl
     mesh.step(0, (victim) => victim.receive(mesh.id(3), { type: 'tell', edition: 0, rumour, hops: 999 }));
   lie();
   mesh.runFor(60 * ROUND_MS);
-  expect(mesh.start(1, 'cake')).toMatch(/Start again/);
+  expect(mesh.start(1, 'cake')).toMatchInlineSnapshot(
+    `"There have been too many rumours. Ask your teacher to press ‘Start again’."`,
+  );
   expect(mesh.spread()).toBeNull();
 
   mesh.choose({ rumourEdition: 1 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_STALE_MS, MAX_SUSPICION_MS } from '#src/services/membership/beliefs.ts';
+import { LINK_CLOSED } from '#src/services/membership/membership.ts';
 import { membershipCluster, type MembershipClusterOptions } from '../../../../support/simulated/membership-cluster.ts';
 import { tries } from '../../../../support/tries.ts';
 
@@ -17,7 +18,8 @@ function settled(nodes: number, options?: MembershipClusterOptions) {
 describe('coming', () => {
   test('MEMBER-3 a node to which a link opens is alive, and the first message tells which incarnation it is', () => {
     const { view, run } = membershipCluster(2);
-    expect(view(0, 1)).toMatchObject({ state: 'alive', incarnation: 0, reason: 'its link opened' });
+    expect(view(0, 1)).toMatchObject({ state: 'alive', incarnation: 0 });
+    expect(view(0, 1)!.reason).toMatchInlineSnapshot(`"its link opened"`);
     run(10);
     expect(view(0, 1)).toMatchObject({ state: 'alive', incarnation: 1, refutations: 0 });
     expect(view(0, 1)!.silentMs).toBeLessThan(10);
@@ -39,7 +41,8 @@ describe('coming', () => {
     until(() => states(3).every((state) => state === 'dead'));
     cluster.restart(3, false);
     run(200);
-    const reason = 'it came back in a new life';
+    const { reason } = view(0, 3)!;
+    expect(reason).toMatchInlineSnapshot(`"it came back in a new life"`);
     for (const by of [0, 1, 2])
       expect(view(by, 3)).toMatchObject({ state: 'alive', incarnation: 2, refutations: 0, reason });
     expect([0, 1, 2].map((of) => view(3, of)!.state)).toEqual(['alive', 'alive', 'alive']);
@@ -55,7 +58,8 @@ describe('going', () => {
     expect(states(3)).toEqual(['left', 'left', 'left']);
     run(20_000);
     expect(said.slice(before).filter(({ from }) => from === 3)).toEqual([]);
-    const reason = 'it said that it leaves';
+    const { reason } = blamed(0)[0]!;
+    expect(reason).toMatchInlineSnapshot(`"it said that it leaves"`);
     expect(blamed(0)).toEqual([{ peer: 3, verdict: 'dead', by: 3, reason }]);
     cluster.unlink(2, 3);
     run(1_000);
@@ -70,10 +74,10 @@ describe('going', () => {
     const { cluster, view, notes, run } = settled(4);
     cluster.unlink(0, 1);
     run(0);
-    expect(view(0, 1)).toMatchObject({ state: 'suspect', reason: 'its link closed', rttMs: null });
+    expect(view(0, 1)).toMatchObject({ state: 'suspect', reason: LINK_CLOSED, rttMs: null });
     run(1_000);
-    const reason = 'it contradicted its suspicion';
-    expect(view(0, 1)).toMatchObject({ state: 'alive', refutations: 1, reason });
+    expect(view(0, 1)).toMatchObject({ state: 'alive', refutations: 1 });
+    expect(view(0, 1)!.reason).toMatchInlineSnapshot(`"it contradicted its suspicion"`);
     run(30_000);
     expect(notes(0).filter(({ peer }) => peer === 1)).toHaveLength(3);
   });
@@ -119,7 +123,7 @@ describe('views meet', () => {
     members[2]!.crash();
     members[3]!.crash();
     until(() => state(0, 3) === 'suspect', MAX_STALE_MS + 2_000);
-    expect(notes(0).at(-1)!.reason).toMatch(/^(nobody has heard it for 8\.\d s|others suspect it)$/);
+    expect(notes(0).at(-1)!.reason).toMatchInlineSnapshot(`"nobody has heard it for 8.4 s"`);
     until(() => state(0, 3) === 'dead', MAX_SUSPICION_MS + 1_000);
   });
 

@@ -79,7 +79,9 @@ describe('a second witness', () => {
     witnessedGone(0, 1);
     expect(state(0, 1)).toBe('dead');
     expect(notes(0).at(-1)).toMatchObject({ peer: 1, verdict: 'dead', by: 0 });
-    expect(notes(0).at(-1)!.reason).toContain('the server saw it go');
+    expect(notes(0).at(-1)!.reason).toMatchInlineSnapshot(
+      `"asked 1.1 s ago, and neither this node nor others that it asked had an answer; and the server saw it go"`,
+    );
   });
 
   test('MEMBER-8 a false word buries nobody, and counts no more once the node was heard', () => {

@@ -44,46 +44,56 @@ function foundIn(events: readonly TraceEvent[], invariants = new RaftInvariants(
 /** The sentences about broken invariants. */
 const wrong = (...notes: Note[]) => foundIn(eventsOf(notes)).map(({ describe }) => describe(nameOf));
 
+/** The sentence about the one invariant that these notes break. */
+function onlyWrong(...notes: Note[]): string {
+  const sentences = wrong(...notes);
+  expect(sentences).toHaveLength(1);
+  return sentences[0]!;
+}
+
 test('INV-1 one leader a term', () => {
-  const two = 'two leaders in term 4: Ant, Bee';
-  expect(wrong(leads(A, 4), stands(B, 'candidate', 4), leads(B, 4), leads(C, 4))).toEqual([two]);
+  expect(onlyWrong(leads(A, 4), stands(B, 'candidate', 4), leads(B, 4), leads(C, 4))).toMatchInlineSnapshot(
+    `"two leaders in term 4: Ant, Bee"`,
+  );
   expect(wrong(leads(A, 4), leads(B, 5), leads(A, 4, { leader: A }))).toEqual([]);
   expect(wrong(leads(A, 4), leads(B, 4, { configuration: 'another' }))).toEqual([]);
   // A node that lost its disk is a new member.
   const reborn = stands(A, 'leader', 4, 2, { diskIncarnation: 2 });
-  expect(wrong(leads(A, 4), reborn)).toEqual(['two leaders in term 4: Ant, Ant']);
+  expect(onlyWrong(leads(A, 4), reborn)).toMatchInlineSnapshot(`"two leaders in term 4: Ant, Ant"`);
 });
 
 test('INV-2 terms do not fall, in one incarnation or over a restart, unless the disk was lost', () => {
-  const back = ['Ant went back from term 5 to term 4'];
-  expect(wrong(follows(A, 5), follows(A, 4))).toEqual(back);
-  expect(wrong(follows(A, 5), follows(A, 4, 2))).toEqual(back);
-  expect(wrong(follows(A, 5), votes(A, 4, B))).toEqual(back);
+  const back = onlyWrong(follows(A, 5), follows(A, 4));
+  expect(back).toMatchInlineSnapshot(`"Ant went back from term 5 to term 4"`);
+  expect(wrong(follows(A, 5), follows(A, 4, 2))).toEqual([back]);
+  expect(wrong(follows(A, 5), votes(A, 4, B))).toEqual([back]);
   expect(wrong(follows(A, 5), stands(A, 'learner', 0, 2, { diskIncarnation: 2 }))).toEqual([]);
 });
 
 test('INV-3 one vote a term, in one incarnation or over a restart', () => {
-  for (const incarnation of [1, 2])
-    expect(wrong(votes(A, 4, B), votes(A, 4, C, incarnation))).toEqual(['Ant voted twice in term 4']);
+  const twice = onlyWrong(votes(A, 4, B), votes(A, 4, C));
+  expect(twice).toMatchInlineSnapshot(`"Ant voted twice in term 4"`);
+  expect(wrong(votes(A, 4, B), votes(A, 4, C, 2))).toEqual([twice]);
   expect(wrong(votes(A, 4, B), votes(A, 4, B), votes(A, 5, C))).toEqual([]);
 });
 
 test('INV-4 what has the same index and term stands behind the same entries', () => {
-  const differ = ['the logs of Ant and Bee differ before entry 3 of term 2'];
   const log = logs(A, 1, 3, 2, 777);
-  expect(wrong(log, logs(B, 1, 2, 2, 55), logs(B, 3, 3, 2, 778))).toEqual(differ);
-  expect(wrong(log, commits(B, 3, 2, 778))).toEqual(differ);
+  const differ = onlyWrong(log, logs(B, 1, 2, 2, 55), logs(B, 3, 3, 2, 778));
+  expect(differ).toMatchInlineSnapshot(`"the logs of Ant and Bee differ before entry 3 of term 2"`);
+  expect(wrong(log, commits(B, 3, 2, 778))).toEqual([differ]);
   expect(wrong(log, logs(B, 1, 3, 3, 778))).toEqual([]);
 });
 
 test('INV-5 nobody commits another entry in the place of one, or replaces what it said to be committed', () => {
-  const both = ['Ant and Bee have committed different entries up to 3'];
-  expect(wrong(commits(A, 3, 2, 777), commits(B, 3, 3, 778))).toEqual(both);
+  expect(onlyWrong(commits(A, 3, 2, 777), commits(B, 3, 3, 778))).toMatchInlineSnapshot(
+    `"Ant and Bee have committed different entries up to 3"`,
+  );
   const committed = [follows(A, 2), logs(A, 1, 5, 2, 777), commits(A, 4, 2, 776)];
   expect(wrong(...committed, logs(A, 5, 6, 3, 800))).toEqual([]);
-  expect(wrong(...committed, logs(A, 4, 4, 3, 801))).toEqual([
-    'Ant has replaced entry 4, after it had said that entry 4 is committed',
-  ]);
+  expect(onlyWrong(...committed, logs(A, 4, 4, 3, 801))).toMatchInlineSnapshot(
+    `"Ant has replaced entry 4, after it had said that entry 4 is committed"`,
+  );
 });
 
 test('INV-5 who comes back has what it had committed, as far as its beginning was heard', () => {
@@ -91,10 +101,10 @@ test('INV-5 who comes back has what it had committed, as far as its beginning wa
   const begins: Note = [A, 'members', { voters: `${A} ${B} ${C}`, learners: 0 }, 2];
   const [kept, lost] = [logs(A, 1, 5, 2, 777, 2), logs(A, 1, 4, 2, 776, 2)];
   const isBack = follows(A, 2, 2);
-  const without = ['Ant came back without entry 5, which it had said to be committed'];
   expect(wrong(committed, begins, kept, isBack)).toEqual([]);
-  expect(wrong(committed, begins, lost, isBack)).toEqual(without);
-  expect(wrong(committed, begins, isBack)).toEqual(without);
+  const without = onlyWrong(committed, begins, lost, isBack);
+  expect(without).toMatchInlineSnapshot(`"Ant came back without entry 5, which it had said to be committed"`);
+  expect(wrong(committed, begins, isBack)).toEqual([without]);
   const missed = eventsOf([committed, begins, lost, logs(A, 5, 5, 2, 777, 2), isBack]).toSpliced(3, 1);
   expect(foundIn(missed)).toEqual([]);
 });
@@ -102,8 +112,9 @@ test('INV-5 who comes back has what it had committed, as far as its beginning wa
 test('INV-6 state machines agree after the same entries', () => {
   const agree = [applies(A, 3, 1), applies(B, 4, 2), applies(C, 4, 2)];
   expect(wrong(...agree)).toEqual([]);
-  const differ = ['the state machines of Ant and Cat differ after entry 3'];
-  expect(wrong(...agree, applies(C, 3, 2))).toEqual(differ);
+  expect(onlyWrong(...agree, applies(C, 3, 2))).toMatchInlineSnapshot(
+    `"the state machines of Ant and Cat differ after entry 3"`,
+  );
 });
 
 test('INV-7 a contradiction has its witnesses, whatever the order in which several nodes are heard', () => {

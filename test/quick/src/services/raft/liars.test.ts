@@ -64,7 +64,9 @@ describe('CONFIG-11 no number from outside uses up a counter', () => {
     const room = new StoreClass();
     const jumps: Raft = (host) => ({ start: () => host.persist({ term: Number.MAX_SAFE_INTEGER }) });
     for (const rank of room.ranks) {
-      expect(() => room.step(rank, ({ elections }) => elections.play(jumps))).toThrow('It jumped from term');
+      expect(() => room.step(rank, ({ elections }) => elections.play(jumps))).toThrowErrorMatchingInlineSnapshot(
+        `[Error: It jumped from term 3 to term 9007199254740991.]`,
+      );
       room.step(rank, ({ elections }) => elections.play());
     }
     expectWorkingStore(room);
