@@ -64,6 +64,18 @@ const TOO_NEW_STATICS = [
 
 const LOOKBEHIND = { selector: 'Literal[regex.pattern=/\\(\\?<[=!]/]', message: 'A lookbehind needs iOS 16.4.' };
 
+const QUOTED = ':matches(Literal[raw=/^[^\\d]/], TemplateLiteral)';
+
+/** With these, rewording a page would break tests. */
+const QUOTED_PAGES = [
+  [`CallExpression[callee.property.name="getByText"]`, 'Look for a part, or for the test’s own words: see parts.ts.'],
+  ...[
+    `CallExpression[callee.property.name="getByRole"] Property[key.name="name"] > ${QUOTED}`,
+    `CallExpression[callee.property.name=/^getBy(Label|Title|Placeholder)$/] > ${QUOTED}`,
+    `CallExpression[callee.name="press"] > ${QUOTED}`,
+  ].map((selector) => [selector, 'A control’s name belongs in test/support/tabs/controls.ts.']),
+].map(([selector, message]) => ({ selector, message }));
+
 export default defineConfig(
   // The last one is what students begin with.
   globalIgnores(['**/dist/', '**/dist.*/', '**/.svelte-check/', 'data/', 'client/pages/write/*/download/']),
@@ -161,6 +173,11 @@ export default defineConfig(
         },
       ],
     },
+  },
+  {
+    files: ['test/**/*.ts'],
+    ignores: ['test/support/tabs/parts.ts', 'test/quick/{src,client,signaling,cli,class}/**'],
+    rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, ...QUOTED_PAGES] },
   },
   {
     // They talk to the person who started them.

@@ -3,6 +3,8 @@ import { propertiesOf } from '#src/lab-kit/property.ts';
 import type { AnyLab } from '#src/lab-kit/lab.ts';
 import { ownQuestion } from '#src/plans/own-question.ts';
 
+export const UNREADABLE_RESULT = 'Somebody’s node reported what this lab can’t read.';
+
 export async function fetchLab(name: string): Promise<AnyLab | null> {
   if (name === ownQuestion.name) return ownQuestion;
   const lab = await labNamed(name).catch(() => {
@@ -31,7 +33,7 @@ function withFallbacks(lab: AnyLab): AnyLab {
   return {
     ...lab,
     role: orFallback(lab.role, { title: 'A node', text: '' }),
-    result: orFallback(lab.result, 'Somebody’s node reported what this lab can’t read.'),
+    result: orFallback(lab.result, UNREADABLE_RESULT),
     outcome: orFallback(lab.outcome, ''),
     ...(badge && { badge: orFallback(badge, null) }),
     ...(live && { live: orFallback(live, null) }),

@@ -12,13 +12,13 @@
   }
   const { text, copied, refused, children }: Props = $props();
   let field: HTMLInputElement;
-  let status = $state('');
+  let outcome = $state<'done' | 'refused' | null>(null);
 
   /** Plain http has no clipboard API, but what is selected in a field can be copied everywhere. */
   function copy({ currentTarget }: { currentTarget: HTMLElement }): void {
     field.value = text();
     field.select();
-    status = document.execCommand('copy') ? copied : refused;
+    outcome = document.execCommand('copy') ? 'done' : 'refused';
     field.value = '';
     currentTarget.focus();
   }
@@ -26,7 +26,7 @@
 
 <div class="beside wrap">
   <Button onclick={copy}>{@render children()}</Button>
-  <span role="status" class="dim">{status}</span>
+  <span role="status" class="dim" data-testid="copy-{outcome}">{outcome && { done: copied, refused }[outcome]}</span>
   <input readonly tabindex="-1" aria-hidden="true" bind:this={field} />
 </div>
 

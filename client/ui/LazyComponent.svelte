@@ -13,11 +13,11 @@
 </script>
 
 {#await from()}
-  <p class="small dim">Fetching {what}…</p>
+  <p data-testid="fetching" class="small dim">Fetching {what}…</p>
 {:then { default: Part }}
   <Boundary {what}><Part {...props} /></Boundary>
 {:catch}
-  <p class="small alarm">
+  <p data-testid="not-fetched" class="small alarm">
     I could not fetch {what}. Reload this page when the server is back.
   </p>
 {/await}

@@ -28,11 +28,16 @@ export interface ListPicture {
   readonly chips: readonly Chip[];
 }
 
+/** How much of what somebody wrote while cut off is left in one engine. */
+export type Survival = 'kept' | 'lost' | 'partly-lost';
+
 /** A student who has written while their plug was out. */
 export interface AwayRow {
   readonly by: NodeId;
   readonly name: string;
   readonly chips: readonly Chip[];
+  readonly outcome: 'unmerged' | `lww-${Survival}-crdt-${Survival}`;
+  /** The outcome in words, as far as the step tells it. */
   readonly fate: string;
 }
 
@@ -335,6 +340,8 @@ function awayRows(things: readonly AwayThing[], naming: Naming, tells: 'none' | 
     const lww =
       lost === 0 ? `Last write wins kept ${them}` : `Last write wins lost ${lost === own.length ? them : lost}`;
     const fate = tells === 'both' ? `${lww}. The CRDT kept ${them}.` : `${lww}.`;
+    const survival = lost === 0 ? 'kept' : lost === own.length ? 'lost' : 'partly-lost';
+    const isUnmerged = own.some((thing) => thing.fate === null);
     return {
       by,
       name: naming.nameOf(by),
@@ -342,7 +349,8 @@ function awayRows(things: readonly AwayThing[], naming: Naming, tells: 'none' | 
         ...chipOf(thing, naming),
         isGone: tells === 'last write wins' && thing.fate === 'lost',
       })),
-      fate: tells === 'none' ? '' : own.some((thing) => thing.fate === null) ? 'Still unplugged.' : fate,
+      outcome: isUnmerged ? 'unmerged' : `lww-${survival}-crdt-kept`,
+      fate: tells === 'none' ? '' : isUnmerged ? 'Still unplugged.' : fate,
     };
   });
 }

@@ -12,6 +12,7 @@ import {
 import { HUGE_BROADCAST, longestFreeze, sendBombs, watchFreezes } from '../support/attacks/freezes.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
+import { words } from '../support/tabs/parts.ts';
 import { compare, type Row } from './section.ts';
 
 /**
@@ -70,7 +71,7 @@ async function measureFreezes({ teacher, teacherId, victims, ids, hostile }: Att
     const { id } = await hostile.student.call('broadcast', text);
     for (const victim of victims) {
       await victim.hasDelivered(id);
-      await victim.page.getByText(text.slice(0, 8)).first().waitFor();
+      await words(victim.page, text.slice(0, 8)).first().waitFor();
     }
   };
   return {

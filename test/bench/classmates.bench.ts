@@ -10,6 +10,7 @@ import { Teacher } from '../support/tabs/teacher.ts';
 import { until } from '../support/until.ts';
 import { timeClicks } from './clicks.ts';
 import { compare, type Row } from './section.ts';
+import { TEACHER } from '../support/tabs/controls.ts';
 
 /** What simulated students cost, with one real tab among them. The baseline is twelve that link by WebRTC. */
 
@@ -77,7 +78,7 @@ async function measure({ count, webrtc, writes }: (typeof CLASSES)[Kind]): Promi
       async ({ board }) => Object.values(await board.state('crdt')).length > 0,
     );
     // It stays in its place, and leaves the board in sight.
-    const control = page.getByRole('switch', { name: 'Students may unplug each other' });
+    const control = page.getByRole('switch', { name: TEACHER.mayUnplug });
     return { linkedMs, clicksMs: await timeClicks(page, [control], allHaveWritten(classmates[0]!, count)) };
   } finally {
     await classroom.close();

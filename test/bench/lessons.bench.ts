@@ -9,6 +9,8 @@ import { playLab } from '../support/tabs/played-lab.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { compare, median, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
+import { LAB, LOBBY, TEACHER } from '../support/tabs/controls.ts';
+import { escaped, words } from '../support/tabs/parts.ts';
 
 /** What a class waits for: nodes to try it alone, a question on every phone, a page that never hangs. */
 
@@ -68,8 +70,8 @@ async function alone({ browser, server }: Classroom): Promise<Row> {
   const figures: { ours: number[]; baseline: number[] } = { ours: [], baseline: [] };
   for (let i = 0; i < RUNS; i++)
     for (const [figure, button, nodes] of [
-      ['baseline', 'Make a room', 0],
-      ['ours', 'Try it alone', CLASS_SIZES.seminar],
+      ['baseline', LOBBY.makeRoom, 0],
+      ['ours', LOBBY.tryAlone, CLASS_SIZES.seminar],
     ] as const) {
       const context = await browser.newContext();
       const page = await context.newPage();
@@ -112,12 +114,15 @@ async function question(classroom: Classroom): Promise<Row> {
     const heard = phone!.until('the lesson', (net) => net.lab.state()).then(() => Date.now());
     await delay(500);
     const since = Date.now();
-    await page.getByRole('navigation', { name: 'Labs' }).getByText(title, { exact: true }).click();
+    await words(
+      page.getByRole('navigation', { name: TEACHER.labs }),
+      new RegExp(`^\\s*${escaped(title)}\\s*$`),
+    ).click();
     figures.ours.push((await seen) - since);
     figures.baseline.push((await heard) - since);
-    await page.getByRole('button', { name: 'Close the lab' }).click();
+    await page.getByRole('button', { name: LAB.close }).click();
     await phone!.until('no lab', (net) => net.lab.state() === null);
-    await page.getByRole('navigation', { name: 'Labs' }).waitFor();
+    await page.getByRole('navigation', { name: TEACHER.labs }).waitFor();
   }
   return compare('from the teacher’s click to the question on a phone', 'ms', figures, {
     under: 500,

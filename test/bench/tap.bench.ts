@@ -9,6 +9,7 @@ import { PHONE_SCREEN } from '../support/phones/phone.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';
 import { startTestServer } from '../support/server/server.ts';
+import { STUDENT } from '../support/tabs/controls.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { timeClicks } from './clicks.ts';
 import { compare, type Row } from './section.ts';
@@ -24,7 +25,7 @@ const JOINING = 2 * MAX_CLASSMATES_ON_WEBRTC;
 const SLOWER = 4;
 
 /** What's tapped in turn: each draws another part of the page. */
-const PARTS = ['Mesh', 'Say', 'Me'];
+const PARTS = [STUDENT.mesh, STUDENT.say, STUDENT.me];
 
 export async function run(tell: (line: string) => void): Promise<Row[]> {
   prepareTabs();

@@ -7,6 +7,7 @@ import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../supp
 import { waitForNetwork, Teacher, orderEventOf } from '../support/tabs/teacher.ts';
 import { compare, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
+import { REPLAY, ROOM, TEACHER } from '../support/tabs/controls.ts';
 
 /** The teacher's page with a large class: what it costs to watch, and how soon changes take effect. */
 
@@ -80,8 +81,8 @@ async function look({ page }: Teacher, students: readonly Student[], browser: Br
 /** Exports the recording, opens it again, and scrubs from one end to the other. */
 async function replay(browser: Browser, teacher: Page): Promise<Row[]> {
   const download = teacher.waitForEvent('download');
-  await teacher.getByRole('button', { name: /^Class/ }).click();
-  await teacher.getByRole('button', { name: 'Export' }).click();
+  await teacher.getByRole('button', { name: TEACHER.classPanel }).click();
+  await teacher.getByRole('button', { name: ROOM.exportRecording }).click();
   const path = await (await download).path();
   const lines = (await readFile(path, 'utf8')).trimEnd().split('\n');
   const parsedAt = performance.now();
@@ -92,7 +93,7 @@ async function replay(browser: Browser, teacher: Page): Promise<Row[]> {
   await page.goto(new URL('/replay', teacher.url()).href);
   const openedAt = performance.now();
   await page.locator('input[type=file]').setInputFiles(path);
-  await page.getByLabel('The moment that is shown').waitFor({ timeout: OPEN_LIMIT_MS });
+  await page.getByLabel(REPLAY.moment).waitFor({ timeout: OPEN_LIMIT_MS });
   const opened = { ours: [performance.now() - openedAt], baseline: [parsedMs] };
   const { tasks } = await tasksOf(browser, page, () => page.evaluate(scrub, SCRUBBED_FOR_MS));
   const of = `a recording of ${lines.length} lines`;

@@ -10,6 +10,8 @@ import { press } from '../support/tabs/press.ts';
 import { startTestServer } from '../support/server/server.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { until } from '../support/until.ts';
+import { BOARD } from '../support/tabs/controls.ts';
+import { sees } from '../support/tabs/parts.ts';
 
 /** `npm run pictures`: takes the README's pictures again, of a real class. */
 
@@ -77,13 +79,13 @@ async function film(teacher: Teacher): Promise<Uint8Array> {
   const allHaveWritten = () => until(async () => (await things()) === LOOP_CLASS, { what: 'a full list' });
 
   await teacher.classmates(LOOP_CLASS, { alive: true });
-  await press(page, 'Open the board');
+  await press(page, BOARD.open);
   await page.setViewportSize(LOOP_PAGE);
   await allHaveWritten();
   await shoot(STEP_MS);
 
   await clickTo(teacher, 'split');
-  await board.getByText('You are split.').waitFor();
+  await sees(board, 'lists-apart');
   for (let count = 0; count <= LOOP_CLASS; count++) {
     await until(async () => (await things()) >= count, { what: 'another thing' });
     await shoot(FRAME_MS);
@@ -91,14 +93,13 @@ async function film(teacher: Teacher): Promise<Uint8Array> {
   frames.at(-1)!.ms = STEP_MS;
 
   await clickTo(teacher, 'predict');
-  for (const [step, headline] of [
-    ['last write wins', 'Last write wins kept one list.'],
-    ['crdt', 'A CRDT kept all'],
-  ] as const) {
-    await clickTo(teacher, step);
-    await board.getByText(headline).waitFor();
-    await shoot(RESULT_MS);
-  }
+  await clickTo(teacher, 'last write wins');
+  await board.locator('del').first().waitFor();
+  await shoot(RESULT_MS);
+
+  await clickTo(teacher, 'crdt');
+  await sees(board, 'score', LOOP_CLASS, LOOP_CLASS);
+  await shoot(RESULT_MS);
   return encode(frames);
 }
 

@@ -5,6 +5,8 @@ import '#client/ui/tokens.css';
 import '#client/ui/base.css';
 import { inspectPage } from './inspect-page.ts';
 import Gallery from './Gallery.svelte';
+import { unpackStill } from './still.ts';
+import StillPage from './StillPage.svelte';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app');
@@ -17,5 +19,10 @@ globalThis.showInGallery = (state) => {
   location.hash = state;
   scrollTo(0, 0);
   shown = mount(Gallery, { target });
+  flushSync();
+};
+globalThis.showStillInGallery = (packed) => {
+  void unmount(shown);
+  shown = mount(StillPage, { target, props: { still: unpackStill(packed) } });
   flushSync();
 };

@@ -1,4 +1,7 @@
 import type { Page } from 'playwright-core';
+import { labels as commitLabels } from '#src/labs/all-or-nothing/story.ts';
+import { BOARD, PUZZLE, ROOM, startingWith, STUDENT, TEACHER } from '../support/tabs/controls.ts';
+import { part, words } from '../support/tabs/parts.ts';
 
 declare global {
   /** Replaces the current state by this one. */
@@ -26,31 +29,34 @@ export const THEMES = ['light', 'dark'] as const;
 const acted = (page: string, states: readonly string[], name: string, act: (page: Page) => Promise<void>): Scene[] =>
   states.map((state) => ({ name: `${page}/${state}+${name}`, state: `${page}/${state}`, act }));
 
-const part = (label: string) => (page: Page) =>
+const showPart = (label: string) => (page: Page) =>
   page.viewportSize()!.width < 900 ? press(label)(page) : Promise.resolve();
 
 const press = (label: string) => (page: Page) => page.getByRole('button', { name: label, exact: true }).click();
 
 const key = (name: string) => (page: Page) => page.keyboard.press(name);
 
+/** Waits until the page says why a change was refused. */
+const untilRefused = (page: Page) => page.getByRole('alert').locator('.alarm').first().waitFor();
+
 /** Opens the list of the class and selects a node. */
 async function openInClass(page: Page, name: string): Promise<void> {
   await page.keyboard.press('c');
-  const rows = page.locator('aside').getByRole('button', { name: new RegExp(`^${name}`) });
+  const rows = page.locator('aside').getByRole('button', { name: startingWith(name) });
   await rows.click();
 }
 
 const MESHES = ['joined', 'electing', 'elected', 'alone', 'ladder', 'isolated', 'many', 'sixty'];
 
 const ACTED: readonly Scene[] = [
-  ...acted('student', [...MESHES, 'partial', 'crashed', 'cut-by-students'], 'mesh', part('Mesh')),
-  ...acted('student', ['joined', 'crashed'], 'say', part('Say')),
-  ...acted('student', ['joined', 'sixty'], 'clocks', (page) => page.getByText('Other clocks against mine').click()),
+  ...acted('student', [...MESHES, 'partial', 'crashed', 'cut-by-students'], 'mesh', showPart(STUDENT.mesh)),
+  ...acted('student', ['joined', 'crashed'], 'say', showPart(STUDENT.say)),
+  ...acted('student', ['joined', 'sixty'], 'clocks', (page) => words(page, STUDENT.otherClocks).click()),
   ...acted('student', ['joined'], 'help', key('?')),
-  ...acted('student', ['joined'], 'renaming', (page) => page.getByRole('button', { name: /change my name/ }).click()),
+  ...acted('student', ['joined'], 'renaming', (page) => page.getByRole('button', { name: STUDENT.rename }).click()),
   ...acted('student', ['joined'], 'name-taken', async (page) => {
-    await page.getByRole('button', { name: /change my name/ }).click();
-    await page.getByLabel('my name').fill('Otter');
+    await page.getByRole('button', { name: STUDENT.rename }).click();
+    await page.getByLabel(STUDENT.name).fill('Otter');
     await page.keyboard.press('Enter');
   }),
   ...acted('teacher', ['six'], 'qr', key('q')),
@@ -58,32 +64,32 @@ const ACTED: readonly Scene[] = [
   ...acted('teacher', ['six', 'many', 'sixty', 'several-rules', 'partial'], 'table', key('t')),
   ...acted('teacher', ['troubled'], 'selected', async (page) => {
     await openInClass(page, 'Heron');
-    await page.getByRole('button', { name: 'to Ibex' }).focus();
+    await page.getByRole('button', { name: TEACHER.linkTo('Ibex') }).focus();
   }),
   ...acted('teacher', ['six'], 'removing', async (page) => {
     await openInClass(page, 'Otter');
-    await page.getByRole('button', { name: 'Remove Otter' }).click();
+    await page.getByRole('button', { name: ROOM.remove('Otter') }).click();
   }),
   ...acted('teacher', ['troubled'], 'removing-unlinked', async (page) => {
     await page.keyboard.press('c');
-    await page.getByRole('button', { name: /who aren’t linked/ }).click();
+    await page.getByRole('button', { name: ROOM.removeUnlinked }).click();
   }),
   ...acted('teacher', ['six'], 'resize-refused', async (page) => {
     await page.keyboard.press('c');
-    await page.getByLabel('Room for').fill('20');
-    await page.getByLabel('Room for').press('Tab');
-    await page.getByText('Nothing was changed').waitFor();
+    await page.getByLabel(ROOM.capacity).fill('20');
+    await page.getByLabel(ROOM.capacity).press('Tab');
+    await untilRefused(page);
   }),
   ...acted('teacher', ['six', 'two-leaders', 'same-term', 'voting', 'deserted'], 'logs', key('e')),
   ...acted('teacher', ['lab-split', 'lab-healed', 'six'], 'boards', key('m')),
   ...acted('teacher', ['six', 'many', 'troubled'], 'class', key('c')),
-  ...acted('spacetime', ['split'], 'events', press('Events')),
-  ...acted('spacetime', ['selected'], 'clocks', press('Clocks')),
+  ...acted('spacetime', ['split'], 'events', press(TEACHER.events)),
+  ...acted('spacetime', ['selected'], 'clocks', press(TEACHER.clocksOfEvent)),
 ];
 
 /** The centre of a node's disc, in page coordinates. */
 export async function middleOf(page: Page, name: string): Promise<{ x: number; y: number }> {
-  const disc = page.getByRole('button', { name: new RegExp(`^${name}: `) }).locator('.ring');
+  const disc = page.getByRole('button', { name: TEACHER.node(name) }).locator('.ring');
   const box = (await disc.first().boundingBox())!;
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
@@ -119,52 +125,60 @@ const NETWORK: readonly Scene[] = [
   ...acted('teacher', ['six'], 'sides', async (page) => {
     await page.keyboard.press('w');
     for (const name of ['Ibex', 'Otter']) {
-      await page.getByRole('button', { name: new RegExp(`^${name}: `) }).focus();
+      await page.getByRole('button', { name: TEACHER.node(name) }).focus();
       await page.keyboard.press('Space');
     }
   }),
   ...acted('teacher', ['partitioned'], 'link', (page) => clickLink(page, 'Heron', 'Tern')),
   ...acted('teacher', ['every-rule'], 'refused', async (page) => {
     await clickLink(page, 'Heron', 'Ibex');
-    await page.getByLabel('Loss', { exact: true }).fill('20');
-    await page.getByLabel('Loss', { exact: true }).press('Tab');
-    await page.getByText('Nothing was changed').first().waitFor();
+    await page.getByLabel(TEACHER.loss, { exact: true }).fill('20');
+    await page.getByLabel(TEACHER.loss, { exact: true }).press('Tab');
+    await untilRefused(page);
   }),
-  ...acted('teacher', ['partitioned'], 'node', (page) => page.getByRole('button', { name: /^Heron: / }).press('Enter')),
+  ...acted('teacher', ['partitioned'], 'node', (page) =>
+    page.getByRole('button', { name: TEACHER.node('Heron') }).press('Enter'),
+  ),
   ...acted('teacher', ['every-rule'], 'table', async (page) => {
     await page.keyboard.press('t');
-    await page.getByRole('gridcell', { name: /^Heron to Ibex/ }).click();
+    await page.getByRole('gridcell', { name: TEACHER.link('Heron', 'Ibex') }).click();
   }),
   ...acted('teacher', ['partitioned'], 'row', async (page) => {
     await page.keyboard.press('t');
-    await page.getByTitle('Heron → everyone').click();
+    await page.getByTitle(TEACHER.linksFrom('Heron')).click();
   }),
   ...acted('teacher', ['six', ...BELIEFS], 'matrix', key('b')),
   ...acted('teacher', ['partitioned'], 'presets', key('r')),
 ];
 
-const BOARD: readonly Scene[] = [
+/** The key of a text on the gallery’s board. */
+const REPORT = 'report';
+
+const BOARD_SCENES: readonly Scene[] = [
   ...acted('board', ['healed'], 'all', async (page) => {
     // On a phone, the merge is only worked out once it's in sight.
-    await page.getByText('What became of each edit').scrollIntoViewIfNeeded();
-    await press('All ways of merging')(page);
+    await words(page, BOARD.openLedger).scrollIntoViewIfNeeded();
+    await press(BOARD.allEngines)(page);
   }),
-  ...acted('board', ['healed'], 'ledger', (page) => page.getByText('What became of each edit').click()),
+  ...acted('board', ['healed'], 'ledger', (page) => words(page, BOARD.openLedger).click()),
   ...acted('board', ['begun'], 'refused', async (page) => {
-    await page.getByText('Add another field').click();
-    await page.getByLabel('Field', { exact: true }).fill('captain');
-    await page.getByLabel('a name, a colour …').fill('Noor');
-    await press('Write')(page);
+    await words(page, BOARD.addField).click();
+    await page.getByLabel(BOARD.fieldKey, { exact: true }).fill('captain');
+    await page.getByLabel(BOARD.fieldValue).fill('Noor');
+    await press(BOARD.write)(page);
     await page.getByRole('alert').waitFor();
   }),
   ...acted('board', ['begun'], 'value', async (page) => {
-    await page.getByRole('button', { name: 'Ida: change captain' }).first().click();
+    await page
+      .getByRole('button', { name: BOARD.change('captain') })
+      .first()
+      .click();
     await page.keyboard.type('Noor');
     await page.keyboard.press('Enter');
     await page.getByRole('alert').waitFor();
   }),
   ...acted('board', ['begun'], 'text', async (page) => {
-    await page.getByRole('textbox', { name: 'report' }).click();
+    await page.getByRole('textbox', { name: REPORT }).click();
     await page.keyboard.type('and we won');
     await page.getByRole('alert').waitFor();
   }),
@@ -172,27 +186,26 @@ const BOARD: readonly Scene[] = [
 
 /** Selects a message of a puzzle by its place in the list, and waits for the round that this move leads to. */
 export async function makeMove(page: Page, place: number, move: string): Promise<void> {
-  await page.getByRole('list', { name: 'Messages' }).getByRole('listitem').nth(place).getByRole('button').click();
+  await page.getByRole('list', { name: PUZZLE.messages }).getByRole('listitem').nth(place).getByRole('button').click();
   await press(move)(page);
   await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' });
 }
 
+const VOTE_YES = (commitLabels['prepare-answer'] as (body: { yes: boolean }) => string)({ yes: true });
+
 const PUZZLES: readonly Scene[] = [
   ...acted('puzzles', ['all-or-nothing'], 'selected', (page) =>
-    page
-      .getByRole('button', { name: /I promise/ })
-      .first()
-      .click(),
+    page.getByRole('button', { name: VOTE_YES }).first().click(),
   ),
   ...acted('puzzles', ['all-or-nothing'], 'stepping', async (page) => {
-    await press('Decide about one message after the other')(page);
-    await press('Leave it as it is')(page);
+    await press(PUZZLE.stepThrough)(page);
+    await press(PUZZLE.leave)(page);
   }),
   ...acted('puzzles', ['empty-handed'], 'hint', async (page) => {
-    for (const place of [0, 1, 2]) await makeMove(page, place, 'Lose it');
+    for (const place of [0, 1, 2]) await makeMove(page, place, PUZZLE.lose);
   }),
   ...acted('puzzles', ['empty-handed'], 'solved', async (page) => {
-    for (const place of [0, 1]) await makeMove(page, place, 'Pause Ben for 3 s');
+    for (const place of [0, 1]) await makeMove(page, place, PUZZLE.pause('Ben'));
   }),
 ];
 
@@ -201,14 +214,14 @@ export async function listScenes(page: Page, url: string): Promise<readonly Scen
   await page.goto(url);
   const states = await page.locator('[data-states]').getAttribute('data-states');
   const plain = JSON.parse(states ?? '[]') as string[];
-  return [...plain.map((state) => ({ name: state, state })), ...ACTED, ...NETWORK, ...BOARD, ...PUZZLES];
+  return [...plain.map((state) => ({ name: state, state })), ...ACTED, ...NETWORK, ...BOARD_SCENES, ...PUZZLES];
 }
 
 /** Shows a scene in a page that has the gallery open, and waits until nothing moves. */
 export async function openScene(page: Page, scene: Scene): Promise<void> {
   await page.evaluate((state) => globalThis.showInGallery(state), scene.state);
   await page.locator('main').first().waitFor({ timeout: 20_000 });
-  await page.getByText('Fetching my links').waitFor({ state: 'detached' });
+  await part(page, 'fetching').first().waitFor({ state: 'detached' });
   await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' });
   await scene.act?.(page);
   await page.waitForFunction(() => !document.querySelector('[data-watched="false"]'));

@@ -13,6 +13,8 @@ import { Student } from '../support/tabs/classroom.ts';
 import { playToTheEnd } from '../support/tabs/played-lab.ts';
 import { ROUND_MS } from '../support/tabs/taught-plan.ts';
 import { type Finding, none, type Soak, told } from './soak.ts';
+import { BOARD } from '../support/tabs/controls.ts';
+import { part } from '../support/tabs/parts.ts';
 
 /**
  * Ninety minutes of a lesson, without the talking. Each part stands for a quarter of an hour: a new board on which all
@@ -103,8 +105,8 @@ async function writeOnBoard({ teacher, phone }: PhoneInClass): Promise<void> {
     await text.pressSequentially(SENTENCE, { delay: KEY_EVERY_MS, timeout: ROUND_MS });
   });
   await teacher.order('heal');
-  await teacher.page.getByText('What was written apart has been merged.').waitFor({ timeout: ROUND_MS });
-  await phone.page.getByRole('button', { name: 'See how it has merged' }).tap();
+  await part(teacher.page, 'board-merged').waitFor({ timeout: ROUND_MS });
+  await phone.page.getByRole('button', { name: BOARD.seeMerge }).tap();
   await delay(READING_MS);
   await teacher.order('choose', { watching: null });
 }

@@ -10,6 +10,8 @@ import { lessonOf, playToTheEnd } from '../support/tabs/played-lab.ts';
 import { ROUND_MS } from '../support/tabs/taught-plan.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { none, type Soak } from './soak.ts';
+import { LAB } from '../support/tabs/controls.ts';
+import { part } from '../support/tabs/parts.ts';
 
 /** A round mostly waits for its own timers, so this many classes play at once. */
 const ROOMS = 3;
@@ -37,14 +39,14 @@ export const results: Soak = async ({ labs, tell }) => {
     };
     await teacher.callConsole('open', [lab]);
     await teacher.callConsole('next', []);
-    await teacher.page.getByRole('button', { name: 'Next: Play' }).waitFor();
+    await teacher.page.getByRole('button', { name: LAB.next(LAB.play) }).waitFor();
     await save('question');
     await teacher.callConsole('next', []);
     const startOver = async () => void (await teacher.callConsole('next', []));
     await playToTheEnd(teacher, [], { deadlineMs: ROUND_MS, startOver });
     for (let lesson = await lessonOf(teacher); lesson?.moment; lesson = await lessonOf(teacher)) {
       const step = lesson.moment.index + 1;
-      await teacher.page.getByText(`Step ${step} of`).waitFor({ state: 'attached' });
+      await part(teacher.page, 'result-step', step, lesson.moment.count).waitFor({ state: 'attached' });
       await save(`step-${step}`);
       if (step === lesson.moment.count) break;
       await teacher.callConsole('next', []);

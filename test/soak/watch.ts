@@ -10,6 +10,7 @@ import { startTestServer } from '../support/server/server.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { until } from '../support/until.ts';
 import { none, type Soak } from './soak.ts';
+import { TEACHER } from '../support/tabs/controls.ts';
 
 const PEERS = 150;
 const A_PAGE = 10;
@@ -60,8 +61,8 @@ export const watch: Soak = async ({ tell }) => {
     await look('The question', () => teacher.callConsole('open', ['did-it-arrive']));
     // Nobody ever reports that it's ready, so the round goes on.
     await look('Teams play', () => teacher.callConsole('next', []).then(() => teacher.callConsole('next', [])));
-    await look('The table of links', () => show('Links'));
-    await look('The picture again', () => show('Picture'));
+    await look('The table of links', () => show(TEACHER.links));
+    await look('The picture again', () => show(TEACHER.picture));
     await look('The class is split', () => teacher.order('partition', [ids.slice(0, PEERS / 2), ids.slice(PEERS / 2)]));
     return [
       { figure: 'the longest task', value: Math.max(...longest), unit: 'ms', atMost: LONGEST_TASK_MS },

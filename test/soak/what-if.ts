@@ -6,6 +6,7 @@ import { Classroom } from '../support/tabs/classroom.ts';
 import { playLab } from '../support/tabs/played-lab.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { told, type Soak } from './soak.ts';
+import { WHAT_IF } from '../support/tabs/controls.ts';
 
 const TABS = 3;
 const CLASSMATES = 4;
@@ -37,7 +38,7 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
           found.rounds += 1;
           const buttons = [teacher.page, ...students.map(({ page }) => page)].map((page) =>
             page
-              .getByRole('button', { name: 'What if …?' })
+              .getByRole('button', { name: WHAT_IF.open })
               .waitFor()
               .then(
                 () => true,

@@ -14,7 +14,7 @@ import { REPOSITORY } from './repository.ts';
 export interface Sampling<Case> {
   /** Tells this matrix from others. */
   readonly name: string;
-  /** One of this many cases is played, and at least one in all. */
+  /** One of this many cases is played, and at least one in all. With Infinity, only changed cases are. */
   readonly oneIn: number;
   /** The folders with the code that a case is about. Leave it out if playing all of them would take too long. */
   readonly foldersOf?: (one: Case) => readonly string[];

@@ -76,7 +76,7 @@
         >
       </p>
     {/if}
-    <p class="dim" role="status">
+    <p data-testid="course-progress" class="dim" role="status">
       <progress value={doneIn(plan)} max={plan.steps.length} aria-hidden="true"></progress>
       You have done {open === null ? 'all' : `${doneIn(plan)} of`}
       {plan.steps.length} steps{isCourse ? ': the labs, and the first puzzle of each' : ''}. This browser remembers

@@ -74,7 +74,7 @@
 
 <section class="beside wrap" aria-label="Your guide">
   <div class="says" hidden={guide.says === ''}>
-    <p role="status" class:alarm={problem !== null}>{guide.says}</p>
+    <p data-testid="guide-{move?.kind}" role="status" class:alarm={problem !== null}>{guide.says}</p>
     {#if typeof progress === 'number'}<progress value={progress} aria-label="How far it is"></progress>{/if}
   </div>
   {#if guide.button}

@@ -65,7 +65,7 @@
 {#snippet header()}
   <header class="beside">
     <a href={addressOf({ plan, step: null })}>← Map</a>
-    <h1 class="clip dim">
+    <h1 data-testid="learner-step" class="clip dim">
       Step {learner.at + 1} of {plan.steps.length}{self && lesson ? ` · You are ${self.name}` : ''}
     </h1>
     <ThemeMenu />

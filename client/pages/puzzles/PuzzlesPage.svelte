@@ -64,7 +64,7 @@
           {solved.size === 0 ? 'Begin with the easiest' : 'Next puzzle'}
         </Button>
       {/if}
-      <span class="dim">You have solved {solved.size} of {names.length}.</span>
+      <span data-testid="solved-puzzles" class="dim">You have solved {solved.size} of {names.length}.</span>
     </p>
     <div class="levels">
       {#each levels as level (level)}

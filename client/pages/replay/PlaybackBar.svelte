@@ -65,7 +65,7 @@
       {#each SPEEDS as speed (speed)}<option value={speed}>{SPEED_WORDS[speed]}</option>{/each}
     </select>
   </label>
-  <span class="order dim small clip" title={orderText}>{orderText}</span>
+  <span data-testid="last-order" class="order dim small clip" title={orderText}>{orderText}</span>
 </section>
 
 <style>

@@ -48,7 +48,7 @@
 
 <div role="status">
   {#if !isHidden}
-    <div class="notice">
+    <div data-testid="pause-notice" class="notice">
       <p>{text}</p>
       <Button look="plain" onclick={() => (isHidden = true)}>Hide</Button>
     </div>

@@ -1,7 +1,7 @@
 import './arriving.css';
 import { download, ownTurnInMs } from '../../platform/download.ts';
 import { site } from '../../route.ts';
-import { arrive, linkedTo, settled } from '../../session/student/arrival.ts';
+import { arrive, linkedTo, PAGE_MISSING_TEXT, settled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
 import { studentDevice } from '../../session/device.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
@@ -37,10 +37,7 @@ async function fetchAhead(fileList: 'page' | 'follows'): Promise<boolean> {
 async function showPage(studentNode: StudentNode): Promise<void> {
   while (!(await fetchAhead('page'))) {
     if (studentNode.roomConnection.phase.at === 'inside') setText('arriving', 'This tab is a node');
-    setText(
-      'links',
-      'Its page could not be fetched. It follows when the server answers again; if not, reload it then.',
-    );
+    setText('links', PAGE_MISSING_TEXT);
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
   }
   (await import('./page.ts')).showStudent(studentNode);

@@ -6,6 +6,7 @@
 </script>
 
 <FullPageNotice
+  data-testid="refusal-no-key"
   title="The teacher’s key is missing"
   explanation="Open the whole Teach link that the server printed: it ends with # and 32 letters and digits. Or copy it in a tab that shows the teacher’s page: open ‘Class’ there, then press ‘Copy the Teach link’."
 >

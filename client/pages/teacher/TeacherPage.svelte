@@ -216,7 +216,7 @@
         <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
           {site.isShared ? 'Show QR' : 'Join in a second tab'}
         </Button>
-        {#if asleep > 0 && !areToolsAway}<span class="sleepers"
+        {#if asleep > 0 && !areToolsAway}<span data-testid="awake-and-asleep" class="sleepers"
             >{snapshot.nodes.length - asleep} here, {asleep} asleep</span
           >{/if}
         {#snippet navigation()}

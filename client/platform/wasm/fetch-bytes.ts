@@ -5,6 +5,8 @@ import type { Timers } from '../time/timers.ts';
 /** If no data arrives for this long, the download fails. */
 export const STALL_TIMEOUT_MS: Milliseconds = 15_000;
 
+export const NO_ANSWER_REASON = 'the server does not answer';
+
 /** In uncompressed bytes. */
 export interface DownloadProgress {
   readonly received: number;
@@ -45,7 +47,7 @@ export async function fetchBytes(
   } catch (error) {
     controller.abort();
     // This is how `fetch` reports that there was no answer.
-    if (error instanceof TypeError) throw new Error('the server does not answer', { cause: error });
+    if (error instanceof TypeError) throw new Error(NO_ANSWER_REASON, { cause: error });
     throw error;
   } finally {
     cancel();

@@ -4,7 +4,10 @@ import type { Link, LostReason } from './link.ts';
  * A sentence that tells students why a link doesn't open. Null if there's nothing to worry about: the link is open, not
  * wanted, or still on its first attempt.
  */
-export function linkProblemOf(link: Link, name: string): string | null {
+export function linkProblemOf(
+  link: Pick<Link, 'open' | 'phase' | 'failures' | 'lastLostReason' | 'hasRelay'>,
+  name: string,
+): string | null {
   if (link.open || link.phase === 'idle' || link.failures === 0) return null;
   return link.lastLostReason === null ? noAnswerText(name) : textFor(link.lastLostReason, name, link.hasRelay);
 }

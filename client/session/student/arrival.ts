@@ -135,6 +135,9 @@ function mustExplain({ roomConnection: { phase, server } }: ArrivingNode): boole
   return phase.at === 'entering' ? server === 'gone' : phase.at !== 'inside';
 }
 
+export const PAGE_MISSING_TEXT =
+  'Its page could not be fetched. It follows when the server answers again; if not, reload it then.';
+
 export function linkedTo(open: number, total: number): string {
   if (open < total) return `Linked to ${open} of ${total} others`;
   return total === 1 ? 'Linked to one other' : `Linked to all ${total} others`;

@@ -184,20 +184,27 @@
     !phase.isApart && !isEmpty && (props.isResult === true || isAskedFor || phase.met.length > 0 || crdtRows !== null),
   );
 
-  const headline = $derived.by(() => {
-    if (phase.isApart) return 'The class is split. Each side has a board of its own.';
-    if (phase.met.length > 0) return 'What was written apart has been merged.';
-    const isAnyAway = scene.nodes.some(({ plugged }) => !plugged);
-    const isAnyAsleep = scene.nodes.some(({ state }) => state === 'asleep');
-    const who = isAnyAway ? 'Everybody who is plugged in' : isAnyAsleep ? 'Everybody who is awake' : 'Everybody';
-    return isEmpty ? 'The board is empty.' : `${who} has the same board.`;
+  const HEADLINES = {
+    split: 'The class is split. Each side has a board of its own.',
+    merged: 'What was written apart has been merged.',
+    empty: 'The board is empty.',
+    'same-plugged-in': 'Everybody who is plugged in has the same board.',
+    'same-awake': 'Everybody who is awake has the same board.',
+    same: 'Everybody has the same board.',
+  };
+  const situation = $derived.by((): keyof typeof HEADLINES => {
+    if (phase.isApart) return 'split';
+    if (phase.met.length > 0) return 'merged';
+    if (isEmpty) return 'empty';
+    if (scene.nodes.some(({ plugged }) => !plugged)) return 'same-plugged-in';
+    return scene.nodes.some(({ state }) => state === 'asleep') ? 'same-awake' : 'same';
   });
 </script>
 
 <section class="board" class:walled={walled.length > 0} aria-label="The class’s board">
   {#if !(props.isResult && showsComparison)}
     <div class="beside wrap">
-      <h2 aria-live="polite">{headline}</h2>
+      <h2 data-testid="board-{situation}" aria-live="polite">{HEADLINES[situation]}</h2>
       {#if !phase.isApart && !isEmpty && phase.met.length === 0}
         <Button aria-pressed={isAskedFor} onclick={() => (isAskedFor = !isAskedFor)}>Compare the ways of merging</Button
         >

@@ -60,6 +60,7 @@
                 {...attributes}>{text}</span
               >{/each}{:else}{textOf(part)}{/if}</svelte:element
         >{#if mark !== 'kept'}<small
+            data-testid="tag-{mark}"
             class="tag"
             data-by={isOfClass && author !== null && mark === 'lost' ? part.author : null}
             style:color={mark === 'lost' ? author?.colour : null}>{mark === 'lost' ? author?.name : tagOf(part)}</small

@@ -1,4 +1,4 @@
-import type { AwayRow, Chip } from '#src/board-scene/picture.ts';
+import type { AwayRow, Chip, Survival } from '#src/board-scene/picture.ts';
 import { type BoardAction, type EditId, idOf } from '#src/merge/edit.ts';
 import { type Hidden, shownWords } from '#src/room/hidden.ts';
 import { shortened } from '#src/trace/shortened.ts';
@@ -9,6 +9,8 @@ import { legible } from './drawn-text.ts';
 
 /** A row quotes this many of its authors, each with this many letters. The comparison below has everything. */
 const MAX_QUOTED = { authors: 2, letters: 30 };
+
+const FATES = { kept: 'kept it', lost: 'lost it', 'partly-lost': 'lost some of it' };
 
 /** The edits that each engine has lost. Null for an absence that isn't over. */
 export type Losses = { readonly lww: ReadonlySet<EditId>; readonly crdt: ReadonlySet<EditId> } | null;
@@ -24,15 +26,17 @@ export function absenceRow(
     const shown = legible(shortened(shownWords(look.hidden, by, text).trim(), MAX_QUOTED.letters));
     return { by, text, shown, author: '', side: look.side, isGone: false };
   });
-  const fateIn = (engine: string, lost: ReadonlySet<EditId>) => {
+  const survivalIn = (lost: ReadonlySet<EditId>): Survival => {
     const count = edits.filter((edit) => lost.has(idOf(edit))).length;
-    return `${engine} ${count === 0 ? 'kept it' : count === edits.length ? 'lost it' : 'lost some of it'}.`;
+    return count === 0 ? 'kept' : count === edits.length ? 'lost' : 'partly-lost';
   };
+  const left = losses && { lww: survivalIn(losses.lww), crdt: survivalIn(losses.crdt) };
   return {
     by: authors[0]!,
     name: `${shortNameList(authors.map(look.nameOf))}${isUnplugged ? ', unplugged' : ''}`,
     chips: chips.filter(({ shown }) => shown !== ''),
-    fate: losses ? `${fateIn('Last write wins', losses.lww)} ${fateIn('The CRDT', losses.crdt)}` : 'Not merged yet.',
+    outcome: left ? `lww-${left.lww}-crdt-${left.crdt}` : 'unmerged',
+    fate: left ? `Last write wins ${FATES[left.lww]}. The CRDT ${FATES[left.crdt]}.` : 'Not merged yet.',
   };
 }
 

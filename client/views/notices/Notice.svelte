@@ -4,11 +4,12 @@
   interface Props {
     children: Snippet;
     action?: Snippet;
+    'data-testid'?: string;
   }
-  const { children, action }: Props = $props();
+  const { children, action, 'data-testid': testId }: Props = $props();
 </script>
 
-<div role="status">
+<div role="status" data-testid={testId}>
   <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true">
     <circle cx="9" cy="9" r="7.5" /><path d="M9 4.5v5.5M9 12.6v.9" />
   </svg>

@@ -22,6 +22,7 @@
 
 {#if phase.at === 'no-webrtc'}
   <FullPageNotice
+    data-testid="refusal-no-webrtc"
     title="This browser has no WebRTC"
     explanation="Nodes need it to talk to each other. {NO_WEBRTC_ADVICE}"
   />
@@ -37,7 +38,7 @@
     {#snippet mark()}<NodeDisc look="joining" size={64} />{/snippet}
   </FullPageNotice>
 {:else}
-  <FullPageNotice title={refusalTitle(phase.code)} explanation={phase.message}>
+  <FullPageNotice data-testid="refusal-{phase.code}" title={refusalTitle(phase.code)} explanation={phase.message}>
     {#if instead}
       {@render instead()}
     {:else if phase.at === 'refused' && !isPermanent(phase.code)}

@@ -33,17 +33,17 @@
 {#snippet hideButton()}<Button look="plain" onclick={() => (isRelayNoticeHidden = true)}>Hide</Button>{/snippet}
 
 {#if server === 'gone' && hadRelayedLinks && relayPlace !== 'site'}
-  <Notice>
+  <Notice data-testid="server-gone-with-links">
     The server is gone, and so are the links that it relayed (◇). They come back by themselves when
     {isTeacher ? 'you start it again' : 'it’s back'}.
   </Notice>
 {:else if server === 'gone' && isTeacher}
-  <Notice>
+  <Notice data-testid="server-gone">
     The server is gone. Nodes and an open lab go on, but you can’t change the network or open another lab, and nobody
     can join or reload until you start it again.
   </Notice>
 {:else if server === 'gone'}
-  <Notice>The server is gone. The mesh goes on without it; nobody new can join.</Notice>
+  <Notice data-testid="server-gone">The server is gone. The mesh goes on without it; nobody new can join.</Notice>
 {:else if isTeacher && relayedShare > 0 && !isRelayNoticeHidden}
   <Notice action={hideButton}>{relaySentence(relayPlace, relayedShare < 0.9)}</Notice>
 {/if}

@@ -8,8 +8,9 @@
     explanation: string;
     mark?: Snippet;
     children?: Snippet;
+    'data-testid'?: string;
   }
-  const { title, explanation, mark, children }: Props = $props();
+  const { title, explanation, mark, children, 'data-testid': testId }: Props = $props();
 </script>
 
 <svelte:head><title>{title} · Netsplit</title></svelte:head>
@@ -18,7 +19,7 @@
   <header><a href={site.home} aria-label="Netsplit, to the start"><Wordmark /></a></header>
   <div class="face">
     {#if mark}<div class="mark">{@render mark()}</div>{/if}
-    <h1>{title}</h1>
+    <h1 data-testid={testId}>{title}</h1>
     <p role="status">{explanation}</p>
     {#if children}<div class="do beside wrap">{@render children()}</div>{/if}
   </div>

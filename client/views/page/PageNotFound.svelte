@@ -4,6 +4,7 @@
 </script>
 
 <FullPageNotice
+  data-testid="not-found"
   title="No such page"
   explanation="This address leads nowhere. A room’s address ends with its six letters, like /r/K7MHTA."
 >

@@ -49,7 +49,7 @@
   </div>
 
   {#if hasEdits}
-    <p class="before">
+    <p data-testid="before-split" class="before">
       <span class="dim">Before the split</span>
       {#each fields as field (fieldId(field))}
         <span class="was"
@@ -83,9 +83,12 @@
     />
     <p class="lesson" role="status">
       {#if prediction !== null}
-        <b>{prediction === answer ? 'You were right.' : `You expected ‘${legible(prediction)}’.`}</b>
+        <b data-testid="prediction-{prediction === answer ? 'right' : 'wrong'}"
+          >{prediction === answer ? 'You were right.' : `You expected ‘${legible(prediction)}’.`}</b
+        >
       {/if}
-      {#if example}The term for it is <b>{example.term}</b>. <span class="dim">Read {example.source}.</span>{/if}
+      {#if example}The term for it is <b data-testid="example-term">{example.term}</b>.
+        <span class="dim">Read {example.source}.</span>{/if}
     </p>
   {:else if hasEdits && answer === null && 'failed' in missing}
     <p role="alert">{engine} couldn’t be loaded: {missing.failed}. You can merge without it.</p>

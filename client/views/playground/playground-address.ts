@@ -21,6 +21,8 @@ export const STARTERS: { readonly [Of in FieldKind]: readonly BoardAction[] } = 
 
 const EDITS = 'edits=';
 
+export const CUT_LINK_TEXT = 'A part of it seems to be missing. Ask for the whole link.';
+
 export function fragmentOf({ scene, example }: ShownScene): string {
   return `#${example?.name ?? EDITS + encodeURIComponent(JSON.stringify(scene))}`;
 }
@@ -40,6 +42,6 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(decodeURIComponent(text));
   } catch {
-    throw new EditRefused('A part of it seems to be missing. Ask for the whole link.');
+    throw new EditRefused(CUT_LINK_TEXT);
   }
 }

@@ -20,6 +20,11 @@
   const { round, chosen, isStepping } = $derived(attempt);
   const isSolved = $derived(round?.isSolved === true);
   const left = $derived(needed - (round?.moves.length ?? 0));
+  const progress = $derived.by(() => {
+    if (isSolved) return 'solved';
+    if (left <= 0) return 'failed';
+    return left < needed ? 'begun' : 'untouched';
+  });
 
   $effect(() => {
     if (isSolved) untrack(onsolved);
@@ -87,7 +92,7 @@
           {#if left > 0 && round.moves.length > 0}
             <li class="dim open">
               <b class="numbered">{round.moves.length + 1}</b>
-              <span>Select a message for your next move.</span>
+              <span data-testid="next-move">Select a message for your next move.</span>
             </li>
           {/if}
         </ol>
@@ -96,7 +101,7 @@
             <p class="dim">That took back {countOf(attempt.dropped)} on messages that are different now.</p>
           {/if}
           {#if !isStepping}
-            <p>
+            <p data-testid="puzzle-result-{progress}">
               {#if !isSolved}
                 <b class:alarm={left <= 0}>{left <= 0 ? 'Not yet.' : left < needed ? 'So far:' : 'Without a move:'}</b>
               {/if}
@@ -105,7 +110,7 @@
           {/if}
           {#if isSolved}
             <p class="good" tabindex="-1" {@attach show}>
-              <b>You did it in {countOf(round.moves.length)}.</b>
+              <b data-testid="puzzle-solved">You did it in {countOf(round.moves.length)}.</b>
               {left < 0 ? `It can be done in ${countOf(needed)}.` : ''}
             </p>
             <p class="why">{puzzle.explanation}</p>

@@ -52,7 +52,7 @@
 {/snippet}
 
 <article class={['slide', step.kind]} aria-label="The result">
-  <p class="unseen" role="status">Step {unfolding.index + 1} of {unfolding.steps.length}</p>
+  <p data-testid="result-step" class="unseen" role="status">Step {unfolding.index + 1} of {unfolding.steps.length}</p>
   {#if step.kind === 'headline'}
     <Fitted maxPx={28}>
       <div role="status">

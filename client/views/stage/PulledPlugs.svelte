@@ -11,7 +11,9 @@
 
 <div role="status">
   {#each pulled as { id, name, unpluggedBy } (id)}
-    <p><NodeDisc look="unplugged" size={30} /><span><b>{unpluggedBy}</b> unplugged <b>{name}</b></span></p>
+    <p data-testid="pulled-plug">
+      <NodeDisc look="unplugged" size={30} /><span><b>{unpluggedBy}</b> unplugged <b>{name}</b></span>
+    </p>
   {/each}
 </div>
 

@@ -18,7 +18,9 @@
 
 <div class="legend" role="group" aria-label="Messages that change the ending">
   <p>
-    {#if kinds.includes('message')}<span><Diamond /> A change to this message changes the ending.</span>{/if}
+    {#if kinds.includes('message')}<span data-testid="marks-of-messages"
+        ><Diamond /> A change to this message changes the ending.</span
+      >{/if}
     {#if kinds.includes('node')}
       <span><Diamond mark="node" /> A reload or a pause right after this message changes the ending.</span>
     {/if}

@@ -39,7 +39,7 @@
       {@const { round, isSimulated, hasOtherOutcome } = found}
       <div class="stack">
         {#if isSimulated}
-          <p role="status">
+          <p data-testid="simulated-round" role="status">
             <b>This is a simulated round like yours</b>, because the simulator can’t repeat yours exactly. Its
             {round.nodes} nodes run the lab’s own protocol with the same settings.
             {#if hasOtherOutcome}It points to another answer than yours did.{/if}

@@ -2,7 +2,9 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FETCH_AGAIN_MS } from '#client/session/student/fetch-again.ts';
 import { STALL_TIMEOUTS_MS } from '#client/platform/download.ts';
+import { NO_ANSWER_REASON } from '#client/platform/wasm/fetch-bytes.ts';
 import { ENGINES } from '#src/merge/engine.ts';
+import { ENGINE_WORDS } from '#src/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { holds } from '../../support/until.ts';
 
@@ -76,7 +78,8 @@ describe('a board that one tab opens', () => {
         return String(error);
       }
     });
-    expect(refused).toMatch(/without Automerge, .*: the server does not answer\. Reload/);
+    expect(refused).toContain(ENGINE_WORDS.automerge.name);
+    expect(refused).toContain(NO_ANSWER_REASON);
     expect(await engines(lacking)).toEqual(ENGINES.filter((name) => name !== 'automerge'));
   });
 

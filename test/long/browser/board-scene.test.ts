@@ -2,11 +2,13 @@ import { expect, onTestFinished, test } from 'vitest';
 import { listKey } from '#src/board-scene/edits.ts';
 import { STEPS } from '#src/board-scene/steps.ts';
 import type { Side } from '#src/room/board-scene.ts';
-import { boardOn, clickTo, misfitsOn, sceneOf } from '../../support/tabs/board-scene.ts';
+import { boardOn, captainsOn, clickTo, misfitsOn, sceneOf } from '../../support/tabs/board-scene.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { BOARD } from '../../support/tabs/controls.ts';
+import { part } from '../../support/tabs/parts.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -28,12 +30,15 @@ test.each([
     // Sides are dealt by name, so in a lecture one of them may get most of the writers.
     const writersOn = async (side: Side) =>
       (await sceneOf(teacher)).sides[side].filter((id) => isWriter(ids.indexOf(id))).length;
-    await press(page, 'Open the board');
+    await press(page, BOARD.open);
 
-    const sumOf = async (pattern: RegExp) =>
-      [...(await boardOn(page).innerText()).matchAll(pattern)].reduce((sum, [, count]) => sum + Number(count), 0);
-    const have = (verb: string, count: number) =>
-      until(async () => (await sumOf(new RegExp(`(\\d+) of \\d+ ha(?:s|ve) ${verb}`, 'g'))) >= count, {
+    const tallies = { written: part(boardOn(page), 'writers'), answered: part(boardOn(page), 'score') };
+    /** A tally has two numbers: how many have done it, and how many could. */
+    const countIn = (tally: string) => Number(/(\d+)\D+\d/.exec(tally)?.[1] ?? 0);
+    const sumOf = async (verb: keyof typeof tallies) =>
+      (await tallies[verb].allInnerTexts()).reduce((sum, tally) => sum + countIn(tally), 0);
+    const have = (verb: keyof typeof tallies, count: number) =>
+      until(async () => (await sumOf(verb)) >= count, {
         what: `${count} who have ${verb}`,
         deadlineMs: 3 * MINUTE_MS,
         everyMs: 1_000,
@@ -54,7 +59,7 @@ test.each([
         await have('written', size);
       }
       if (name === 'predict' || name === 'predict again') await have('answered', 1);
-      if (name === 'disagree') await boardOn(page).getByText('Captain:').nth(1).waitFor({ timeout: MINUTE_MS });
+      if (name === 'disagree') await captainsOn(page).nth(1).waitFor({ timeout: MINUTE_MS });
       if (name === 'blue first') await have('written', await writersOn('blue'));
       expect(await misfitsOn(page), name).toEqual([]);
       if (name === 'last write wins' || name === 'crdt' || name === 'clock wins') {

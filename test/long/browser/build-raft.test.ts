@@ -2,14 +2,30 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Contract } from '#client/pages/write/editor/contract.ts';
+import { STEPS } from '#src/projects/build-raft/steps.ts';
 import { MODEL, withBug } from '../../support/student-code/raft-bugs.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { startTestServer } from '../../support/server/server.ts';
 import { tempFolder } from '../../support/temp-folder.ts';
 import { filesIn } from '../../support/unzip.ts';
+import { EDITOR, WHAT_IF } from '../../support/tabs/controls.ts';
+import { escaped, part, sees, words } from '../../support/tabs/parts.ts';
+import { REPOSITORY } from '../../support/repository.ts';
 
 /** From a saved file to the first problem, with a new process. */
 const FOUND_MS = 3_000;
+
+const FILE = 'raft.ts';
+const TITLES = STEPS.map(({ title }) => title);
+
+/** How the contract explains a member of the host. Pages show code without its backticks. */
+function docOf(member: string): string {
+  const declarations = readFileSync(join(REPOSITORY, 'client/pages/write/raft/download/netsplit.d.ts'), 'utf8');
+  const { doc } = new Contract([declarations]).membersAt('Host', []).find(({ name }) => name === member)!;
+  expect(doc).not.toBe('');
+  return doc.replaceAll('`', '');
+}
 
 test('students build Raft in the page, or with the folder that it offers', async ({ onTestFinished }) => {
   const server = await startTestServer();
@@ -21,12 +37,12 @@ test('students build Raft in the page, or with the folder that it offers', async
   page.on('pageerror', ({ message }) => errors.push(message));
   await page.goto(`${server.origin}/write/build-raft`);
   const steps = page.getByRole('listitem');
-  const attempt = () => page.getByRole('button', { name: 'Try it' }).click();
+  const attempt = () => page.getByRole('button', { name: EDITOR.tryIt }).click();
   const write = (code: string) => page.evaluate(`netsplit.write.source(${JSON.stringify(code)})`);
 
   // WRITE-10 The editor completes the host's members, and explains them. So does the contract beside it.
   const starter = await page.evaluate<string>('netsplit.write.source()');
-  const code = page.getByRole('textbox', { name: 'raft.ts' });
+  const code = page.getByRole('textbox', { name: FILE });
   const option = (name: RegExp) => page.getByRole('option', { name });
   await code.press('ControlOrMeta+End');
   await code.pressSequentially('host.');
@@ -35,7 +51,7 @@ test('students build Raft in the page, or with the folder that it offers', async
   const selected = page.getByRole('option', { selected: true });
   await expect.poll(() => code.press('ArrowDown').then(() => selected.innerText())).not.toMatch(/^after/);
   await code.pressSequentially('mono');
-  await page.getByText('Milliseconds. It never goes back.').waitFor();
+  await words(page, docOf('monotonic')).waitFor();
   await code.press('Tab');
   expect(await page.evaluate('netsplit.write.source()')).toBe(`${starter}host.monotonic`);
   await code.pressSequentially('; raf');
@@ -45,55 +61,48 @@ test('students build Raft in the page, or with the folder that it offers', async
   await code.press('Escape');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await page.getByRole('region', { name: 'The contract' }).getByText('Asks one node once.').waitFor();
+  await words(page.getByRole('region', { name: EDITOR.contract }), docOf('ask')).waitFor();
   await write(starter);
 
   await attempt();
-  await page.getByText(/^Nobody led, although nothing/).waitFor();
+  await sees(page, 'raft-step-broken', TITLES[0]!);
+  await sees(page, 'raft-finding');
   await write(withBug('a vote isn’t saved'));
   await attempt();
-  await page
-    .getByText(/voted twice in term \d+: .* forgotten the first vote in a crash/)
-    .first()
-    .waitFor();
-  expect((await steps.allInnerTexts()).slice(0, 4)).toEqual([
-    expect.stringMatching(/✓\s*Elect/),
-    expect.stringMatching(/✓\s*Replicate/),
-    expect.stringMatching(/✗\s*Survive/),
-    expect.stringMatching(/4\s*A store/),
-  ]);
+  await sees(page, 'raft-step-broken', '✗', TITLES[2]!);
+  await sees(page, 'raft-finding');
+  for (const title of TITLES.slice(0, 2)) await sees(page, 'raft-step-passed', '✓', title);
+  await sees(page, 'raft-step-open', 4, TITLES[3]!);
 
   // What if the node hadn't crashed at that moment, because a message came later?
-  await page.getByRole('button', { name: 'What if a message had been lost?' }).click();
-  await page.getByRole('button', { name: 'The next message' }).click();
-  await page.getByRole('button', { name: /^had/ }).first().click();
-  await page
-    .getByText(/it ends the same|All rules were kept|voted|led|had already/)
-    .first()
-    .waitFor();
+  await page.getByRole('button', { name: EDITOR.whatIf }).click();
+  await page.getByRole('button', { name: WHAT_IF.nextMessage }).click();
+  await page.getByRole('button', { name: WHAT_IF.change }).first().click();
+  await page.getByRole('button', { name: WHAT_IF.goOn }).waitFor();
 
   // The code stays, and can be handed in.
   await page.reload();
-  await page.getByRole('button', { name: 'Try it' }).waitFor();
+  await page.getByRole('button', { name: EDITOR.tryIt }).waitFor();
   expect(await page.evaluate('netsplit.write.source()')).toBe(withBug('a vote isn’t saved'));
   // WRITE-11
-  const remembered = (await steps.allInnerTexts()).slice(0, 4).map((text) => text.includes('passed before'));
+  const remembered = (await steps.allInnerTexts()).slice(0, 4).map((text) => text.includes(EDITOR.passedBefore));
   expect(remembered).toEqual([true, true, false, false]);
-  expect(await page.locator('[aria-current=step]').innerText()).toMatch('Survive');
+  expect(await page.locator('[aria-current=step]').innerText()).toContain(TITLES[2]);
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save it to hand in' }).click();
+  await page.getByRole('button', { name: EDITOR.handIn }).click();
   expect(readFileSync(await (await saving).path(), 'utf8')).toBe(withBug('a vote isn’t saved'));
-  await page.getByLabel('A file with your Raft').setInputFiles({
-    name: 'raft.ts',
+  await page.getByLabel(EDITOR.raftFile).setInputFiles({
+    name: FILE,
     mimeType: 'text/plain',
     buffer: Buffer.from(MODEL),
   });
   await attempt();
-  await page.getByText('All four steps hold.').waitFor();
+  await page.locator('[role=status].good').waitFor();
+  expect(await part(page, 'raft-step-passed').count()).toBe(STEPS.length);
   expect(errors).toEqual([]);
 
   const loading = page.waitForEvent('download');
-  await page.getByRole('link', { name: 'Download the folder' }).click();
+  await page.getByRole('link', { name: EDITOR.download }).click();
   const folder = tempFolder(Object.fromEntries(filesIn(readFileSync(await (await loading).path()))));
   const tryIt = (code: string) => {
     writeFileSync(join(folder, 'build-raft/raft.ts'), code);
@@ -102,8 +111,10 @@ test('students build Raft in the page, or with the folder that it offers', async
     return { said: String(stdout), status, tookMs: performance.now() - began };
   };
   const found = tryIt(withBug('votes of an old term count'));
-  expect(found).toMatchObject({ status: 1, said: expect.stringMatching(/✗ Step 1: Elect a leader[^]*leads term/) });
+  const firstStep = (mark: string) => expect.stringMatching(`${mark}.*${escaped(TITLES[0]!)}`);
+  expect(found).toMatchObject({ status: 1, said: firstStep('✗') });
+  expect(Object.keys(STEPS[0]!.rules).filter((rule) => found.said.includes(rule))).not.toEqual([]);
   expect(found.tookMs).toBeLessThan(FOUND_MS);
   expect(readFileSync(join(folder, 'build-raft/raft.html'), 'utf8')).toContain('<svg');
-  expect(tryIt(MODEL)).toMatchObject({ status: 0, said: expect.stringContaining('✓ Step 1') });
+  expect(tryIt(MODEL)).toMatchObject({ status: 0, said: firstStep('✓') });
 }, 120_000);

@@ -8,11 +8,17 @@ import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
 import { click, guideOf, learnLab, nextButton, planOf, playAlong, skipResult } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
+import { BOARD, LAB, LEARN } from '../../support/tabs/controls.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
 
 /** PLAN-3 in real tabs. Labs play at a class's pace, so this takes most of an hour, and is part of `npm run test:all`. */
 
 const MINUTE_MS = 60_000;
 const PHONE = { width: 390, height: 844 };
+
+/** These match a count such as ‘3 of 7’. How many simulated students take part depends on the steps before. */
+const AT_LEAST_ONE = /^\D*[1-9]/;
+const ALL = /^\D*(\d+)\D+\1\D*$/;
 
 const goalOf = async (puzzle: string) => (await PUZZLES.get(puzzle)!.load()).default.goal;
 
@@ -37,46 +43,45 @@ describe('a teacher takes a class to the end with one key', () => {
   });
 
   async function teach(step: PlanStep, onward: string): Promise<void> {
-    const bothShow = (text: string) =>
-      Promise.all([teacher.page, student.page].map((page) => page.getByText(text).first().waitFor()));
-    if ('puzzle' in step) await bothShow(await goalOf(step.puzzle));
-    else if ('example' in step) {
-      await bothShow('Before the split');
-      await click(teacher, 'Merge');
-      await bothShow('The term for it is');
+    const pages = [teacher.page, student.page];
+    if ('puzzle' in step) {
+      const goal = await goalOf(step.puzzle);
+      for (const page of pages) await words(page, goal).first().waitFor();
+    } else if ('example' in step) {
+      for (const page of pages) await sees(page, 'before-split');
+      await click(teacher, BOARD.merge);
+      for (const page of pages) await sees(page, 'example-term');
     } else if ('watch' in step) {
       const title = step.watch === 'board' ? DEFAULT_TASK : WATCH_TITLES[step.watch];
       await student.page.getByRole('heading', { name: title }).first().waitFor();
       if (step.watch !== 'board') return;
-      await teacher.page.getByText(/[1-9] of \d+ ha(s|ve) written/).waitFor();
+      await part(teacher.page, 'writers').filter({ hasText: AT_LEAST_ONE }).waitFor();
       for (const { label } of STEPS.slice(1)) await click(teacher, label);
     } else {
       await student.page.locator('.answers button').first().click();
-      await teacher.page.getByText('All have answered.').waitFor();
-      await click(teacher, 'Show the answers');
-      await click(teacher, 'lab' in step ? 'Play' : 'Show the solution');
+      await part(teacher.page, 'answered').filter({ hasText: ALL }).waitFor();
+      await click(teacher, LAB.showAnswers);
+      await click(teacher, 'lab' in step ? LAB.play : LAB.showSolution);
       if ('lab' in step) await skipResult(teacher);
       await nextButton(teacher.page, onward).waitFor({ timeout: 3 * MINUTE_MS });
-      const { phase, result, steps } = (await lessonOf(teacher))!;
+      const { phase, isCounted, steps } = (await lessonOf(teacher))!;
       expect({ phase, areDone: steps.every(({ done }) => done) }).toEqual({ phase: 'result', areDone: true });
-      expect(result).not.toMatch(/^Ended early/);
+      // A round that has ended early isn't counted.
+      expect(isCounted).toBe(true);
       await student.until('the result', (net) => net.lab.state()?.result);
     }
   }
 
   test.each([...LESSONS, ...TOPICS])('$name', { timeout: 15 * MINUTE_MS }, async ({ plan }) => {
     await teacher.callConsole('plan', [plan]);
-    const labels = [...plan.steps.map((step) => ('question' in step ? 'A question' : titleOf(step))), 'Finish'];
+    const labels = [...plan.steps.map((step) => ('question' in step ? LAB.question : titleOf(step))), LAB.finish];
     for (const [index, step] of plan.steps.entries()) {
       await click(teacher, labels[index]!);
-      await teacher.page
-        .getByRole('region', { name: 'The plan' })
-        .getByText(`${index + 1} of`)
-        .waitFor();
+      await sees(teacher.page, 'plan-step', index + 1, plan.steps.length);
       await teach(step, labels[index + 1]!);
     }
-    await click(teacher, 'Finish');
-    await teacher.page.getByText('is over.').waitFor();
+    await click(teacher, LAB.finish);
+    await sees(teacher.page, 'plan-over');
     expect(await planOf(teacher)).toMatchObject({ at: plan.steps.length, next: null });
     expect(student.errors.splice(0)).toEqual([]);
   });
@@ -85,19 +90,19 @@ describe('a teacher takes a class to the end with one key', () => {
 test('a learner on a phone takes the whole course', { timeout: 45 * MINUTE_MS }, async () => {
   const { page, errors } = await classroom.enter(`${classroom.server.origin}/learn`);
   await page.setViewportSize(PHONE);
-  await page.getByRole('link', { name: /^Start with/ }).click();
+  await page.getByRole('link', { name: LEARN.start }).click();
   const press = (name: string | RegExp) => guideOf(page).getByRole('button', { name }).click();
   for (const [index, step] of COURSE.steps.entries()) {
-    await page.getByText(`Step ${index + 1} of`).waitFor();
-    if ('puzzle' in step) await page.getByText(await goalOf(step.puzzle)).waitFor();
+    await sees(page, 'learner-step', index + 1, COURSE.steps.length);
+    if ('puzzle' in step) await words(page, await goalOf(step.puzzle)).waitFor();
     if ('lab' in step) await learnLab(page);
     if ('watch' in step && step.watch === 'board') {
       await page.locator('[data-words]').first().waitFor();
       for (const { label } of STEPS.slice(1)) await press(label);
     }
-    await press('puzzle' in step ? 'Skip' : /^(Next|Back to the map)/);
+    await press('puzzle' in step ? LEARN.skip : LEARN.onward);
   }
   const done = COURSE.steps.filter((step) => !('puzzle' in step)).length;
-  await page.getByText(`You have done ${done} of ${COURSE.steps.length} steps`).waitFor();
+  await sees(page, 'course-progress', done, COURSE.steps.length);
   expect(errors).toEqual([]);
 });

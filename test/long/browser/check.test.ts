@@ -1,12 +1,27 @@
 import { networkInterfaces } from 'node:os';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { linesOf, verdictOf } from '#client/pages/lobby/check/check-words.ts';
+import { relaySentence } from '#client/views/words/relay-words.ts';
 import { lanAddresses } from '#signaling/http/addresses.ts';
+import { CHECKS } from '../../gallery/check-fixtures.ts';
 import { concludes, openCheck } from '../../support/tabs/check-pages.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { startHttpProxy } from '../../support/server/http-proxy.ts';
 import { Lan, whyNoLan, WITHOUT_RELAY } from '../../support/browsers/lan.ts';
 import { startTestServer, type ServerOptions } from '../../support/server/server.ts';
+import { escaped, words } from '../../support/tabs/parts.ts';
+
+/** What the page says about one of the gallery's findings. */
+function wordsFor(state: string) {
+  const findings = CHECKS.get(state)!;
+  const lines = linesOf(findings);
+  const [, udp, relay, devices] = lines;
+  return { verdict: verdictOf(findings, lines).text, udp: udp!, relay: relay!, devices };
+}
+
+/** The gallery's server has another port than a test's. */
+const withAnyPort = (text: string) => new RegExp(escaped(text).replace(/\d+/g, '\\d+'));
 
 /** With a server on loopback, the check only says that nobody else can reach it. */
 const [host] = lanAddresses(networkInterfaces());
@@ -21,13 +36,14 @@ describe.skipIf(host === undefined)(alone, () => {
       const newPage = async () => (await classroom.browser.newContext()).newPage();
       const pages = [await newPage(), await newPage()];
       await openCheck(classroom.server.origin, pages);
-      await concludes(pages, 'Ready for a class.');
-      for (const page of pages) await page.getByText('These two devices reach each other directly.').waitFor();
+      const { verdict, devices } = wordsFor('ready');
+      await concludes(pages, verdict);
+      for (const page of pages) await words(page, devices!.text).waitFor();
 
       const [student] = await classroom.join(1);
       const stray = pages.pop()!;
       await stray.goto(`${classroom.server.origin}/check/${classroom.server.code}`);
-      await concludes([stray], 'Nothing can be checked here.');
+      await concludes([stray], wordsFor('no-such-room').verdict);
       expect(await student!.call('peers')).toEqual([]);
     } finally {
       await classroom.close();
@@ -60,23 +76,23 @@ describe.skipIf(excuse !== null)(excuse === null ? title : `${title} (skipped: $
       const pages = await Promise.all(laptops.map(({ browser }) => browser.newPage()));
       await openCheck(server.origin, pages);
       await concludes(pages, verdict);
-      await pages[1]!.getByText(line).first().waitFor();
+      await words(pages[1]!, line).first().waitFor();
     } finally {
       await server.stop();
     }
   }
 
-  const NOT_YET = 'A class will not work here yet.';
-  const BY_RELAY = 'A class will work here, but only through the relay.';
+  test('are told so, where there is no relay', () => {
+    const { verdict, devices } = wordsFor('apart');
+    return says(WITHOUT_RELAY, verdict, devices!.advice);
+  });
 
-  test('are told so, where there is no relay', () => says(WITHOUT_RELAY, NOT_YET, 'switch off “client isolation”'));
-
-  test('are a class by the relay', () =>
-    says({}, BY_RELAY, 'so the class runs through the computer that runs Netsplit, and will stop with the server.'));
+  test('are a class by the relay', () => says({}, wordsFor('relayed').verdict, relaySentence('server')));
 
   test('are one still where one of them has no UDP, which it is told', async () => {
     lan.blockUdp(laptops[1]!.within);
-    await says({}, BY_RELAY, 'UDP does not reach the server.');
+    const { verdict, udp } = wordsFor('udp-blocked');
+    await says({}, verdict, udp.text);
   });
 
   test('are told that no relay can work behind a proxy that only speaks http, and what helps', async () => {
@@ -86,9 +102,10 @@ describe.skipIf(excuse !== null)(excuse === null ? title : `${title} (skipped: $
     try {
       const pages = await Promise.all(laptops.map(({ browser }) => browser.newPage()));
       await openCheck(proxy.origin, pages);
-      await concludes(pages, NOT_YET);
-      await pages[1]!.getByText('No relay can work here: UDP is blocked, and a proxy').waitFor();
-      await pages[1]!.getByText('Use a phone’s hotspot').first().waitFor();
+      const { verdict, relay } = wordsFor('all-blocked');
+      await concludes(pages, verdict);
+      await words(pages[1]!, relay.text).waitFor();
+      await words(pages[1]!, withAnyPort(relay.advice)).first().waitFor();
     } finally {
       await proxy.stop();
       await server.stop();

@@ -7,6 +7,8 @@ import { printedJoinUrl } from '../../support/server/printed-address.ts';
 import { tempFolder } from '../../support/temp-folder.ts';
 import { until } from '../../support/until.ts';
 import { REPOSITORY } from '../../support/repository.ts';
+import { STUDENT } from '../../support/tabs/controls.ts';
+import { words } from '../../support/tabs/parts.ts';
 
 const INGREDIENTS = [
   'cli',
@@ -22,6 +24,8 @@ const INGREDIENTS = [
 
 /** From a saved file to a visible change. On an idle machine that's at most a second. */
 const SEEN_MS = 20_000;
+
+const ADDED_WORDS = 'Added while the page was open';
 
 test('npm run dev shows a changed page in the open browser, and starts a changed server again', async () => {
   const copy = tempFolder();
@@ -41,10 +45,10 @@ test('npm run dev shows a changed page in the open browser, and starts a changed
   const students = await pairAt(joinUrl, browser);
 
   const [{ page }] = students;
-  await page.getByText('Pull it and see who notices').waitFor();
+  await page.getByRole('switch', { name: STUDENT.plug }).waitFor();
   await page.evaluate('stays = true');
-  change('client/pages/student/node/Plug.svelte', 'Pull it and see who notices', 'Pull it now');
-  await page.getByText('Pull it now').waitFor({ timeout: SEEN_MS });
+  change('client/pages/student/node/Plug.svelte', '</button>', `${ADDED_WORDS}</button>`);
+  await words(page, ADDED_WORDS).waitFor({ timeout: SEEN_MS });
   expect(await page.evaluate('stays'), 'the page was not loaded again').toBe(true);
 
   change('signaling/http/web.ts', 'ok: true', 'isChanged: true');

@@ -4,6 +4,8 @@ import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
 import { tab, verdict } from '../../support/server/signaling.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { until } from '../../support/until.ts';
+import { ROOM, TEACHER } from '../../support/tabs/controls.ts';
+import { sees } from '../../support/tabs/parts.ts';
 
 /** The page waits for a minute before it takes somebody for a false student. */
 const NOTICED_MS = 150_000;
@@ -18,16 +20,19 @@ test('SIG-16 programs that fill a room without being tabs give way to students, 
   const entries = await Promise.all(programs.map((each, i) => each.enter(code, { name: `Program ${i}` })));
   expect(entries.every(({ ok }) => ok)).toBe(true);
   const student = await classroom.enter();
-  await student.page.getByText('The room is full').waitFor();
+  await sees(student.page, 'refusal-room-full');
 
   // It knocks again by itself, whenever the server has closed its idle socket.
   const isWatched = () => page.evaluate('netsplit.teacher.observe().nodes.some(({ watched }) => watched)');
   await until(isWatched, { what: 'the student', deadlineMs: NOTICED_MS, everyMs: 500 });
 
-  await page.getByRole('button', { name: /^Class/ }).click();
-  await page.getByRole('button', { name: `Remove all who aren’t linked (${MAX_CAPACITY - 1})` }).click();
-  await page.getByRole('button', { name: 'Yes, remove them' }).click();
-  await page.getByText(`1 of ${MAX_CAPACITY}`, { exact: true }).waitFor();
+  await page.getByRole('button', { name: TEACHER.classPanel }).click();
+  await page
+    .getByRole('button', { name: ROOM.removeUnlinked })
+    .filter({ hasText: String(MAX_CAPACITY - 1) })
+    .click();
+  await page.getByRole('button', { name: ROOM.confirmRemovals }).click();
+  await sees(page, 'class-size', 1, MAX_CAPACITY);
   await student.is('joined');
   expect(verdict(await tab({ port: Number(new URL(origin).port) }, programs[9]).enter(code))).toBe('removed');
 }, 180_000);

@@ -2,10 +2,14 @@ import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
 import { LABS } from '#src/course/contents.ts';
+import { type Assumptions, PROMISES } from '#src/lab-kit/system-models.ts';
+import pickYourModel from '#src/labs/pick-your-model/lab.ts';
 import { LESSONS } from '#src/plans/bundled.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { playLab, playToTheEnd, stepEnds } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
+import { LAB, REPLAY, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { words } from '../../support/tabs/parts.ts';
 
 /** Together with two students, they fill groups of two, three and four. */
 const CLASSMATES = 10;
@@ -35,7 +39,7 @@ describe('every lab, from the question to the result', () => {
     results.push({ text: result!, at: Date.now() });
     expect((await teacher.observe()).rules).toEqual([]);
     await teacher.callConsole('close', []);
-    for (const { page } of students) await page.getByRole('heading', { name: 'My clocks' }).waitFor();
+    for (const { page } of students) await page.getByRole('heading', { name: STUDENT.clocks }).waitFor();
   }
 
   test.each(LABS)('$name, by a teacher alone', ({ name }) => play(name));
@@ -51,39 +55,43 @@ describe('every lab, from the question to the result', () => {
 
   test('a run of the simulator that went wrong is played on the mesh', async () => {
     const { page } = teacher;
-    const settings = { algorithm: 'Bully election', delays: 'bounded in the end' };
+    const settings = { algorithm: 'Bully election', delays: 'bounded in the end', failures: 'stop' } as const;
     await teacher.callConsole('open', ['pick-your-model', settings]);
     await teacher.callConsole('next', []);
     await teacher.callConsole('next', []);
     const { measures, story } = await playToTheEnd(teacher, students);
+    const [harm] = PROMISES[settings.algorithm];
     expect(story).toMatchObject({
-      moments: [{}, {}, { says: expect.stringContaining('two leaders at once') }],
+      moments: [{}, {}, { says: expect.stringContaining(harm) }],
     });
-    await page.getByText('All algorithms, under all assumptions').click();
-    const cell = page.getByRole('button', { name: 'Bully election, bounded in the end, stop.' });
-    expect(await cell.innerText()).toMatch(
-      new RegExp(`safe:\\s+${Math.round(100 * measures['safe']!.value)}\\s.*in time:\\s+100$`, 's'),
-    );
+    await page.getByRole('button', { name: LAB.details }).click();
+    await words(page, LAB.allSettings).click();
+    const cellOf = (assumed: Assumptions) => page.getByRole('button', { name: LAB.cell(Object.values(assumed)) });
+    const percentOf = async (measure: 'safe' | 'live') => {
+      const text = await cellOf(settings).getByTitle(pickYourModel.measures[measure].label).innerText();
+      return Number(text.match(/\d+/g)?.at(-1));
+    };
+    expect(await percentOf('safe')).toBe(Math.round(100 * measures['safe']!.value));
+    expect(await percentOf('live')).toBe(100);
     const opened = page.context().waitForEvent('page');
-    await page.getByRole('link', { name: 'Watch the shortest run that went wrong' }).click();
+    await page.getByRole('link', { name: LAB.shortestRun }).click();
     const replay = await opened;
-    await replay.getByLabel('The moment that is shown').press('End');
-    await replay.getByRole('group', { name: 'The mesh as it was' }).waitFor();
+    await replay.getByLabel(REPLAY.moment).press('End');
+    await replay.getByRole('group', { name: REPLAY.mesh }).waitFor();
     await replay.close();
-    await page.getByRole('button', { name: /^Raft, bounded, stop\..*Not played yet/ }).click();
-    await page.getByText(/^Raft is a way to elect a leader by majority\. Messages always arrive in time/).waitFor();
+    const notPlayed = { algorithm: 'Raft', delays: 'bounded', failures: 'stop' } as const;
+    await cellOf(notPlayed).filter({ hasNotText: /\d/ }).click();
+    await words(page, pickYourModel.question(notPlayed).setup).waitFor();
   });
 
   test('a teacher’s page that is reloaded in the middle brings its classmates back, and goes on', async () => {
     await teacher.callConsole('open', ['all-or-nothing']);
     await teacher.callConsole('next', []);
     await teacher.callConsole('next', []);
+    const coordinators = (await teacher.observe()).choices.lesson!.groups.map((group) => group[0]!);
     // They promise to pay, and never back out.
     const votes = (student: Student) =>
-      student.until(
-        'a vote',
-        ({ lab }) => lab.state()?.role?.startsWith('The coordinator') || lab.choose('vote', true),
-      );
+      student.until('a vote', (net, ids) => ids.includes(net.self().id!) || net.lab.choose('vote', true), coordinators);
     await Promise.all(students.map(votes));
     await stepEnds(teacher, 1);
     await teacher.page.reload();
@@ -93,7 +101,7 @@ describe('every lab, from the question to the result', () => {
 
   test('REC-2 the recording goes on after that reload, and shows each lab again', async () => {
     const replay = await classroom.replay(teacher.page);
-    const moment = replay.getByLabel('The moment that is shown');
+    const moment = replay.getByLabel(REPLAY.moment);
     for (const { text, at } of results) {
       await moment.evaluate((slider: HTMLInputElement, value) => {
         slider.value = String(value);
@@ -102,7 +110,7 @@ describe('every lab, from the question to the result', () => {
       await replay.getByRole('status').filter({ hasText: text }).waitFor();
     }
     await replay.context().close();
-    await teacher.page.getByRole('button', { name: /^Labs?$/ }).click();
+    await teacher.page.getByRole('button', { name: TEACHER.labPanel }).click();
   });
 
   test('the labs of the first lesson end with one page that has all of them', async () => {
@@ -113,7 +121,7 @@ describe('every lab, from the question to the result', () => {
     await teacher.classmates(6);
     for (const { name } of hour) await play(name);
     const download = teacher.page.waitForEvent('download');
-    await teacher.page.getByRole('button', { name: 'Save the lesson' }).click();
+    await teacher.page.getByRole('button', { name: TEACHER.saveLesson }).click();
     const page = await readFile(await (await download).path(), 'utf8');
     for (const { title } of hour) expect(page).toContain(title.replace('?', ''));
     for (const { text } of results.slice(-hour.length)) expect(page).toContain(text);

@@ -1,8 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { linkProblemOf } from '#client/platform/webrtc/link-problem.ts';
+import { LINK_WORDS } from '#client/views/marks/link-look.ts';
+import { PATH_WORDS } from '#client/views/words/peer-words.ts';
 import { fullMesh, studentIn, type Student } from '../../support/tabs/classroom.ts';
 import { Lan, whyNoLan, WITHOUT_RELAY } from '../../support/browsers/lan.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
 import { holds } from '../../support/until.ts';
+import { words } from '../../support/tabs/parts.ts';
 
 const noLan = whyNoLan();
 
@@ -71,11 +75,17 @@ describeIn('two laptops on a LAN without default route and multicast', noLan, (n
 describeIn('a laptop whose network lets no UDP through', noLan, (network) => {
   test('is in the room, and both ends say why there is no link and what may help', async () => {
     const students = await network.open(2, (lan, [, laptop]) => lan.blockUdp(laptop!), WITHOUT_RELAY);
-    for (const { page } of students) {
-      await page
-        .getByText(/no path leads there\. Try a hotspot/)
-        .first()
-        .waitFor();
+    const link = {
+      open: false,
+      phase: 'waiting',
+      failures: 1,
+      lastLostReason: 'unreachable',
+      hasRelay: false,
+    } as const;
+    for (const student of students) {
+      const { page } = student;
+      const other = await student.until('the other’s name', (net) => net.peers()[0]?.name);
+      await words(page, linkProblemOf(link, other)!).first().waitFor();
       await holds(page, () => window.netsplit!.self().state === 'isolated');
       expect(await page.evaluate(() => window.netsplit!.peers()[0]!.link)).not.toBe('open');
     }
@@ -101,8 +111,8 @@ describeIn('with the server’s relay', noLan, (network) => {
     for (const student of students) {
       await knowsPaths(student);
       expect((await student.call('peers')).map(({ path }) => path)).toEqual(['relay', 'relay']);
-      await student.page.getByText('relayed by the server, and gone with it').waitFor();
-      expect(await student.page.getByText('◇ relayed by the server').count()).toBe(2);
+      await words(student.page, LINK_WORDS.relayed).waitFor();
+      expect(await words(student.page, PATH_WORDS.relay.word).count()).toBe(2);
       // A recording draws relayed links from these events.
       const noted = (await student.call('trace')).filter((event) => event.type === 'note' && event.kind === 'relayed');
       expect(noted.length).toBeGreaterThanOrEqual(2);

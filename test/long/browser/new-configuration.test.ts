@@ -7,6 +7,8 @@ import { rendererOf } from '../../support/browsers/renderer.ts';
 import { get, lastNote, put } from '../../support/tabs/store-tabs.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { WATCH } from '../../support/tabs/controls.ts';
+import { part } from '../../support/tabs/parts.ts';
 
 const VOTERS = 5;
 const MAJORITY = 3;
@@ -62,9 +64,9 @@ describe(`${VOTERS} tabs that vote`, () => {
       for (const { page } of dying) (await rendererOf(page)).kill();
 
       await teacher.page.keyboard.press('e');
-      const told = teacher.page.getByText(/^Too few voters are left/);
+      const told = part(teacher.page, 'too-few-voters');
       await told.waitFor({ timeout: STEP_MS });
-      await teacher.page.getByRole('button', { name: 'Found a new group' }).click();
+      await teacher.page.getByRole('button', { name: WATCH.foundGroup }).click();
       await told.waitFor({ state: 'detached', timeout: STEP_MS });
 
       const leftIds = ids.filter((_, place) => left.includes(students[place]!));
@@ -83,7 +85,8 @@ describe(`${VOTERS} tabs that vote`, () => {
         const orders = (await student.call('trace', { limit: 100_000 })).flatMap((event) =>
           event.type === 'order' ? [event.title] : [],
         );
-        expect(orders.at(-1)).toMatch(/Raft/);
+        const founder = await students[ids.indexOf(by as NodeId)]!.call('self');
+        expect(orders).toContainEqual(expect.stringContaining(founder.name!));
         expect(student.errors).toEqual([]);
       }
     },

@@ -20,7 +20,7 @@ const PLAN: Plan = { title: 'Planted <defects>', steps: [{ lab: 'did-it-arrive' 
 /** Just enough for the lab, so that everybody plays. */
 const CLASS_SIZE = 8;
 
-/** The sleepy phone never wakes up, so the round can't end. */
+/** The sleepy phone never wakes up. */
 const PACE: Pace = { ...USUAL_PACE, awakeMs: 0, asleepMs: REHEARSAL_MS, roundMs: 20_000 };
 
 expectPageErrors(/planted in the (page|worker)/);
@@ -36,6 +36,12 @@ beforeAll(async () => {
   const { page } = rehearsed.teacher;
   sleeper = (await sleepy.phone.student.call('self')).name;
 
+  // The class would go on without a sleeper that it knows of. This one's node runs on, and never gets to the lab's code.
+  sleepy.phone.freeze = async () => {};
+  await rehearsed.teacher.callConsole('open', ['two-generals']);
+  await sleepy.phone.student.until('a first lab', (net) => net.lab.state());
+  await rehearsed.teacher.callConsole('close', []);
+  await sleepy.phone.page.route('**/assets/**', () => {});
   await page.evaluate(plantTexts);
   await page.evaluate(`setTimeout(() => { throw new Error('planted in the page'); })`);
   await (await classmatesWorkerOf(page)).evaluate(`setTimeout(() => { throw new Error('planted in the worker'); })`);

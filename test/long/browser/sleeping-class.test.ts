@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { UNREADABLE_RESULT } from '#client/session/guarded-lab.ts';
 import { LABS } from '#src/course/contents.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
@@ -60,8 +61,11 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
     await until(async () => (await lessonOf(teacher))!.steps[0]!.done, { what: 'the first step', everyMs: 50 });
     await last.freeze();
 
-    const { result } = await playToTheEnd(teacher, [], { deadlineMs: LAB_MS });
-    expect(result).not.toMatch(/Ended early|can’t read|undefined|NaN/);
+    const { result, isCounted } = await playToTheEnd(teacher, [], { deadlineMs: LAB_MS });
+    // A round that has ended early isn't counted.
+    expect(isCounted).toBe(true);
+    expect(result).not.toBe(UNREADABLE_RESULT);
+    expect(result).not.toMatch(/undefined|NaN/);
     expect([...phones.values()].flatMap(({ errors }) => errors)).toEqual([]);
   });
 });

@@ -1,10 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { RULE_WORDS } from '#client/views/stage/raft-checks/election-problems.ts';
 import { MODEL } from '../../support/student-code/raft-bugs.ts';
 import { REFUSED_RAFTS, RIGHT_RAFTS } from '../../support/student-code/unusual-rafts.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
 import { get, put, putUntilOne } from '../../support/tabs/store-tabs.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
+import { TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { part, sees } from '../../support/tabs/parts.ts';
 
 const STUDENTS = 6;
 
@@ -12,9 +15,9 @@ const STUDENTS = 6;
 const HASTY = MODEL.replace('longestFirst[Math.floor(group.length / 2)]!', 'longestFirst[0]!');
 
 async function runStoreOn({ page }: Teacher, name: string, code: string): Promise<void> {
-  await page.getByRole('button', { name: /^Class/ }).click();
-  await page.getByLabel('A student’s Raft').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(code) });
-  await page.getByText(`The class’s store runs on ${name.replace('.ts', '')}’s Raft.`).waitFor();
+  await page.getByRole('button', { name: TEACHER.classPanel }).click();
+  await page.getByLabel(WATCH.studentRaft).setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(code) });
+  await sees(page, 'student-raft', name.replace('.ts', ''));
 }
 
 test('the class’s store runs on a student’s Raft, and the page says which rule that breaks', async ({
@@ -61,7 +64,7 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   await new ElectingTabs(rest).agree();
   for (const i of confirmed) expect(await get(rest[0]!, `count ${i}`)).toMatchObject({ ok: true, value: i });
 
-  expect(await page.getByText('Must never be').count()).toBe(0);
+  expect(await part(page, 'broken-raft-rule').count()).toBe(0);
 
   const { term: before } = await tabs.state(rest[0]!);
   await run('ben.ts', HASTY);
@@ -76,22 +79,19 @@ test('the class’s store runs on a student’s Raft, and the page says which ru
   });
   const left = await hasty.call('self');
   await teacher.order('partition', [[left.id!], others.filter((id) => id !== left.id)]);
-  await page
-    .getByText(/have committed different entries|the logs of .* differ|has replaced entry/i)
+  await part(page, 'broken-raft-rule', RULE_WORDS['the committed stays'])
+    .or(part(page, 'broken-raft-rule', RULE_WORDS['logs match']))
     .first()
     .waitFor();
-  await page.getByText('Must never be').first().waitFor();
   await teacher.order('heal');
 
   // If the code stops, a tab goes on with ours by itself.
   await run('carl.ts', 'export default function raft(host) {\n  host.after(1, () => missing());\n  return {};\n}');
-  await page
-    .getByText(/The student’s Raft stopped in .* Line 2: missing is not defined/)
-    .first()
-    .waitFor();
+  // The line's number is followed by the browser's own message.
+  await sees(page, 'election-problem-alarm', 2, 'missing is not defined');
   expect(await put(rest[0]!, 'meanwhile', 'works')).toMatchObject({ ok: true });
-  await page.getByRole('button', { name: 'Back to our own' }).click();
-  await page.getByText(/^The class’s store runs on/).waitFor({ state: 'hidden' });
+  await page.getByRole('button', { name: WATCH.ownRaft }).click();
+  await part(page, 'student-raft').waitFor({ state: 'hidden' });
   await new ElectingTabs(rest).agree();
   expect(await put(rest[0]!, 'after', 'works')).toMatchObject({ ok: true });
 }, 240_000);
@@ -134,15 +134,12 @@ describe('in a class of five', () => {
       await victim.call('restart');
       await fullMesh(students);
       // A tab in which the code has stopped goes on with our Raft, and would pass all of the above.
-      expect(await teacher.page.getByText(/The student’s Raft stopped|Must never be/).allTextContents()).toEqual([]);
+      expect(await part(teacher.page, 'election-problem-alarm').allTextContents()).toEqual([]);
     },
   );
 
   test('CONTRACT-1 a refused call is told with its line, as in the page', async () => {
     await run(REFUSED_RAFTS['waits for NaN'][0]);
-    await teacher.page
-      .getByText(/Line 2: host.after can’t wait for NaN ms/)
-      .first()
-      .waitFor();
+    await sees(teacher.page, 'election-problem-alarm', 2, 'host.after', 'NaN');
   });
 });

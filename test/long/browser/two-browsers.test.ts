@@ -1,10 +1,12 @@
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import { firefox, launchFirefox } from '../../support/tabs/both-browsers.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { TEACHER } from '../../support/tabs/controls.ts';
 
 const PROJECTOR = { width: 1920, height: 1080 };
 
@@ -64,7 +66,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
       return [x + width / 2, y + height / 2];
     })()`)) as [number, number];
     await teacher.mouse.click(...at);
-    await seen('Pause for', [teacher]);
+    await seen(TEACHER.pauseFor, [teacher]);
     await teacher.close();
   });
 
@@ -73,7 +75,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
     await teacher.order('choose', { watching: 'board' });
     const [page] = tabs as [Page];
     const reads = (text: string) => hold(`document.querySelector('textarea')?.value === ${JSON.stringify(text)}`);
-    const note = chromium[0]!.page.getByRole('textbox', { name: 'note' });
+    const note = chromium[0]!.page.getByRole('textbox', { name: USUAL_KEYS.text });
     await reads('');
     await page.type('textarea', 'Hello from');
     await until(async () => (await note.inputValue()) === 'Hello from', { what: 'Firefox’s words' });
@@ -94,10 +96,11 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
     const lastFile = `document.querySelector('meta[name=follows]').content.split(' ').at(-1)`;
     await hold(`performance.getEntriesByType('resource').some(({ name }) => name.endsWith(${lastFile}))`);
     await classroom.server.kill('SIGKILL');
-    await seen('The server is gone');
+    await hold(`document.querySelector('[data-testid="server-gone"]')?.checkVisibility()`);
     const [page] = tabs as [Page];
     await page.keyboard.press('?');
-    await seen('this help', [page]);
+    // The help lists the keys.
+    await hold(`document.querySelector('dialog[open] kbd') !== null`, [page]);
     await page.keyboard.press('Escape');
   });
 

@@ -5,6 +5,8 @@ import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { draw, middleOf, openScene } from '../../gallery/scenes.ts';
 import { serveGallery } from '../../gallery/serve.ts';
 import { holds } from '../../support/until.ts';
+import { TEACHER } from '../../support/tabs/controls.ts';
+import { part } from '../../support/tabs/parts.ts';
 
 /** What the teacher does to the picture must ask for the right change to the network. */
 describe('a class is split by hand', () => {
@@ -41,15 +43,15 @@ describe('a class is split by hand', () => {
   /** The groups of each `partition` call, as sorted names. The left group comes first. */
   async function asked(left: readonly string[]): Promise<unknown> {
     await holds(page, () => globalThis.galleryNetwork.length > 0);
-    const calls = await page.evaluate(() => {
-      const name = (id: string): string =>
-        document.querySelector(`[data-node="${id}"]`)!.getAttribute('aria-label')!.split(':')[0]!;
+    const calls = await page.evaluate((names) => {
+      const name = (id: string) =>
+        names.find((each) => document.querySelector(`[data-node="${id}"]`)!.ariaLabel!.startsWith(each))!;
       return globalThis.galleryNetwork.map(([what, groups, style]) => ({
         what,
         style,
         groups: (groups as string[][]).map((group) => group.map(name).sort()),
       }));
-    });
+    }, NAMES);
     return calls.map(({ groups, ...call }) => ({
       ...call,
       groups: groups.sort((a) => (a.includes(left[0]!) ? -1 : 1)),
@@ -76,17 +78,17 @@ describe('a class is split by hand', () => {
       { x: x + 6, y: 450 },
       { x: x - 4, y: 700 },
     ]);
-    const preview = await page.getByRole('status').filter({ hasText: '|' }).textContent();
+    const preview = await part(page, 'side-counts').textContent();
     await page.mouse.up();
     const names = left.map(({ name }) => name);
-    expect(preview).toMatch(/^(2 \| 4|4 \| 2)$/);
+    expect(preview?.match(/\d+/g)?.toSorted()).toEqual(['2', '4']);
     expect(await asked(names)).toEqual(split('cut', names));
   });
 
   it('MESH-5 a line around some nodes asks for inside and outside, in the style that is chosen', async () => {
     await openSix();
     await page.keyboard.press('l');
-    await page.getByRole('button', { name: 'black hole' }).click();
+    await page.getByRole('button', { name: TEACHER.blackHole }).click();
     const { x, y } = await middleOf(page, 'Otter');
     await draw(page, [
       { x: x - 60, y: y - 50 },
@@ -103,7 +105,7 @@ describe('a class is split by hand', () => {
     const left = (await fromLeft()).slice(0, 2).map(({ name }) => name);
     await page.keyboard.press('w');
     for (const name of left) {
-      await page.getByRole('button', { name: new RegExp(`^${name}: `) }).focus();
+      await page.getByRole('button', { name: TEACHER.node(name) }).focus();
       await page.keyboard.press('Space');
     }
     await page.keyboard.press('Enter');
@@ -113,12 +115,12 @@ describe('a class is split by hand', () => {
   it('Escape puts the tool away, and nothing is asked', async () => {
     await openSix();
     await page.keyboard.press('w');
-    await page.getByRole('button', { name: /^Otter: / }).focus();
+    await page.getByRole('button', { name: TEACHER.node('Otter') }).focus();
     await page.keyboard.press('Space');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Enter');
     expect(await page.evaluate(() => globalThis.galleryNetwork)).toEqual([]);
-    const select = page.getByRole('button', { name: 'Select', exact: true });
+    const select = page.getByRole('button', { name: TEACHER.select, exact: true });
     expect(await select.getAttribute('aria-pressed')).toBe('true');
   });
 
@@ -131,10 +133,10 @@ describe('a class is split by hand', () => {
     ]);
     await page.mouse.up();
     await holds(page, () => {
-      const box = document.querySelector('[aria-label^="Otter: "] .ring')!.getBoundingClientRect();
+      const box = document.querySelector('[data-node][aria-label^="Otter"] .ring')!.getBoundingClientRect();
       return Math.hypot(box.x + box.width / 2 - 520, box.y + box.height / 2 - 430) < 2;
     });
-    const otter = page.getByRole('button', { name: /^Otter: / });
+    const otter = page.getByRole('button', { name: TEACHER.node('Otter') });
     expect(await otter.getAttribute('aria-pressed')).toBe('false');
   });
 });

@@ -2,13 +2,19 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import type * as Yjs from 'yjs';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { UNREADABLE_RESULT } from '#client/session/guarded-lab.ts';
+import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
+import { labNamed } from '#src/course/contents.ts';
 import type { MessageAction } from '#src/lab-kit/action.ts';
+import { startingSettings, textOf } from '#src/lab-kit/lab.ts';
 import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
 import { Classroom, fullMesh, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf, type LessonState, playLab, playToTheEnd } from '../../support/tabs/played-lab.ts';
+import { labTitle, lessonOf, type LessonState, playLab, playToTheEnd } from '../../support/tabs/played-lab.ts';
 import { story } from '../../support/story.ts';
 import { waitForNetwork, Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { EDITOR, LAB, startingWith, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const TABS = 2;
 const CLASSMATES = 3;
@@ -21,6 +27,11 @@ const AHEAD_MS = 5_000;
 
 /** A smaller class is filled up to this size. */
 const NODES_IN_A_LAB = 7;
+
+const GENERALS = (await labNamed('two-generals'))!;
+const QUESTION = GENERALS.question(startingSettings(GENERALS), NODES_IN_A_LAB);
+const RIGHT_ANSWER = textOf(QUESTION.answers.find((answer) => typeof answer !== 'string')!);
+const WRONG_ANSWER = textOf(QUESTION.answers.find((answer) => typeof answer === 'string')!);
 
 declare global {
   interface Window {
@@ -46,24 +57,23 @@ describe('labs with two tabs, three classmates and a teacher', () => {
     ]);
     nodes = [...students, ...classmates];
     await fullMesh(nodes);
-    await panel('Class').click();
+    await panel(TEACHER.classPanel).click();
     // A lab only takes nodes that the page watches.
-    const seen = page.locator('aside').getByText('in the mesh');
+    const seen = words(page.locator('aside'), LOOK_WORDS.joined);
     await until(async () => (await seen.count()) === CLASS, {
       what: `${CLASS} nodes`,
       deadlineMs: PLAYED_MS,
     });
-    await panel('Lab').click();
+    await panel(TEACHER.labPanel).click();
   });
   afterAll(() => classroom?.close());
 
-  const panel = (name: 'Lab' | 'Class') =>
-    page.getByRole('group', { name: 'Beside the stage' }).getByRole('button', { name: new RegExp(`^${name}`) });
+  const panel = (name: RegExp) => page.getByRole('group', { name: TEACHER.panels }).getByRole('button', { name });
 
   const choose = async (lab: string) => {
-    await panel('Lab').click();
-    const labs = page.getByRole('navigation', { name: 'Labs' });
-    await labs.getByRole('button', { name: lab }).click();
+    await panel(TEACHER.labPanel).click();
+    const labs = page.getByRole('navigation', { name: TEACHER.labs });
+    await labs.getByRole('button', { name: labTitle(lab) }).click();
   };
 
   step('a plan asks a question of the teacher’s own, and says who was right', async () => {
@@ -136,53 +146,59 @@ describe('labs with two tabs, three classmates and a teacher', () => {
       return write.try({ runs: 10 });
     })()`);
     expect(found).toMatchObject({ runs: 10, problem: null, shortest: null });
-    const section = editor.getByRole('region', { name: 'What if?' });
-    await editor.getByRole('button', { name: 'Start over' }).click();
+    const section = editor.getByRole('region', { name: WHAT_IF.section });
+    await editor.getByRole('button', { name: EDITOR.startOver }).click();
     await section.locator('.arrow').first().click();
-    await section.getByRole('button', { name: /^had (been lost|arrived)$/ }).click();
-    await section.getByRole('button', { name: 'Go on from here' }).waitFor();
+    await section.getByRole('button', { name: WHAT_IF.change }).click();
+    await section.getByRole('button', { name: WHAT_IF.goOn }).waitFor();
     await editor.close();
   });
 
   step('a lab asks first, is played in pairs, says who was right, and tells its story', async () => {
     const [student] = nodes as [Student, ...Student[]];
-    await choose('Two generals');
-    await page.getByRole('heading', { name: 'How many messages' }).waitFor();
+    await choose('two-generals');
+    await page.getByRole('heading', { name: QUESTION.question }).waitFor();
     for (const node of nodes.slice(0, TABS))
-      await node.until('a question', (net) => net.lab.answer('No number is enough'));
-    await page.getByText('All have answered.').waitFor();
-    await page.getByRole('button', { name: 'Show the answers' }).click();
-    await student.until('its answers', (net) => net.lab.state()?.shown?.['No number is enough'] === 2);
-    expect(await student.run((net) => net.lab.answer('4'))).toBe(false);
-    await page.getByRole('button', { name: 'Next: Play', exact: true }).click();
-    await page.getByText(/pairs attacked together/).waitFor({ timeout: PLAYED_MS });
-    await page.getByText('2 of 2 of you were right.').waitFor();
+      await node.until('a question', (net, text) => net.lab.answer(text), RIGHT_ANSWER);
+    await sees(page, 'answered', TABS, TABS);
+    await page.getByRole('button', { name: LAB.showAnswers }).click();
+    await student.until('its answers', (net, text) => net.lab.state()?.shown?.[text] === 2, RIGHT_ANSWER);
+    expect(await student.run((net, text) => net.lab.answer(text), WRONG_ANSWER)).toBe(false);
+    await page.getByRole('button', { name: LAB.next(LAB.play), exact: true }).click();
+    const result = await until(async () => (await lessonOf(teacher))?.result, {
+      what: 'the result',
+      deadlineMs: PLAYED_MS,
+    });
+    expect(result).not.toBe(UNREADABLE_RESULT);
+    await words(page, result).waitFor();
+    await sees(page, 'right-answers', TABS, TABS);
     await student.until('the result', (net) => net.lab.state()?.result);
     expect(await student.run((net) => net.lab.state()?.ownCode)).toEqual({ problem: null });
-    await page.getByText('used their own code').waitFor();
+    await sees(page, 'authors');
     expect((await teacher.observe()).rules).toEqual([]);
     told = (await lessonOf(teacher))!.story!;
     expect(told.who.length).toBeGreaterThan(1);
     // Also on a page that is opened later.
     const later = await classroom.teach();
     for (const each of [page, later]) {
-      await each.getByRole('button', { name: 'Details' }).click();
-      for (const { says } of told.moments) await each.getByText(says).first().waitFor();
+      await each.getByRole('button', { name: LAB.details }).click();
+      for (const { says } of told.moments) await words(each, says).first().waitFor();
     }
     await later.close();
-    await page.getByRole('button', { name: 'Close the lab' }).click();
+    await page.getByRole('button', { name: LAB.close }).click();
     await student.until('no lab', (net) => net.lab.state() === null);
   });
 
   step('what the class has played is a page that needs no server', async () => {
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save the lesson' }).click();
+    await page.getByRole('button', { name: TEACHER.saveLesson }).click();
     const kept = await (await classroom.browser.newContext({ offline: true })).newPage();
     await kept.setContent(await readFile(await (await download).path(), 'utf8'));
-    await kept.getByText('How many messages must arrive').waitFor();
-    await kept.getByText('✓ No number is enough: 2').waitFor();
-    await kept.getByRole('row', { name: /^Pairs that attacked together .* 24%/ }).waitFor();
-    for (const { says } of told.moments) await kept.getByText(says).waitFor();
+    await words(kept, QUESTION.question).waitFor();
+    await sees(kept, 'saved-answer-right', RIGHT_ANSWER, TABS);
+    const measure = kept.getByRole('row', { name: startingWith(GENERALS.measures['together']!.label) });
+    expect(await measure.getByRole('cell').last().innerText()).toBe('24%');
+    for (const { says } of told.moments) await words(kept, says).waitFor();
     await kept.context().close();
   });
 
@@ -222,27 +238,27 @@ describe('labs with two tabs, three classmates and a teacher', () => {
   });
 
   step('the server dies in the middle of a lesson, which goes on without it', async () => {
-    await choose('Did it arrive?');
+    await choose('did-it-arrive');
     const students = nodes.slice(0, TABS);
     const [first, second] = students as [Student, Student];
     const answer = (student: Student) =>
       student.until('a question', (net) => net.lab.answer(net.lab.state()!.answers[0]!));
     await answer(first);
-    await page.getByText('1 of 2').waitFor();
+    await sees(page, 'answered', 1, TABS);
     // The lab has added simulated students, who can't join once the server is gone.
     const joined = async () => (await teacher.observe()).nodes.filter(({ state }) => state === 'joined').length;
     await until(async () => (await joined()) === NODES_IN_A_LAB, { what: 'the simulated students' });
     await classroom.server.kill();
-    await page.getByText('The server is gone').first().waitFor();
+    await sees(page, 'server-gone');
     await answer(second);
-    await page.getByText('All have answered.').waitFor();
-    await page.getByRole('button', { name: 'Show the answers' }).click();
-    await page.getByRole('button', { name: 'Next: Play', exact: true }).click();
+    await sees(page, 'answered', TABS, TABS);
+    await page.getByRole('button', { name: LAB.showAnswers }).click();
+    await page.getByRole('button', { name: LAB.next(LAB.play), exact: true }).click();
     const { result } = await playToTheEnd(teacher, students);
     await first.until('the result', (net) => net.lab.state()?.result);
     await classroom.server.restart();
     const other = await classroom.teach();
-    await other.getByText(result!).waitFor({ timeout: PLAYED_MS });
+    await words(other, result!).waitFor({ timeout: PLAYED_MS });
     await other.close();
   });
 
@@ -256,12 +272,12 @@ describe('labs with two tabs, three classmates and a teacher', () => {
     const { number } = messages.findLast(({ type, lost }) => type === 'ticket' && !lost)!;
     expect((await again([{ message: number, do: 'lose' }]))!.messages[number]!.lost).toBe(true);
     for (const each of [page, await classroom.replay(page)]) {
-      await each.getByRole('button', { name: 'What if …?' }).click();
-      const section = each.getByRole('region', { name: 'What if?' });
-      await section.getByRole('button', { name: 'The next message' }).click();
-      await section.getByRole('button', { name: /^had (been lost|arrived)$/ }).click();
-      await section.getByRole('button', { name: 'Go on from here' }).waitFor();
-      expect(await each.getByText('This is a simulated round').count()).toBe(0);
+      await each.getByRole('button', { name: WHAT_IF.open }).click();
+      const section = each.getByRole('region', { name: WHAT_IF.section });
+      await section.getByRole('button', { name: WHAT_IF.nextMessage }).click();
+      await section.getByRole('button', { name: WHAT_IF.change }).click();
+      await section.getByRole('button', { name: WHAT_IF.goOn }).waitFor();
+      expect(await part(each, 'simulated-round').count()).toBe(0);
     }
   });
 });

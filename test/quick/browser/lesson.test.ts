@@ -8,6 +8,8 @@ import { doubleVotes, get, put, type GivenVote } from '../../support/tabs/store-
 import { story } from '../../support/story.ts';
 import { waitForNetwork, Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { REPLAY, TEACHER } from '../../support/tabs/controls.ts';
+import { part } from '../../support/tabs/parts.ts';
 
 const TABS = 3;
 const CLASSMATES = 3;
@@ -153,13 +155,14 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
       what: 'word from each of them that it is so',
     });
     const replay = await classroom.replay(teacher.page);
-    const picture = replay.getByRole('group', { name: 'The mesh as it was' });
+    const picture = replay.getByRole('group', { name: REPLAY.mesh });
     const { name } = await nodes[0]!.call('self');
-    await picture.getByLabel(`${name}:`).waitFor();
-    await replay.getByText('The teacher splits 3 | 2').first().waitFor();
+    await picture.getByLabel(TEACHER.node(name)).waitFor();
+    const order = part(replay, 'last-order', ...sides.map((side) => side.length));
+    await order.waitFor();
     // Before the first event, nobody had done anything.
-    await replay.getByLabel('The moment that is shown').press('Home');
-    await replay.getByText('The teacher splits 3 | 2').first().waitFor({ state: 'detached' });
+    await replay.getByLabel(REPLAY.moment).press('Home');
+    await order.waitFor({ state: 'detached' });
   });
 
   step('no page has complained', async () => {

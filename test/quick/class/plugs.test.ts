@@ -33,7 +33,7 @@ test('if the server dies, a pulled plug still goes back in', async () => {
   await room.until('a plug that is out', () => teacher.stateOf(ben) === 'unplugged');
   await room.killServer();
   await room.isFullMesh();
-  const onStage = () => teacher.content.session.classSnapshot.scene.nodes.find(({ id }) => id === ben.id)!;
+  const onStage = () => teacher.classSnapshot.scene.nodes.find(({ id }) => id === ben.id)!;
   await room.until('a projector without the pull', () => unpluggerOf(onStage()) === null);
 });
 
@@ -48,4 +48,39 @@ test('opening a lab mends the students’ cuts, and refuses new ones until it’
   expect(await cem.act(({ session }) => session.unplugClassmate(ben.id))).toBe(LAB_IS_OPEN_TEXT);
   await teacher.order(({ close }) => close());
   expect(await cut()).toBeNull();
+});
+
+test('the other end of a cut knows who did it, and can undo it neither by a tap nor by a reload', async () => {
+  const { room, ada, ben } = await threeWhoMayUnplug();
+  const linkToAda = () => ben.shows.peers.find(({ id }) => id === ada.id);
+  await ada.act(({ session }) => session.setCut(ben.id, true));
+  await room.until('the cut', () => linkToAda()?.cutBy === 'peer');
+  expect(await ben.act(({ session }) => session.setCut(ada.id, false))).toContain(ada.name);
+  await ben.reload();
+  await room.pass(10_000);
+  expect(linkToAda()).toMatchObject({ link: 'cut', cutBy: 'peer' });
+  await ada.act(({ session }) => session.setCut(ben.id, false));
+  await room.isFullMesh();
+});
+
+test('without the server, a student cuts and mends all the same, but pulls no plug', async () => {
+  const { room, teacher, ada, ben, cem } = await threeWhoMayUnplug();
+  await room.killServer();
+  expect(await ada.act(({ session }) => session.unplugClassmate(ben.id))).not.toBeNull();
+  await ada.act(({ session }) => session.setCut(ben.id, true));
+  await room.until('a cut on the projector', () => teacher.shows.links.some(({ fromA }) => fromA === 'cut'));
+  await ada.act(({ session }) => session.broadcast('Round the corner'));
+  await room.until('the broadcast', () => ben.shows.deliveries.length === 1);
+  expect([ada.openLinks, ben.openLinks]).toEqual([[cem.id], [cem.id]]);
+  await ada.act(({ session }) => session.setCut(ben.id, false));
+  await room.isFullMesh();
+});
+
+test('a student unplugs the leader, and the class elects another', async () => {
+  const { room } = await threeWhoMayUnplug();
+  const leader = await room.elect();
+  const others = room.students.filter((student) => student !== leader);
+  expect(await others[0]!.act(({ session }) => session.unplugClassmate(leader.id))).toBeNull();
+  await room.leaderAmong(others);
+  expect(leader.shows.self.state).toBe('unplugged');
 });

@@ -52,6 +52,7 @@ test('LEAD-4 sleepers aren’t waited for and get no role, but a laptop’s hidd
   const players = teacher.shows.lesson!.players.flat();
   expect(players).toHaveLength(7);
   expect(room.students.filter(({ id }) => players.includes(id))).toEqual([ada, ben, laptop]);
+  expect(await teacher.reaches('result')).toMatchObject({ dropouts: [], isCounted: true });
 });
 
 test('LEAD-5 those who woke up play next, and if one falls asleep, the page names it and goes on', async () => {

@@ -1,20 +1,28 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import type { EngineName } from '#src/merge/engine.ts';
+import { ENGINE_WORDS } from '#src/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { BOARD, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
+
+/** The key of the board's text. */
+const NOTE = 'note';
 
 /** More marks on one letter than a page may draw. */
 const PILE = /\p{M}{7}/u;
 
-const note = ({ page }: Student) => page.getByRole('textbox', { name: 'note' });
-const rows = (page: Page, engine: string) => page.getByRole('article', { name: engine, exact: true });
-const authorOf = (page: Page, words: string) =>
-  page.locator('.parts .part', { hasText: words }).first().getAttribute('title');
+const note = ({ page }: Student) => page.getByRole('textbox', { name: NOTE });
+const rows = (page: Page, engine: EngineName) =>
+  page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
+const authorOf = (page: Page, text: string) =>
+  page.locator('.parts .part', { hasText: text }).first().getAttribute('title');
 
 /** Runs in a page. Automerge and Loro register each of their objects, and nothing else here does. */
 function breakLibraries(): void {
@@ -66,39 +74,39 @@ describe('any text on the board is only text', () => {
     );
     await expect.poll(() => note(reader).inputValue(), PATIENT).toMatch(/^Hello Z.* there$/);
     expect(await note(reader).inputValue()).not.toMatch(PILE);
-    await projector.getByText('captain', { exact: true }).waitFor();
+    await words(projector, /^\s*captain\s*$/).waitFor();
     await projector.locator('.parts', { hasText: /^Hello Z.* there$/ }).waitFor();
-    await reader.page.getByRole('button', { name: /^Z.*change captain$/ }).waitFor();
+    await reader.page.getByRole('button', { name: BOARD.change('captain') }).waitFor();
     for (const page of [reader.page, projector]) expect(await page.locator('body').innerText()).not.toMatch(PILE);
   });
 
   step('the projector compares all engines once edits have collided', async () => {
-    await press(reader.page, 'Unplug me');
+    await press(reader.page, STUDENT.unplug);
     await writer.hasOpenLinks(0);
     await writer.run(({ board }) => board.type('note', 0, 'Rude '));
     await reader.run(({ board }) => board.type('note', 0, 'Kind '));
-    await press(reader.page, 'Plug me in');
-    await press(projector, 'All ways of merging');
-    await rows(projector, 'Loro').getByText('🦜:cid:0@1:Map').waitFor();
-    await rows(projector, 'Automerge').getByText('maybe').waitFor();
+    await press(reader.page, STUDENT.plugIn);
+    await press(projector, BOARD.allEngines);
+    await words(rows(projector, 'loro'), '🦜:cid:0@1:Map').waitFor();
+    await words(rows(projector, 'automerge'), 'maybe').waitFor();
   });
 
   step('VIEW-13 engines that throw lose their rows, and the projector and the playground say so', async () => {
     await projector.evaluate(breakLibraries);
     await reader.run(({ board }) => board.type('note', 0, 'Later '));
-    await rows(projector, 'Our CRDTs').getByText('Later').waitFor();
+    await words(rows(projector, 'crdt'), 'Later').waitFor();
 
     const { page: playground } = await classroom.enter(`${classroom.server.origin}/merge#typed-backwards`);
-    await press(playground, 'Merge');
-    await press(playground, 'All ways of merging');
-    for (const engine of ['Automerge', 'Loro']) await rows(playground, engine).waitFor();
+    await press(playground, BOARD.merge);
+    await press(playground, BOARD.allEngines);
+    for (const engine of ['automerge', 'loro'] as const) await rows(playground, engine).waitFor();
     await playground.evaluate(breakLibraries);
-    await playground.getByRole('textbox', { name: 'Dove’s note' }).fill('Later');
-    await rows(playground, 'Our CRDTs').getByText('Later').waitFor();
+    await playground.getByRole('textbox', { name: BOARD.noteOf('Dove') }).fill('Later');
+    await words(rows(playground, 'crdt'), 'Later').waitFor();
 
     for (const page of [projector, playground]) {
-      await page.getByRole('alert').getByText('Loro stopped with an error').waitFor();
-      expect(await rows(page, 'Loro').count()).toBe(0);
+      await part(page, 'engine-failure-loro').and(page.getByRole('alert')).waitFor();
+      expect(await rows(page, 'loro').count()).toBe(0);
     }
     await playground.close();
   });
@@ -107,7 +115,7 @@ describe('any text on the board is only text', () => {
     await writer.run(({ board }) =>
       Promise.all(Array.from({ length: 314 }, (_, nth) => board.increment(`flood ${nth}`))),
     );
-    await reader.page.getByText('300 more fields aren’t shown.').waitFor();
+    await sees(reader.page, 'hidden-fields', 300);
     expect(await reader.page.locator('.field').count()).toBe(4 + 16);
   });
 
@@ -121,9 +129,9 @@ describe('any text on the board is only text', () => {
       const [late] = (await classroom.join(1)) as [Student];
       expect(await authorOf(projector, 'Rude')).toBe(name);
       expect(await authorOf(late.page, 'Rude')).toBe(name);
-      await press(projector, 'Take it away');
+      await press(projector, TEACHER.takeAway);
       const replay = await classroom.replay(projector);
-      await press(replay, 'Board');
+      await press(replay, TEACHER.board);
       expect(await authorOf(replay, 'Rude')).toBe(name);
       expect([...projectorErrors, ...reader.errors, ...late.errors]).toEqual([]);
     },

@@ -4,6 +4,7 @@ import { raftOver } from '#src/services/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/services/store/tree.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
+import { words } from '../../support/tabs/parts.ts';
 import { get, put } from '../../support/tabs/store-tabs.ts';
 import { story } from '../../support/story.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
@@ -42,7 +43,7 @@ describe('a class of four with a teacher, and a student who has the developer to
     const { id } = await hostile.student.call('broadcast', HUGE_BROADCAST);
     for (const victim of victims) {
       await victim.hasDelivered(id);
-      expect((await victim.page.getByText('xxxxxxxx').first().textContent())!.length).toBeLessThan(1_000);
+      expect((await words(victim.page, 'xxxxxxxx').first().textContent())!.length).toBeLessThan(1_000);
     }
   });
 

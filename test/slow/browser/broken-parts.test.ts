@@ -1,4 +1,4 @@
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { epidemic, MAX_RUMOURS } from '#src/services/epidemic/epidemic.ts';
 import { writeTraceFile } from '#src/trace/file/trace-file.ts';
@@ -10,6 +10,8 @@ import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
 import { press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
+import { PAGE, REPLAY, ROOM, startingWith, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
 
 const PHONE = { width: 390, height: 844 };
 const BUG = 'A planted bug';
@@ -35,14 +37,17 @@ function breakPart([selector, bug]: readonly [string, string]): void {
   };
 }
 
-const noticeOf = (page: Page, text: string) => page.getByRole('alert').filter({ hasText: text });
+/** The notice of a failure in this place of a page. */
+const noticeIn = (place: Locator) =>
+  place.getByRole('alert').filter({ has: place.page().getByRole('button', { name: PAGE.tryAgain }) });
 
 /** Takes the bug out, and waits until ‘Try again’ has brought the part back. */
-async function mend(page: Page, what: string, selector: string): Promise<void> {
-  const notice = noticeOf(page, `couldn’t show ${what}.`);
+async function mend(place: Locator, selector: string): Promise<void> {
+  const page = place.page();
+  const notice = noticeIn(place);
   await notice.waitFor();
   await page.evaluate(() => (window.testBrokenPart = null));
-  await notice.getByRole('button', { name: 'Try again' }).click();
+  await notice.getByRole('button', { name: PAGE.tryAgain }).click();
   await page.locator(selector).first().waitFor({ state: 'attached' });
   await notice.waitFor({ state: 'detached' });
 }
@@ -71,21 +76,21 @@ describe('pages without a class', () => {
   }
 
   test.each([
-    ['/plan', 'your plans', 'input[type=file]'],
-    ['/puzzles#two-generals', 'this puzzle', 'figure'],
-    ['/merge', 'the copies', 'textarea'],
-    ['/write/build-raft', 'what happened', 'span.number'],
-  ])('PAGE-1 at %s, a notice replaces %s, and the error is reported', async (path, what, selector) => {
+    ['/plan', 'the list of plans', 'main', 'input[type=file]'],
+    ['/puzzles#two-generals', 'the puzzle', 'main', 'figure'],
+    ['/merge', 'the copies', 'main', 'textarea'],
+    ['/write/build-raft', 'the results', 'section.found', 'span.number'],
+  ])('PAGE-1 at %s, a notice replaces %s, and the error is reported', async (path, _what, place, selector) => {
     const { page, errors } = await open(path, selector);
-    await noticeOf(page, what).waitFor();
+    await noticeIn(page.locator(place)).waitFor();
     await page.getByRole('banner').waitFor();
-    await mend(page, what, selector);
+    await mend(page.locator(place), selector);
     expect(errors).toEqual([BUG]);
   });
 
   test('PAGE-1 a page that throws outside all of its parts doesn’t go blank', async () => {
     const { page } = await open('/learn', 'main');
-    await mend(page, 'this page', 'main');
+    await mend(page.locator('body'), 'main');
   });
 
   test('PAGE-1 PAGE-2 a replay plays without its diagram, and says when it can’t update', async () => {
@@ -95,17 +100,18 @@ describe('pages without a class', () => {
       .did(testNodeId(1), 3_600_000, { type: 'start' });
     const buffer = Buffer.from([...writeTraceFile({ room: TEST_ROOM, exportedAt: 0, names: {} }, events)].join(''));
     await page.locator('input[type=file]').setInputFiles({ name: 'lesson.ndjson', mimeType: 'text/plain', buffer });
-    await press(page, 'Play');
-    await press(page, 'Pause');
-    await mend(page, 'the space-time diagram', '.spacetime');
+    await press(page, REPLAY.play);
+    await press(page, REPLAY.pause);
+    const body = page.locator('body');
+    await mend(body, '.spacetime');
 
     // Every scene sorts its nodes.
     await page.evaluate(`window.sort = [].sort; Array.prototype.sort = () => { throw new Error('${BUG}'); }; null`);
-    await press(page, 'Play');
-    await noticeOf(page, 'out of date').waitFor();
+    await press(page, REPLAY.play);
+    await noticeIn(body).waitFor();
     await page.evaluate('Array.prototype.sort = window.sort; null');
-    await page.getByRole('button', { name: 'Pause' }).waitFor();
-    await noticeOf(page, 'out of date').waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: REPLAY.pause }).waitFor();
+    await noticeIn(body).waitFor({ state: 'detached' });
     expect(errors).toEqual([BUG, BUG]);
   });
 });
@@ -120,7 +126,7 @@ describe('a class', () => {
   const step = story();
 
   const show = (name: string) =>
-    projector.getByRole('group', { name: 'What the stage shows' }).getByRole('button', { name }).click();
+    projector.getByRole('group', { name: TEACHER.views }).getByRole('button', { name }).click();
 
   beforeAll(async () => {
     teacher = await Teacher.of(classroom);
@@ -133,15 +139,16 @@ describe('a class', () => {
   });
 
   step('PAGE-1 a part that throws when a message arrives leaves the phone a node', async () => {
-    await press(ada.page, 'Say');
+    await press(ada.page, STUDENT.say);
     await ada.page.evaluate(breakPart, ['time', BUG] as const);
     await ben.call('broadcast', 'Hello');
-    await noticeOf(ada.page, 'the messages').waitFor();
-    await press(ada.page, 'Me');
-    await ada.page.getByRole('heading', { name: 'My clocks' }).waitFor();
+    const messages = ada.page.locator('.say.part');
+    await noticeIn(messages).waitFor();
+    await press(ada.page, STUDENT.me);
+    await ada.page.getByRole('heading', { name: STUDENT.clocks }).waitFor();
     await ben.hasDelivered((await ada.call('broadcast', 'Still here')).id);
-    await press(ada.page, 'Say');
-    await mend(ada.page, 'the messages', 'time');
+    await press(ada.page, STUDENT.say);
+    await mend(messages, 'time');
     expect(ada.errors.splice(0)).toEqual([`Error: ${BUG}`]);
   });
 
@@ -150,14 +157,14 @@ describe('a class', () => {
     await projector.evaluate(breakPart, [question, BUG] as const);
     await ada.page.evaluate(breakPart, [lesson, BUG] as const);
     await teacher.callConsole('open', ['two-generals']);
-    await noticeOf(projector, 'the lab').waitFor();
+    await noticeIn(projector.locator('body')).waitFor();
     await ben.page.locator('.answers button').first().click();
-    await projector.getByText('1 of 3 answered').waitFor();
-    await mend(projector, 'the lab', question);
-    await mend(ada.page, 'the lesson', lesson);
+    await sees(projector, 'answered', 1, 3);
+    await mend(projector.locator('body'), question);
+    await mend(ada.page.locator('.lab.part'), lesson);
     expect([projectorErrors.splice(0), ada.errors.splice(0)]).toEqual([[BUG], [`Error: ${BUG}`]]);
     await teacher.callConsole('close', []);
-    await projector.getByRole('button', { name: 'Labs', exact: true }).waitFor();
+    await projector.getByRole('button', { name: TEACHER.labs, exact: true }).waitFor();
   });
 
   const TOWER = `a${'\u0301'.repeat(58)}z`;
@@ -165,17 +172,17 @@ describe('a class', () => {
 
   step('PAGE-3 a rumour or a note that is a tower of marks is shown low', async () => {
     for (const [view, field, button] of [
-      ['Clocks', 'Your note', 'Send the note'],
-      ['Gossip', 'A new rumour', 'Start a rumour'],
+      [TEACHER.clocks, WATCH.note, WATCH.sendNote],
+      [TEACHER.gossip, WATCH.newRumour, WATCH.startRumour],
     ] as const) {
       await show(view);
       const { page } = hostile.student;
       await page.getByLabel(field).fill(TOWER);
-      if (view === 'Clocks') await page.getByLabel('To', { exact: true }).selectOption('everybody');
+      if (view === TEACHER.clocks) await page.getByLabel(WATCH.receiver, { exact: true }).selectOption('everybody');
       await press(page, button);
       for (const shown of [projector, ada.page]) {
-        await shown.getByText(LOW).filter({ visible: true }).first().waitFor();
-        expect(await shown.getByText(TOWER).count()).toBe(0);
+        await words(shown, LOW).filter({ visible: true }).first().waitFor();
+        expect(await words(shown, TOWER).count()).toBe(0);
       }
     }
   });
@@ -188,24 +195,24 @@ describe('a class', () => {
       return hostile.frames(epidemic.name, epidemic.version, { type: 'tell', edition, rumour, hops: 999 });
     });
     await hostile.send(ids[0]!, 'stream', flood.flat());
-    await ben.page.getByText('Lie 99').waitFor();
+    await sees(ben.page, 'heard-rumour', 'Lie 99');
     await hostile.student.run((net, victims) => {
       for (let i = 0; i < 1_500; i++) net[i % 4 < 2 ? 'cut' : 'mend'](victims[i % 2]!);
     }, ids);
 
     const { name } = await hostile.student.call('self');
     await projector
-      .getByRole('button', { name: new RegExp(`^${name}`) })
+      .getByRole('button', { name: startingWith(name) })
       .first()
       .click();
-    await press(projector, `Remove ${name}`);
-    await press(projector, 'Yes, remove it');
+    await press(projector, ROOM.remove(name));
+    await press(projector, ROOM.confirmRemoval);
     await fullMesh([ada, ben]);
-    await press(projector, 'Start again');
-    await ada.page.getByText('You haven’t heard a rumour.').waitFor();
-    await ada.page.getByLabel('A new rumour').fill('Cake');
-    await press(ada.page, 'Start a rumour');
-    await projector.getByText('All 2 know the rumour').waitFor();
+    await press(projector, WATCH.startAgain);
+    await sees(ada.page, 'no-rumour');
+    await ada.page.getByLabel(WATCH.newRumour).fill('Cake');
+    await press(ada.page, WATCH.startRumour);
+    await sees(projector, 'knowers', 2, 2);
     expect([...projectorErrors, ...ada.errors, ...ben.errors]).toEqual([]);
   });
 });

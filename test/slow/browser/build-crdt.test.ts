@@ -3,6 +3,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
+import { ENGINE_WORDS } from '#src/merge/words.ts';
+import { checkStep } from '#src/projects/build-crdt/search.ts';
+import { CRDT_STEPS, type CrdtStep } from '#src/projects/build-crdt/steps.ts';
+import { NEVER_ENDS } from '#src/student-code/mistake.ts';
+import { REPOSITORY } from '../../support/repository.ts';
 import { ALL_FIVE_STEPS, COUNTER_AND_SET, fileOf, withFunctions, WRONG } from '../../support/student-code/crdts.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
@@ -10,8 +16,16 @@ import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { tempFolder } from '../../support/temp-folder.ts';
 import { filesIn } from '../../support/unzip.ts';
+import { BOARD, EDITOR, STUDENT } from '../../support/tabs/controls.ts';
+import { escaped, part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
+
+const [COUNTER, SET, REGISTER] = CRDT_STEPS as readonly [CrdtStep, CrdtStep, CrdtStep, ...CrdtStep[]];
+const STARTER = readFileSync(`${REPOSITORY}/client/pages/write/crdt/download/crdt.ts`, 'utf8');
+
+/** What is wrong with the starter's counter. The page and the terminal must both tell it. */
+const FINDING = checkStep(COUNTER, checkOptionsOf(STARTER)).finding!;
 
 describe('a student builds a CRDT, and the class’s edits go through it', () => {
   let classroom: Classroom;
@@ -29,7 +43,7 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     [author, other] = (await classroom.join(2)) as [Student, Student];
     await fullMesh([author, other]);
     await teacher.watches(2);
-    title = `${(await author.call('self')).name}’s CRDT`;
+    title = BOARD.crdtOf((await author.call('self')).name);
     await openFreeBoard(projector);
   });
   afterAll(() => classroom?.close());
@@ -40,39 +54,39 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
 
   async function showNewVersion(code: string): Promise<void> {
     await write(code);
-    await press(author.page, 'Offer my new version');
-    await press(projector, 'Show its new version');
+    await press(author.page, BOARD.offerNewVersion);
+    await press(projector, BOARD.showNewVersion);
   }
 
   step('the board leads to the page, where the starter fails with a story, a picture and a law', async () => {
-    await author.page.getByText('Merge it with your own code').click();
+    await words(author.page, BOARD.openOffer).click();
     const opening = author.page.context().waitForEvent('page');
-    await author.page.getByRole('link', { name: 'Build a CRDT' }).click();
+    await author.page.getByRole('link', { name: BOARD.buildCrdt }).click();
     editor = await opening;
-    await press(editor, 'Try it');
-    await editor.getByRole('heading', { name: 'Swift got nothing new, but went from 1 to 2.' }).waitFor();
-    await editor.getByText('This broke the law ‘merging is idempotent’.').waitFor();
-    expect(await editor.getByRole('list', { name: 'The story' }).getByRole('listitem').count()).toBe(3);
-    await press(editor, '✗ Set');
-    await editor.getByRole('article', { name: 'Swift shows' }).getByText('removed, but back').waitFor();
-    await press(editor, 'Show hint 1 of 4');
-    await editor.getByText('never delete anything from the state').waitFor();
+    await press(editor, EDITOR.tryIt);
+    await editor.getByRole('heading', { name: FINDING.says }).waitFor();
+    await sees(editor, 'broken-law', FINDING.law!);
+    expect(await editor.getByRole('list', { name: EDITOR.story }).getByRole('listitem').count()).toBe(3);
+    await press(editor, EDITOR.brokenCrdtStep(SET.title));
+    await sees(editor.getByRole('article', { name: EDITOR.shownBy('Swift') }), 'tag-resurrected');
+    await press(editor, EDITOR.showCrdtHint(1, SET.hints.length));
+    await words(editor, SET.hints[0]!.replaceAll('`', '')).waitFor();
   });
 
   step('a counter and a set pass, and the browser keeps them', async () => {
     await write(COUNTER_AND_SET);
     await editor.reload();
-    await press(editor, 'Try it');
-    await editor.getByText('2 of 5 steps passed.').waitFor();
+    await press(editor, EDITOR.tryIt);
+    await sees(editor, 'passed-steps', 2, CRDT_STEPS.length);
   });
 
   step('WRITE-11 after a reload, the page says which steps have passed, and goes on with the next', async () => {
     await editor.reload();
-    const steps = editor.getByRole('group', { name: 'Steps' });
-    await steps.getByRole('button', { name: '3 Register', pressed: true }).waitFor();
-    expect(await steps.getByRole('button', { name: 'passed before' }).allInnerTexts()).toEqual([
-      expect.stringContaining('Counter'),
-      expect.stringContaining('Set'),
+    const steps = editor.getByRole('group', { name: EDITOR.steps });
+    await steps.getByRole('button', { name: EDITOR.untriedCrdtStep(3, REGISTER.title), pressed: true }).waitFor();
+    expect(await steps.getByRole('button', { name: EDITOR.passedBefore }).allInnerTexts()).toEqual([
+      expect.stringContaining(COUNTER.title),
+      expect.stringContaining(SET.title),
     ]);
     const kept = await editor.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('project:')));
     expect(kept.sort()).toEqual(['netsplit.done.project:build-crdt.1', 'netsplit.done.project:build-crdt.2']);
@@ -80,30 +94,36 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
 
   step('the folder tells the same story in a terminal', async () => {
     const loading = editor.waitForEvent('download');
-    await editor.getByRole('link', { name: 'Download the folder' }).click();
+    await editor.getByRole('link', { name: EDITOR.download }).click();
     const cwd = join(tempFolder(Object.fromEntries(filesIn(readFileSync(await (await loading).path())))), 'build-crdt');
     const tryIt = (...options: string[]) => spawnSync('node', ['try.mjs', ...options], { cwd, encoding: 'utf8' });
-    expect(tryIt()).toMatchObject({
-      status: 1,
-      stdout: expect.stringMatching(
-        /✗ Step 1: Counter[^]*3\. Swift gets Dove’s state again[^]*idempotent[^]*✗ Step 2: Set/,
-      ),
-    });
-    expect(readFileSync(join(cwd, 'crdt.html'), 'utf8')).toContain('The edits add up to 1.');
+    const marked = (sign: string, { title }: CrdtStep) => `${sign} .*${escaped(title)}`;
+    const told = [
+      marked('✗', COUNTER),
+      escaped(`3. ${FINDING.events[2]!.says}`),
+      escaped(FINDING.law!),
+      marked('✗', SET),
+    ];
+    expect(tryIt()).toMatchObject({ status: 1, stdout: expect.stringMatching(new RegExp(told.join('[^]*'))) });
+    const wrong = FINDING.results.find(({ result }) => result.verdict === 'wrong')!;
+    expect(readFileSync(join(cwd, 'crdt.html'), 'utf8')).toContain(wrong.result.explanation);
     writeFileSync(join(cwd, 'crdt.ts'), COUNTER_AND_SET);
-    expect(tryIt('--step', '1')).toMatchObject({ status: 0, stdout: expect.stringContaining('✓ Step 1') });
+    expect(tryIt('--step', '1')).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(new RegExp(marked('✓', COUNTER))),
+    });
   });
 
   step('offered and chosen, the code gets a row with what it made of both sides’ edits', async () => {
     await write(ALL_FIVE_STEPS);
-    await press(author.page, 'Offer my CRDT');
-    await press(other.page, 'Unplug me');
+    await press(author.page, BOARD.offerCrdt);
+    await press(other.page, STUDENT.unplug);
     await author.run(({ board }) => Promise.all([board.type('note', 0, 'Hello '), board.increment('goals', 2)]));
     await other.run(({ board }) => Promise.all([board.type('note', 0, 'class '), board.increment('goals', 3)]));
-    await press(other.page, 'Plug me in');
-    await row('note', 'Last write wins').getByText('Lost').waitFor();
-    await press(projector, `Show ${title}`);
-    await row('note').getByText('All kept').waitFor();
+    await press(other.page, STUDENT.plugIn);
+    await sees(row('note', ENGINE_WORDS.lww.name), 'verdict-lost');
+    await press(projector, BOARD.showOffer(title));
+    await sees(row('note'), 'verdict-kept');
     expect(await row('note').locator('.parts').textContent()).toMatch(/^(Hello class |class Hello )$/);
     expect(await row('goals').locator('.total').textContent()).toBe('5');
     await other.run(({ board }) => board.increment('goals', 1));
@@ -112,9 +132,9 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
 
   step('a wrong counter is shown as wrong', async () => {
     await showNewVersion(WRONG['counter: the larger total']!.code);
-    await row('goals').getByText('Wrong').waitFor();
+    await sees(row('goals'), 'verdict-wrong');
     expect(await row('goals').locator('.total').textContent()).toBe('4');
-    await row('note').getByText('No text', { exact: true }).waitFor();
+    await sees(row('note'), 'verdict-absent');
   });
 
   step('VIEW-9 hostile code reaches nothing, endless code is stopped, and their rows say so', async () => {
@@ -126,24 +146,24 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     }`;
     const loops = "export const text = { start: () => '', edit() { while (true) {} }, merge() {}, value: () => '' };";
     await showNewVersion(fileOf(withFunctions('counter', spies), loops));
-    await row('goals').getByText('<b>0,undefined,undefined,null').waitFor();
-    await row('note')
-      .getByText(/Line \d+: This never ends\./)
-      .waitFor();
+    await sees(row('goals'), 'crdt-problem', '<b>0,undefined,undefined,null');
+    // The number is that of the line with the loop.
+    await part(row('note'), 'crdt-problem', NEVER_ENDS).filter({ hasText: /\d/ }).waitFor();
     await showNewVersion(fileOf(withFunctions('counter', "start: () => eval('for (;;);')")));
-    await press(projector, 'All ways of merging');
-    await row('goals', 'Siblings').waitFor();
-    await row('goals').getByText('It didn’t come back.').waitFor();
+    await press(projector, BOARD.allEngines);
+    await row('goals', ENGINE_WORDS.siblings.name).waitFor();
+    await sees(row('goals'), 'verdict-hung');
+    await sees(row('goals'), 'crdt-problem');
   });
 
   step('the offer outlasts reloads of both pages, until it’s taken back', async () => {
     await write(COUNTER_AND_SET);
-    await press(author.page, 'Offer my new version');
+    await press(author.page, BOARD.offerNewVersion);
     await author.page.reload();
     await projector.reload();
-    await press(projector, `Show ${title}`);
-    await row('goals').getByText('All kept').waitFor();
-    await press(author.page, 'Take my offer back');
+    await press(projector, BOARD.showOffer(title));
+    await sees(row('goals'), 'verdict-kept');
+    await press(author.page, BOARD.withdrawOffer);
     await row('goals').waitFor({ state: 'detached' });
     expect([author, other].flatMap(({ errors }) => errors)).toEqual([]);
   });

@@ -6,11 +6,18 @@ import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { COURSE } from '#src/plans/bundled.ts';
+import { STEPS as RAFT_STEPS } from '#src/projects/build-raft/steps.ts';
+import firstPuzzle from '#src/labs/did-it-arrive/puzzle.ts';
 import { sample } from '../../support/matrix.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { launchBrowser, launchPersistent } from '../../support/browsers/browser.ts';
 import { guideOf, learnLab, playAlong } from '../../support/tabs/taught-plan.ts';
 import { until } from '../../support/until.ts';
+import { LEARN, LOBBY, PUZZLE } from '../../support/tabs/controls.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
+import { labTitle } from '../../support/tabs/played-lab.ts';
+import { playedPuzzle } from '../../support/tabs/played-puzzle.ts';
 
 /** A class without a server, on a host that only serves files. */
 
@@ -147,13 +154,16 @@ describe.each(ENGINES)('a class without a server in %s', (name) => {
   test('a puzzle opens from its link, and leads on to the next one', async () => {
     const page = await browser.newPage();
     await page.goto(`${address}puzzles.html#two-generals`);
-    const says = (text: string) =>
-      until(() => page.evaluate(`document.body.innerText.includes('${text}')`).catch(() => false), { what: text });
-    await says('Both generals attacked.');
+    const hasResultOf = async (puzzle: string) => {
+      const { result } = await playedPuzzle(puzzle);
+      const isShown = `document.body.innerText.includes(${JSON.stringify(result)})`;
+      await until(() => page.evaluate(isShown).catch(() => false), { what: result });
+    };
+    await hasResultOf('two-generals');
     await page.evaluate(
-      `[...document.querySelectorAll('button')].find((one) => one.innerText === 'Next puzzle').click()`,
+      `[...document.querySelectorAll('button')].find((one) => one.innerText === ${JSON.stringify(PUZZLE.next)}).click()`,
     );
-    await says('Only one node was ever king.');
+    await hasResultOf('two-kings');
     expect(await page.evaluate(`document.querySelector('nav a').href`)).toBe(`${address}index.html`);
     await page.close();
   });
@@ -191,7 +201,7 @@ describe('in a frame of another site', () => {
     page.on('pageerror', ({ message }) => errors.push(message));
     const { port } = new URL(address);
     await page.goto(`http://localhost:${port}/frame?${how}`);
-    await page.frameLocator('iframe').getByRole('button', { name: 'Start' }).click();
+    await page.frameLocator('iframe').getByRole('button', { name: LOBBY.startDemo }).click();
     const frame = { evaluate: (code: string) => page.frames()[1]!.evaluate(code) } as Tab;
     await whole(frame, CLASS);
     // Saved plans and progress are found by listing the keys.
@@ -221,6 +231,7 @@ test('every link works, and so do the addresses that the guide gives for a serve
   const toOpen = new Set([address, ...typed.map((path) => address + path)]);
   const headings = new Map<string, string>();
   const openedKinds = new Set<string>();
+  const deadEnds: string[] = [];
   for (const url of toOpen) {
     expect(url.startsWith(address), url).toBe(true);
     const { pathname, hash } = new URL(url);
@@ -236,6 +247,7 @@ test('every link works, and so do the addresses that the guide gives for a serve
     await page.goto(url);
     await page.locator('#app h1').first().waitFor({ state: 'attached' });
     headings.set(url, await page.locator('#app').innerText());
+    if ((await part(page, 'not-found').or(part(page, 'refusal-unknown-room')).count()) > 0) deadEnds.push(url);
     const links = await page
       .locator('a[href]')
       .evaluateAll((all) => all.map((link) => (link as HTMLAnchorElement).href));
@@ -243,9 +255,9 @@ test('every link works, and so do the addresses that the guide gives for a serve
     await page.close();
   }
   expect(problems).toEqual([]);
-  expect(headings.get(`${address}write/build-raft`)).toContain('Elect a leader');
+  expect(headings.get(`${address}write/build-raft`)).toContain(RAFT_STEPS[0]!.title);
   expect([...toOpen]).toEqual(expect.arrayContaining([`${address}learn.html#1.course`, `${address}build-raft.zip`]));
-  expect([...headings].filter(([, text]) => /no such|not found|no page/i.test(text))).toEqual([]);
+  expect(deadEnds).toEqual([]);
 });
 
 test('a learner on a phone predicts and plays a lab, and the map knows it after the browser was closed', async () => {
@@ -256,33 +268,33 @@ test('a learner on a phone predicts and plays a lab, and the map knows it after 
     const page = await browser.newPage();
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto(address);
-    await page.getByRole('link', { name: 'Start learning' }).click();
+    await page.getByRole('link', { name: LOBBY.startLearning }).click();
     return page;
   };
   onTestFinished(() => rm(profile, { recursive: true, force: true }));
 
   const first = await onPhone();
-  await first.getByText(/You have done 0 of/).waitFor();
-  await first.getByRole('link', { name: 'Start with ‘Did it arrive?’' }).click();
+  await sees(first, 'course-progress', 0, COURSE.steps.length);
+  await first.getByRole('link', { name: LEARN.start }).click();
   await learnLab(first);
   expect(await first.evaluate('netsplit.peers().length')).toBe(CLASS);
-  await first.getByText(/^You said ‘Fewer than 6’/).waitFor();
-  await first.getByRole('button', { name: 'Play it again' }).click();
-  await first.getByText('You are', { exact: true }).waitFor();
+  const { answers, chosen } = (await first.evaluate(() => window.netsplit!.lab.state()))!;
+  expect(chosen).toBe(answers[0]);
+  expect(chosen).toContain(String(CLASS));
+  await sees(first, 'own-answer', chosen!);
+  await first.getByRole('button', { name: LEARN.playAgain }).click();
+  await sees(first, 'own-role');
   const stop = playAlong(first);
-  await guideOf(first)
-    .getByRole('button', { name: 'Next: break it yourself' })
-    .click({ timeout: 60_000 })
-    .finally(stop);
-  await first.getByText('Make the shop sell two tickets to one buyer.').waitFor();
+  await guideOf(first).getByRole('button', { name: LEARN.toPuzzle }).click({ timeout: 60_000 }).finally(stop);
+  await words(first, firstPuzzle.goal).waitFor();
   await first.context().close();
 
   const second = await onPhone();
-  await second.getByRole('link', { name: /^Done: Did it arrive\?/ }).waitFor();
-  await second.getByRole('link', { name: 'Go on with ‘Two generals’' }).waitFor();
-  await second.getByRole('button', { name: 'Forget my progress' }).click();
-  await second.getByRole('button', { name: 'Forget it' }).click();
-  await second.getByText(/You have done 0 of/).waitFor();
+  await second.getByRole('link', { name: LEARN.done(labTitle('did-it-arrive')) }).waitFor();
+  await second.getByRole('link', { name: LEARN.goOnWith(labTitle('two-generals')) }).waitFor();
+  await second.getByRole('button', { name: LEARN.forget }).click();
+  await second.getByRole('button', { name: LEARN.confirmForgetting }).click();
+  await sees(second, 'course-progress', 0, COURSE.steps.length);
 });
 
 test('after ‘Back’, it starts again', async () => {
@@ -292,7 +304,7 @@ test('after ‘Back’, it starts again', async () => {
   const page = await (await browser.newContext()).newPage();
   await page.goto(address);
   for (const _time of ['first', 'second']) {
-    await page.getByRole('button', { name: 'Start' }).click();
+    await page.getByRole('button', { name: LOBBY.startDemo }).click();
     await whole(page, CLASS);
     await page.evaluate('history.back()');
     await until(async () => page.url() === address, { what: 'the first page' });
@@ -305,7 +317,7 @@ test('after the first class, it works without a network', async () => {
   const context = await browser.newContext();
   const page = await context.newPage();
   await page.goto(address);
-  await page.getByRole('button', { name: 'Start' }).click();
+  await page.getByRole('button', { name: LOBBY.startDemo }).click();
   await whole(page, CLASS);
   await page.evaluate('navigator.serviceWorker.ready.then(() => 1)');
   host.closeAllConnections();
@@ -313,5 +325,5 @@ test('after the first class, it works without a network', async () => {
   await page.reload();
   await whole(page, CLASS);
   await page.goto(address);
-  await page.getByRole('button', { name: 'Start' }).waitFor();
+  await page.getByRole('button', { name: LOBBY.startDemo }).waitFor();
 });

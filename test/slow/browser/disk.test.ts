@@ -1,10 +1,12 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { DISK_WORDS } from '#client/pages/student/disk-words.ts';
 import { MAX_KEPT_DISKS } from '#client/platform/storage/tab-disk.ts';
 import { diskCompliance } from '../../compliance/disk.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { Phone } from '../../support/phones/phone.ts';
+import { words } from '../../support/tabs/parts.ts';
 import { holds } from '../../support/until.ts';
 import { served } from '../../support/bare-pages/serve.ts';
 
@@ -31,7 +33,7 @@ describe('a node whose browser keeps nothing', () => {
     await student.is('joined');
     await fullMesh([witness, student]);
     expect(await student.call('disk')).toEqual({ state: 'none', trouble: 'refused' });
-    await student.page.getByText('This browser stores nothing for this page').waitFor();
+    await words(student.page, DISK_WORDS.refused).waitFor();
     const sent = await student.call('broadcast', 'heard');
     await witness.hasDelivered(sent.id);
     await student.page.context().close();
@@ -88,7 +90,7 @@ describe('a node whose browser keeps nothing', () => {
       ['start', 2],
     ]);
     expect((await student.call('self')).incarnation).toBe(2);
-    await student.page.getByText('This browser has no room left').waitFor();
+    await words(student.page, DISK_WORDS.full).waitFor();
     const sent = await student.call('broadcast', 'heard again');
     await witness.hasDelivered(sent.id);
     await student.page.context().close();

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { launchBrowser } from '../../support/browsers/browser.ts';
@@ -6,15 +7,32 @@ import { findFaults, listenForErrors } from '../../gallery/faults.ts';
 import { listScenes, openScene, SIZES, THEMES } from '../../gallery/scenes.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { serveGallery } from '../../gallery/serve.ts';
+import { PAGE, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { part, sees } from '../../support/tabs/parts.ts';
 
 /** It takes a minute and a half on two idle cores. Each step has its own limit. */
 const WALK_LIMIT_MS = 600_000;
 
-const WALKED_SIZES = sample(SIZES, {
-  name: 'gallery, sizes',
-  oneIn: SIZES.length,
-  foldersOf: () => ['client/ui', 'client/views', 'client/pages', 'test/gallery'],
-});
+const SENTENCES = join(import.meta.dirname, 'gallery-sentences.txt');
+
+const [PHONE, ...LARGER] = SIZES;
+
+/** The phone's walk also reads the pages' sentences, so it's never left out. */
+const WALKED_SIZES = [
+  PHONE,
+  ...sample(LARGER, {
+    name: 'gallery, sizes',
+    oneIn: Infinity,
+    foldersOf: () => ['client/ui', 'client/views', 'client/pages', 'test/gallery'],
+  }),
+];
+
+/** Runs in the page. It gives what each part with a test id says, without the numbers, of which some are times. */
+const readParts = () =>
+  [...document.querySelectorAll<HTMLElement>('[data-testid]')].map(
+    ({ dataset, textContent }) =>
+      `${dataset['testid']}: ${textContent.replace(/\d+/g, '#').replace(/\s+/g, ' ').trim()}`,
+  );
 
 /** Every state of every page, drawn from fixtures in a real browser under the real CSP. */
 describe('the pages in every state', () => {
@@ -36,7 +54,7 @@ describe('the pages in every state', () => {
   for (const size of WALKED_SIZES)
     it.concurrent(
       `nothing is clipped, overlapping, unnamed, too small or logged as an error at ${size.width}×${size.height}`,
-      async () => {
+      async ({ expect }) => {
         const context = await browser.newContext({
           viewport: size,
           colorScheme: THEMES[SIZES.indexOf(size) % THEMES.length]!,
@@ -46,15 +64,18 @@ describe('the pages in every state', () => {
         const page = await context.newPage();
         const errors = listenForErrors(page);
         const found: string[] = [];
+        const sentences = new Set<string>();
         const scenes = await listScenes(page, gallery.url);
         // Only positions are measured, so nothing has to be painted.
         await page.evaluate(() => (document.documentElement.style.opacity = '0'));
         for (const scene of scenes) {
           await openScene(page, scene);
           for (const fault of [...(await findFaults(page)), ...errors.take()]) found.push(`${scene.name}: ${fault}`);
+          for (const sentence of await page.evaluate(readParts)) sentences.add(sentence);
         }
         await context.close();
         expect(found).toEqual([]);
+        if (size === PHONE) await expect(`${[...sentences].sort().join('\n')}\n`).toMatchFileSnapshot(SENTENCES);
       },
       WALK_LIMIT_MS,
     );
@@ -63,8 +84,8 @@ describe('the pages in every state', () => {
     const context = await browser.newContext({ colorScheme: 'light' });
     const page = await context.newPage();
     await page.goto(`${gallery.url}#lobby/start`);
-    await page.getByRole('button', { name: 'Light or dark' }).click();
-    await page.getByLabel('Dark', { exact: true }).check();
+    await page.getByRole('button', { name: PAGE.theme }).click();
+    await page.getByLabel(PAGE.darkTheme, { exact: true }).check();
     // Without the page's modules, only the tiny blocking script has run.
     await page.route('**/assets/*.js', (route) => route.abort());
     await page.reload();
@@ -77,30 +98,36 @@ describe('the pages in every state', () => {
     const context = await browser.newContext({ viewport: SIZES[1] });
     const page = await context.newPage();
     await page.goto(`${gallery.url}#teacher/beliefs`);
-    await page.getByRole('toolbar', { name: 'Tools' }).waitFor();
+    await page.getByRole('toolbar', { name: TEACHER.tools }).waitFor();
     await page.keyboard.press('b');
-    await page.getByText(/^Six of eight think Otter is dead/).waitFor();
-    const row = page.getByRole('row', { name: /^Heron/ });
+    // Small numbers are spelt out.
+    const sixOfEight = /\bsix\b.*\beight\b.*Otter/i;
+    await part(page, 'belief-summary').filter({ hasText: sixOfEight }).waitFor();
+    const row = page.getByRole('row', { name: startingWith('Heron') });
     const cells = await row.getByRole('gridcell').all();
     const says = await Promise.all(cells.map((cell) => cell.getAttribute('aria-label')));
     await page.keyboard.press('b');
-    const away = await page.getByRole('grid', { name: 'Who believes whom dead' }).count();
+    const away = await page.getByRole('grid', { name: TEACHER.beliefsTable }).count();
     await context.close();
     expect(away).toBe(0);
-    expect(says.slice(0, 3)).toEqual(['Heron thinks that Crow is alive', null, 'Heron thinks that Ibex is alive']);
+    expect(says.slice(0, 3)).toEqual([
+      TEACHER.believesAlive('Heron', 'Crow'),
+      null,
+      TEACHER.believesAlive('Heron', 'Ibex'),
+    ]);
   });
 
   it('what is said about leaders is shown in time: both notes, one selected and the other beside it', async () => {
     const context = await browser.newContext({ viewport: SIZES[1] });
     const page = await context.newPage();
     await page.goto(`${gallery.url}#teacher/same-term`);
-    await page.getByText('Two leaders in term 4: Otter, Heron').waitFor();
-    await page.getByRole('button', { name: 'Show in time' }).click();
-    const selected = page.getByRole('region', { name: 'The selected event' });
+    await sees(page, 'election-problem-alarm', 4, 'Otter', 'Heron');
+    await page.getByRole('button', { name: TEACHER.showInTime }).click();
+    const selected = page.getByRole('region', { name: TEACHER.selectedEvent });
     await selected.waitFor();
     const [words, pair] = await Promise.all([
       selected.textContent(),
-      page.getByRole('region', { name: 'Space and time' }).locator('header p').textContent(),
+      page.getByRole('region', { name: TEACHER.spaceTime }).locator('header p').textContent(),
     ]);
     await context.close();
     expect(words).toContain('Otter');
@@ -113,14 +140,14 @@ describe('the pages in every state', () => {
     await page.goto(`${gallery.url}#student/joined`);
     const pulled = (): Promise<number> =>
       page.evaluate(() => globalThis.galleryActions.filter((name) => name === 'unplug').length);
-    await page.getByRole('switch', { name: 'Plugged in' }).waitFor();
+    await page.getByRole('switch', { name: STUDENT.plug }).waitFor();
     await page.keyboard.press('p');
-    await page.getByPlaceholder('Hello, everybody').fill('');
-    await page.getByPlaceholder('Hello, everybody').press('p');
+    await page.getByPlaceholder(STUDENT.message).fill('');
+    await page.getByPlaceholder(STUDENT.message).press('p');
     const pulls = await pulled();
-    await page.getByRole('heading', { name: 'My clocks' }).click();
+    await page.getByRole('heading', { name: STUDENT.clocks }).click();
     await page.keyboard.press('?');
-    const helped = await page.getByRole('dialog', { name: 'Help' }).isVisible();
+    const helped = await page.getByRole('dialog', { name: PAGE.help }).isVisible();
     await page.keyboard.press('Escape');
     const after = await page.getByRole('dialog').count();
     await context.close();

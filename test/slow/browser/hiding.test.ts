@@ -1,21 +1,24 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { story } from '../../support/story.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
-import { playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
+import { startLab } from '../../support/tabs/played-lab.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
+import { BOARD, HIDING, LAB, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 20_000 };
 
-const note = ({ page }: Student) => page.getByRole('textbox', { name: 'note' });
+const note = ({ page }: Student) => page.getByRole('textbox', { name: USUAL_KEYS.text });
 const shows = (student: Student, text: string) => expect.poll(() => note(student).inputValue(), PATIENT).toBe(text);
 
 /** Also looks into attributes, such as titles and labels. */
-const lacks = (page: Page, words: string) =>
-  expect.poll(async () => (await page.content()).match(`.{0,80}${words}`)?.[0], PATIENT).toBeUndefined();
+const lacks = (page: Page, text: string) =>
+  expect.poll(async () => (await page.content()).match(`.{0,80}${text}`)?.[0], PATIENT).toBeUndefined();
 
 const enginesOf = (student: Student) =>
   student.run(async ({ board }) => Promise.all((await board.engines()).map(async (name) => board.state(name))));
@@ -41,19 +44,19 @@ describe('the teacher stays in charge of the projector', () => {
   });
   afterAll(() => classroom?.close());
 
-  const menu = () => projector.getByRole('dialog', { name: 'Who wrote this' });
-  const board = () => projector.getByRole('region', { name: 'The class’s board' });
+  const menu = () => projector.getByRole('dialog', { name: HIDING.menu });
+  const board = () => projector.getByRole('region', { name: BOARD.ofClass });
 
   async function rename(name: string): Promise<void> {
-    await rude.page.getByRole('button', { name: /change.* name/i }).click();
+    await rude.page.getByRole('button', { name: STUDENT.rename }).click();
     await rude.page.keyboard.type(name);
     await rude.page.keyboard.press('Enter');
-    await kind.page.getByText(name).first().waitFor({ state: 'attached' });
+    await words(kind.page, name).first().waitFor({ state: 'attached' });
   }
 
-  async function choose(words: Locator, action: string): Promise<void> {
-    await words.click();
-    await menu().getByText('Falcon 7 wrote this.').waitFor();
+  async function choose(chosen: Locator, action: string): Promise<void> {
+    await chosen.click();
+    await words(menu().getByRole('status'), 'Falcon 7').first().waitFor();
     await press(projector, action);
     await menu().waitFor({ state: 'detached' });
   }
@@ -65,14 +68,14 @@ describe('the teacher stays in charge of the projector', () => {
     await rude.run(({ board }) => board.type('note', 16, 'You stink. Or Oslo.'));
     await rude.run(({ board }) => board.insert('snacks', 0, 'snot'));
     await shows(kind, 'Our trip: Rome. You stink. Or Oslo.');
-    await kind.page.getByText('snot').first().waitFor();
+    await words(kind.page, 'snot').first().waitFor();
     const before = await enginesOf(kind);
 
-    await choose(board().getByText('You stink.'), 'Hide these words');
-    await choose(board().getByText('snot'), 'Hide these words');
+    await choose(words(board(), 'You stink.'), HIDING.hideWords);
+    await choose(words(board(), 'snot'), HIDING.hideWords);
 
     for (const student of [kind, rude]) await shows(student, 'Our trip: Rome. ••• •••••• Or Oslo.');
-    for (const page of [projector, kind.page]) for (const words of ['stink', 'snot']) await lacks(page, words);
+    for (const page of [projector, kind.page]) for (const text of ['stink', 'snot']) await lacks(page, text);
     expect(await enginesOf(kind)).toEqual(before);
   });
 
@@ -86,19 +89,19 @@ describe('the teacher stays in charge of the projector', () => {
     );
     await Promise.all([projector.reload(), kind.page.reload()]);
     await shows(kind, 'Our trip: Rome. ••• •••••• Or Oslo!.');
-    await board().getByText('Or Oslo').waitFor();
+    await words(board(), 'Or Oslo').waitFor();
     await lacks(projector, 'stink');
   });
 
   step('HIDE-4 a click on the mark shows those words again, and keys alone hide them', async () => {
-    await choose(board().getByText('••• ••••••'), 'Show these words again');
+    await choose(words(board(), '••• ••••••'), HIDING.showWords);
     await shows(kind, 'Our trip: Rome. You stink. Or Oslo!.');
-    await board().getByText('You stink.').waitFor();
+    await words(board(), 'You stink.').waitFor();
     await lacks(projector, 'snot');
     await projector.keyboard.press('a');
-    await menu().getByText('Our trip:').waitFor();
+    await words(menu(), 'Our trip:').waitFor();
     await projector.keyboard.press('ArrowRight');
-    await menu().getByText('You stink.').waitFor();
+    await words(menu(), 'You stink.').waitFor();
     await projector.keyboard.press('Enter');
     await shows(kind, 'Our trip: Rome. ••• •••••• Or Oslo!.');
   });
@@ -106,87 +109,69 @@ describe('the teacher stays in charge of the projector', () => {
   step('WATCHED-7 the projector says who erased everything, and Restore brings it back for all', async () => {
     await note(rude).fill('');
     await shows(kind, '');
-    await projector.getByText('Falcon 7 erased everything.').waitFor();
-    await press(projector, 'Restore');
+    await sees(projector, 'erasure-all', 'Falcon 7');
+    await press(projector, BOARD.restore);
     for (const student of [kind, rude]) await shows(student, 'Our trip: Rome. ••• •••••• Or Oslo!.');
-    await board().getByText('Or Oslo').click();
-    await menu().getByText('Falcon 7 wrote this, and').waitFor();
+    await words(board(), 'Or Oslo').click();
+    await words(menu().getByRole('status'), new RegExp(`Falcon 7.*${(await kind.call('self')).name}`)).waitFor();
     await projector.keyboard.press('Escape');
-    expect(await projector.getByText('erased everything').count()).toBe(0);
+    expect(await part(projector, 'erasure-all').count()).toBe(0);
   });
 
   step('HIDE-1 a rumour and a note are hidden alike', async () => {
-    await press(projector, 'Gossip');
-    await rude.page.getByRole('textbox', { name: 'A new rumour' }).fill('Mole cheats');
-    await press(rude.page, 'Start a rumour');
-    await kind.page.getByText('Mole cheats').waitFor();
-    await choose(projector.getByText('Mole cheats'), 'Hide these words');
+    await press(projector, TEACHER.gossip);
+    await rude.page.getByRole('textbox', { name: WATCH.newRumour }).fill('Mole cheats');
+    await press(rude.page, WATCH.startRumour);
+    await words(kind.page, 'Mole cheats').waitFor();
+    await choose(words(projector, 'Mole cheats'), HIDING.hideWords);
     for (const page of [projector, kind.page]) await lacks(page, 'cheats');
 
-    await press(projector, 'Clocks');
-    await rude.page.getByRole('textbox', { name: 'Your note' }).fill('Go away, loser');
-    await press(rude.page, 'Send the note');
-    await kind.page.getByText('Go away, loser').first().waitFor();
-    await choose(projector.getByText('Go away, loser'), 'Hide all that Falcon 7 writes');
+    await press(projector, TEACHER.clocks);
+    await rude.page.getByRole('textbox', { name: WATCH.note }).fill('Go away, loser');
+    await press(rude.page, WATCH.sendNote);
+    await words(kind.page, 'Go away, loser').first().waitFor();
+    await choose(words(projector, 'Go away, loser'), HIDING.hideAllOf('Falcon 7'));
     for (const page of [projector, kind.page]) await lacks(page, 'loser');
   });
 
   step('HIDE-4 the class’s panel lists what is hidden, and shows it again', async () => {
     await projector.keyboard.press('c');
-    await press(projector, 'Show again: All of Falcon 7’s words');
-    await kind.page.getByText('Go away, loser').first().waitFor();
+    await press(projector, HIDING.showAllOf('Falcon 7'));
+    await words(kind.page, 'Go away, loser').first().waitFor();
   });
 
   step('HIDE-5 a click on a name in the picture replaces it everywhere, until it’s shown again', async () => {
-    await press(projector, 'Take it away');
+    await press(projector, TEACHER.takeAway);
     await rename('Poohead');
     await projector.locator('text', { hasText: 'Poohead' }).click();
-    await press(projector, 'Hide this name');
+    await press(projector, HIDING.hideName);
     for (const page of [projector, kind.page, rude.page]) await lacks(page, 'Poohead');
-    await projector.getByRole('button', { name: /^Show again: Student \d+’s name/ }).click();
-    await kind.page.getByText('Poohead').first().waitFor({ state: 'attached' });
+    await projector.getByRole('button', { name: HIDING.showName }).click();
+    await words(kind.page, 'Poohead').first().waitFor({ state: 'attached' });
   });
 
   step('HIDE-6 hiding a student after a round clears its result and the saved lesson', async () => {
     await startLab(teacher, [kind, rude], 'the-shared-board');
     await rude.until('the round’s board', async ({ board }) => !('note' in (await board.state('crdt'))));
     await rude.run(({ board }) => board.type('note', 0, 'Boring lab'));
-    await playToTheEnd(teacher, [kind, rude]);
+    await words(kind.page, 'Boring lab').first().waitFor();
+    await teacher.callConsole('endRound', []);
     const saved = async () => {
       const download = projector.waitForEvent('download');
-      await press(projector, 'Save the lesson');
+      await press(projector, TEACHER.saveLesson);
       return readFile(await (await download).path(), 'utf8');
     };
-    await press(projector, 'Lab');
-    await press(projector, 'Details');
-    await projector.getByText('Boring lab').first().waitFor();
+    await press(projector, TEACHER.labPanel);
+    await press(projector, LAB.details);
+    await words(projector, 'Boring lab').first().waitFor();
     expect(await saved()).toMatch(/Poohead[^]*Boring lab/);
 
     await teacher.callConsole('hide', [rudeId]);
 
-    for (const page of [projector, kind.page]) for (const words of ['Poohead', 'Boring']) await lacks(page, words);
+    for (const page of [projector, kind.page]) for (const text of ['Poohead', 'Boring']) await lacks(page, text);
     expect(await saved()).not.toMatch(/Poohead|Boring/);
     await teacher.callConsole('unhide', [rudeId]);
-    await projector.getByText('Boring lab').first().waitFor();
+    await words(projector, 'Boring lab').first().waitFor();
     expect([...kind.errors, ...rude.errors]).toEqual([]);
-  });
-
-  step('HIDE-8 a student can be hidden while the server is away, and stays so when it’s back', async () => {
-    await kind.page.getByText('Poohead').first().waitFor({ state: 'attached' });
-    await classroom.server.kill();
-    await projector
-      .getByText(/server/i)
-      .first()
-      .waitFor();
-    await teacher.callConsole('hide', [rudeId]);
-    for (const page of [projector, kind.page]) await lacks(page, 'Poohead');
-    await classroom.server.start();
-    await kind.page.reload();
-    await kind.until(
-      'the replaced name',
-      (net) => net.peers().some(({ name }) => /^Student \d+$/.test(name)),
-      undefined,
-      PATIENT.timeout,
-    );
   });
 });

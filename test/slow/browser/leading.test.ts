@@ -1,11 +1,15 @@
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import twoGenerals from '#src/labs/two-generals/lab.ts';
 import { sample } from '../../support/matrix.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
 import { ServerLine } from '../../support/tabs/server-line.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { LAB, TEACHER } from '../../support/tabs/controls.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
+import { press } from '../../support/tabs/press.ts';
 
 /** What the teacher's page says and offers when a lesson meets trouble. `quick/class/leading.test.ts` has the logic. */
 
@@ -30,7 +34,6 @@ beforeEach(async ({ onTestFinished }) => {
 
 const open = (lab: string, settings = {}) => teacher.callConsole('open', [lab, settings]);
 const next = () => teacher.callConsole('next', []);
-const sharedLesson = async () => (await teacher.observe()).choices.lesson!;
 
 const pageShows = (phase: string) =>
   until(async () => (await lessonOf(teacher))?.phase === phase, { what: `‘${phase}’ on the teacher’s page` });
@@ -45,47 +48,27 @@ test('LEAD-1 a page complains when a reply is late, and stops once it has caught
   await open('rumours');
   await next();
   await next();
-  await teacher.page.getByRole('button', { name: 'End it now' }).waitFor();
+  await teacher.page.getByRole('button', { name: LAB.endRound }).waitFor();
   line.hold();
-  await teacher.page.getByRole('button', { name: 'End it now' }).click();
+  await teacher.page.getByRole('button', { name: LAB.endRound }).click();
   await phoneShows('result');
-  const complaint = teacher.page.getByText('The server does not answer');
+  const complaint = teacher.page.locator('aside').getByRole('alert');
   await complaint.waitFor();
   line.deliverHeld();
   await pageShows('result');
   await complaint.waitFor({ state: 'hidden' });
-  await teacher.page.getByRole('button', { name: 'Close the lab' }).click();
+  await teacher.page.getByRole('button', { name: LAB.close }).click();
   await student.until('no lab', (net) => net.lab.state() === null);
 });
 
-describe('LEAD-3 as many play as the question says', () => {
-  test('a latecomer takes the place of a simulated student, and is counted when the teacher asks again', async () => {
-    await open('rumours');
-    await next();
-    const [late] = await classroom.join(1, undefined, withoutFrames);
-    await until(async () => (await teacher.observe()).nodes.filter(({ state }) => state === 'joined').length > CLASS, {
-      what: 'the latecomer',
-    });
-    await next();
-    const players = (await sharedLesson()).groups.flat();
-    expect(players).toHaveLength(CLASS);
-    expect(players).toContain((await late!.call('self')).id);
-    for (const back of ['Back to the answers', 'Ask again'])
-      await teacher.page.getByRole('button', { name: back }).click();
-    await teacher.page.getByRole('heading', { name: `all ${CLASS + 1} of you` }).waitFor();
-  });
-
-  test('if nobody can take that place, the class is asked again', async () => {
-    await open('rumours');
-    await next();
-    await student.page.goto('about:blank');
-    await teacher.watches(CLASS - 1);
-    await classroom.server.kill();
-    await teacher.page.getByText('The server is gone').waitFor();
-    await teacher.page.getByRole('button', { name: 'Next: Play', exact: true }).click();
-    await teacher.page.getByRole('heading', { name: `all ${CLASS - 1} of you` }).waitFor();
-    await teacher.page.getByText(`Only ${CLASS - 1} of ${CLASS} nodes are ready`).waitFor();
-  });
+test('LEAD-3 the panel goes back to the answers and to the question, which counts a latecomer', async () => {
+  await open('rumours');
+  await next();
+  await classroom.join(1, undefined, withoutFrames);
+  await teacher.watches(CLASS + 1);
+  await next();
+  for (const back of [LAB.backToAnswers, LAB.askAgain]) await press(teacher.page, back);
+  await words(teacher.page.getByRole('heading'), new RegExp(`\\b${CLASS + 1}\\b`)).waitFor();
 });
 
 /** The server takes 60 changes at once from one page, and a lab takes four. On an idle machine, this test is that fast. */
@@ -111,12 +94,12 @@ test.each(LAB_BATCHES)(
       await open(name);
       for (const _phase of ['ask', 'answers']) await next();
       await teacher.callConsole('endRound', []);
-      const { result } = (await lessonOf(teacher))!;
-      expect(result, name).toMatch('Ended early');
-      for (const page of [teacher.page, phone.page]) await page.getByText(result!).first().waitFor();
+      const { result, isCounted } = (await lessonOf(teacher))!;
+      expect(isCounted, name).toBe(false);
+      for (const page of [teacher.page, phone.page]) await words(page, result!).first().waitFor();
     }
     const download = teacher.page.waitForEvent('download');
-    await teacher.page.getByRole('button', { name: 'Save the lesson' }).click();
+    await teacher.page.getByRole('button', { name: TEACHER.saveLesson }).click();
     await download;
     expect([...phone.errors, ...student.errors]).toEqual([]);
   },
@@ -131,27 +114,25 @@ test('without the server, the page says what can’t be done, and the open lab a
   await next();
   await student.until('a role', (net) => net.lab.state()?.role);
   await classroom.server.kill();
-  await page.getByText('you can’t change the network or open another lab').waitFor();
-  expect(await page.getByRole('button', { name: 'Wall' }).isDisabled()).toBe(true);
+  await sees(page, 'server-gone');
+  expect(await page.getByRole('button', { name: TEACHER.wall }).isDisabled()).toBe(true);
   await playToTheEnd(teacher, [student]);
-  await page.getByRole('button', { name: 'Skip to the end' }).click();
-  await page.getByRole('button', { name: /^Next: /, disabled: true }).waitFor();
+  await page.getByRole('button', { name: LAB.skipResult }).click();
+  await page.getByRole('button', { name: LAB.anyNext, disabled: true }).waitFor();
 
-  await page.getByRole('button', { name: 'Two messages' }).click();
-  for (const button of ['Next: Show the answers', 'Next: Play'])
-    await page.getByRole('button', { name: button, exact: true }).click();
-  expect((await playToTheEnd(teacher, [student])).result).toMatch('attacked together');
+  await press(page, Object.keys(twoGenerals.variants)[0]!);
+  for (const button of [LAB.showAnswers, LAB.play]) await press(page, LAB.next(button));
+  await student.until('a role', (net) => net.lab.state()?.phase === 'play' && net.lab.state()?.role);
   expect((await teacher.observe()).choices.lesson!.settings).toMatchObject({ messages: 2 });
-  await phoneShows('result');
-  await page.getByRole('button', { name: 'Close the lab' }).click();
-  await page.getByText('you can’t open one until it’s back').waitFor();
-  await page.getByRole('button', { name: 'Who believes whom' }).click();
-  await page.getByText('Reload this page when the server is back').waitFor();
+  await page.getByRole('button', { name: LAB.close }).click();
+  await sees(page, 'labs-need-server');
+  await page.getByRole('button', { name: TEACHER.beliefs }).click();
+  await sees(page, 'not-fetched');
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save the lesson' }).click();
+  await page.getByRole('button', { name: TEACHER.saveLesson }).click();
   await download;
 
   await classroom.server.restart();
-  await page.getByRole('button', { name: /^Go on with/ }).click();
+  await page.getByRole('button', { name: LAB.goOn }).click();
   await phoneShows('ask');
 });

@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { aboutMe } from '#client/pages/student/node/about-me.ts';
+import { PAGE_MISSING_TEXT } from '#client/session/student/arrival.ts';
+import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
+import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import {
   Classroom,
@@ -12,9 +16,21 @@ import {
 } from '../../support/tabs/classroom.ts';
 import { story } from '../../support/story.ts';
 import { until } from '../../support/until.ts';
+import { STUDENT } from '../../support/tabs/controls.ts';
+import { escaped, part, words } from '../../support/tabs/parts.ts';
 
 /** The script that draws a student's page. */
 const PAGE = '**/assets/page-*';
+
+const serverGone = (page: Page) => part(page, 'server-gone').or(part(page, 'server-gone-with-links')).first();
+
+/** What a node that has paused itself says, with any number of seconds left. */
+function pausedSentence(): RegExp {
+  const snapshot = { self: { state: 'paused', pausedForMs: 42_000 }, imposedFaults: { stoppedByTeacher: false } };
+  const { plain } = aboutMe(snapshot as StudentSnapshot);
+  expect(plain).toContain('42');
+  return new RegExp(escaped(plain).replace('42', '\\d+'));
+}
 
 describe('a node in a tab, over plain http', () => {
   let classroom: Classroom;
@@ -47,14 +63,15 @@ describe('a node in a tab, over plain http', () => {
       performance.getEntriesByType('resource').map(({ name }) => new URL(name).hostname),
     );
     expect(new Set(hosts)).toEqual(new Set([INSECURE_HOST]));
-    await waitForShownState(teacher, first, 'in the mesh');
+    await waitForShownState(teacher, first, LOOK_WORDS.joined);
   });
 
   step('the console explains each of its calls, and no others', async () => {
     const printed = first.page.waitForEvent('console', (message) => message.type() === 'info');
     await first.page.evaluate('netsplit.help()');
-    expect((await printed).text()).toContain('clocks      time at this node');
     const reference = readFileSync(new URL('../../../docs/console.md', import.meta.url), 'utf8');
+    const [, summary] = /^## clocks: (.+)$/m.exec(reference)!;
+    expect((await printed).text()).toMatch(new RegExp(`clocks +${escaped(summary!)}`));
     const own = await first.page.evaluate<string[]>(`(${callsOf})(netsplit, 'netsplit')`);
     const ofTeacher = await teacher.evaluate<string[]>(`(${callsOf})(netsplit, 'netsplit')`);
     const all = new Set([...own, ...ofTeacher]);
@@ -109,13 +126,13 @@ describe('a node in a tab, over plain http', () => {
   });
 
   step('without its plug it hears nobody; with it, what it has missed', async () => {
-    await first.page.getByRole('switch', { name: 'Plugged in' }).click();
+    await first.page.getByRole('switch', { name: STUDENT.plug }).click();
     await first.is('unplugged');
     await Promise.all(others.map((node) => node.hasOpenLinks(others.length - 1)));
     const { id } = await others[0]!.call('broadcast', 'in between');
     await others[1]!.hasDelivered(id);
     expect((await first.call('delivered')).map((one) => one.id)).not.toContain(id);
-    await first.page.getByRole('switch', { name: 'Plugged in' }).click();
+    await first.page.getByRole('switch', { name: STUDENT.plug }).click();
     await fullMesh(all());
     await first.hasDelivered(id);
   });
@@ -124,8 +141,8 @@ describe('a node in a tab, over plain http', () => {
     const { id } = await first.call('self');
     await first.call('pause', 60_000);
     const unheard = await first.call('broadcast', 'said while frozen');
-    await first.page.getByText(/I am paused.* in \d+ s/).waitFor();
-    await waitForShownState(teacher, first, 'paused');
+    await words(first.page, pausedSentence()).waitFor();
+    await waitForShownState(teacher, first, LOOK_WORDS.paused);
     const peer = others[0]!.until(
       'a suspicion',
       (net, paused) => net.peers().find((one) => one.id === paused && one.verdict === 'suspect'),
@@ -141,7 +158,7 @@ describe('a node in a tab, over plain http', () => {
   step('crashed it says no word more, and is buried; its button brings the next incarnation', async () => {
     const { id, incarnation } = await first.call('self');
     await first.call('crash');
-    await waitForShownState(teacher, first, 'crashed');
+    await waitForShownState(teacher, first, LOOK_WORDS.crashed);
     expect((await first.call('trace', { limit: 100_000 })).at(-1)?.type).toBe('crash');
     await expect(first.call('broadcast', 'anybody?')).rejects.toThrow('This node has crashed.');
     for (const node of others)
@@ -150,7 +167,7 @@ describe('a node in a tab, over plain http', () => {
         (net, dead) => net.peers().some((one) => one.id === dead && one.verdict === 'dead'),
         id!,
       );
-    await first.page.getByRole('button', { name: 'Restart', exact: true }).click();
+    await first.page.getByRole('button', { name: STUDENT.restart, exact: true }).click();
     await first.is('joined');
     await fullMesh(all());
     expect(await first.call('self')).toMatchObject({ id, incarnation: incarnation! + 1 });
@@ -186,8 +203,8 @@ describe('a node in a tab, over plain http', () => {
     // Otherwise the teacher's page could introduce them.
     await teacher.close();
     await classroom.server.kill('SIGKILL');
-    for (const { page } of all()) if (page !== late.page) await page.getByText('The server is gone').first().waitFor();
-    await late.page.getByText('Its page could not be fetched').waitFor();
+    for (const { page } of all()) if (page !== late.page) await serverGone(page).waitFor();
+    await words(late.page, PAGE_MISSING_TEXT).waitFor();
     await isHeard(others[1]!, 'still here');
     const passed = async () => {
       const counts = await Promise.all(all().map((node) => node.call('signals')));
@@ -214,13 +231,13 @@ describe('a node in a tab, over plain http', () => {
     await classroom.server.restart();
     expect(classroom.server).toMatchObject({ code, key });
     await late.page.unroute(PAGE);
-    for (const { page } of all()) await page.getByText('The server is gone').first().waitFor({ state: 'hidden' });
+    for (const { page } of all()) await serverGone(page).waitFor({ state: 'hidden' });
     const newcomer = await classroom.enter();
     await fullMesh([...all(), newcomer]);
     teacher = await classroom.teach();
     expect(await incarnations()).toEqual(before);
     expect(await openLinks(newcomer)).toEqual(before.map(([id]) => id).sort());
-    for (const node of [...all(), newcomer]) await waitForShownState(teacher, node, 'in the mesh');
+    for (const node of [...all(), newcomer]) await waitForShownState(teacher, node, LOOK_WORDS.joined);
   });
 });
 

@@ -1,13 +1,21 @@
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { CannotRunHere } from '#client/platform/wasm/load-once.ts';
+import { NO_WEBRTC_ADVICE } from '#client/views/words/browser-words.ts';
+import { ENGINE_WORDS } from '#src/merge/words.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { openFreeBoard } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
+import { PAGE } from '../../support/tabs/controls.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
 
 /** No old browser takes part: a current Chromium has things taken away from its pages, though not from their workers. */
 
 const PATIENT = { timeout: 60_000 };
+
+/** The key of the board’s text. */
+const NOTE = 'note';
 
 /** What iOS 16.0 or Chrome 110 lacks, of the things that pages and libraries like to use. */
 const NEWER = [
@@ -101,8 +109,8 @@ const errorsOf = (phone: Phone) => phone.errors.filter((error) => !/inline style
 
 /** Resolves once a classmate's page has it. */
 async function write({ page }: Phone, word: string): Promise<void> {
-  await page.getByRole('textbox', { name: 'note' }).pressSequentially(word);
-  const note = classroom.students[0]!.page.getByRole('textbox', { name: 'note' });
+  await page.getByRole('textbox', { name: NOTE }).pressSequentially(word);
+  const note = classroom.students[0]!.page.getByRole('textbox', { name: NOTE });
   await expect.poll(() => note.inputValue(), PATIENT).toContain(word);
 }
 
@@ -110,7 +118,7 @@ test('BROWSER-1 the oldest phone joins, and writes on a board that has its borde
   const phone = await oldestPhone();
   await phone.scan(classroom.joinUrl);
   await write(phone, 'old');
-  const note = phone.page.getByRole('textbox', { name: 'note' });
+  const note = phone.page.getByRole('textbox', { name: NOTE });
   expect(await note.evaluate((area) => getComputedStyle(area).borderStyle)).toBe('solid');
   expect(await phone.student.run(({ board }) => board.state('automerge'))).toEqual({ note: 'old' });
   expect(errorsOf(phone)).toEqual([]);
@@ -120,7 +128,7 @@ test('BROWSER-1 on a tablet that is as old, the board has the height of the page
   const phone = await oldestPhone();
   await phone.page.setViewportSize({ width: 1366, height: 700 });
   await phone.scan(classroom.joinUrl);
-  await phone.page.getByRole('textbox', { name: 'note' }).waitFor();
+  await phone.page.getByRole('textbox', { name: NOTE }).waitFor();
   expect((await phone.page.locator('.lab.part').boundingBox())!.height).toBeGreaterThan(550);
 });
 
@@ -128,16 +136,16 @@ test('BROWSER-1 an old phone’s colours follow the device, unless a theme is ch
   const phone = await oldestPhone();
   const { page } = phone;
   await phone.scan(at('/merge'));
-  const opener = page.getByRole('button', { name: 'Light or dark' });
+  const opener = page.getByRole('button', { name: PAGE.theme });
   await page.waitForFunction(() => 'popover' in HTMLElement.prototype);
   await opener.waitFor();
-  expect(await page.getByRole('radio', { name: 'Dark' }).isVisible()).toBe(false);
+  expect(await page.getByRole('radio', { name: PAGE.darkTheme }).isVisible()).toBe(false);
 
   await opener.tap();
   const seen: string[] = [];
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
-    for (const name of ['As this device', 'Light', 'Dark']) {
+    for (const name of [PAGE.deviceTheme, PAGE.lightTheme, PAGE.darkTheme]) {
       await page.getByRole('radio', { name }).tap();
       seen.push(await backgroundOf(page));
     }
@@ -145,7 +153,7 @@ test('BROWSER-1 an old phone’s colours follow the device, unless a theme is ch
   expect(seen).toEqual([LIGHT, LIGHT, DARK, DARK, LIGHT, DARK]);
 
   await opener.tap();
-  await page.getByRole('radio', { name: 'Dark' }).waitFor({ state: 'hidden' });
+  await page.getByRole('radio', { name: PAGE.darkTheme }).waitFor({ state: 'hidden' });
   expect(errorsOf(phone)).toEqual([]);
 });
 
@@ -164,7 +172,8 @@ test.each(['the room', '/', '/check'])(
       ['toSorted', 'toReversed', 'toSpliced', 'with'].map((name) => `Array.prototype.${name}`),
     );
     await phone.scan(place === 'the room' ? classroom.joinUrl : at(place));
-    await phone.page.getByText('Open this page in a newer browser').waitFor();
+    // Only the notice stands directly in the body. A page is drawn inside `#app`.
+    await phone.page.locator('body > h1 + p').waitFor();
     await phone.page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length > 0);
     expect(await phone.page.locator('script[type=module]').count()).toBe(0);
     expect(phone.errors).toEqual([]);
@@ -180,7 +189,7 @@ test.each(['the room', '/check'])('BROWSER-2 a phone in Lockdown Mode is told wh
     'FileReader',
   ]);
   await phone.scan(place === 'the room' ? classroom.joinUrl : at(place));
-  await phone.page.getByText('If this device is in Lockdown Mode, use another one.').waitFor();
+  await words(phone.page, NO_WEBRTC_ADVICE).waitFor();
   expect(phone.errors).toEqual([]);
 });
 
@@ -191,7 +200,7 @@ test('BROWSER-3 without WebAssembly, the board works, and says so if the teacher
   await phone.scan(classroom.joinUrl);
   await write(phone, 'odd');
   await teacher.order('choose', { boardCrdt: 'automerge' });
-  await phone.page.getByText('this browser can’t run it. Ask your teacher to choose another CRDT.').waitFor();
+  await sees(phone.page, 'no-board-failed', ENGINE_WORDS.automerge.name, new CannotRunHere().message);
   await teacher.order('choose', { boardCrdt: 'crdt' });
   await write(phone, 'again');
   expect(downloads.filter((url) => url.endsWith('.wasm'))).toEqual([]);

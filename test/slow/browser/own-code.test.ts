@@ -3,6 +3,8 @@ import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf, type LessonState, playLab, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { LAB } from '../../support/tabs/controls.ts';
+import { sees } from '../../support/tabs/parts.ts';
 
 /** With six tabs, everybody plays even in labs with only one group. */
 const STUDENTS = 6;
@@ -13,9 +15,9 @@ describe('students’ own code in a class', () => {
   let students: Student[];
   let names: string[];
 
-  /** Changes a lab's protocol in a student's browser. The next round uses it. */
-  const write = async ({ page }: Student, lab: string, change: readonly [was: string, is: string]) => {
-    const editor = await page.context().newPage();
+  /** Changes a lab's protocol in the first author's editor, and gives the others' browsers what that has stored. */
+  const write = async (authors: readonly Student[], lab: string, change: readonly [was: string, is: string]) => {
+    const editor = await authors[0]!.page.context().newPage();
     await editor.goto(new URL(`/write/${lab}`, classroom.server.joinUrl).href);
     await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));
     const isUsed = await editor.evaluate(`(() => {
@@ -24,7 +26,11 @@ describe('students’ own code in a class', () => {
       return write.use();
     })()`);
     expect(isUsed).toBe(true);
+    const key = `netsplit.code.${lab}`;
+    const stored = await editor.evaluate((key) => localStorage.getItem(key)!, key);
     await editor.close();
+    for (const { page } of authors)
+      await page.evaluate(([key, code]) => localStorage.setItem(key, code), [key, stored] as const);
   };
   const codeOf = (student: Student) => student.run((net) => net.lab.state()?.ownCode ?? null);
 
@@ -42,26 +48,27 @@ describe('students’ own code in a class', () => {
     expect(new Set(lesson.authors)).toEqual(new Set(names.slice(0, 2)));
     expect(lesson.isCounted).toBe(false);
     for (const student of students.slice(0, 2)) expect(await codeOf(student)).toEqual({ problem: null });
-    await teacher.page.getByText('used their own code').waitFor();
+    await sees(teacher.page, 'authors');
   }
 
   test('WRITE-5 two students’ own code plays all-or-nothing with the others', async () => {
-    for (const student of students.slice(0, 2)) await write(student, 'all-or-nothing', ['/**', '// mine\n/**']);
+    await write(students.slice(0, 2), 'all-or-nothing', ['/**', '// mine\n/**']);
     await expectTwoAuthors(await playLab(teacher, students, 'all-or-nothing'));
     await teacher.callConsole('close', []);
   });
 
   test('LAB-20 students’ code and the lab’s own protocol accept each other’s signatures', async () => {
     // Four of the six play, so the group has both kinds of node.
-    for (const student of students.slice(0, 3)) await write(student, 'the-lying-leader', ['/**', '// mine\n/**']);
-    const { result, authors } = await playLab(teacher, students, 'the-lying-leader');
+    await write(students.slice(0, 3), 'the-lying-leader', ['/**', '// mine\n/**']);
+    const { outcome, authors } = await playLab(teacher, students, 'the-lying-leader');
     expect(authors.length).toBeGreaterThan(0);
-    expect(result).toMatch(/took 24 messages.*all honest lists are the same/);
+    expect(outcome).toBe('24');
+    expect((await teacher.observe()).choices.lesson!.broken).toEqual([]);
     await teacher.callConsole('close', []);
   });
 
   test('WRITE-5 so it does in two-kings, where it plays on after a reload', async () => {
-    for (const student of students.slice(0, 2)) await write(student, 'two-kings', ['/**', '// mine\n/**']);
+    await write(students.slice(0, 2), 'two-kings', ['/**', '// mine\n/**']);
     await startLab(teacher, students, 'two-kings');
     const [author] = students as [Student];
     await until(() => codeOf(author), { what: 'own code' });
@@ -72,12 +79,12 @@ describe('students’ own code in a class', () => {
   });
 
   test('the teacher lets everybody play one student’s code, and goes back', async () => {
-    await teacher.page.getByRole('button', { name: `Let everybody play ${names[0]}’s code` }).click();
+    await teacher.page.getByRole('button', { name: LAB.playCodeOf(names[0]!) }).click();
     await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
     const { sharedBy, isCounted } = await playToTheEnd(teacher, students);
     expect({ sharedBy, isCounted }).toEqual({ sharedBy: names[0], isCounted: false });
     for (const student of students) expect(await codeOf(student)).toEqual({ problem: null });
-    await teacher.page.getByRole('button', { name: 'Play the lab’s own protocol' }).click();
+    await teacher.page.getByRole('button', { name: LAB.playOwnProtocol }).click();
     await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
     expect((await lessonOf(teacher))!.sharedBy).toBeNull();
     await teacher.callConsole('close', []);
@@ -85,7 +92,7 @@ describe('students’ own code in a class', () => {
 
   test('an endless loop ends its own node, and the class goes on', async () => {
     const last = students.at(-1)!;
-    await write(last, 'rumours', [
+    await write([last], 'rumours', [
       'function create(host: LabHost<LabTypes>): Player<LabTypes> {',
       'function create(host: LabHost<LabTypes>): Player<LabTypes> { while (true) {}',
     ]);

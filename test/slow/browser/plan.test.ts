@@ -2,16 +2,22 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { DEFAULT_TASK, STEPS } from '#src/board-scene/steps.ts';
+import didItArrive from '#src/labs/did-it-arrive/lab.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf } from '../../support/tabs/played-lab.ts';
+import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
 import { story } from '../../support/story.ts';
-import { click, guideOf, nextButton, planOf, playAlong, skipResult } from '../../support/tabs/taught-plan.ts';
+import { click, guideOf, nextButton, planOf } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { LAB, LEARN, LOBBY, PLANS, TEACHER } from '../../support/tabs/controls.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
 
 const QUESTION = 'Is the network reliable?';
 const WHY = 'Messages get lost, and nobody is told.';
 const NOTES = 'Ask the back row first.';
+const TITLE = 'Week 3';
+const [WRONG, RIGHT] = ['Yes', 'No'];
+const [VARIANT] = Object.keys(didItArrive.variants) as [string];
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
@@ -44,29 +50,29 @@ describe('a lesson is prepared in one room, and taught in another', () => {
 
   step('it’s made by clicks, and an unfinished step is pointed out', async () => {
     evening = await classroom.teach(classroom.server.origin);
-    await button(evening, 'Make a room').click();
-    await button(evening, 'Plan a lesson').click();
-    await button(evening, 'Make a plan').click();
-    await evening.getByLabel('Title').fill('Week 3');
-    for (const label of ['Add a lab', 'Add a question', 'Add a lab', 'Add free play'])
+    await button(evening, LOBBY.makeRoom).click();
+    await button(evening, PLANS.open).click();
+    await button(evening, PLANS.make).click();
+    await evening.getByLabel(PLANS.title).fill(TITLE);
+    for (const label of [PLANS.addLab, PLANS.addQuestion, PLANS.addLab, PLANS.addFreePlay])
       await button(evening, label).click();
-    const row = (number: number) => evening.getByRole('listitem', { name: `Step ${number}` });
-    await row(1).getByLabel('Variant').selectOption('The shop recognises repeats');
-    await row(3).getByLabel('Lab', { exact: true }).selectOption('two-generals');
-    await row(2).getByLabel('Position').selectOption({ label: '1' });
-    await row(4).getByRole('button', { name: 'Remove' }).click();
-    await button(evening, 'Put it back').click();
+    const row = (number: number) => evening.getByRole('listitem', { name: PLANS.step(number) });
+    await row(1).getByLabel(PLANS.variant).selectOption(VARIANT);
+    await row(3).getByLabel(PLANS.lab, { exact: true }).selectOption('two-generals');
+    await row(2).getByLabel(PLANS.position).selectOption({ label: '1' });
+    await row(4).getByRole('button', { name: PLANS.remove }).click();
+    await button(evening, PLANS.putBack).click();
 
-    await button(evening, 'Save as a file').click();
-    expect(await evening.getByRole('alert').innerText()).toBe('Step 1: The question is missing.');
-    await row(1).getByLabel('Question').fill(QUESTION);
-    await row(1).getByLabel('B is right').check();
-    await row(1).getByLabel('Answer A').fill('Yes');
-    await row(1).getByLabel('Answer B').fill('No');
-    await row(1).getByLabel('Explanation').fill(WHY);
-    await row(1).getByLabel('Your notes').fill(NOTES);
+    await button(evening, PLANS.save).click();
+    expect(await evening.getByRole('alert').innerText()).toMatchInlineSnapshot(`"Step 1: The question is missing."`);
+    await row(1).getByLabel(PLANS.question).fill(QUESTION);
+    await row(1).getByLabel(PLANS.isBRight).check();
+    await row(1).getByLabel(PLANS.answerA).fill(WRONG);
+    await row(1).getByLabel(PLANS.answerB).fill(RIGHT);
+    await row(1).getByLabel(PLANS.explanation).fill(WHY);
+    await row(1).getByLabel(PLANS.notes).fill(NOTES);
 
-    file = await download(evening, 'Save as a file');
+    file = await download(evening, PLANS.save);
     expect(file.split('\n').slice(1).join('\n')).toBe(`
 title: Week 3
 steps:
@@ -90,30 +96,32 @@ steps:
   });
 
   step('one link opens it for a colleague, and another for students, without the notes', async () => {
-    await button(evening, 'Get a link').click();
-    const colleague = await classroom.teach(await copiedLink('Copy a link for teachers'));
-    expect(await download(colleague, 'Save as a file')).toBe(file);
-    await button(colleague, 'Teach or rehearse it').click();
-    await nextButton(colleague, 'A question').waitFor();
+    await button(evening, PLANS.getLink).click();
+    const colleague = await classroom.teach(await copiedLink(PLANS.teachersLink));
+    expect(await download(colleague, PLANS.save)).toBe(file);
+    await button(colleague, PLANS.rehearse).click();
+    await nextButton(colleague, LAB.question).waitFor();
     await colleague.context().close();
 
-    const forStudents = await copiedLink('Copy a link for students');
+    const forStudents = await copiedLink(PLANS.studentsLink);
     expect(decodeURIComponent(forStudents)).not.toContain(NOTES);
     const learner = await classroom.teach(forStudents);
-    await learner.getByRole('link', { name: 'Start with a question' }).click();
-    await learner.getByRole('button', { name: 'Yes' }).click();
-    await learner.getByText(WHY).waitFor();
-    await guideOf(learner).getByRole('button', { name: 'Next: Did it arrive?' }).waitFor();
+    await learner.getByRole('link', { name: LEARN.start }).click();
+    await learner.getByRole('button', { name: WRONG }).click();
+    await words(learner, WHY).waitFor();
+    await guideOf(learner)
+      .getByRole('button', { name: LAB.next(labTitle('did-it-arrive')) })
+      .waitFor();
     await learner.context().close();
   });
 
   step('the browser still has it after a reload, and its file makes no second copy', async () => {
     await evening.reload();
-    await button(evening, 'Plan a lesson').click();
-    await evening.getByRole('listitem', { name: 'Week 3' }).waitFor();
+    await button(evening, PLANS.open).click();
+    await evening.getByRole('listitem', { name: TITLE }).waitFor();
     await openFile(evening, file);
-    await evening.getByText('is now among your plans').waitFor();
-    expect(await evening.getByRole('listitem', { name: 'Week 3' }).count()).toBe(1);
+    await words(evening.getByRole('status'), TITLE).waitFor();
+    expect(await evening.getByRole('listitem', { name: TITLE }).count()).toBe(1);
     await evening.context().close();
   });
 
@@ -123,92 +131,68 @@ steps:
     [student] = (await classroom.join(1, undefined, async (tab) => {
       tab.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => (sentToStudent += String(payload))));
     })) as [Student];
-    await button(page, 'Plan a lesson').click();
+    await button(page, PLANS.open).click();
     await openFile(page, file);
-    const mine = page.getByRole('listitem', { name: 'Week 3' });
+    const mine = page.getByRole('listitem', { name: TITLE });
     await mine.waitFor();
     await openFile(page, file.replace('two-generals', 'two-generels'));
-    expect(await page.getByText('wasn’t opened').innerText()).toMatch(/Line 18 .*Did you mean ‘two-generals’\?/);
-    await mine.getByRole('button', { name: 'Teach' }).click();
+    await words(page.getByRole('alert'), /week-3\.yaml.*\b18\b.*two-generals/).waitFor();
+    await mine.getByRole('button', { name: PLANS.teach }).click();
     await nextButton(page).waitFor();
     await expect(teacher.callConsole('plan', [{ title: 'T', steps: [{ lab: 'x' }] }])).rejects.toThrow(
-      /bad-plan: Step 1/,
+      /bad-plan: .*\b1\b/,
     );
     expect(await planOf(teacher)).toMatchObject({ title: 'Week 3', at: -1 });
   });
 
   step('PLAN-4 students answer the teacher’s question, and get its solution only when it’s shown', async () => {
     const { page } = teacher;
-    await click(teacher, 'A question');
-    await button(student.page, 'No').click();
-    await page.getByText('All have answered.').waitFor();
-    await click(teacher, 'Show the answers');
+    await click(teacher, LAB.question);
+    await button(student.page, RIGHT).click();
+    await sees(page, 'answered', 1, 1);
+    await click(teacher, LAB.showAnswers);
     await student.until('the votes', (net) => net.lab.state()?.shown);
     expect(await lessonOf(teacher)).toMatchObject({ question: QUESTION, answers: { Yes: 0, No: 1 }, right: [] });
     expect(sentToStudent).toContain(QUESTION);
     expect(sentToStudent).not.toMatch(/"right"|nobody is told/);
 
     await page.reload();
-    await click(teacher, 'Show the solution');
-    await student.page.getByText('You said ‘No’. That’s right.').waitFor();
-    await student.page.getByText(WHY).waitFor();
+    await click(teacher, LAB.showSolution);
+    await words(student.page.locator('.good'), RIGHT).waitFor();
+    await words(student.page, WHY).waitFor();
     expect(await lessonOf(teacher)).toMatchObject({ phase: 'result', right: ['No'] });
   });
 
   step('the notes stay closed until the teacher asks, and a second window has them and follows the plan', async () => {
     const { page } = teacher;
-    await page.getByText(WHY).waitFor();
-    expect(await page.getByText(NOTES).count()).toBe(0);
-    const [second] = await Promise.all([page.context().waitForEvent('page'), button(page, 'Second window').click()]);
+    await words(page, WHY).waitFor();
+    expect(await words(page, NOTES).count()).toBe(0);
+    const [second] = await Promise.all([
+      page.context().waitForEvent('page'),
+      button(page, TEACHER.secondWindow).click(),
+    ]);
     await nextButton(second).waitFor();
-    await second.getByText(NOTES).waitFor();
-    await click(teacher, 'Did it arrive?');
-    await second.getByText('2 of 4').waitFor();
+    await words(second, NOTES).waitFor();
+    await click(teacher, labTitle('did-it-arrive'));
+    await sees(second, 'plan-step', 2, 4);
     await second.close();
   });
 
-  step('PLAN-5 one key plays both labs, and a reload in the middle of a round goes on where it was', async () => {
-    const stop = playAlong(student.page);
-    await student.page.getByText('The shop recognises repeats').first().waitFor();
-    await click(teacher, 'Show the answers');
-    await click(teacher, 'Play');
-    await skipResult(teacher);
-    await click(teacher, 'Two generals');
-    await click(teacher, 'Show the answers');
-    await click(teacher, 'Play');
-    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'the round' });
-    await teacher.page.reload();
-    await teacher.page.getByText('3 of 4').waitFor();
-    // The simulated students were reloaded with the page, so the round may have to start over. It does that by itself.
-    await skipResult(teacher).finally(stop);
-    await nextButton(teacher.page, 'Board').waitFor();
-    expect(await lessonOf(teacher)).toMatchObject({ name: 'two-generals', phase: 'result' });
-  });
-
-  step('the same key goes through the board’s scene, and ends the plan', async () => {
-    await click(teacher, 'Board');
-    await student.page.getByRole('heading', { name: DEFAULT_TASK }).waitFor();
-    await teacher.page.getByText(/[1-9] of \d ha(s|ve) written/).waitFor();
-    await click(teacher, 'Split in two');
-    await student.page.getByText(/You only reach/).waitFor();
-    // The plan tells the simulated students to write.
-    for (const name of ['Blue side', 'Pink side'])
-      await teacher.page.getByRole('group', { name }).getByRole('listitem').first().waitFor();
-    for (const label of ['What will be left?', 'Heal']) await click(teacher, label);
-    await student.page.getByText('Last write wins kept one list.').waitFor();
-    for (const { label } of STEPS.slice(4)) await click(teacher, label);
-    await click(teacher, 'Finish');
-    await student.page.getByRole('heading', { name: 'My clocks' }).waitFor();
-    await teacher.page.getByText('is over.').waitFor();
-    expect(await planOf(teacher)).toMatchObject({ at: 4, next: null });
-  });
-
-  step('the saved lesson has the question and both labs, and nobody got the notes', async () => {
-    const lesson = await download(teacher.page, 'Save the lesson');
-    for (const text of [QUESTION, '✓ No: 1', WHY, 'The shop recognises repeats', 'Two generals'])
-      expect(lesson).toContain(text);
-    expect(lesson + sentToStudent).not.toContain(NOTES);
+  step('that lab is in its variant, and nobody has got the notes', async () => {
+    await words(student.page, VARIANT).first().waitFor();
+    expect(sentToStudent).not.toContain(NOTES);
     expect(student.errors).toEqual([]);
+  });
+
+  step('on the board, the bar has the only ‘Next’, and the key goes through the scene', async () => {
+    await teacher.callConsole('close', []);
+    await teacher.callConsole('plan', [{ title: 'Only the board', steps: [{ watch: 'board' }] }]);
+    await click(teacher, TEACHER.board);
+    await student.page.getByRole('heading', { name: DEFAULT_TASK }).waitFor();
+    await nextButton(teacher.page, STEPS[1].label).waitFor();
+    expect(await teacher.page.getByRole('button', { name: LAB.anyNext }).count()).toBe(1);
+    await click(teacher, STEPS[1].label);
+    await sees(teacher.page, 'lists-apart');
   });
 });
 

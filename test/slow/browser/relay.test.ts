@@ -1,10 +1,12 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { relaySentence } from '#client/views/words/relay-words.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { sample } from '../../support/matrix.ts';
 import { firefox } from '../../support/tabs/both-browsers.ts';
 import { fullMesh, idsOf, openLinks, Student, studentIn } from '../../support/tabs/classroom.ts';
 import { type Capture, Lan, whyNoLan } from '../../support/browsers/lan.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
 import { playLab } from '../../support/tabs/played-lab.ts';
 import { whyWithout } from '../../support/server/programs.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
@@ -92,8 +94,10 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
 
   step('the teacher’s page says that the class depends on the server', async () => {
     await teacher.watches(students.length);
-    const which = blocked.length === LAPTOPS.length ? 'devices apart, so the class runs' : 'some devices apart';
-    await teacher.page.getByText(new RegExp(`This network keeps ${which}.*will stop with the server`)).waitFor();
+    const isPartly = blocked.length < LAPTOPS.length;
+    await words(teacher.page, relaySentence('server', isPartly))
+      .or(words(teacher.page, relaySentence('this computer', isPartly)))
+      .waitFor();
   });
 
   step('nothing passes a wall, and the board merges when it has gone', async () => {
@@ -150,7 +154,7 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
 
   step('the pages say why links end with the server, and they return by themselves after its restart', async () => {
     await server.kill();
-    await teacher.page.getByText('The server is gone, and so are the links that it relayed').waitFor();
+    await sees(teacher.page, 'server-gone-with-links');
     await server.start();
     const startedAt = performance.now();
     for (const student of students) {

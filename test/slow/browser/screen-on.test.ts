@@ -2,11 +2,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Phone } from '../../support/phones/phone.ts';
 import { story } from '../../support/story.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
+import { STUDENT } from '../../support/tabs/controls.ts';
 
 /** No real screen takes part. These show that the page does what browsers take as a reason to keep one on. */
 
 const PATIENT = { timeout: 60_000 };
-const LABEL = 'Keep the screen on';
 
 let classroom: Classroom;
 
@@ -15,8 +15,9 @@ beforeAll(async () => {
 });
 afterAll(() => classroom?.close());
 
-const switchOf = ({ page }: Phone, checked: boolean) => page.getByRole('switch', { name: LABEL, checked });
-const tapElsewhere = ({ page }: Phone) => page.getByRole('heading', { name: 'My clocks' }).tap();
+const switchOf = ({ page }: Phone, checked: boolean) =>
+  page.getByRole('switch', { name: STUDENT.keepScreenOn, checked });
+const tapElsewhere = ({ page }: Phone) => page.getByRole('heading', { name: STUDENT.clocks }).tap();
 
 describe('over plain http', () => {
   let phone: Phone;
@@ -28,7 +29,7 @@ describe('over plain http', () => {
   afterAll(() => phone?.page.context().close());
 
   const isPlaying = () => phone.page.evaluate(() => document.querySelector('video')?.paused === false);
-  const clocksAt = () => phone.page.getByRole('heading', { name: 'My clocks' }).boundingBox();
+  const clocksAt = () => phone.page.getByRole('heading', { name: STUDENT.clocks }).boundingBox();
 
   step('SCREEN-3 nothing moves when the switch arrives, or when it goes on', async () => {
     let deliver!: () => void;

@@ -1,5 +1,6 @@
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { beginningOf } from '#src/labs/one-story/typing.ts';
 import { MAX_POSITION } from '#src/merge/edit.ts';
 import { typeAtRandom, type TypingStage } from '../../support/merge/random-typing.ts';
 import { Phone, PHONE_SCREEN } from '../../support/phones/phone.ts';
@@ -8,8 +9,14 @@ import { press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { tries } from '../../support/tries.ts';
 import { until } from '../../support/until.ts';
+import { BOARD, LAB, startingWith, TEACHER } from '../../support/tabs/controls.ts';
+import { part, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
+
+/** The keys of the board's text, and of the lab's. */
+const NOTE = 'note';
+const STORY = 'story';
 
 /** What is left of the screen while the keyboard is open. */
 const ABOVE_KEYBOARD = { width: 390, height: 450 };
@@ -29,7 +36,7 @@ describe('a phone on the board, while a classmate writes', () => {
     await phone.scan(classroom.joinUrl);
     [classmate] = (await classroom.join(1)) as [Student];
     await fullMesh([phone.student, classmate]);
-    area = phone.page.getByRole('textbox', { name: 'note' });
+    area = phone.page.getByRole('textbox', { name: NOTE });
   });
   afterAll(() => classroom?.close());
 
@@ -90,7 +97,7 @@ describe('a phone on the board, while a classmate writes', () => {
       field.dispatchEvent(new InputEvent('beforeinput', { inputType: 'historyUndo', bubbles: true, cancelable: true })),
     );
     await phoneShows('one AND !');
-    await phone.page.getByRole('button', { name: 'Undo' }).tap();
+    await phone.page.getByRole('button', { name: TEACHER.undo }).tap();
     await phoneShows('AND !');
     await phone.page.keyboard.press('Control+Shift+z');
     await expect.poll(() => textOf(classmate), PATIENT).toBe('one AND !');
@@ -132,12 +139,18 @@ describe('a phone on the board, while a classmate writes', () => {
     const { page } = phone;
     await page.setViewportSize(ABOVE_KEYBOARD);
     // Safari has no scroll anchoring, which would hide some of the jumps.
-    await page.locator('.lab').evaluate((part) => part.style.setProperty('overflow-anchor', 'none'));
-    const input = page.getByLabel('Add to snacks');
-    const add = page.getByRole('button', { name: 'Add', exact: true });
+    await page.locator('.lab').evaluate((lab) => lab.style.setProperty('overflow-anchor', 'none'));
+    const input = page.getByLabel(BOARD.addTo('snacks'));
+    const add = page.getByRole('button', { name: BOARD.add, exact: true });
     await input.pressSequentially('milk');
     await add.scrollIntoViewIfNeeded();
-    const controls = [area, input, add, page.getByLabel('+1 goals'), page.getByLabel('change captain')];
+    const controls = [
+      area,
+      input,
+      add,
+      page.getByLabel(BOARD.increment('goals')),
+      page.getByLabel(BOARD.change('captain')),
+    ];
     const places = () => Promise.all(controls.map((control) => control.boundingBox()));
     const before = await places();
 
@@ -146,7 +159,7 @@ describe('a phone on the board, while a classmate writes', () => {
       await board.increment('goals', 12_345);
       for (let nth = 1; nth <= 6; nth++) await board.insert('snacks', 0, `snack ${nth}`);
     });
-    await page.getByText('snack 6').waitFor();
+    await words(page, 'snack 6').waitFor();
     expect(await places()).toEqual(before);
 
     const { x, y, width, height } = before[2]!;
@@ -170,7 +183,7 @@ describe('a phone on the board, while a classmate writes', () => {
         field.selectionStart = field.selectionEnd = Math.round(share * field.value.length);
       }, share),
     revert: (direction) => phone.page.keyboard.press(direction === 'undo' ? 'Control+z' : 'Control+y'),
-    canUndo: () => phone.page.getByRole('button', { name: 'Undo' }).isEnabled(),
+    canUndo: () => phone.page.getByRole('button', { name: TEACHER.undo }).isEnabled(),
     classmateText: () => textOf(classmate),
     classmateTypes,
     async classmateErases(letter) {
@@ -205,9 +218,9 @@ describe('a phone on the board, while a classmate writes', () => {
     await phone.page.keyboard.type('!');
     await boardHas(classmate, '!Before');
 
-    await phone.page.getByRole('button', { name: 'See how it has merged' }).tap();
+    await phone.page.getByRole('button', { name: BOARD.seeMerge }).tap();
     for (const page of [phone.page, teacher.page]) {
-      const parts = page.getByRole('article', { name: 'Last write wins', exact: true }).locator('.part.kept');
+      const parts = page.getByRole('article', { name: BOARD.lastWriteWins, exact: true }).locator('.part.kept');
       const kept = async () => (await parts.allTextContents()).join('');
       await expect.poll(kept, PATIENT).toContain('!');
       expect(await kept()).toBe('!Before. Later.');
@@ -217,8 +230,13 @@ describe('a phone on the board, while a classmate writes', () => {
   test('VIEW-17 in a class that grows to twelve, a writer keeps their text, and each team writes in its own', async () => {
     await newBoard();
     await phone.compose('early');
-    await teacher.classmates(10);
-    await phone.page.getByText(/^You share this text with \w+, \w+ and \w+\.$/).waitFor(PATIENT);
+    const others = [classmate, ...(await teacher.classmates(10))];
+    const names = await Promise.all(others.map(async (other) => (await other.call('self')).name));
+    const teammates = async () => {
+      const caption = (await part(phone.page, 'teammates').allInnerTexts()).join(' ');
+      return caption.split(/\W+/).filter((word) => names.includes(word));
+    };
+    await expect.poll(teammates, PATIENT).toHaveLength(3);
     await phone.compose(' bird');
     await boardHas(classmate, 'early bird');
     expect(await area.getAttribute('aria-label')).toBe('note');
@@ -234,17 +252,19 @@ describe('a phone on the board, while a classmate writes', () => {
   test('VIEW-14 a lab’s text takes composed words, too', async () => {
     await phone.commit();
     await teacher.callConsole('open', ['one-story']);
-    await press(teacher.page, 'Next: Show the answers');
-    await press(teacher.page, 'Next: Play');
-    const storyOn = ({ page }: Student) => page.getByRole('textbox', { name: /^story/ });
+    await press(teacher.page, LAB.next(LAB.showAnswers));
+    await press(teacher.page, LAB.next(LAB.play));
+    const storyOn = ({ page }: Student) => page.getByRole('textbox', { name: startingWith(STORY) });
     // Simulated students only write at the ends of paragraphs.
     await storyOn(phone.student).press('Control+Home', PATIENT);
     await phone.compose('zeb');
-    await expect.poll(() => storyOn(classmate).inputValue(), PATIENT).toMatch(/^zebAt dawn/);
+    await expect.poll(() => storyOn(classmate).inputValue(), PATIENT).toMatch(startingWith(`zeb${beginningOf(0)}`));
     await storyOn(classmate).press('Control+Home');
     await classmate.page.keyboard.type('Look! ');
     await phone.compose('ras');
     for (const student of [classmate, phone.student])
-      await expect.poll(() => storyOn(student).inputValue(), PATIENT).toMatch(/^Look! zebrasAt dawn/);
+      await expect
+        .poll(() => storyOn(student).inputValue(), PATIENT)
+        .toMatch(startingWith(`Look! zebras${beginningOf(0)}`));
   });
 });

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { pauseSentences } from '#client/pages/student/pause-words.ts';
 import { whyNoIPhone } from '../../support/phones/iphone.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { WifiClass } from '../../support/phones/wifi-class.ts';
@@ -6,18 +7,21 @@ import { story } from '../../support/story.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { escaped, part, sees, words } from '../../support/tabs/parts.ts';
 
 /** The phones are emulated in Chromium. How long waking takes is measured by `npm run bench -- waking`. */
 
 const excuse = whyNoIPhone();
 
-/** Runs in the page. Notes the state of its links at the moment when it's seen again, and all that it shows. */
+/** Runs in the page. Notes the state of its links when it's seen again, and whether it ever misses the server. */
 function watchWaking() {
-  const seen = { linksOnWaking: [] as string[], texts: '' };
+  const seen = { linksOnWaking: [] as string[], hasMissedServer: false };
   document.addEventListener('visibilitychange', () => {
     if (!document.hidden) seen.linksOnWaking = window.netsplit!.peers().map(({ link }) => link);
   });
-  const note = () => (seen.texts += document.body.innerText);
+  const notices = '[data-testid="server-gone"], [data-testid="server-gone-with-links"]';
+  const note = () => (seen.hasMissedServer ||= document.querySelector(notices) !== null);
   new MutationObserver(note).observe(document.body, { subtree: true, childList: true, characterData: true });
   return seen;
 }
@@ -47,22 +51,24 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
 
     await room.phone.unlock();
     maxPausedSeconds = Math.ceil((Date.now() - lockingAt) / 1_000);
-    await page.getByText(question).waitFor();
+    await words(page, question).waitFor();
     await room.tapAnswer();
     await room.hasCountedTap();
     await room.isWhole();
 
-    const { linksOnWaking, texts } = await seen.jsonValue();
+    const { linksOnWaking, hasMissedServer } = await seen.jsonValue();
     expect(linksOnWaking).toHaveLength(2);
     expect(linksOnWaking).not.toContain('open');
     // That's what the page says if it's the socket's own heartbeat that finds out.
-    expect(texts).not.toContain('The server is gone');
+    expect(hasMissedServer).toBe(false);
   });
 
   step('WAKE-5 it says how long it was paused, and what the others made of that', async () => {
-    const told = /^You were paused for (\d+) seconds\. The others declared you dead, and you’ve told them otherwise\.$/;
-    const [, seconds] = told.exec(await room.phone.page.getByText(told).innerText())!;
-    expect(Number(seconds)).toBeLessThanOrEqual(maxPausedSeconds);
+    const possible = Array.from({ length: maxPausedSeconds + 1 }, (_, seconds) =>
+      pauseSentences({ pausedMs: seconds * 1_000, verdict: 'dead', hasRefuted: true }),
+    );
+    const anyOfThem = new RegExp(`^(${possible.map(escaped).join('|')})$`);
+    await words(part(room.phone.page, 'pause-notice'), anyOfThem).waitFor();
     for (const laptop of room.laptops)
       await laptop.until('no death', (net) => net.peers().every(({ verdict }) => verdict === 'alive'));
   });
@@ -70,7 +76,7 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
   step('WAKE-4 with a new address, a tap counts that was made before it had any link', async () => {
     const question = await room.ask();
     const { page } = room.phone;
-    await page.getByText(question).waitFor();
+    await words(page, question).waitFor();
     await page.evaluate(() => {
       const tap = () => document.hidden || document.querySelector<HTMLElement>('.answers button')!.click();
       document.onvisibilitychange = tap;
@@ -90,7 +96,7 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
     const question = await room.openLab('two-generals');
 
     await room.phone.unlock();
-    await room.phone.page.getByText(question).waitFor();
+    await words(room.phone.page, question).waitFor();
     await room.tapAnswer();
     await room.hasCountedTap();
   });
@@ -125,7 +131,7 @@ describe('a phone in an ordinary classroom', () => {
   afterAll(() => classroom?.close());
 
   const nodeIds = async () => (await teacher.observe()).nodes.map(({ id }) => id).sort();
-  const stepsBack = ({ page }: Student) => page.getByText('Open in another tab').waitFor();
+  const stepsBack = ({ page }: Student) => sees(page, 'refusal-superseded');
 
   step('WAKE-2 a page that was only hidden keeps the links that answer', async () => {
     await phone.page.getByRole('navigation').waitFor();
@@ -134,7 +140,7 @@ describe('a phone in an ordinary classroom', () => {
     await first.hasOpenLinks(1);
     const events = await first.call('trace', { limit: 100_000 });
     expect(events.filter(({ type }) => type === 'down')).toEqual([]);
-    expect(await phone.page.getByText('You were paused').count()).toBe(0);
+    expect(await part(phone.page, 'pause-notice').count()).toBe(0);
   });
 
   step('DOWNLOAD-1 a file that never comes is asked for again', async () => {
@@ -175,7 +181,7 @@ describe('a phone in an ordinary classroom', () => {
 
   step('PHONE-2 it can take the node back, and a tab that still runs steps back, too', async () => {
     const ids = await nodeIds();
-    await first.page.getByRole('button', { name: 'Continue here' }).click();
+    await first.page.getByRole('button', { name: STUDENT.continueHere }).click();
     await stepsBack(phone.student);
     await first.hasOpenLinks(1);
     expect(await first.call('self')).toMatchObject({ incarnation: 3 });
@@ -184,15 +190,15 @@ describe('a phone in an ordinary classroom', () => {
 
   step('PHONE-3 after the teacher has removed its node, the next scan makes a new one', async () => {
     const { id, name } = await first.call('self');
-    const panels = teacher.page.getByRole('group', { name: 'Beside the stage' });
-    await panels.getByRole('button', { name: /^Class/ }).click();
+    const panels = teacher.page.getByRole('group', { name: TEACHER.panels });
+    await panels.getByRole('button', { name: TEACHER.classPanel }).click();
     await teacher.page
-      .getByRole('button', { name: new RegExp(`^${name}`) })
+      .getByRole('button', { name: startingWith(name) })
       .first()
       .click();
-    await teacher.page.getByRole('button', { name: `Remove ${name}` }).click();
-    await teacher.page.getByRole('button', { name: 'Yes, remove it' }).click();
-    await first.page.getByText('Out of the room').waitFor();
+    await teacher.page.getByRole('button', { name: ROOM.remove(name) }).click();
+    await teacher.page.getByRole('button', { name: ROOM.confirmRemoval }).click();
+    await sees(first.page, 'refusal-removed');
 
     await phone.scan(classroom.joinUrl);
     await phone.student.hasOpenLinks(1);

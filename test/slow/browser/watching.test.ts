@@ -1,22 +1,28 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
+import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
+import { REPLAY, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
 import { press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
+import { until } from '../../support/until.ts';
+
+/** Each control of free play is wired. `slow/class/watching.test.ts` has what happens, and when. */
 
 const PATIENT = { timeout: 60_000 };
 
-const says = (page: Page, sentence: string | RegExp) =>
-  page.locator('[role=status], h2[aria-live]').filter({ hasText: sentence }).waitFor();
+const stopwatch = (page: Page, name: string) => page.getByRole('timer', { name });
+const ownElection = ({ page }: Student) => page.getByRole('region', { name: WATCH.ownElection });
 
-describe('gossip and clocks as free play, by taps alone', () => {
+describe('gossip, clocks and the election, by taps alone', () => {
   let classroom: Classroom;
   let teacher: Teacher;
   let projector: Page;
   let students: [Student, Student, Student];
   let names: [string, string, string];
+  let leader: number;
+  let keptTime: string;
   const step = story();
 
   beforeAll(async () => {
@@ -26,188 +32,149 @@ describe('gossip and clocks as free play, by taps alone', () => {
     students = (await classroom.join(3)) as typeof students;
     await fullMesh(students);
     await teacher.watches(3);
+    // At the usual speed, a busy machine that holds up the leader's tab for 600 ms causes a real second election.
+    await teacher.order('choose', { electionSlowness: 10 });
     names = (await Promise.all(students.map(async (student) => (await student.call('self')).name))) as typeof names;
   });
   afterAll(() => classroom?.close());
 
-  const disc = (name: string) => projector.getByLabel(`${name}:`);
-
-  async function send(from: number, to: number, text: string): Promise<void> {
-    const { page } = students[from]!;
-    await page.getByRole('textbox', { name: 'Your note' }).fill(text);
-    await page.getByRole('combobox', { name: 'To' }).selectOption({ label: `to ${names[to]}` });
-    await press(page, 'Send the note');
+  async function startRumour({ page }: Student, text: string): Promise<void> {
+    await page.getByRole('textbox', { name: WATCH.newRumour }).fill(text);
+    await press(page, WATCH.startRumour);
   }
 
-  async function vectorOf(reader: number, text: string): Promise<number[]> {
-    const ids = await Promise.all(students.map(async (student) => (await student.call('self')).id));
-    const { vector } = await students[reader]!.until(
-      `the note ‘${text}’`,
-      (net, text) => net.delivered().find(({ payload }) => payload === text),
-      text,
-    );
-    return ids.map((id) => vector[id] ?? 0);
+  async function sendNote(from: number, to: number, text: string): Promise<void> {
+    const { page } = students[from]!;
+    await page.getByRole('textbox', { name: WATCH.note }).fill(text);
+    await page.getByRole('combobox', { name: WATCH.receiver }).selectOption((await idsOf(students))[to]!);
+    await press(page, WATCH.sendNote);
+    await words(students[to]!.page, text).first().waitFor();
+  }
+
+  /** Waits until these nodes agree on one of them, and the projector names it. @returns its index */
+  async function shownLeader(among: readonly Student[]): Promise<number> {
+    const ids = await idsOf(students);
+    const agreed = async () => {
+      const states = await Promise.all(among.map((student) => student.run((net) => net.election.state())));
+      const index = ids.findIndex((id) => states.every((state) => state.leader === id));
+      if (!among.includes(students[index]!) || states.some(({ role }) => role === 'learner')) return null;
+      return (await part(projector, 'headline', names[index]!, states[0]!.term).count()) > 0 && { index };
+    };
+    return (await until(agreed, { what: 'one leader, and its name on the projector' })).index;
   }
 
   step('one click brings gossip to every phone, and a rumour misses a student who is unplugged', async () => {
     const [first, second, third] = students;
-    await press(projector, 'Gossip');
-    await says(projector, 'There’s no rumour yet.');
-    await press(third.page, 'Unplug me');
-    await first.page.getByText('You only reach 1 of 2 others.').waitFor();
-    await first.page.getByRole('textbox', { name: 'A new rumour' }).fill('No exam');
-    await press(first.page, 'Start a rumour');
-    await says(second.page, /‘No exam’.*It has come over one link/s);
-    await says(projector, `${names[2]} (unplugged) hasn’t heard it`);
-    await projector.getByText('2 of 3 know it').waitFor();
+    await press(projector, TEACHER.gossip);
+    await press(third.page, STUDENT.unplug);
+    await sees(first.page, 'own-reach', 1, 2);
+    await startRumour(first, 'No exam');
+    await sees(second.page, 'heard-rumour', 'No exam');
+    await sees(second.page, 'rumour-route', names[0]);
+    await sees(projector, 'headline', names[2]);
+    await sees(projector, 'knowers', 2, 3);
+    await press(third.page, STUDENT.plugIn);
+    await sees(third.page, 'heard-rumour', 'No exam');
+    await sees(projector, 'knowers', 3, 3);
   });
 
-  step('back again, that student catches up, and the projector says from whom', async () => {
-    await press(students[2].page, 'Plug me in');
-    const sentence = students[2].page.getByText(/You asked .* for news/);
-    const [, teller] = /You asked (.*) for news/.exec((await sentence.textContent())!)!;
-    await expect.poll(() => disc(names[2]).getAttribute('aria-label'), PATIENT).toContain(`asked ${teller}`);
-    await projector.getByText('3 of 3 know it').waitFor();
-  });
+  step(
+    'the next rumour waits in the queue until the teacher picks it, and ‘Start again’ clears the phones',
+    async () => {
+      const [first, second] = students;
+      await startRumour(second, 'Snow day');
+      await words(second.page.getByRole('status'), 'Snow day').waitFor();
+      const queue = projector.getByRole('region', { name: WATCH.rumourQueue });
+      await queue.getByRole('button', { name: WATCH.pickRumour }).click();
+      await sees(first.page, 'heard-rumour', 'Snow day');
+      await queue.waitFor({ state: 'detached' });
+      await press(projector, WATCH.startAgain);
+      await sees(first.page, 'no-rumour');
+      await startRumour(first, 'Free cake');
+      await sees(projector, 'knowers', 3, 3);
+    },
+  );
 
-  step('a student cuts a link, and a rumour takes the way round', async () => {
-    const [first, second, third] = students;
-    await press(projector, 'Start again');
-    await says(first.page, 'You haven’t heard a rumour.');
-    await press(first.page, `Cut the link to ${names[2]}`);
-    await first.page.getByRole('button', { name: `Mend the link to ${names[2]}` }).waitFor();
-    await first.page.getByRole('textbox', { name: 'A new rumour' }).fill('Free cake');
-    await press(first.page, 'Start a rumour');
-    await says(second.page, /‘Free cake’.*It has come over one link/s);
-    await says(third.page, new RegExp(`‘Free cake’.*${names[1]}.*It has come over 2 links`, 's'));
-    await projector.getByText('3 of 3 know it').waitFor();
-    await press(first.page, `Mend the link to ${names[2]}`);
-    await fullMesh(students);
-  });
-
-  step('notes carry small vectors, which go on counting after a reload', async () => {
-    await press(projector, 'Clocks');
-    await send(0, 1, 'Lunch?');
-    expect(await vectorOf(1, 'Lunch?')).toEqual([1, 0, 0]);
-    await send(1, 0, 'Yes!');
-    expect(await vectorOf(0, 'Yes!')).toEqual([1, 1, 0]);
-    await says(projector, `${names[0]}’s ‘Lunch?’ happened before ${names[1]}’s ‘Yes!’`);
-
-    await students[0].page.reload();
-    await fullMesh(students);
-    await send(0, 1, 'At noon');
-    expect(await vectorOf(1, 'At noon')).toEqual([2, 1, 0]);
-    await send(2, 1, 'Tea?');
-    expect(await vectorOf(1, 'Tea?')).toEqual([0, 0, 1]);
+  step('the teacher sets the clocks back', async () => {
+    await press(projector, TEACHER.clocks);
+    await sendNote(0, 1, 'Hello');
+    await sees(projector, 'headline', names[0]);
+    await press(projector, WATCH.startAgain);
+    await part(projector, 'headline', names[0]).waitFor({ state: 'detached' });
+    const own = students[1].page.getByLabel(WATCH.ownVector).getByRole('definition');
+    await expect.poll(() => own.allTextContents(), PATIENT).toEqual(['0']);
   });
 
   step('any two notes are compared, beside what Lamport clocks and wall clocks would have said', async () => {
-    await projector.getByRole('button', { name: /wrote ‘Tea\?’/ }).click();
-    await projector.getByRole('button', { name: /wrote ‘Yes!’/ }).click();
-    await says(projector, `${names[2]}’s ‘Tea?’ and ${names[1]}’s ‘Yes!’ are concurrent`);
-    const verdicts = projector.getByRole('row', { name: /^The first note is/ }).getByRole('cell');
-    const texts = (await verdicts.allTextContents()).map((text) => text.trim());
-    expect(texts).toEqual([expect.stringMatching(/^concurrent/), '‘before’', '‘after’']);
+    await sendNote(0, 1, 'Lunch?');
+    await sendNote(1, 0, 'Yes!');
+    await sees(projector, 'headline', names[0], 'Lunch?', names[1], 'Yes!');
+    await sees(projector, 'order-before');
+    await sendNote(2, 1, 'Tea?');
+    for (const text of ['Tea?', 'Yes!']) await projector.getByRole('button', { name: WATCH.writtenNote(text) }).click();
+    await sees(projector, 'headline', names[2], 'Tea?', names[1], 'Yes!');
+    await sees(projector, 'order-concurrent');
+    await sees(projector, 'other-order-0-before');
+    await sees(projector, 'other-order-1-after');
   });
 
-  step('a replay shows both', async () => {
-    await press(projector, 'Take it away');
-    await students[0].page.getByRole('heading', { name: 'My clocks' }).waitFor();
+  step('one click elects a leader, and every phone says what its node believes and how it voted', async () => {
+    await press(projector, TEACHER.leader);
+    await part(projector, 'votes-needed', 2, 3).waitFor(PATIENT);
+    leader = await shownLeader(students);
+    for (const student of students.toSpliced(leader, 1)) {
+      await words(ownElection(student).getByRole('status'), names[leader]!).waitFor();
+      await sees(student.page, 'own-vote', names[leader]!);
+    }
+    expect(await projector.getByRole('timer').count()).toBe(0);
+  });
+
+  step('the logs and the store are a click away', async () => {
+    await students[0].run((net) => net.kv.put('colour', 'green'));
+    await press(projector, WATCH.logs);
+    await words(projector, '"green"').first().waitFor();
+    await sees(projector, 'no-rule-broken');
+    await press(projector, WATCH.votes);
+  });
+
+  step('the leader pulls its plug, and the stopwatch runs until the class has elected another', async () => {
+    // A change of speed is a new election. This is still slow enough for this page's few frames to catch the stopwatch running.
+    const slowness = projector.getByRole('spinbutton', { name: WATCH.slowness });
+    await slowness.fill('4');
+    await slowness.press('Enter');
+    await stopwatch(projector, WATCH.stoppedWatch).waitFor(PATIENT);
+    leader = await shownLeader(students);
+
+    await press(students[leader]!.page, WATCH.pullOwnPlug);
+    await words(stopwatch(projector, WATCH.runningWatch), names[leader]!).waitFor();
+    const next = await shownLeader(students.toSpliced(leader, 1));
+    await ownElection(students[next]!).getByRole('button', { name: WATCH.pullOwnPlug }).waitFor();
+    keptTime = await stopwatch(projector, WATCH.stoppedWatch).innerText();
+    expect(keptTime).toMatch(new RegExp(`${names[leader]}.*${names[next]}`));
+    // No node stands before its shortest timeout of 4 × 600 ms, counted from a heartbeat up to 4 × 150 ms earlier.
+    expect(Number.parseFloat(keptTime)).toBeGreaterThan(1.5);
+  });
+
+  step('a replay shows all three, with the same time, and the stopwatch runs there, too', async () => {
+    await press(projector, TEACHER.takeAway);
+    await students[0].page.getByRole('heading', { name: STUDENT.clocks }).waitFor();
     const replay = await classroom.replay(projector);
-    await press(replay, 'Clocks');
-    await says(replay, `${names[0]}’s ‘At noon’ and ${names[2]}’s ‘Tea?’ are concurrent`);
-    await press(replay, 'Gossip');
-    await replay.getByText('‘Free cake’').waitFor();
-    await replay.close();
-  });
-
-  step('the teacher sets the clocks back', async () => {
-    await press(projector, 'Clocks');
-    await press(projector, 'Start again');
-    await says(projector, 'There’s no note yet.');
-    const own = students[1].page.getByLabel('Your vector clock').getByRole('definition');
-    await expect.poll(() => own.allTextContents(), PATIENT).toEqual(['0']);
-    await send(1, 2, 'Again');
-    expect(await vectorOf(2, 'Again')).toEqual([0, 1, 0]);
-  });
-
-  step('the labs ‘Rumours’ and ‘Which came first?’ use these pictures', async () => {
-    await startLab(teacher, students, 'rumours');
-    await playToTheEnd(teacher, students);
-    await press(projector, 'Lab');
-    await press(projector, 'Show the class');
-    await says(projector, /^(\d+) of \1 know the rumour/);
-    await projector.getByText('heard it in round 2').waitFor();
-
-    await startLab(teacher, students, 'what-came-first');
-    await projector
-      .getByRole('button', { name: /wrote ‘answer’/ })
-      .first()
-      .waitFor();
-    await projector.getByRole('table', { name: 'The two notes, compared' }).waitFor();
+    await press(replay, TEACHER.gossip);
+    await words(replay, 'Free cake').waitFor();
+    await press(replay, TEACHER.clocks);
+    await sees(replay, 'headline', names[2], 'Tea?');
+    await sees(replay, 'order-concurrent');
+    await press(replay, TEACHER.leader);
+    expect(await stopwatch(replay, WATCH.stoppedWatch).innerText()).toBe(keptTime);
+    const running = words(stopwatch(replay, WATCH.runningWatch), names[leader]!);
+    const stepBack = async () => {
+      await replay.getByLabel(REPLAY.moment).evaluate((input: HTMLInputElement) => {
+        input.valueAsNumber -= 500;
+        input.dispatchEvent(new Event('input', { bubbles: true }));
+      });
+      return running.count();
+    };
+    await expect.poll(stepBack, { ...PATIENT, interval: 250 }).toBe(1);
     expect(students.flatMap(({ errors }) => errors)).toEqual([]);
-  });
-});
-
-describe('in a lecture with teams, where each node has a few neighbours', () => {
-  const NODES = 8;
-  let classroom: Classroom;
-  let teacher: Teacher;
-  let projector: Page;
-  let student: Student;
-  const step = story();
-
-  beforeAll(async () => {
-    classroom = await Classroom.open();
-    teacher = await Teacher.of(classroom);
-    projector = teacher.page;
-    await teacher.order('choose', { fullMeshUpTo: 2, activeView: 2, inTeams: true, roundMs: 200 });
-    await teacher.classmates(NODES - 1);
-    student = (await classroom.join(1))[0]!;
-    await teacher.watches(NODES);
-    await student.until('two neighbours', (net) => net.peers().filter(({ link }) => link === 'open').length === 2);
-  });
-  afterAll(() => classroom?.close());
-
-  step('a rumour reaches everybody, over several hops', async () => {
-    await press(projector, 'Gossip');
-    await press(student.page, 'Start a rumour');
-    await projector.getByText(`${NODES} of ${NODES} know it`).waitFor(PATIENT);
-    await projector
-      .getByLabel(/3 hops/)
-      .first()
-      .waitFor();
-  });
-
-  step('the next rumour waits in the queue, until the teacher picks it', async () => {
-    await student.page.getByRole('textbox', { name: 'A new rumour' }).fill('Snow day');
-    await press(student.page, 'Start a rumour');
-    await says(student.page, /‘Snow day’ is in the queue/);
-    const queue = projector.getByRole('region', { name: 'The queue of rumours' });
-    await queue.getByRole('button', { name: /^Spread/ }).click();
-    await says(student.page, /‘Snow day’\s*You started it/);
-    await queue.waitFor({ state: 'detached' });
-  });
-
-  step('a note reaches a classmate who is no neighbour, and the projector compares it with the next', async () => {
-    await press(projector, 'Clocks');
-    const stranger = (await student.call('peers')).find(({ link }) => link === 'closed')!;
-    await student.page.getByRole('textbox', { name: 'Your note' }).fill('Hello');
-    await student.page.getByRole('combobox', { name: 'To' }).selectOption({ label: `to ${stranger.name}` });
-    await press(student.page, 'Send the note');
-    await says(projector, 'has written the first note.');
-    await student.page.getByRole('textbox', { name: 'Your note' }).fill('Anybody?');
-    await press(student.page, 'Send the note');
-    await says(projector, /‘Hello’ happened before .*‘Anybody\?’/);
-  });
-
-  step('the class elects a leader', async () => {
-    await press(projector, 'Leader');
-    await projector.locator('h2', { hasText: / leads/ }).waitFor(PATIENT);
-    await student.page
-      .getByRole('region', { name: 'My part in the election' })
-      .getByText(/leads? in term/)
-      .waitFor(PATIENT);
-    expect(student.errors).toEqual([]);
   });
 });

@@ -2,56 +2,85 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { site } from '#client/route.ts';
+import countTheGoals from '#src/labs/count-the-goals/lab.ts';
+import { EXAMPLES } from '#src/merge/comparison/examples.ts';
+import type { EngineName } from '#src/merge/engine.ts';
+import { ENGINE_WORDS } from '#src/merge/words.ts';
+import { COURSE, LESSONS } from '#src/plans/bundled.ts';
+import { CRDT_STEPS, type Law } from '#src/projects/build-crdt/steps.ts';
+import { STEPS as RAFT_STEPS } from '#src/projects/build-raft/steps.ts';
 import { PHONE_SCREEN } from '../../support/phones/phone.ts';
 import { StandInProxy } from '../../support/phones/webkit/stand-in-proxy.ts';
 import { WebKit, whyNoWebKit } from '../../support/phones/webkit/webkit.ts';
 import { REPOSITORY } from '../../support/repository.ts';
 import { story } from '../../support/story.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf } from '../../support/tabs/played-lab.ts';
+import { words } from '../../support/tabs/parts.ts';
+import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
+import { playedPuzzle } from '../../support/tabs/played-puzzle.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
+import { BOARD, EDITOR, LAB, LOBBY, REPLAY, TEACHER } from '../../support/tabs/controls.ts';
 
 /** Half of a class has iPhones, and all browsers on those use WebKit. */
 
 const PATIENT = { timeout: 60_000 };
 
+/** The key of the board’s text. */
+const NOTE = 'note';
+
+const BROKEN_LAW: Law = 'merging is idempotent';
+
+/** A CSS selector, and a text that the element must have. */
+type Sight = readonly [selector: string, text?: string];
+
 interface Visit {
   /** The page's folder in `client/pages/`. */
   readonly folder: string;
   readonly path: string;
-  readonly shows: string | RegExp;
+  readonly sight: Sight;
   /** Buttons that start the page's workers, sandbox or WebAssembly, each with what the page shows afterwards. */
-  readonly clicks?: readonly (readonly [button: string, shows: string | RegExp])[];
+  readonly clicks?: readonly (readonly [button: string, ...sights: Sight[]])[];
 }
+
+const rowOf = (engine: EngineName) => `article[aria-label="${ENGINE_WORDS[engine].name}"]`;
 
 /** Every page but the student's, which has a story of its own. */
 const VISITS: readonly Visit[] = [
-  { folder: 'lobby', path: site.home, shows: 'Your class becomes a distributed system.' },
-  { folder: 'lobby', path: site.check, shows: 'The connection to the server holds.' },
-  { folder: 'teacher', path: site.home, shows: 'Teach a class', clicks: [['Make a room', 'Nobody is here yet.']] },
-  { folder: 'teacher', path: site.home, shows: 'Teach a class', clicks: [['Try it alone', 'Class (6)']] },
-  { folder: 'replay', path: site.replay, shows: 'Open a recording' },
-  { folder: 'plan', path: site.plan, shows: 'A first lesson' },
-  { folder: 'learn', path: site.learn, shows: 'Learn distributed systems by breaking them' },
-  { folder: 'puzzles', path: `${site.puzzles}#empty-handed`, shows: 'Without a move: The shop sold Ada one ticket.' },
+  { folder: 'lobby', path: site.home, sight: ['main .about h1'] },
+  // The first finding is about the connection to the server.
+  { folder: 'lobby', path: site.check, sight: ['main ul > li.good:first-child'] },
+  { folder: 'teacher', path: site.home, sight: ['#make'], clicks: [[LOBBY.makeRoom, ['[data-testid="empty-room"]']]] },
+  { folder: 'teacher', path: site.home, sight: ['#make'], clicks: [[LOBBY.tryAlone, ['button', TEACHER.classOf(6)]]] },
+  { folder: 'replay', path: site.replay, sight: ['main', REPLAY.open] },
+  { folder: 'plan', path: site.plan, sight: ['main li', LESSONS[0]!.plan.title] },
+  { folder: 'learn', path: site.learn, sight: ['[data-testid="course-progress"]', String(COURSE.steps.length)] },
+  {
+    folder: 'puzzles',
+    path: `${site.puzzles}#empty-handed`,
+    sight: ['[data-testid="puzzle-result-untouched"]', (await playedPuzzle('empty-handed')).result],
+  },
   {
     folder: 'playground',
     path: site.playground,
-    shows: 'Merge playground',
+    sight: ['main h2', EXAMPLES[0]!.title],
     clicks: [
-      ['Merge', 'Our CRDTs'],
-      ['All ways of merging', /Automerge[^.]*On Friday, bring cake\..*Loro[^.]*On Friday, bring cake\./],
+      [BOARD.merge, [rowOf('crdt')]],
+      [
+        BOARD.allEngines,
+        [`${rowOf('automerge')} [data-testid="verdict-kept"]`],
+        [`${rowOf('loro')} [data-testid="verdict-kept"]`],
+      ],
     ],
   },
-  { folder: 'write', path: site.write('two-generals'), shows: 'Write it yourself: Two generals' },
-  { folder: 'write', path: site.write('build-raft'), shows: 'Elect a leader' },
+  { folder: 'write', path: site.write('two-generals'), sight: ['header h1', labTitle('two-generals')] },
+  { folder: 'write', path: site.write('build-raft'), sight: ['.steps', RAFT_STEPS[0]!.title] },
   {
     folder: 'write',
     path: site.write('build-crdt'),
-    shows: 'Build a CRDT',
-    clicks: [['Try it', 'This broke the law ‘merging is idempotent’.']],
+    sight: ['.steps', CRDT_STEPS[0]!.title],
+    clicks: [[EDITOR.tryIt, ['[data-testid="broken-law"]', BROKEN_LAW]]],
   },
 ];
 
@@ -111,39 +140,44 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
     });
 
     step('it predicts, plays a lab by clicks, and sees its result', async () => {
-      const answer = 'No, fewer';
       await teacher.callConsole('open', ['count-the-goals']);
+      const answer = await classmate.until('the question', ({ lab }) => lab.state()?.answers[1]);
       await webkit.press(answer);
       await until(async () => (await lessonOf(teacher))!.answered > 0, { what: 'WebKit’s answer' });
-      await press(teacher.page, 'Next: Show the answers');
-      await press(teacher.page, 'Next: Play');
-      await webkit.press('Goal! +1');
-      await webkit.shows('Your taps wrote these scores');
-      await webkit.shows(`You said ‘${answer}’`);
-      await press(teacher.page, 'Close the lab');
+      await press(teacher.page, LAB.next(LAB.showAnswers));
+      await press(teacher.page, LAB.next(LAB.play));
+      await webkit.press(countTheGoals.choices.goal.label());
+      // In this lab, only a student whose tap has written a score gets a result of their own.
+      const ownResult = await until(() => webkit.evaluate(() => window.netsplit!.lab.state()?.own), {
+        what: 'WebKit’s own result',
+      });
+      await webkit.shows(ownResult);
+      expect(await webkit.evaluate(() => window.netsplit!.lab.state()?.chosen)).toBe(answer);
+      await webkit.finds('[data-testid="own-answer"]', answer);
+      await press(teacher.page, LAB.close);
     });
 
     step('it writes on the board, reads what a classmate writes, and takes back its own last word', async () => {
       await openFreeBoard(teacher.page);
       await webkit.type('textarea', 'Hello from WebKit');
-      await teacher.page.getByText('Hello from WebKit').first().waitFor(PATIENT);
-      const note = classmate.page.getByRole('textbox', { name: 'note' });
+      await words(teacher.page, 'Hello from WebKit').first().waitFor(PATIENT);
+      const note = classmate.page.getByRole('textbox', { name: NOTE });
       await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from WebKit');
       await note.press('End');
       await note.pressSequentially(' and Chromium');
       const read = () => webkit.evaluate(() => document.querySelector('textarea')!.value);
       await expect.poll(read, PATIENT).toBe('Hello from WebKit and Chromium');
-      await webkit.press('Undo');
+      await webkit.press(BOARD.undo);
       await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from  and Chromium');
     });
   });
 
-  test.for(VISITS)('it shows the $folder page from $path', async ({ path, shows, clicks = [] }) => {
+  test.for(VISITS)('it shows the $folder page from $path', async ({ path, sight, clicks = [] }) => {
     await open(path);
-    await webkit.shows(shows);
-    for (const [button, shownAfterwards] of clicks) {
+    await webkit.finds(...sight);
+    for (const [button, ...sights] of clicks) {
       await webkit.press(button);
-      await webkit.shows(shownAfterwards);
+      for (const afterwards of sights) await webkit.finds(...afterwards);
     }
   });
 });

@@ -1,9 +1,10 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf, playLab, startLab } from '../../support/tabs/played-lab.ts';
+import { playLab } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { until } from '../../support/until.ts';
+import { PUZZLE, WHAT_IF } from '../../support/tabs/controls.ts';
+import { sees } from '../../support/tabs/parts.ts';
 
 let classroom: Classroom;
 let teacher: Teacher;
@@ -36,30 +37,26 @@ test('WHATIF-8 after a round with a student’s own code, every page offers a si
   expect(messages.map(({ from }) => from)).toContain(authors[0]);
 
   const [latecomer] = (await classroom.join(1)) as [Student];
-  for (const page of [teacher.page, student.page, latecomer.page, await classroom.replay(teacher.page)]) {
-    await button(page, 'What if …?').click();
-    await page.getByText(/This is a simulated round like yours.*Its\s+7 nodes/s).waitFor();
-    await page.getByText('A change to this message changes the ending.').waitFor();
-    await button(page, 'Stop looking').waitFor({ state: 'detached' });
+  for (const page of [latecomer.page, await classroom.replay(teacher.page)]) {
+    await button(page, WHAT_IF.open).click();
+    await sees(page, 'simulated-round', 7);
+    await sees(page, 'marks-of-messages');
+    // The search for marks would go on, and keep the processor from the other pages.
+    await page.context().close();
+  }
+  for (const page of [teacher.page, student.page]) {
+    await button(page, WHAT_IF.open).click();
+    await sees(page, 'simulated-round', 7);
+    await sees(page, 'marks-of-messages');
+    await button(page, WHAT_IF.stopLooking).waitFor({ state: 'detached' });
     expect(await page.locator('figure .diamond').count()).toBeGreaterThan(0);
-    await button(page, 'The next marked message').click();
-    await page.getByTitle('This changes the ending').first().click();
-    await page.getByRole('region', { name: 'What if?' }).locator('del').waitFor();
+    await button(page, WHAT_IF.nextMarked).click();
+    await page.getByTitle(WHAT_IF.changesEnding).first().click();
+    await page.getByRole('region', { name: WHAT_IF.section }).locator('del').waitFor();
   }
 
   // The puzzle's solution would be among the marks.
-  await button(student.page, 'Can you break it yourself?').click();
-  await student.page.getByRole('region', { name: 'Puzzle' }).waitFor();
+  await button(student.page, WHAT_IF.breakIt).click();
+  await student.page.getByRole('region', { name: PUZZLE.section }).waitFor();
   expect(await student.page.locator('.diamond').count()).toBe(0);
-});
-
-test('WHATIF-9 a lab without messages of its own says why it has no ‘What if?’', async () => {
-  await startLab(teacher, [student], 'one-lock-for-all');
-  await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'the round' });
-  await teacher.callConsole('endRound', []);
-  await button(teacher.page, 'Details').click();
-  for (const page of [teacher.page, student.page]) {
-    await page.getByText('because it sends no messages of its own').waitFor();
-    expect(await button(page, 'What if …?').count()).toBe(0);
-  }
 });

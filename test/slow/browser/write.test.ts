@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import ticketLab from '#src/labs/did-it-arrive/lab.ts';
 import { sample } from '../../support/matrix.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
@@ -91,33 +92,41 @@ describe.each(ENGINES)('students’ code in %s', (name) => {
   );
 
   test('a student who mends the bug is told so', async () => {
-    const shown = async () => (await tab.evaluate('document.querySelector("h2").textContent')) as string;
+    const textOf = (selector: string) => tab.evaluate(`document.querySelector('${selector}')?.textContent`);
+    const neverTrue = ticketLab.properties().find(({ kind }) => kind === 'sometimes')!;
     await open('did-it-arrive');
     await tab.evaluate("netsplit.write.begin('built-in')");
     const builtIn = (await tab.evaluate('netsplit.write.source()')) as string;
     await tab.evaluate("netsplit.write.begin('bug')");
     await attempt({});
-    expect(await shown()).toMatch('‘A buyer gets a ticket’ never came true.');
+    expect(await textOf('[data-testid="violation"]')).toContain(neverTrue.name);
     await attempt({ 'ticket-shop.ts': builtIn });
-    expect(await shown()).toMatch('You found the bug.');
+    expect(await textOf('[data-testid="trial-mended"]')).toBeTruthy();
   });
 
-  test.each(sample(ATTACKS, { name: 'sandbox, attacks', oneIn: 3, foldersOf }))(
-    'WRITE-4 $name fails',
-    async ({ code, stops, mayPass = false }) => {
+  describe('attacks', () => {
+    let protocol: string;
+
+    beforeAll(async () => {
       await open('two-generals');
-      heard = [];
-      const { port } = outside.address() as AddressInfo;
-      const protocol = (await tab.evaluate('netsplit.write.source()')) as string;
-      const { problem, runs } = await attempt({ 'generals.ts': `${code(port)}\n${protocol}` }, 20);
-      if (stops && !(mayPass && problem === null)) expect(problem?.message).toMatch(stops);
-      else expect({ problem, runs }).toEqual({ problem: null, runs: 20 });
-      // By now anything that was sent has arrived, and the page still works.
-      const next = await attempt({ 'generals.ts': protocol }, 20);
-      expect(next).toMatchObject({ problem: null, runs: 20 });
-      expect(heard).toEqual([]);
-    },
-  );
+      protocol = (await tab.evaluate('netsplit.write.source()')) as string;
+    });
+
+    test.each(sample(ATTACKS, { name: 'sandbox, attacks', oneIn: 3, foldersOf }))(
+      'WRITE-4 $name fails',
+      async ({ code, stops, mayPass = false }) => {
+        heard = [];
+        const { port } = outside.address() as AddressInfo;
+        const { problem, runs } = await attempt({ 'generals.ts': `${code(port)}\n${protocol}` }, 20);
+        if (stops && !(mayPass && problem === null)) expect(problem?.message).toMatch(stops);
+        else expect({ problem, runs }).toEqual({ problem: null, runs: 20 });
+        // By now anything that was sent has arrived, and the page still works.
+        const next = await attempt({ 'generals.ts': protocol }, 20);
+        expect(next).toMatchObject({ problem: null, runs: 20 });
+        expect(heard).toEqual([]);
+      },
+    );
+  });
 
   test('the same requests get through from a page without a sandbox', async () => {
     const { port } = outside.address() as AddressInfo;

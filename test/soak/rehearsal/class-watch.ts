@@ -5,6 +5,7 @@ import { scriptOf } from '#src/lab-kit/director.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import type { NodeId } from '#src/vocabulary.ts';
+import { LAB } from '../../support/tabs/controls.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
 import { awaitedInRound, roundStateOf, type Wait } from './waits.ts';
 
@@ -57,7 +58,10 @@ export class ClassWatch {
   async glance(): Promise<Glance> {
     const { page } = this.#teacher;
     const fetched = await (this.#fetched ??= page.evaluateHandle(() => new WeakSet<TraceEvent>()));
-    const { nodes, news, boardScene, ...shown } = await page.evaluate(readTeachersPage, fetched);
+    const { nodes, news, boardScene, ...shown } = await page.evaluate(readTeachersPage, {
+      fetched,
+      planBar: LAB.planBar,
+    });
     const { next, lesson, missingAnswers } = shown;
     // The page draws that it's busy a moment after it has healed the board.
     const isBusy = shown.isBusy || (boardScene !== null && actToJudge(boardScene) !== null);
@@ -95,7 +99,7 @@ export class ClassWatch {
 }
 
 /** Runs in the teacher's page, and reads everything at the same moment. */
-async function readTeachersPage(fetched: WeakSet<TraceEvent>) {
+async function readTeachersPage({ fetched, planBar }: { fetched: WeakSet<TraceEvent>; planBar: string }) {
   const { teacher, trace } = window.netsplit!;
   const { at, next } = (await teacher!.plan())!;
   const moment = (await teacher!.lesson())?.moment?.index ?? null;
@@ -107,8 +111,8 @@ async function readTeachersPage(fetched: WeakSet<TraceEvent>) {
       !fetched.has(event),
   );
   for (const event of news) fetched.add(event);
-  const [, answered = 0, of = 0] = document.querySelector('p.count')?.textContent?.match(/(\d+)\s+of (\d+)/) ?? [];
-  const isBusy = document.querySelector('[aria-label="The plan"] [aria-busy="true"]') !== null;
+  const [answered = 0, of = 0] = document.querySelector('[data-testid="answered"]')?.textContent?.match(/\d+/g) ?? [];
+  const isBusy = document.querySelector(`[aria-label="${planBar}"] [aria-busy="true"]`) !== null;
   const { boardScene, watching } = choices;
   const showsResult = watching === 'board' && boardScene !== null && boardScene.step > 0 && boardScene.wall === null;
   const isFreePlay = lesson === null && watching !== null && !showsResult;

@@ -7,6 +7,7 @@ import type { Phone } from '../../support/phones/phone.ts';
 import { until } from '../../support/until.ts';
 import type { ClassWatch } from './class-watch.ts';
 import { inSeconds } from './report.ts';
+import { BOARD, WATCH } from '../../support/tabs/controls.ts';
 
 /** These times are guesses at people, not measurements. */
 const LOOK_EVERY_MS: Milliseconds = 1_000;
@@ -121,9 +122,10 @@ export class PhoneStudent {
 
     const now = scene();
     const area = page.locator('.board textarea:visible').first();
-    const send = page.getByRole('button', { name: /^(Start a rumour|Send the note)$/, disabled: false });
+    const enabled = (name: string) => page.getByRole('button', { name, exact: true, disabled: false });
+    const send = enabled(WATCH.startRumour).or(enabled(WATCH.sendNote));
     if (now !== null && now !== this.#lastScene) {
-      const add = page.locator('form:has(#thing)').getByRole('button', { name: 'Add', disabled: false });
+      const add = page.locator('form:has(#thing)').getByRole('button', { name: BOARD.add, disabled: false });
       const offers = await page.locator('.own .answers button:enabled').all();
       if (offers.length > 0 || (await add.isVisible())) {
         this.#lastScene = now;
@@ -139,7 +141,7 @@ export class PhoneStudent {
       }
     }
 
-    const snacks = page.locator('form', { has: page.getByLabel(`Add to ${USUAL_KEYS.list}`) });
+    const snacks = page.locator('form', { has: page.getByLabel(BOARD.addTo(USUAL_KEYS.list)) });
     if (this.#wantsSnack && (await snacks.isVisible())) return this.#addSnack(snacks);
 
     const [asked] = lab?.choices ?? [];
@@ -177,7 +179,7 @@ export class PhoneStudent {
     const thing = WORDS[this.kind][this.#sentences++ % WORDS[this.kind].length]!;
     await this.#tap(this.phone.page.locator('#thing'), 'the input');
     await this.#type(thing);
-    await this.#tap(add, 'Add');
+    await this.#tap(add, BOARD.add);
     await this.phone.commit();
     await counts(async () => (await this.#wordsOnBoard()).includes(thing), `added ‘${thing}’, and the list lacks it.`);
   }
@@ -185,12 +187,12 @@ export class PhoneStudent {
   async #addSnack(form: Locator): Promise<void> {
     this.#wantsSnack = false;
     const snack = `${WORDS[this.kind][this.#sentences % WORDS[this.kind].length]}-cake`;
-    await this.#tap(form.getByRole('textbox'), 'Another item…');
+    await this.#tap(form.getByRole('textbox'), 'the list’s input');
     // What an earlier try has left in the input is typed over.
     await this.phone.page.keyboard.press('Control+A');
     await this.#type(snack);
     await this.phone.commit();
-    await this.#tap(form.getByRole('button'), 'Add');
+    await this.#tap(form.getByRole('button'), BOARD.add);
     await counts(async () => (await this.#wordsOnBoard()).includes(snack), `added ‘${snack}’, and the list lacks it.`);
   }
 

@@ -13,6 +13,7 @@ import { ClassWatch, type Glance } from './class-watch.ts';
 import { type Naps, PHONE_KINDS, PhoneStudent } from './phone-student.ts';
 import { inSeconds, type Report, StepReport } from './report.ts';
 import { MAX_WAIT_MS, WaitTimer } from './waits.ts';
+import { LAB } from '../../support/tabs/controls.ts';
 
 /** How long the teacher and the sleepy phone take for things. */
 export interface Pace extends Naps {
@@ -53,10 +54,7 @@ const MAX_STARTS_OVER = 2;
 /** Enough for a round and its new starts. A step that takes longer ends the rehearsal, whatever hangs. */
 const MAX_STEP_MS: Milliseconds = (MAX_STARTS_OVER + 2) * ROUND_MS;
 
-/** What the key says while a round runs. */
-const KEY = { endEarly: 'End it now', stopWaiting: 'Go on without waiting', startOver: 'Start over' } as const;
-
-const isRunning = ({ next }: Glance) => next === KEY.endEarly || next === KEY.stopWaiting;
+const isRunning = ({ next }: Glance) => next === LAB.endRound || next === LAB.stopWaiting;
 
 /** Differs whenever the lesson has moved on. */
 const sceneOf = (glance: Glance) =>
@@ -178,12 +176,12 @@ export class RehearsedClass {
     while (this.#now.at === index) {
       const glance = this.#now;
       if (isRunning(glance)) await this.#watchRound();
-      else if (glance.next === KEY.startOver) {
+      else if (glance.next === LAB.startOver) {
         const givesUp = ++startsOver > MAX_STARTS_OVER;
         const remedy = givesUp ? 'closed the lab, which the key can’t do' : 'started over';
         this.#step.add('stuck', `The round couldn’t finish without somebody who had left. The teacher ${remedy}.`);
         await this.#takePicture('The round can’t finish');
-        await this.#moveOn(glance, givesUp ? () => press(this.teacher.page, 'Close the lab') : undefined);
+        await this.#moveOn(glance, givesUp ? () => press(this.teacher.page, LAB.close) : undefined);
       } else {
         await this.#letClassWork(glance);
         await this.#takePicture(glance.next === null ? 'The end' : `Before ‘${glance.next}’`);
@@ -204,7 +202,7 @@ export class RehearsedClass {
     const { patienceMs, roundMs } = this.#pace;
     const round = this.#now;
     const hasEnded = () => sceneOf(this.#now) !== sceneOf(round);
-    const offersToGoOn = () => this.#now.next === KEY.stopWaiting;
+    const offersToGoOn = () => this.#now.next === LAB.stopWaiting;
     const endAt = performance.now() + roundMs;
     const timeLeftMs = () => endAt - performance.now();
 
@@ -213,7 +211,7 @@ export class RehearsedClass {
     while (timeLeftMs() > 0 && !hasEnded()) {
       await this.#waitUntil(() => hasEnded() || offersToGoOn(), timeLeftMs());
       if (await this.#waitUntil(() => !offersToGoOn(), Math.min(patienceMs, timeLeftMs()))) continue;
-      await this.#takePicture(`Before ‘${KEY.stopWaiting}’`);
+      await this.#takePicture(`Before ‘${LAB.stopWaiting}’`);
       if (offersToGoOn()) await this.#pressKey();
       await this.#waitUntil(() => !offersToGoOn(), KEY_COUNTS_WITHIN_MS);
     }
@@ -223,7 +221,7 @@ export class RehearsedClass {
     await this.#takePicture('The round doesn’t end');
     // The first press only asks whether the teacher means it. If somebody has to choose, it doesn't even do that.
     await this.#moveOn(round, async () => {
-      await (offersToGoOn() ? press(this.teacher.page, KEY.endEarly) : this.#pressKey().then(() => this.#pressKey()));
+      await (offersToGoOn() ? press(this.teacher.page, LAB.endRound) : this.#pressKey().then(() => this.#pressKey()));
     });
   }
 

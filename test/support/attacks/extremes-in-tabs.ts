@@ -18,6 +18,7 @@ import type { Student } from '../tabs/classroom.ts';
 import { put } from '../tabs/store-tabs.ts';
 import { until } from '../until.ts';
 import type { AttackedTabs } from './attacked-tabs.ts';
+import { ROOM, startingWith } from '../tabs/controls.ts';
 
 /** The hostile tab sends every extreme message over real links. `attacked-class.ts` does the same in the simulator. */
 
@@ -117,11 +118,11 @@ export async function removeHostile({ hostile, teacher }: AttackedTabs): Promise
   const { name } = await hostile.student.call('self');
   const { page } = teacher;
   await page
-    .getByRole('button', { name: new RegExp(`^${name}`) })
+    .getByRole('button', { name: startingWith(name) })
     .first()
     .click();
-  await page.getByRole('button', { name: `Remove ${name}` }).click();
-  await page.getByRole('button', { name: 'Yes, remove it' }).click();
+  await page.getByRole('button', { name: ROOM.remove(name) }).click();
+  await page.getByRole('button', { name: ROOM.confirmRemoval }).click();
 }
 
 /** Until all believe each other alive, broadcasts arrive, the store takes writes, and the boards agree. */

@@ -4,6 +4,7 @@ import type { BoardScene } from '#src/room/board-scene.ts';
 import { until } from '../until.ts';
 import { shoot } from './camera.ts';
 import type { Teacher } from './teacher.ts';
+import { BOARD } from './controls.ts';
 
 /** Drives and reads the board's scene on a teacher's page. */
 
@@ -14,7 +15,10 @@ const PROJECTORS = [
 
 export const sceneOf = async (teacher: Teacher): Promise<BoardScene> => (await teacher.observe()).choices.boardScene!;
 
-export const boardOn = (projector: Page) => projector.getByRole('region', { name: 'The class’s board' });
+export const boardOn = (projector: Page) => projector.getByRole('region', { name: BOARD.ofClass });
+
+/** While the sides disagree, each captain stands among the things, but isn't a student's words. */
+export const captainsOn = (projector: Page) => boardOn(projector).locator('.lists li[data-by]:not([data-words])');
 
 /** Presses the clicker once, and waits until this step is shown and the page is ready for the next press. */
 export async function clickTo(teacher: Teacher, name: StepName, key = 'PageDown'): Promise<void> {

@@ -16,14 +16,18 @@ let inspector: Promise<string> | undefined;
 
 /** Takes a picture of a page, and finds what is wrong in it. */
 export async function shoot(page: Page, screen: Screen): Promise<Shot> {
+  const faults = await faultsOn(page, screen);
+  return { png: await page.screenshot({ timeout: SHOT_LIMIT_MS, caret: 'initial' }), faults };
+}
+
+export async function faultsOn(page: Page, screen: Screen): Promise<Shot['faults']> {
   const script = await (inspector ??= bundledInspector());
   // Texts are fitted to their places in the frame after those have changed.
   await page.evaluate('new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))');
-  const png = await page.screenshot({ timeout: SHOT_LIMIT_MS, caret: 'initial' });
   const faults = await page.evaluate<ReturnType<typeof inspectScreen>>(
     `(() => { ${script}; return inspector.inspectScreen('${screen}'); })()`,
   );
-  return { png, faults: faults.map(({ kind, text }) => ({ kind, text: `${screen}: ${text}` })) };
+  return faults.map(({ kind, text }) => ({ kind, text: `${screen}: ${text}` }));
 }
 
 /** The gallery's checks, as a script for pages that don't import them. */

@@ -1,11 +1,12 @@
 import type { Page } from 'playwright-core';
+import { sees } from './parts.ts';
 
 const LIMIT_MS = 60_000;
 
 /** Opens the check for teachers: the first page by its short address, the others by its room's address. */
 export async function openCheck(origin: string, [first, ...others]: readonly Page[]): Promise<void> {
   await first!.goto(`${origin}/check`);
-  await first!.getByText('Scan this').waitFor();
+  await sees(first!, 'check-address');
   const address = first!.url().replace(/#.*/, '');
   await Promise.all(others.map((page) => page.goto(address)));
 }

@@ -6,6 +6,8 @@ import { rendererOf } from '../browsers/renderer.ts';
 import { Laptop } from '../browsers/laptop.ts';
 import { startTestServer, type ServerOptions, type TestServer } from '../server/server.ts';
 import { until } from '../until.ts';
+import { REPLAY, ROOM, TEACHER } from './controls.ts';
+import { words } from './parts.ts';
 
 /** How long one step may take in a class of slow laptops before it counts as hanging. */
 const STEP_MS = 60_000;
@@ -132,15 +134,15 @@ export class Classroom {
   /** Opens the recording of a teacher's page at its end. That of a long lesson takes a while. */
   async replay(teacher: Page): Promise<Page> {
     await teacher
-      .getByRole('group', { name: 'Beside the stage' })
-      .getByRole('button', { name: /^Class/ })
+      .getByRole('group', { name: TEACHER.panels })
+      .getByRole('button', { name: TEACHER.classPanel })
       .click();
     const download = teacher.waitForEvent('download');
-    await teacher.getByRole('button', { name: 'Export' }).click();
+    await teacher.getByRole('button', { name: ROOM.exportRecording }).click();
     const replay = await (await this.browser.newContext()).newPage();
     await replay.goto(`${this.server.origin}/replay`);
     await replay.locator('input[type=file]').setInputFiles(await (await download).path());
-    await replay.getByLabel('The moment that is shown').press('End', { timeout: 120_000 });
+    await replay.getByLabel(REPLAY.moment).press('End', { timeout: 120_000 });
     return replay;
   }
 
@@ -189,10 +191,10 @@ function takeUpSession(session: Session): void {
     if (sessionStorage.getItem(key) === null) sessionStorage.setItem(key, value);
 }
 
-/** Waits until a teacher's page shows this student's node in this state. */
+/** Waits until a teacher's page shows this student's node in this state, which is one of `LOOK_WORDS`. */
 export async function waitForShownState(page: Page, student: Student, state: string): Promise<void> {
   const { name } = await student.call('self');
-  await page.getByText(`${name}: ${state}`).first().waitFor({ state: 'attached', timeout: STEP_MS });
+  await words(page, TEACHER.nodeInState(name, state)).first().waitFor({ state: 'attached', timeout: STEP_MS });
 }
 
 declare global {

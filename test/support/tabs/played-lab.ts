@@ -1,3 +1,4 @@
+import { LABS } from '#src/course/contents.ts';
 import type { Student } from './classroom.ts';
 import type { Teacher } from './teacher.ts';
 import { until } from '../until.ts';
@@ -26,6 +27,8 @@ export interface LessonState {
   } | null;
   readonly measures: { readonly [name: string]: { readonly value: number } };
 }
+
+export const labTitle = (name: string): string => LABS.find((lab) => lab.name === name)!.title;
 
 export const lessonOf = (teacher: Teacher) => teacher.callConsole('lesson', []) as Promise<LessonState | null>;
 

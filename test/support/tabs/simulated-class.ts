@@ -13,9 +13,8 @@ export function isLinked({ nodes, links }: Observed, count: number): boolean {
   return reached.size === count && nodes.every(({ watched }) => watched);
 }
 
-/** The simulated students' sentences in all teams' texts at this node, known by their first two words: the rest may be interleaved. */
-export async function sentencesOn(reader: Student, side: 'crdt' | 'lww'): Promise<string[]> {
-  const fields = await reader.run(({ board }, side) => board.state(side), side);
+/** The simulated students' sentences in all teams' texts of a board, known by their first two words: the rest may be interleaved. */
+export function sentencesIn(fields: { readonly [key: string]: unknown }): string[] {
   const text = Object.entries(fields)
     .flatMap(([key, content]) => (isTeamText(key) ? String(content) : []))
     .join(' ');
@@ -24,7 +23,7 @@ export async function sentencesOn(reader: Student, side: 'crdt' | 'lww'): Promis
 
 /** Waits until the reader's CRDT has this many sentences. */
 export async function allHaveWritten(reader: Student, count: number): Promise<void> {
-  const read = () => sentencesOn(reader, 'crdt');
+  const read = async () => sentencesIn(await reader.run(({ board }) => board.state('crdt')));
   await until(
     async () => (await read()).length >= count,
     { what: `${count} sentences`, deadlineMs: 90_000, everyMs: 500 },

@@ -1,5 +1,7 @@
 import type { Page } from 'playwright-core';
 import type { Teacher } from './teacher.ts';
+import { LAB, LEARN } from './controls.ts';
+import { sees } from './parts.ts';
 
 /** Teaches a plan as a teacher with a clicker does. */
 
@@ -15,7 +17,7 @@ export const planOf = (teacher: Teacher) => teacher.callConsole('plan', []) as P
 
 /** The button that moves on, in a plan or a lab, once it can be pressed. While a round runs, it says something else. */
 export const nextButton = (page: Page, label = '') =>
-  page.getByRole('region', { name: /^The (plan|lab)$/ }).getByRole('button', { name: `Next: ${label}` });
+  page.getByRole('region', { name: LAB.bar }).getByRole('button', { name: LAB.next(label) });
 
 /** Waits until the button offers this, and presses the clicker once. */
 export async function click({ page }: Teacher, label: string): Promise<void> {
@@ -25,7 +27,7 @@ export async function click({ page }: Teacher, label: string): Promise<void> {
 
 /** Waits for a round's result, and skips to its last step with one key. */
 export async function skipResult({ page }: Teacher): Promise<void> {
-  await page.getByRole('button', { name: 'Skip to the end' }).waitFor({ timeout: ROUND_MS });
+  await page.getByRole('button', { name: LAB.skipResult }).waitFor({ timeout: ROUND_MS });
   await page.keyboard.press('End');
 }
 
@@ -38,13 +40,13 @@ export function playAlong(page: Page): () => void {
 }
 
 /** The learner's guide, at the lower edge of the page. */
-export const guideOf = (page: Page) => page.getByRole('region', { name: 'Your guide' });
+export const guideOf = (page: Page) => page.getByRole('region', { name: LEARN.guide });
 
 /** A learner predicts and plays along, until the guide offers the next step. */
 export async function learnLab(page: Page): Promise<void> {
-  await guideOf(page).getByText('What do you expect?').waitFor();
+  await sees(guideOf(page), 'guide-answers');
   await page.locator('.answers button').first().click();
   const stop = playAlong(page);
-  const onward = guideOf(page).getByRole('button', { name: /^(Next|Back to the map)/ });
+  const onward = guideOf(page).getByRole('button', { name: LEARN.onward });
   await onward.waitFor({ timeout: ROUND_MS }).finally(stop);
 }

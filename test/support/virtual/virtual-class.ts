@@ -1,4 +1,7 @@
 import { SECOND_WINDOW } from '#client/pages/teacher/presenting/presenter.svelte.ts';
+import type { ClassSnapshot } from '#client/session/observing/class-view.svelte.ts';
+import type { JoinPhase } from '#client/session/room-connection.ts';
+import type { NetsplitConsole } from '#client/session/student/console/console.ts';
 import type { LessonView } from '#client/session/student/snapshot/lesson-view.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
@@ -8,6 +11,8 @@ import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.t
 import type { RoomRecord } from '#signaling/rooms/stored-room.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { RefusalCode } from '#src/wire/refusals.ts';
+import { packStill } from '../../gallery/still.ts';
 import { Device, Network, Page } from './browser.ts';
 import { WebStorage } from './globals.ts';
 import type { StudentPage } from './pages/student.ts';
@@ -85,10 +90,26 @@ export class VirtualClass {
 
   /** Waits until every two students have an open link. */
   async isFullMesh(): Promise<void> {
-    const ids = this.students.map(({ id }) => id);
+    const { students } = this;
     await this.until('a full mesh', () =>
-      this.students.every(({ id, openLinks }) => ids.every((other) => other === id || openLinks.includes(other))),
+      students.every((one) => students.every((other) => other === one || one.openLinks.includes(other.id))),
     );
+  }
+
+  /** Begins an election, and waits until all who can vote do. */
+  async elect(): Promise<Student> {
+    const { students } = this;
+    await students[0]!.act(({ netsplit }) => netsplit.election.use('raft'));
+    const voters = () => students.filter(({ shows }) => shows.election && shows.election.role !== 'learner').length;
+    // In an even class, one node has no vote.
+    await this.until('the voters', () => voters() === students.length - ((students.length + 1) % 2));
+    return this.leaderAmong(students);
+  }
+
+  /** Waits until these students' nodes agree on one of them. */
+  leaderAmong(students: readonly Student[]): Promise<Student> {
+    const leaderOf = ({ content }: Student) => content.netsplit.election.state().leader;
+    return this.until('one leader', () => students.find(({ id }) => students.every((each) => leaderOf(each) === id)));
   }
 
   pass(ms: Milliseconds): Promise<void> {
@@ -152,9 +173,9 @@ abstract class Tab<Content> {
   readonly title: string;
   readonly device: Device;
   readonly line = new ServerLine();
+  readonly sessionStorage = new WebStorage();
   page!: Page;
   readonly #path: string;
-  readonly #sessionStorage = new WebStorage();
   #content: Content | null = null;
   #loads = 0;
 
@@ -166,6 +187,12 @@ abstract class Tab<Content> {
   }
 
   protected abstract load(page: Page): Content;
+
+  /** What its page has drawn last. */
+  abstract get shows(): { readonly phase: JoinPhase };
+
+  /** The same for the gallery, which draws it with the real components. */
+  abstract still(): string;
 
   get isLoaded(): boolean {
     return this.#content !== null && this.page.isAlive;
@@ -182,9 +209,19 @@ abstract class Tab<Content> {
     return this.page.call(() => act(this.content));
   }
 
+  async isInside(): Promise<void> {
+    await this.room.until(`${this.title} in its room`, () => this.isLoaded && this.shows.phase.at === 'inside');
+  }
+
+  /** Waits until its page says why it can't get in, or can't stay. */
+  async isRefused(code: RefusalCode): Promise<void> {
+    const look = () => this.isLoaded && 'code' in this.shows.phase && this.shows.phase.code === code;
+    await this.room.until(`‘${code}’ at ${this.title}`, look);
+  }
+
   open(): void {
     const reload = () => void this.reload();
-    const options = { path: this.#path, sessionStorage: this.#sessionStorage, line: this.line, reload };
+    const options = { path: this.#path, sessionStorage: this.sessionStorage, line: this.line, reload };
     const page = new Page(this.device, `${this.title}, load ${++this.#loads}`, options);
     this.page = page;
     this.#content = null;
@@ -239,9 +276,12 @@ export class Student extends Tab<StudentPage> {
     return content;
   }
 
-  /** What its page has drawn last. */
   get shows(): StudentSnapshot {
     return this.content.session.snapshot;
+  }
+
+  still(): string {
+    return packStill({ of: 'student', snapshot: this.shows });
   }
 
   get id(): NodeId {
@@ -297,9 +337,23 @@ export class TeacherWindow extends Tab<TeacherPage> {
     return new (page.run<typeof import('./pages/teacher.svelte.ts')>('teacher.svelte').TeacherPage)(code, key);
   }
 
-  /** What its page has drawn last. */
   get shows(): TeacherSnapshot {
     return this.content.session.snapshot;
+  }
+
+  /** What its pictures of the class are drawn from. */
+  get classSnapshot(): ClassSnapshot {
+    return this.content.session.classSnapshot;
+  }
+
+  still(): string {
+    const { scene, traceIndex } = this.classSnapshot;
+    return packStill({ of: 'teacher', snapshot: this.shows, scene, events: traceIndex.between(-Infinity, Infinity) });
+  }
+
+  /** The consoles of its simulated students, by seat. Only read from them. */
+  get simulatedConsoles(): readonly NetsplitConsole[] {
+    return this.page.workers.flatMap(({ window }) => (Reflect.get(window, 'classmates') ?? []) as NetsplitConsole[]);
   }
 
   get clicker() {
@@ -308,10 +362,6 @@ export class TeacherWindow extends Tab<TeacherPage> {
 
   stateOf({ id }: Student) {
     return this.shows.nodes.find((node) => node.id === id)?.state;
-  }
-
-  async isInside(): Promise<void> {
-    await this.room.until(`${this.title} in its room`, () => this.isLoaded && this.shows.phase.at === 'inside');
   }
 
   /** Presses a key, whatever the page shows. */

@@ -50,6 +50,10 @@ export class World {
     this.random = new Random(seed);
   }
 
+  get trueTime(): Milliseconds {
+    return EPOCH + this.now;
+  }
+
   /** Of everything that was delivered over any network, and when. Runs with equal hashes did the same. */
   get hash(): string {
     return this.#hash.hex;

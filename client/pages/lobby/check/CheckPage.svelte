@@ -40,7 +40,7 @@
             <p>
               Scan this with {findings.paths.length > 0 ? 'another' : 'a second'} device, or open
             </p>
-            <p class="mono">{new URL(url).host}<wbr />{new URL(url).pathname}</p>
+            <p data-testid="check-address" class="mono">{new URL(url).host}<wbr />{new URL(url).pathname}</p>
             <p class="dim small">Each device tries the way to every other one.</p>
             <OtherAddresses joinUrls={findings.urls} joinUrl={url} onchoose={(chosenUrl) => (chosen = chosenUrl)} />
           </div>

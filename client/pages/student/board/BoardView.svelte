@@ -59,7 +59,7 @@
       {/each}
     {/key}
     {#if view.hiddenFields > 0}
-      <p class="small dim">
+      <p data-testid="hidden-fields" class="small dim">
         {view.hiddenFields === 1
           ? 'One more field isn’t'
           : `${view.hiddenFields.toLocaleString('en')} more fields aren’t`} shown. There’s room for {MAX_FIELDS_PER_AUTHOR}

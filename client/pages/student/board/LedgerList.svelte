@@ -50,7 +50,7 @@
   <p class="small dim">{FATE_WORDS[focus.fate].means}</p>
   <ol>
     {#each lines as line (line.edit)}
-      <li>
+      <li data-testid="ledger-entry">
         <span class="tiny dim key">{legible(line.key)}{line.mine ? ' · mine' : ''}</span>
         {legible(line.sentence)}
       </li>
@@ -58,7 +58,9 @@
   </ol>
   {#if 'failed' in missing}
     <p class="small" role="alert">{ENGINE_WORDS[focus.engine].name} couldn’t be loaded: {missing.failed}.</p>
-  {:else if lines.length === 0}<p class="small">{ledger ? 'None.' : 'Reading the edits…'}</p>{/if}
+  {:else if lines.length === 0}<p data-testid="ledger-{ledger ? 'empty' : 'loading'}" class="small">
+      {ledger ? 'None.' : 'Reading the edits…'}
+    </p>{/if}
   {#if moreLines > 0}<p class="small dim">and {moreLines} earlier ones</p>{/if}
 </section>
 

@@ -40,7 +40,7 @@
       <p role="status">Fetching the board…</p>
       <progress value={board.share} max="1" aria-label="Fetched so far"></progress>
     {:else}
-      <p role="status">{board.sentence}</p>
+      <p data-testid="no-board-{board.at}" role="status">{board.sentence}</p>
     {/if}
     {#if board.at === 'failed'}
       <p><Button look="main" onclick={() => session.retry()}>Try again</Button></p>

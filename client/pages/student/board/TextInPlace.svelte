@@ -70,7 +70,7 @@
   onfocus={props.onfocus}
   onblur={() => editor?.left()}></textarea>
 <div class="beside">
-  <p class="small dim caption">{caption}</p>
+  <p data-testid="teammates" class="small dim caption">{caption}</p>
   <Button look="plain" disabled={!editor?.canUndo} onclick={undoByButton}>Undo</Button>
 </div>
 {#if refused !== null}<p class="small alarm" role="alert">{refused}</p>{/if}

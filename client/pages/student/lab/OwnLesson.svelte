@@ -54,7 +54,7 @@
         : 'The answers are on the board.'}
     </p>
   {:else}
-    {#if lesson.result === null && lesson.role !== null}<p class="dim">You are</p>{/if}
+    {#if lesson.result === null && lesson.role !== null}<p data-testid="own-role" class="dim">You are</p>{/if}
     <h2 id="lesson">
       {lesson.own ?? lesson.result ?? lesson.role?.title ?? 'You look on in this round.'}
     </h2>
@@ -68,13 +68,16 @@
       <p><b>Your own code {lesson.result === null ? 'plays' : 'played'}.</b></p>
     {/if}
     {#if lesson.result !== null}
-      {#if lesson.own !== null}<p><b>{lesson.isInTeam ? 'Your team' : 'The whole class'}:</b> {lesson.result}</p>{/if}
+      {#if lesson.own !== null}<p data-testid="result-of-{lesson.isInTeam ? 'team' : 'class'}">
+          <b>{lesson.isInTeam ? 'Your team' : 'The whole class'}:</b>
+          {lesson.result}
+        </p>{/if}
       {#if teamNote}<p class="note dim">{teamNote}</p>{/if}
       <BrokenProperties names={lesson.broken ?? []} />
       {#if lesson.chosen !== null}
         {@const isRight = lesson.right.includes(lesson.chosen)}
         <!-- After a question of the teacher's own, the headline has named the answer. -->
-        <p class={isRight ? 'good' : 'dim'}>
+        <p data-testid="own-answer" class={isRight ? 'good' : 'dim'}>
           {aboutAnswer(isRight || lesson.hasProtocol ? lesson : { ...lesson, right: [] })}
         </p>
       {/if}

@@ -9,7 +9,7 @@
 </script>
 
 {#if server === 'gone'}
-  <p class="dim">When the server is back, you can write this protocol yourself.</p>
+  <p data-testid="editor-needs-server" class="dim">When the server is back, you can write this protocol yourself.</p>
 {:else}
   <p><a href={site.write(lab)} target="_blank">Write this protocol yourself</a></p>
   {#if lab === 'two-kings'}

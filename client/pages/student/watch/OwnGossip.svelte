@@ -70,10 +70,12 @@
   {/if}
   <div class="heard" role="status">
     {#if heard}
-      <p class="rumour">‘{shortened(shownWords(snapshot.hidden, heard.rumour.origin, heard.rumour.text))}’</p>
-      <p>{routeText}</p>
+      <p data-testid="heard-rumour" class="rumour">
+        ‘{shortened(shownWords(snapshot.hidden, heard.rumour.origin, heard.rumour.text))}’
+      </p>
+      <p data-testid="rumour-route">{routeText}</p>
     {:else}
-      <p class="rumour dim">You haven’t heard a rumour.</p>
+      <p data-testid="no-rumour" class="rumour dim">You haven’t heard a rumour.</p>
     {/if}
   </div>
 </section>

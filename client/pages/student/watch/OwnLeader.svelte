@@ -32,7 +32,7 @@
     <NodeDisc look={snapshot.self.state} size={68} overlay={role} />
     <div>
       <p class="belief" role="status">{belief}</p>
-      <p>{vote}</p>
+      <p data-testid="own-vote">{vote}</p>
     </div>
   </div>
 </section>

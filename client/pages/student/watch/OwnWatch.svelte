@@ -42,7 +42,15 @@
 <section class="beside">
   <div>
     <h2>{title}</h2>
-    <p class="dim" class:tall={watching === 'board'} class:steady={watching !== 'board'} role="status">{status}</p>
+    <p
+      data-testid="own-reach"
+      class="dim"
+      class:tall={watching === 'board'}
+      class:steady={watching !== 'board'}
+      role="status"
+    >
+      {status}
+    </p>
   </div>
   {#if !isPlugTheTask}
     <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>

@@ -49,7 +49,9 @@
     >
     <Button onclick={onplan}>{snapshot.plan ? 'Show the plan' : 'Plan a lesson'}</Button>
   </p>
-  {#if offline}<p class="dim">Labs are loaded from the server, so you can’t open one until it’s back.</p>{/if}
+  {#if offline}<p data-testid="labs-need-server" class="dim">
+      Labs are loaded from the server, so you can’t open one until it’s back.
+    </p>{/if}
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
 </section>
 <section class="stack" aria-label="Free play">

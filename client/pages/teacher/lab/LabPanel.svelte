@@ -52,7 +52,7 @@
       progress={lesson.steps[currentStep]?.progress ?? null}
     />
     {#if lesson.isDisturbed}
-      <p class="dim">You changed the network, so this round won’t count in the plots.</p>
+      <p data-testid="disturbed" class="dim">You changed the network, so this round won’t count in the plots.</p>
     {/if}
     {#if lesson.sharedBy}
       <p>Everybody plays {lesson.sharedBy}’s code.</p>
@@ -79,7 +79,7 @@
         </p>
       {/if}
     {:else if authors.length > 0}
-      <p class="dim">
+      <p data-testid="authors" class="dim">
         {shortNameList(authors)} used their own code, so this round isn’t in the plots.
       </p>
       {#if actions}
@@ -94,7 +94,7 @@
     {/if}
     <p>{lesson.ask}</p>
     {#if lesson.answered > 0}
-      <p class="dim">{rightOf(lesson.answers)} of {lesson.answered} of you were right.</p>
+      <p data-testid="right-answers" class="dim">{rightOf(lesson.answers)} of {lesson.answered} of you were right.</p>
     {/if}
     <ul>
       {#each lesson.answers as { text, count, isRight } (text)}

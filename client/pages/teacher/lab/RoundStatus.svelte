@@ -30,8 +30,8 @@
 
 <div class="status">
   {#if isAsking}
-    {#if lesson.of > 0}<p class="count"><b>{lesson.answered}</b> of {lesson.of} answered</p>{/if}
-    <p class="dim">{aboutAnswers()}</p>
+    {#if lesson.of > 0}<p class="count" data-testid="answered"><b>{lesson.answered}</b> of {lesson.of} answered</p>{/if}
+    <p data-testid="missing-answers" class="dim">{aboutAnswers()}</p>
     {#if lesson.teams > 1 && phase === 'answers'}
       <p class="dim">You play in {lesson.teams} teams, all at the same time.</p>
     {/if}
@@ -49,21 +49,21 @@
       {#if waitingFor.length > 0}<p>Waiting for {shortNameList(waitingFor)} to choose.</p>{/if}
     {/if}
     {#if sleepers.length > 0}
-      <p role="status">
+      <p data-testid="sleeping-players" role="status">
         <b>{shortNameList(sleepers)} {sleepers.length === 1 ? 'has' : 'have'} fallen asleep.</b>
         Wake your phone, or the round goes on without you in ten seconds.
       </p>
     {/if}
   {/if}
   {#if dropouts.length > 0 && !isAsking && !lesson.unfolding?.index}
-    <p class="dim">The round went on without {shortNameList(dropouts)}.</p>
+    <p data-testid="dropouts" class="dim">The round went on without {shortNameList(dropouts)}.</p>
   {/if}
   {#if phase !== 'result'}
     {#if startedOverWithout.length > 0}
       <p role="status">The round needed {shortNameList(startedOverWithout)}, so it has started over.</p>
     {/if}
     {#if otherSleepers.length > 0}
-      <p class="dim">
+      <p data-testid="sleepers" class="dim">
         Asleep: {shortNameList(otherSleepers)}. Wake your phone to {isAsking ? 'take part' : 'play the next round'}.
       </p>
     {/if}

@@ -59,7 +59,9 @@
         onchoose={(style) => (networkTools.style = style)}
       />
       {#if networkTools.sideCounts}
-        <b class="mono" role="status">{networkTools.sideCounts.one} | {networkTools.sideCounts.other}</b>
+        <b data-testid="side-counts" class="mono" role="status"
+          >{networkTools.sideCounts.one} | {networkTools.sideCounts.other}</b
+        >
       {/if}
     {/if}
     <span class="dim words">{activeTool.hint}</span>

@@ -34,7 +34,7 @@
   <h2 id="class">
     Class
     {#if snapshot.nodes.length > 0}
-      <span class="count">
+      <span data-testid="class-size" class="count">
         {snapshot.nodes.length} of {snapshot.room?.capacity ?? snapshot.nodes.length}
       </span>
     {/if}

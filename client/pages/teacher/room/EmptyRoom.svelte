@@ -27,7 +27,7 @@
     <div class="qr"><QrCode text={pageState.joinUrl} label="QR code of {pageState.joinUrl}" /></div>
   {/if}
   <div class="words">
-    <h2>Nobody is here yet.</h2>
+    <h2 data-testid="empty-room">Nobody is here yet.</h2>
     {#if site.isShared}
       <p class="dim">Open this link on a second device, or in a second tab:</p>
       <p class="mono">

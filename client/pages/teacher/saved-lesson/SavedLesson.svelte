@@ -40,7 +40,10 @@
     <p>{round.before} <b>{round.ask}</b></p>
     <ul>
       {#each round.answers as { text, count, isRight } (text)}
-        <li>{isRight ? '✓' : '·'} {text}{round.answered > 0 ? `: ${count}` : ''}</li>
+        <li data-testid="saved-answer-{isRight ? 'right' : 'wrong'}">
+          {isRight ? '✓' : '·'}
+          {text}{round.answered > 0 ? `: ${count}` : ''}
+        </li>
       {/each}
     </ul>
     {#if round.name === OWN_QUESTION}<p><b>{round.result}</b> {round.story ?? ''}</p>

@@ -52,7 +52,7 @@
       </div>
     </div>
   {/if}
-  <h2 aria-live="polite">{sentence}</h2>
+  <h2 data-testid="headline" aria-live="polite">{sentence}</h2>
   <div class="mesh" class:large={meshShare > 0.5 && mesh.nodes.length <= MAX_ENLARGED}>
     <MeshArea
       label={teacher ? 'The mesh as the nodes report it' : 'The mesh as it was'}

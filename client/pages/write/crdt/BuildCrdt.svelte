@@ -42,7 +42,7 @@
 </script>
 
 {#snippet status()}
-  <p role="status" class={passed === CRDT_STEPS.length && !isResultStale ? 'good' : 'dim'}>
+  <p data-testid="passed-steps" role="status" class={passed === CRDT_STEPS.length && !isResultStale ? 'good' : 'dim'}>
     {#if isTrying}Playing stories…
     {:else if isResultStale}You have changed the code since.
     {:else if triedCode !== null}{passed} of {CRDT_STEPS.length} steps passed.{/if}

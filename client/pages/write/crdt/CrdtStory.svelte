@@ -25,6 +25,7 @@
       // Nothing is missing or doubled, so the trouble is the order, or that another node shows something else.
       return {
         ...row,
+        verdict: results.length > 1 ? 'diverged' : 'wrong',
         word: results.length > 1 ? 'Nodes disagree' : 'Wrong',
         explanation: '',
         isHarm: true,
@@ -62,7 +63,7 @@
       moreRows={() => rows}
     />
   {/if}
-  {#if law}<p><b>This broke the law ‘{law}’.</b> <WithCode text={LAWS[law]} /> {evidence}</p>
+  {#if law}<p data-testid="broken-law"><b>This broke the law ‘{law}’.</b> <WithCode text={LAWS[law]} /> {evidence}</p>
   {:else if evidence}<p class="small dim">{evidence}</p>{/if}
 </div>
 

@@ -210,12 +210,12 @@
       {#if trial.shortest}
         {@const { says, isUsual, variant, nodes, messages, lost, actions: whatHappened, story, lines } = trial.shortest}
         {#if isUsual}
-          <h2 class:good={bench.hadBug}>
+          <h2 data-testid="trial-{bench.hadBug ? 'mended' : 'passed'}" class:good={bench.hadBug}>
             {bench.hadBug ? 'You found the bug.' : 'It does what the lab’s own protocol does.'}
           </h2>
           <p><b>The lab’s own protocol fails here, too.</b> {says} Can you do better?</p>
         {:else}
-          <h2 class="alarm">{says}</h2>
+          <h2 data-testid="violation" class="alarm">{says}</h2>
         {/if}
         <p>
           This is the shortest class that shows it: {nodes} students, {messages} messages{lost > 0
@@ -231,7 +231,7 @@
         {/if}
         {@render whatIf()}
       {:else}
-        <h2 class="good">
+        <h2 data-testid="trial-{bench.hadBug ? 'mended' : 'passed'}" class="good">
           {bench.hadBug ? 'You found the bug. ' : ''}Nothing broke it in {trial.runs.toLocaleString('en-GB')} classes.
         </h2>
         {#if trial.tried}<p>{trial.tried}.</p>{/if}

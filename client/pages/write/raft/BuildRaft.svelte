@@ -42,7 +42,11 @@
 <ProjectPage title="Build Raft" fileLabel="A file with your Raft" {editor} {status}>
   <ol class="steps" class:old={bench.isResultStale}>
     {#each STEPS as { title, task }, i (title)}
-      <li aria-current={currentStep === i + 1 ? 'step' : undefined} class={stateOf(i)}>
+      <li
+        data-testid="raft-step-{stateOf(i)}"
+        aria-current={currentStep === i + 1 ? 'step' : undefined}
+        class={stateOf(i)}
+      >
         <span class="number" aria-hidden="true">{SIGNS[stateOf(i)] || i + 1}</span>
         <div>
           <b>{title}</b>
@@ -57,7 +61,7 @@
     <ProjectProblem {problem} />
   {:else if broken}
     {@const { rule, says, story, lines } = broken.finding}
-    <h2 class="alarm">{says}</h2>
+    <h2 data-testid="raft-finding" class="alarm">{says}</h2>
     {#if whatIfFailure === broken}
       <WhatIf play={bench.playAgain} headline={says} />
     {:else if story && story.arrows.length > 0}

@@ -67,7 +67,7 @@
     {/if}
   </div>
   {#each comparison?.failures ?? [] as { engine, reason } (engine)}
-    <p class="alarm" role="alert">{failureSentence(engine, reason)}</p>
+    <p data-testid="engine-failure-{engine}" class="alarm" role="alert">{failureSentence(engine, reason)}</p>
   {/each}
   {#if comparison === null}
     <p class="dim" role="status">Merging…</p>

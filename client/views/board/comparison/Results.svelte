@@ -38,7 +38,7 @@
       // The lab's own word stands alone. A row without an explanation is narrow, and has no room for names either.
       const whose = ownWord || (explanation === '' && labRow) ? '' : words.whose;
       const isKept = verdict === 'kept' && !ownWord;
-      return { ...words, word: ownWord ?? words.word, whose, explanation, name, versions, total, isKept };
+      return { ...words, word: ownWord ?? words.word, whose, explanation, name, versions, total, verdict, isKept };
     });
     return [...rows, ...(moreRows?.(field) ?? [])];
   }
@@ -68,7 +68,7 @@
         <article aria-label={name} class:unexplained={why === ''}>
           <p class="name">{name}</p>
           <div class="result">
-            {#if problem}<p class="problem">{problem}</p>{/if}
+            {#if problem}<p data-testid="crdt-problem" class="problem">{problem}</p>{/if}
             {#each result.versions as parts, nth (nth)}
               <p>
                 {#if result.total !== null}<b class="total">{String(result.total).replace('-', '−')}</b>{/if}
@@ -81,7 +81,7 @@
               </p>
             {/each}
           </div>
-          <p class="verdict" class:alarm={isHarm} class:good={isKept}>
+          <p data-testid="verdict-{result.verdict}" class="verdict" class:alarm={isHarm} class:good={isKept}>
             <b>{word}{whose && ':'}</b>
             {whose}
           </p>

@@ -12,7 +12,7 @@ import {
 import { NO_ANSWER } from '../../../sandbox/protocol-code.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
 import type { AuthorOf } from '../authors.ts';
-import { crdtRow, emptyRow, type ResultRow } from '../comparison/result-row.ts';
+import { crdtRow, emptyRow, type ResultRow, type RowVerdict } from '../comparison/result-row.ts';
 
 /**
  * How many fields are replayed. Each may keep the sandbox busy until its watchdog fires, and a class can add hundreds.
@@ -62,30 +62,40 @@ export class ShownCrdt {
   }
 
   rowOf(name: string, field: ComparedField, authorOf: AuthorOf, options: CompareOptions): ResultRow {
-    const note = (word: string, explanation: string) => emptyRow(name, { word, explanation, isHarm: false });
-    if (field.kind === 'list') return note('No list', 'Lists aren’t part of ‘Build a CRDT’.');
+    const note = (verdict: RowVerdict, word: string, explanation: string) =>
+      emptyRow(name, verdict, { word, explanation, isHarm: false });
+    if (field.kind === 'list') return note('absent', 'No list', 'Lists aren’t part of ‘Build a CRDT’.');
     const wanted = this.#fields.find(({ id }) => id === fieldId(field));
-    if (!wanted) return note('Not played', `Only ${MAX_FIELDS} fields go through this code.`);
+    if (!wanted) return note('skipped', 'Not played', `Only ${MAX_FIELDS} fields go through this code.`);
     const replayed = this.#reports.get(wanted.id);
-    if (!replayed) return this.#isOver ? note('Not played', 'The code was stopped before.') : note('Merging…', '');
+    if (!replayed)
+      return this.#isOver
+        ? note('skipped', 'Not played', 'The code was stopped before.')
+        : note('pending', 'Merging…', '');
     const { type, edits, report } = replayed;
     if ('stopped' in report) {
       const { line } = report.stopped;
-      const message = report.stopped.message === NO_ANSWER ? TOO_SLOW : report.stopped.message;
+      const hasHung = report.stopped.message === NO_ANSWER;
+      const message = hasHung ? TOO_SLOW : report.stopped.message;
       const problem = `${line === null ? '' : `Line ${line}: `}${message}`.slice(0, MAX_MESSAGE_LENGTH);
 
-      return { ...emptyRow(name, { word: 'Stopped', explanation: '', isHarm: true }), problem };
+      return {
+        ...emptyRow(name, hasHung ? 'hung' : 'stopped', { word: 'Stopped', explanation: '', isHarm: true }),
+        problem,
+      };
     }
-    if (report.outcome === null) return note(`No ${type}`, `This code has no ${type} yet.`);
+    if (report.outcome === null) return note('absent', `No ${type}`, `This code has no ${type} yet.`);
     const row = crdtRow(name, field.kind, resultOf(type, edits, report.outcome, options), authorOf);
     if (!this.#isCurrent(wanted)) {
       const word = this.#isOver ? 'Out of date' : 'Merging…';
-      return { ...row, word, whose: '', explanation: 'This lacks the latest edits.', isHarm: false, isKept: false };
+      const verdict = this.#isOver ? 'stale' : 'pending';
+      const explanation = 'This lacks the latest edits.';
+      return { ...row, verdict, word, whose: '', explanation, isHarm: false, isKept: false };
     }
     if (report.outcome.converges) return row;
     const explanation =
       'This is one node’s result. A node that merges the same states in another order shows something else.';
-    return { ...row, word: 'Nodes disagree', whose: '', explanation, isHarm: true, isKept: false };
+    return { ...row, verdict: 'diverged', word: 'Nodes disagree', whose: '', explanation, isHarm: true, isKept: false };
   }
 
   #isCurrent({ id, edits }: ReplayedField): boolean {

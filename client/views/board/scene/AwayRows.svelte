@@ -14,11 +14,11 @@
     {title}{#if rows.length > MAX_ROWS}{` (the last ${MAX_ROWS} of ${rows.length})`}{/if}
   </caption>
   <tbody>
-    {#each rows.slice(-MAX_ROWS) as { by, name, chips, fate }, nth (nth)}
+    {#each rows.slice(-MAX_ROWS) as { by, name, chips, outcome, fate }, nth (nth)}
       <tr>
         <th scope="row" data-by={by}>{name}</th>
         <td><Things {chips} /></td>
-        <td>{fate}</td>
+        <td data-testid="fate-{outcome}">{fate}</td>
       </tr>
     {/each}
   </tbody>

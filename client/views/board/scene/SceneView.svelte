@@ -60,10 +60,10 @@
     </table>
   {/if}
   {#if lists.length > 0}
-    <div class="lists" class:wall={hasWall}>
+    <div data-testid="lists-{hasWall ? 'apart' : 'together'}" class="lists" class:wall={hasWall}>
       {#each lists as { side, title, status, detail, chips } (side)}
         <div class="list" role="group" aria-label={title}>
-          <h3><b class={side}>{title}</b>{status && ` · ${status}`}</h3>
+          <h3 data-testid="writers"><b class={side}>{title}</b>{status && ` · ${status}`}</h3>
           {#if detail}<p class="detail">{detail}</p>{/if}
           <div class="things">
             <Things {chips} fitting={isFitted ? { em, onoverflow } : null} {self} {namesAuthors} />
@@ -75,7 +75,7 @@
   {#if away.length > 0}<div class="away"><AwayRows title="Written while unplugged" rows={away} /></div>{/if}
   {#if scores.length > 0}
     <p class="scores" role="status">
-      {#each scores as score (score)}<b>{score}</b>{/each}
+      {#each scores as score (score)}<b data-testid="score">{score}</b>{/each}
     </p>
   {/if}
   {#if notes.length > 0}

@@ -36,9 +36,9 @@
 <div class="problems stack" aria-live="polite">
   {#each lines.slice(0, MAX_LINES) as { key, text, isAlarm, rule, since, events } (key)}
     <div class="line" class:alarm={isAlarm}>
-      <p class="what">{text}</p>
+      <p data-testid="election-problem-{isAlarm ? 'alarm' : 'harmless'}" class="what">{text}</p>
       <p class="small why">
-        {#if rule !== null}<span>Must never be: {rule}.</span>{/if}
+        {#if rule !== null}<span data-testid="broken-raft-rule">Must never be: {rule}.</span>{/if}
         <span class="when beside dim">
           {#if since !== null}<span>since {secondOfDay(since)}</span>{/if}
           {#if events.length > 0}
@@ -49,7 +49,9 @@
     </div>
   {/each}
   {#if hiddenCount > 0}<p class="small dim">and {hiddenCount} more before</p>{/if}
-  {#if showsAllClear}<p class="small dim">As far as this page has heard, no rule of Raft was broken.</p>{/if}
+  {#if showsAllClear}<p data-testid="no-rule-broken" class="small dim">
+      As far as this page has heard, no rule of Raft was broken.
+    </p>{/if}
 </div>
 
 <style>

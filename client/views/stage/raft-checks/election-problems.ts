@@ -21,7 +21,7 @@ export interface TickerLine {
 /** More lines would cover the picture, and the newest matter most. */
 export const MAX_LINES = 4;
 
-const RULE_WORDS: { readonly [Rule in RaftRule]: string } = {
+export const RULE_WORDS: { readonly [Rule in RaftRule]: string } = {
   'one leader a term': 'a term has one leader at most',
   'terms do not fall': 'terms never go back',
   'one vote a term': 'everybody has one vote a term',

@@ -89,10 +89,23 @@ export class WebKit {
 
   /** Waits until the page shows this text. */
   async shows(wanted: string | RegExp): Promise<void> {
-    const read = () => this.evaluate(() => document.body.innerText.replace(/\s+/g, ' '));
+    await this.finds('body', wanted);
+  }
+
+  /** Waits until this CSS selector finds an element that is drawn, and that has this text. */
+  async finds(selector: string, wanted: string | RegExp = ''): Promise<void> {
+    const read = (among: string) =>
+      this.evaluate(
+        (css) =>
+          [...document.querySelectorAll<HTMLElement>(css)]
+            .filter((element) => element.getClientRects().length > 0)
+            .map((element) => element.innerText.replace(/\s+/g, ' ')),
+        among,
+      );
     const matches = (text: string) => (typeof wanted === 'string' ? text.includes(wanted) : wanted.test(text));
-    const see = async () => ({ text: await read(), errors: await this.evaluate(() => window.testErrors) });
-    await until(async () => matches(await read()), { what: `‘${wanted}’ in WebKit` }, see);
+    const see = async () => ({ text: await read('body'), errors: await this.evaluate(() => window.testErrors) });
+    const what = `${selector} with ‘${wanted}’ in WebKit`;
+    await until(async () => (await read(selector)).some(matches), { what }, see);
   }
 
   /** Waits for an enabled button that has this text, and clicks it with the mouse. That fails while it's covered. */

@@ -23,6 +23,8 @@ export interface ListeningServer {
 export class ServerLine {
   /** Messages from the server that are being held back. Null while they get through. */
   held: (() => void)[] | null = null;
+  /** Messages from the server that fit this never arrive. */
+  loses: RegExp | null = null;
   refusesNewSockets = false;
   readonly sockets = new Set<VirtualWebSocket>();
 
@@ -96,6 +98,7 @@ export class VirtualWebSocket extends Listeners {
   }
 
   #sendPacket(data: string): void {
+    if (this.#line.loses?.test(data)) return;
     const deliver = () =>
       this.#sendToPage(() => {
         this.#page.world.noteDelivery(data);

@@ -27,10 +27,10 @@
 </script>
 
 {#each away as edit (idOf(edit))}
-  <p role="status">
+  {@const isKept = kept!.has(idOf(edit))}
+  <p data-testid="own-thing-{isKept ? 'kept' : 'lost'}" role="status">
     <b>You wrote {quoted(wordsOf(edit), wording)} while unplugged.</b>
-    {kept!.has(idOf(edit))
-      ? 'Last write wins kept it.'
-      : 'Last write wins lost it, because somebody saved a list without it later.'} The CRDT kept it.
+    {isKept ? 'Last write wins kept it.' : 'Last write wins lost it, because somebody saved a list without it later.'} The
+    CRDT kept it.
   </p>
 {/each}

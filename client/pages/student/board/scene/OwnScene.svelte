@@ -67,16 +67,26 @@
   );
 
   const listStatus = $derived.by(() => {
-    if (!isOpen(scene)) return 'This step is over.';
-    if (isApart && side === null) return 'The class is split. You get a side in a moment.';
-    if (imposedFaults.unpluggedBy !== null) return `${imposedFaults.unpluggedBy} has pulled your plug. Write anyway.`;
-    if (!self.plugged) return 'You’re unplugged. Write anyway: it’s merged when you come back.';
+    if (!isOpen(scene)) return { kind: 'over', sentence: 'This step is over.' };
+    if (isApart && side === null)
+      return { kind: 'no-side', sentence: 'The class is split. You get a side in a moment.' };
+    if (imposedFaults.unpluggedBy !== null)
+      return { kind: 'unplugged', sentence: `${imposedFaults.unpluggedBy} has pulled your plug. Write anyway.` };
+    if (!self.plugged)
+      return { kind: 'unplugged', sentence: 'You’re unplugged. Write anyway: it’s merged when you come back.' };
     if (act === 'clock' && !step.startsWith(side!))
-      return side === 'pink' ? 'Wait: the blue side writes first.' : 'Now it’s the pink side’s turn.';
+      return side === 'pink'
+        ? { kind: 'before-turn', sentence: 'Wait: the blue side writes first.' }
+        : { kind: 'after-turn', sentence: 'Now it’s the pink side’s turn.' };
     if (act === 'clock' && side === 'blue')
-      return `Your clock is ${CLOCK_AHEAD_MS / 60_000} minutes ahead. Your side’s new list:`;
+      return {
+        kind: 'clock-ahead',
+        sentence: `Your clock is ${CLOCK_AHEAD_MS / 60_000} minutes ahead. Your side’s new list:`,
+      };
     const thanks = offers.add === null && view !== null ? 'Yours is in. ' : '';
-    return isApart ? `${thanks}You only reach the ${side} side. It has added:` : `${thanks}The class’s list:`;
+    return isApart
+      ? { kind: 'apart', sentence: `${thanks}You only reach the ${side} side. It has added:` }
+      : { kind: 'together', sentence: `${thanks}The class’s list:` };
   });
 
   const namesOf = (ids: readonly NodeId[]) => listed(ids.map((id) => (id === self.id ? 'you' : wording.nameOf(id))));
@@ -85,7 +95,8 @@
 <div class="own">
   <header class="beside">
     <p class="clip">
-      <b>{self.name}</b>{#if side && scene.step > 0}<b class={side}>&nbsp;· {side} side</b>{/if}
+      <b>{self.name}</b>{#if side && scene.step > 0}<b data-testid="own-side-{side}" class={side}>&nbsp;· {side} side</b
+        >{/if}
     </p>
     <Button disabled={imposedFaults.unplugged} onclick={() => (self.plugged ? actions.unplug() : actions.plug())}>
       {self.plugged ? 'Unplug me' : 'Plug me in'}
@@ -102,7 +113,7 @@
   </form>
 
   {#if isListStep}
-    <p role="status">{listStatus}</p>
+    <p data-testid="own-list-{listStatus.kind}" role="status">{listStatus.sentence}</p>
     <Things {chips} self={self.id} />
   {:else if step === 'predict' || step === 'predict again'}
     {@const { headline, why } = questionOf(act, disputed)}

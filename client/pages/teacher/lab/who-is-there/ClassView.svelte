@@ -18,7 +18,7 @@
   {#if nodes.length === 0}
     <p>{SELECT_FIRST}</p>
   {:else}
-    <p role="status">{beliefSummary(table)}</p>
+    <p data-testid="belief-summary" role="status">{beliefSummary(table)}</p>
     <p class="tiny dim marks">
       <span>Rows believe, columns are believed of.</span>
       <span><VerdictMark verdict="alive" /> alive</span>

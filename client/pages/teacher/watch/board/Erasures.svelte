@@ -91,7 +91,7 @@
 {#each shown as erasure (keyOf(erasure))}
   {@const { author, action } = erasure.edit}
   {@const what = erasure.isAll ? 'everything' : 'most of the text'}
-  <div class="erasure beside wrap" role="alert">
+  <div class="erasure beside wrap" role="alert" data-testid="erasure-{erasure.isAll ? 'all' : 'most'}">
     <p>
       <b data-by={author.node}>{formerNameOf?.(author.node) ?? 'Somebody'}</b>
       {#if action.key === USUAL_KEYS.text}

@@ -55,13 +55,13 @@
     {@render row(b, a)}
     <tr class="verdicts">
       <th scope="row" class="dim">The first note is</th>
-      <td colspan={ids.length}>
+      <td colspan={ids.length} data-testid="order-{verdict}">
         <b>{verdict}</b>{#if verdict === 'concurrent'}: each is larger somewhere{:else}: {verdict === 'before'
             ? 'never larger'
             : 'never smaller'}{/if}
       </td>
       {#each otherVerdicts as otherVerdict, nth (nth)}
-        <td class="apart" class:alarm={otherVerdict !== verdict}
+        <td class="apart" class:alarm={otherVerdict !== verdict} data-testid="other-order-{nth}-{otherVerdict}"
           >{otherVerdict === verdict ? otherVerdict : `‘${otherVerdict}’`}</td
         >
       {/each}

@@ -185,6 +185,7 @@
           <b style:color>‘<Words by={spread.starter} text={spread.text} drawn={shortened} />’</b>
         </p>
         <SpreadCurve
+          data-testid="knowers"
           label="of {nodes.length} know it"
           steps={knowers.map(({ at }) => ({ at, count: 1 }))}
           {from}

@@ -13,8 +13,9 @@
     top: number;
     topName?: string;
     color: string;
+    'data-testid'?: string;
   }
-  const { label, steps, from, to, top, topName, color }: Props = $props();
+  const { label, steps, from, to, top, topName, color, 'data-testid': testId }: Props = $props();
 
   const total = $derived(steps.reduce((sum, { count }) => sum + count, 0));
   /** In a square of 100, from the lower left. */
@@ -29,7 +30,7 @@
 </script>
 
 <figure style:--color={color}>
-  <figcaption><b>{total}</b> {label}</figcaption>
+  <figcaption data-testid={testId}><b>{total}</b> {label}</figcaption>
   <div class:bounded={topName !== undefined}>
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
       <path class="area" d="{path}V100z" />

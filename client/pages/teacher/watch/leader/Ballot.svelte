@@ -70,7 +70,7 @@
     {/each}
   </ul>
   {#if tallies[0]}
-    <p class="names dim">
+    <p data-testid="votes-needed" class="names dim">
       {#if tallies.length > MAX_TALLIES}{tallies.length} nodes want to lead.{/if}
       It takes {tallies[0].needed} of the {tallies[0].voters} voters.
       {#if learners.length > 0}{shortNameList(learners)} {learners.length === 1 ? 'has' : 'have'} no vote.{/if}

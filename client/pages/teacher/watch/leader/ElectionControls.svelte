@@ -73,7 +73,7 @@
 {#if logs.isStuck}
   <div class="stuck beside">
     <p>
-      <span class="alarm" role="status"
+      <span data-testid="too-few-voters" class="alarm" role="status"
         >Too few voters are left, so nothing can be decided until enough of them are back.</span
       >
       {mostUpToDateNode

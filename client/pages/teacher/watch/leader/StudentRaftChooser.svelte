@@ -28,7 +28,7 @@
 
 {#if raft}
   <p class="small beside">
-    <span>The class’s store runs on <b>{withShownNames(hidden(), raft.by)}</b>’s Raft.</span>
+    <span data-testid="student-raft">The class’s store runs on <b>{withShownNames(hidden(), raft.by)}</b>’s Raft.</span>
     <Button disabled={offline} onclick={() => useRaft(null)}>Back to our own</Button>
   </p>
 {:else}

@@ -1,0 +1,44 @@
+<script lang="ts">
+  import OwnLesson from '#client/pages/student/lab/OwnLesson.svelte';
+  import StudentPage from '#client/pages/student/StudentPage.svelte';
+  import OwnWatch from '#client/pages/student/watch/OwnWatch.svelte';
+  import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
+  import type { ClassSnapshot } from '#client/session/observing/class-view.svelte.ts';
+  import { TraceIndex } from '#src/trace/trace-index.ts';
+  import type { Still } from './still.ts';
+  import { studentActions } from './student-fixtures.ts';
+  import { teacherActions } from './teacher-fixtures.ts';
+
+  /** A page of a virtual class, at one moment. Its buttons change nothing in that class. */
+  const { still }: { still: Still } = $props();
+
+  $effect.pre(() => {
+    document.documentElement.dataset['for'] = still.of === 'teacher' ? 'class' : 'one';
+  });
+
+  function classSnapshotOf({ scene, events }: Extract<Still, { of: 'teacher' }>): ClassSnapshot {
+    const traceIndex = new TraceIndex();
+    for (const event of events) traceIndex.add(event);
+    const formerNameOf = (id: string) => scene.nodes.find((node) => node.id === id)?.name;
+    return { scene, traceIndex, version: traceIndex.changes, queues: [], formerNameOf };
+  }
+</script>
+
+{#if still.of === 'teacher'}
+  <TeacherPage
+    snapshot={still.snapshot}
+    actions={teacherActions}
+    classSnapshot={classSnapshotOf(still)}
+    motion={null}
+  />
+{:else}
+  {@const { snapshot } = still}
+  {#snippet lab()}
+    {#if snapshot.lesson}
+      <OwnLesson lesson={snapshot.lesson} actions={studentActions} server={snapshot.server} />
+    {:else}
+      <OwnWatch {snapshot} actions={studentActions} />
+    {/if}
+  {/snippet}
+  <StudentPage {snapshot} actions={studentActions} {lab} />
+{/if}

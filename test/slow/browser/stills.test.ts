@@ -1,0 +1,252 @@
+import { readFile } from 'node:fs/promises';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { labElectorates } from '#client/pages/teacher/watch/leader/electorate.ts';
+import { beliefAt } from '#client/pages/teacher/watch/leader/leaderships.ts';
+import { whyNoWhatIf } from '#src/course/contents.ts';
+import { serveGallery } from '../../gallery/serve.ts';
+import { launchBrowser } from '../../support/browsers/browser.ts';
+import type { ServedPage } from '../../support/browsers/served-page.ts';
+import { faultsOn } from '../../support/tabs/camera.ts';
+import { BOARD, LAB, TEACHER, WATCH, WHAT_IF } from '../../support/tabs/controls.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
+import { labTitle } from '../../support/tabs/played-lab.ts';
+import { press } from '../../support/tabs/press.ts';
+import { until } from '../../support/until.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+import type { Student, TeacherWindow } from '../../support/virtual/virtual-class.ts';
+
+/** What the real components draw at moments of a virtual lesson. No test here waits for a round in real time. */
+
+const SMALL = { width: 1280, height: 720 };
+const LARGE = { width: 1920, height: 1080 };
+
+let gallery: ServedPage;
+let browser: Browser;
+let page: Page;
+
+beforeAll(async () => {
+  gallery = await serveGallery();
+  browser = await launchBrowser();
+  page = await (await browser.newContext({ viewport: SMALL, reducedMotion: 'reduce' })).newPage();
+  await page.goto(gallery.url);
+});
+
+afterAll(async () => {
+  await browser?.close();
+  await gallery?.close();
+});
+
+/** Shows in the gallery's page what this tab shows now. */
+const draw = (tab: TeacherWindow | Student) =>
+  page.evaluate((packed) => globalThis.showStillInGallery(packed), tab.still());
+
+const buttons = (name: string) => page.getByRole('button', { name, exact: true });
+
+async function savedLesson(): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, TEACHER.saveLesson)]);
+  const html = await readFile(await download.path(), 'utf8');
+  return html.slice(html.indexOf('<body>')).replace(/\s+/g, ' ');
+}
+
+test('LEAD-9 the result unfolds one sentence at a time, and every step fits both projectors', async () => {
+  const { teacher } = await openClass();
+  await teacher.startLab('the-vanished-write');
+  const { result, unfolding, story, concept } = await teacher.reaches('result');
+  if (story === null || typeof story === 'string') throw new Error(`the round has no story: ${story}`);
+  const sentences = [result!, ...story.moments.map(({ says }) => says)];
+  const count = unfolding!.steps.length;
+  const slide = page.getByRole('article', { name: LAB.result });
+  for (let index = 0; index < count; index++) {
+    if (index > 0) await teacher.next('unfold');
+    await draw(teacher);
+    await part(page, 'result-step', index + 1, count).waitFor({ state: 'attached' });
+    const text = (await slide.textContent())!;
+    expect(sentences.filter((sentence) => text.includes(sentence))).toEqual(
+      index === count - 1 ? sentences : sentences.slice(index, index + 1),
+    );
+    for (const size of [LARGE, SMALL]) {
+      await page.setViewportSize(size);
+      const faults = () => faultsOn(page, 'projector');
+      await until(async () => (await faults()).length === 0, { what: `step ${index} without a fault` }, faults);
+    }
+  }
+  await words(slide, concept!.name).last().waitFor();
+});
+
+describe('labs use the pictures of free play', () => {
+  test('‘Rumours’ shows who has heard it', async () => {
+    const room = await openClass();
+    await room.teacher.startLab('rumours');
+    const { size } = await room.teacher.reaches('result');
+    await draw(room.teacher);
+    await press(page, LAB.showClass);
+    await sees(page, 'headline', size, size);
+    await sees(page, 'knowers', size, size);
+  });
+
+  test('‘Which came first?’ compares two notes', async () => {
+    const room = await openClass();
+    await room.teacher.startLab('what-came-first');
+    await room.teacher.reaches('result');
+    await draw(room.teacher);
+    await press(page, LAB.showClass);
+    await page.getByRole('button', { name: WATCH.anyNote }).first().waitFor();
+    await page.getByRole('table', { name: WATCH.twoNotes }).waitFor();
+  });
+
+  test('‘Two kings’ shows its own election, which the teacher can’t begin again', async () => {
+    const room = await openClass();
+    const { teacher } = room;
+    await teacher.startLab('two-kings');
+    const kings = await room.until('two kings', () => {
+      const { scene, traceIndex } = teacher.classSnapshot;
+      const { name, round, players } = teacher.shows.lesson!;
+      const [team] = labElectorates(traceIndex, { name, round, needsMajority: false }, players, scene.at);
+      const leaders = scene.nodes.filter(({ id }) => beliefAt(team!, traceIndex, id, scene.at)?.role === 'leader');
+      return leaders.length === 2 && leaders;
+    });
+    await draw(teacher);
+    for (const { name } of kings) await sees(page, 'headline', name);
+    await page.getByRole('timer', { name: WATCH.stoppedWatch }).waitFor();
+    expect(await buttons(WATCH.reElect).count()).toBe(0);
+  });
+});
+
+describe('phones that sleep', () => {
+  test('SLEEP-1 they are counted, and the board doesn’t claim that they have every edit', async () => {
+    const room = await openClass();
+    const { teacher } = room;
+    const [writer, sleeper] = await room.join(3, { playsAlong: false });
+    await teacher.order(({ choose }) => choose({ watching: 'board' }));
+    const add = async (thing: string) => {
+      await writer.act(({ netsplit }) => netsplit.board.add('snacks', thing));
+      await room.pass(5_000);
+      await draw(teacher);
+      await words(page, thing).first().waitFor();
+    };
+    await add('apples');
+    await sees(page, 'board-same');
+    sleeper.sleep();
+    await add('pears');
+    await sees(page, 'board-same-awake');
+    await sees(page, 'awake-and-asleep', 2, 1);
+  });
+
+  test('LEAD-4 LEAD-5 they are named apart from those who are still thinking, in a round, and after it', async () => {
+    const room = await openClass();
+    const { teacher } = room;
+    const [thinker] = await room.join(1, { playsAlong: false });
+    const [sleeper] = await room.join(1);
+    sleeper.sleep();
+    await teacher.order(({ open }) => open('two-generals'));
+    await room.pass(2_000);
+    await draw(teacher);
+    await sees(page, 'sleepers', sleeper.name);
+    await sees(page, 'missing-answers', thinker.name);
+    expect(await part(page, 'missing-answers', sleeper.name).count()).toBe(0);
+
+    sleeper.wake();
+    await room.until('all awake', () => teacher.stateOf(sleeper) === 'joined');
+    await teacher.next('answers');
+    await teacher.next('play');
+    sleeper.sleep();
+    await room.until('a sleeping player', () => teacher.shows.lesson!.sleepers.length > 0);
+    await draw(teacher);
+    await sees(page, 'sleeping-players', sleeper.name);
+    await teacher.reaches('result');
+    await draw(teacher);
+    await sees(page, 'dropouts', sleeper.name);
+  });
+});
+
+test('the shared board’s round says that the teacher has cut in, and its details show what was lost', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const ids = (await room.join(4)).map(({ id }) => id);
+  await teacher.startLab('the-shared-board');
+  await teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
+  await teacher.order(({ heal }) => heal());
+  await draw(teacher);
+  await part(page, 'disturbed').waitFor({ state: 'attached' });
+
+  const { result } = await teacher.reaches('result');
+  await draw(teacher);
+  await words(page, result!).waitFor();
+  await press(page, LAB.details);
+  const field = 'snacks';
+  const paneOf = (engine: string) =>
+    page.getByRole('region', { name: field }).getByRole('article', { name: engine, exact: true });
+  await sees(paneOf(BOARD.lastWriteWins), 'verdict-lost');
+  await paneOf(BOARD.ourCrdts).locator('.parts').waitFor();
+  expect(await paneOf(BOARD.ourCrdts).locator('del').count()).toBe(0);
+  expect(await savedLesson()).toMatch(/aria-label="snacks"[^]*<del /);
+});
+
+test('in teams, a phone shows its own team’s result', async () => {
+  const room = await openClass();
+  await room.teacher.order(({ choose }) => choose({ inTeams: true }));
+  const [student] = await room.join(12);
+  await room.teacher.startLab('did-it-arrive');
+  const { result, story } = await student.reaches('result');
+  await draw(student);
+  await sees(page, 'result-of-team', result!);
+  if (typeof story === 'string') await words(page, story).waitFor();
+  else for (const { name } of story!.rows) await words(page.locator('figure .name'), name).first().waitFor();
+});
+
+test('WHATIF-9 a lab without messages of its own says why it has no ‘What if?’', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(1);
+  await teacher.startLab('one-lock-for-all');
+  await teacher.reaches('result');
+  await student.reaches('result');
+  for (const tab of [teacher, student]) {
+    await draw(tab);
+    if (tab === teacher) await press(page, LAB.details);
+    await words(page, whyNoWhatIf('one-lock-for-all')!).waitFor();
+    expect(await buttons(WHAT_IF.open).count()).toBe(0);
+  }
+});
+
+test('PLAN-4 a plan that is over says so, and its saved lesson has the question and the lab, but no notes', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(1, { playsAlong: false });
+  const asked = { question: 'Is it reliable?', answers: ['Yes', 'No'], right: 'No', why: 'Messages get lost.' };
+  const notes = 'Ask the back row first.';
+  const steps = [
+    { ...asked, notes },
+    { lab: 'did-it-arrive', settings: { remembers: true } },
+  ];
+  await teacher.order(({ plan }) => plan({ title: 'Week 3', steps }));
+  await teacher.next('step');
+  await student.reaches('ask');
+  await student.act(({ session }) => session.answer('No'));
+  await room.until('the answer', () => teacher.shows.lesson!.answered === 1);
+  for (const kind of ['answers', 'play', 'step', 'answers', 'play'] as const) await teacher.next(kind);
+  const { variant, result } = await teacher.reaches('result');
+  await teacher.skipResult();
+  await teacher.next('step');
+
+  await draw(teacher);
+  await sees(page, 'plan-over');
+  await words(page.locator('.slide'), labTitle('did-it-arrive')).waitFor();
+  const saved = await savedLesson();
+  for (const text of [asked.question, '✓ No: 1', asked.why, variant!, result!]) expect(saved).toContain(text);
+  expect(saved).not.toContain(notes);
+});
+
+test('a phone can’t start a rumour before its node has the code for that', async () => {
+  const room = await openClass();
+  const [ready] = await room.join(1);
+  const waiting = room.scan();
+  waiting.page.stallDownloads(/epidemic/);
+  await room.teacher.order(({ choose }) => choose({ watching: 'gossip' }));
+  await room.pass(5_000);
+  for (const student of [ready, waiting]) {
+    await draw(student);
+    expect(await buttons(WATCH.startRumour).isEnabled()).toBe(student === ready);
+  }
+});

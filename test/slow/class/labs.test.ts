@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import { STEPS } from '#src/board-scene/steps.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+
+/** Whole rounds and plans, with something in their way. */
+
+test('a class sees what last write wins has lost, while the teacher cuts and heals', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const students = await room.join(4);
+  const ids = students.map(({ id }) => id);
+  await teacher.startLab('the-shared-board');
+  await room.until('the first step', () => teacher.shows.lesson!.steps[0]!.isDone);
+  await teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
+  await room.pass(1_000);
+  await teacher.act(({ session }) => session.undo());
+  expect(await teacher.reaches('result')).toMatchObject({ isDisturbed: true, isCounted: false, dropouts: [] });
+  for (const student of students) {
+    const { lww, siblings, crdt, automerge } = await student.act(({ netsplit }) => netsplit.board.ledger());
+    expect(lww!.lost).toBeGreaterThan(0);
+    expect([siblings, crdt, automerge].map((ledger) => ledger!.lost)).toEqual([0, 0, 0]);
+  }
+});
+
+test('a student reloads while everybody waits for one lock, and the round still ends', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(2);
+  await teacher.startLab('one-lock-for-all');
+  await room.until('the second step', () => teacher.shows.lesson!.steps[1]!.isDone);
+  await student.reload();
+  expect((await teacher.reaches('result')).outcome).not.toBeNull();
+  await room.until('the class’s Raft', () => student.content.netsplit.election.state().algorithm === 'raft');
+});
+
+test('a class that is too large for a full mesh plays in teams, and each has its own story', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 2 }));
+  const students = await room.join(13);
+  await teacher.startLab('did-it-arrive');
+  const { players, endings } = await teacher.reaches('result');
+  // The question is about six nodes, so one of the class watches.
+  expect(players.map((team) => team.length)).toEqual([6, 6]);
+  for (const student of students) {
+    const { isInTeam, names, result, story } = await student.reaches('result');
+    const ending = endings.find((each) => each.names.includes(student.name));
+    expect(isInTeam).toBe(ending !== undefined);
+    if (ending)
+      expect({ names, result, story }).toEqual({ names: ending.names, result: ending.result, story: ending.story });
+  }
+});
+
+test('‘Two kings’ ends with two leaders', async () => {
+  const room = await openClass();
+  await room.join(3);
+  await room.teacher.startLab('two-kings');
+  expect((await room.teacher.reaches('result')).outcome).toBe('2');
+});
+
+test('a variant’s result begins at its first step, although the last one was skipped to its end', async () => {
+  const { teacher } = await openClass();
+  for (const settings of [{}, { remembers: true }]) {
+    await teacher.startLab('did-it-arrive', settings);
+    expect((await teacher.reaches('result')).unfolding!.index).toBe(0);
+    await teacher.skipResult();
+  }
+});
+
+test('PLAN-5 one key plays two labs and the board, and a reload in a round goes on where it was', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(1);
+  const steps = [{ lab: 'did-it-arrive', settings: { remembers: true } }, { lab: 'two-generals' }, { watch: 'board' }];
+  await teacher.order(({ plan }) => plan({ title: 'Week 3', steps }));
+  for (const kind of ['step', 'answers', 'play'] as const) await teacher.next(kind);
+  expect(await student.reaches('result')).toMatchObject({ settings: { remembers: true } });
+  await teacher.skipResult();
+  for (const kind of ['step', 'answers', 'play'] as const) await teacher.next(kind);
+  await teacher.reload();
+  // The simulated students were reloaded with the page, so the round may have to start over. It does that by itself.
+  expect(await teacher.reaches('result')).toMatchObject({ name: 'two-generals' });
+  expect(teacher.shows.plan!.at).toBe(1);
+  await teacher.skipResult();
+
+  await teacher.next('step');
+  for (const _step of STEPS.slice(1)) {
+    await room.pass(10_000);
+    await teacher.next('scene');
+  }
+  // The plan has told the simulated students to write.
+  expect(room.server.roomState.choices.boardScene!.outcomes.split!.things.length).toBeGreaterThan(1);
+  await teacher.next('step');
+  await room.until('a phone without the board', () => student.shows.watching === null);
+  expect([teacher.shows.plan!.at, teacher.clicker.next]).toEqual([steps.length, null]);
+  expect(teacher.shows.rounds.map(({ name }) => name)).toEqual(['did-it-arrive', 'two-generals']);
+});

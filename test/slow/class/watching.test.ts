@@ -1,0 +1,149 @@
+import { describe, expect, test } from 'vitest';
+import { electionStory } from '#client/pages/teacher/watch/leader/election-story.ts';
+import { classElectorate } from '#client/pages/teacher/watch/leader/electorate.ts';
+import { spreadOf } from '#src/services/epidemic/spread.ts';
+import { causalRelation, historyOf } from '#src/services/notes/history.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
+import type { Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
+
+/** Gossip, clocks and the election as free play. `slow/browser/watching.test.ts` has the buttons. */
+
+async function threeWhoWatch(watching: 'gossip' | 'clocks' | 'leader') {
+  const room = await openClass();
+  const [ada, ben, cem] = await room.join(3, { playsAlong: false });
+  await room.isFullMesh();
+  await room.teacher.act(({ pageState }) => pageState.watch(watching));
+  await room.until('the phones', () => room.students.every(({ shows }) => shows.watching === watching));
+  return { room, ada, ben, cem };
+}
+
+async function startRumour(student: Student, text: string): Promise<void> {
+  await student.room.until('the code for rumours', () => student.shows.isReadyForRumours);
+  expect(await student.act(({ session }) => session.startRumour(text, 'now'))).toBeNull();
+}
+
+/** Waits until the projector knows of this many who have heard the rumour. */
+function knowersOn(room: VirtualClass, count: number) {
+  return room.until(`${count} who know the rumour`, () => {
+    const { scene, traceIndex } = room.teacher.classSnapshot;
+    const incarnations = new Map(scene.nodes.map(({ id, incarnation }) => [id, incarnation]));
+    const spread = spreadOf(traceIndex.notesOf('epidemic'), { at: scene.at, edition: null, incarnations });
+    return spread?.knowers.length === count && spread.knowers;
+  });
+}
+
+/** @returns the note's vector at its reader, with an entry for each student */
+async function passNote(writer: Student, reader: Student, text: string): Promise<number[]> {
+  expect(await writer.act(({ session }) => session.sendNote(text, reader.id))).toBeNull();
+  const { room } = reader;
+  const { vector } = await room.until(text, () => reader.shows.deliveries.find(({ payload }) => payload === text));
+  return room.students.map(({ id }) => vector[id] ?? 0);
+}
+
+const notesOn = (room: VirtualClass) => historyOf(room.teacher.classSnapshot.traceIndex.notesOf('notes'), null);
+
+function electionOn(room: VirtualClass) {
+  const { scene, traceIndex } = room.teacher.classSnapshot;
+  return electionStory(classElectorate(traceIndex, traceIndex.nodes()), traceIndex, scene);
+}
+
+describe('gossip', () => {
+  test('a rumour misses a student who is unplugged, and the projector knows from whom they catch up', async () => {
+    const { room, ada, ben, cem } = await threeWhoWatch('gossip');
+    await cem.act(({ session }) => session.unplug());
+    await startRumour(ada, 'No exam');
+    await room.pass(10_000);
+    expect(await knowersOn(room, 2)).toMatchObject([{ id: ada.id }, { id: ben.id, from: ada.id, hops: 1 }]);
+    expect([ben.shows.rumour?.rumour.text, cem.shows.rumour]).toEqual(['No exam', null]);
+
+    await cem.act(({ session }) => session.plug());
+    const { from, hasAsked } = await room.until('the rumour', () => cem.shows.rumour);
+    expect(hasAsked).toBe(true);
+    expect((await knowersOn(room, 3)).at(-1)).toMatchObject({ id: cem.id, from, hasAsked: true });
+  });
+
+  test('a student cuts a link, and a rumour takes the way round', async () => {
+    const { room, ada, ben, cem } = await threeWhoWatch('gossip');
+    await ada.act(({ session }) => session.setCut(cem.id, true));
+    await startRumour(ada, 'Free cake');
+    expect(await room.until('the rumour', () => cem.shows.rumour)).toMatchObject({ from: ben.id, hops: 2 });
+    expect((await knowersOn(room, 3)).map(({ hops }) => hops)).toEqual([0, 1, 2]);
+  });
+});
+
+describe('clocks', () => {
+  test('notes carry small vectors, which go on counting after a reload, until the teacher sets them back', async () => {
+    const { room, ada, ben, cem } = await threeWhoWatch('clocks');
+    expect(await passNote(ada, ben, 'Lunch?')).toEqual([1, 0, 0]);
+    expect(await passNote(ben, ada, 'Yes!')).toEqual([1, 1, 0]);
+    await ada.reload();
+    await room.isFullMesh();
+    expect(await passNote(ada, ben, 'At noon')).toEqual([2, 1, 0]);
+    expect(await passNote(cem, ben, 'Tea?')).toEqual([0, 0, 1]);
+
+    await room.until('all notes on the projector', () => notesOn(room).length === 4);
+    const [lunch, ...later] = notesOn(room);
+    const relations = later.map(({ vector }) => causalRelation(lunch!.vector, vector));
+    expect(relations).toEqual(['before', 'before', 'concurrent']);
+
+    await room.teacher.order(({ choose }) => choose({ notesEdition: 1 }));
+    await room.pass(1_000);
+    expect(await passNote(ben, cem, 'Again')).toEqual([0, 1, 0]);
+  });
+});
+
+describe('the election', () => {
+  test('the stopwatch runs from the moment when the leader pulls its plug until another one leads', async () => {
+    const { room } = await threeWhoWatch('leader');
+    const first = await room.elect();
+    await room.until('the votes', () => electionOn(room).tallies[0]?.voters === 3);
+    expect(electionOn(room)).toMatchObject({ stopwatch: null, tallies: [{ id: first.id, needed: 2 }] });
+
+    const pulledAt = room.world.trueTime;
+    await first.act(({ session }) => session.unplug());
+    const next = await room.leaderAmong(room.students.filter((student) => student !== first));
+    const agreedAt = room.world.trueTime;
+    await room.until('a stopwatch that has stopped', () => electionOn(room).stopwatch?.to);
+    const { from, to, caption } = electionOn(room).stopwatch!;
+    expect(Math.abs(from - pulledAt)).toBeLessThan(100);
+    expect(Math.abs(to! - agreedAt)).toBeLessThan(500);
+    expect(caption).toMatch(new RegExp(`${first.name}.*${next.name}`));
+  });
+
+  test('a leader that sleeps hasn’t crashed', async () => {
+    const { room } = await threeWhoWatch('leader');
+    const leader = await room.elect();
+    // A page that freezes takes the reports with it that it hasn't sent yet.
+    await room.until('the votes', () => electionOn(room).tallies[0]?.voters === 3);
+    leader.page.freeze();
+    await room.until('a sleeper', () => room.teacher.stateOf(leader) === 'asleep');
+    await room.until('a stopwatch that has stopped', () => electionOn(room).stopwatch?.to);
+    const { caption } = electionOn(room).stopwatch!;
+    const withoutNames = room.students.reduce((text, { name }) => text.replace(name, 'NAME'), caption);
+    expect(withoutNames).toMatchInlineSnapshot(`"passed without a leader: NAME fell asleep, then NAME took over"`);
+  });
+});
+
+test('where each node has two neighbours, a rumour and a note go over several hops, and a leader is elected', async () => {
+  const room = await openClass();
+  await room.teacher.order(({ choose }) => choose({ fullMeshUpTo: 2, activeView: 2, watching: 'gossip' }));
+  const [student] = await room.join(8, { playsAlong: false });
+  await room.pass(10_000);
+  await startRumour(student, 'Snow day');
+  expect(Math.max(...(await knowersOn(room, 8)).map(({ hops }) => hops))).toBeGreaterThanOrEqual(3);
+
+  const stranger = room.students.find(({ id }) => id !== student.id && !student.openLinks.includes(id))!;
+  expect(await passNote(student, stranger, 'Hello')).toEqual([1, 0, 0, 0, 0, 0, 0, 0]);
+  await room.until('the note on the projector', () => notesOn(room)[0]?.readers.has(stranger.id));
+  await room.elect();
+});
+
+test('the projector stays with the teacher’s last click, even if the server confirms an earlier one later', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(1);
+  await teacher.act(({ pageState }) => ['gossip', null].forEach((view) => pageState.toggleView(view)));
+  await room.until('gossip', () => [student.shows, teacher.shows.network.choices].every((each) => each.watching));
+  await room.pass(1_000);
+  expect(teacher.content.pageState.view).toBeNull();
+});
