@@ -91,7 +91,7 @@ describe('gossip, clocks and the election, by taps alone', () => {
       await press(projector, WATCH.startAgain);
       await sees(first.page, 'no-rumour');
       await startRumour(first, 'Free cake');
-      await sees(projector, 'knowers', 3, 3);
+      await sees(second.page, 'heard-rumour', 'Free cake');
     },
   );
 
