@@ -105,7 +105,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
   });
 
   step('complain of nothing', async () => {
-    // After the kill, the browser itself logs that its socket finds no server.
-    expect(errors.filter((text) => !/can’t establish a connection|interrupted/.test(text))).toEqual([]);
+    // The browser itself logs that its socket finds no server, and that its links to the closed teacher’s pages have failed.
+    expect(errors.filter((text) => !/can’t establish a connection|interrupted|ICE failed/.test(text))).toEqual([]);
   });
 });

@@ -99,6 +99,7 @@ describe('the election', () => {
     await room.until('the votes', () => electionOn(room).tallies[0]?.voters === 3);
     expect(electionOn(room)).toMatchObject({ stopwatch: null, tallies: [{ id: first.id, needed: 2 }] });
 
+    await room.pass(5_000);
     const pulledAt = room.world.trueTime;
     await first.act(({ session }) => session.unplug());
     const next = await room.leaderAmong(room.students.filter((student) => student !== first));
