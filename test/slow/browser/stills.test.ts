@@ -95,7 +95,7 @@ describe('labs use the pictures of free play', () => {
     await page.getByRole('table', { name: WATCH.twoNotes }).waitFor();
   });
 
-  test('‘Two kings’ shows its own election, which the teacher can’t begin again', async () => {
+  test('‘Two kings’ shows its own election, without the controls of the class’s', async () => {
     const room = await openClass();
     const { teacher } = room;
     await teacher.startLab('two-kings');
@@ -109,7 +109,7 @@ describe('labs use the pictures of free play', () => {
     await draw(teacher);
     for (const { name } of kings) await sees(page, 'headline', name);
     await page.getByRole('timer', { name: WATCH.stoppedWatch }).waitFor();
-    expect(await buttons(WATCH.reElect).count()).toBe(0);
+    expect(await page.getByRole('spinbutton', { name: WATCH.slowness }).count()).toBe(0);
   });
 });
 

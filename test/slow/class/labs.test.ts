@@ -29,7 +29,8 @@ test('a student reloads while everybody waits for one lock, and the round still 
   await teacher.startLab('one-lock-for-all');
   await room.until('the second step', () => teacher.shows.lesson!.steps[1]!.isDone);
   await student.reload();
-  expect((await teacher.reaches('result')).outcome).not.toBeNull();
+  expect(await teacher.reaches('result')).toMatchObject({ outcome: expect.any(String), dropouts: [] });
+  await student.reaches('result');
   await room.until('the class’s Raft', () => student.content.netsplit.election.state().algorithm === 'raft');
 });
 

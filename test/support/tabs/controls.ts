@@ -164,7 +164,6 @@ export const WATCH = {
   pullOwnPlug: 'Pull my plug',
   logs: 'Logs',
   votes: 'Votes',
-  reElect: 'Re-elect',
   slowness: 'Slowed down',
   stoppedWatch: 'The stopwatch has stopped',
   foundGroup: 'Found a new group',
