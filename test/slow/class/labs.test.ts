@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { STEPS } from '#src/board-scene/steps.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
+import type { Student } from '../../support/virtual/virtual-class.ts';
 
 /** Whole rounds and plans, with something in their way. */
 
@@ -22,14 +23,18 @@ test('a class sees what last write wins has lost, while the teacher cuts and hea
   }
 });
 
-test('a student reloads while everybody waits for one lock, and the round still ends', async () => {
+test('a student reloads while everybody waits for one lock, and the round starts over by itself', async () => {
   const room = await openClass();
   const { teacher } = room;
-  const [student] = await room.join(2);
+  const students = await room.join(7);
+  const reportOf = ({ id }: Student) => teacher.shows.lesson!.groups.flat().find((player) => player.id === id)?.fact;
   await teacher.startLab('one-lock-for-all');
-  await room.until('the second step', () => teacher.shows.lesson!.steps[1]!.isDone);
+  await room.until('a holder', () => students.some((each) => reportOf(each)?.['holds']));
+  const student = students.findLast((each) => !reportOf(each)?.['holds'] && !reportOf(each)?.['hasHad'])!;
+  const { round } = teacher.shows.lesson!;
   await student.reload();
-  expect(await teacher.reaches('result')).toMatchObject({ outcome: expect.any(String), dropouts: [] });
+  expect(await teacher.reaches('result')).toMatchObject({ round: round + 1, outcome: expect.any(String) });
+  expect(reportOf(student)).toMatchObject({ hasHad: true });
   await student.reaches('result');
   await room.until('the class’s Raft', () => student.content.netsplit.election.state().algorithm === 'raft');
 });
