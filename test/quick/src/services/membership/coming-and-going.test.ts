@@ -35,6 +35,13 @@ describe('coming', () => {
     expect(view(0, 0)).toBeUndefined();
   });
 
+  test('MEMBER-11 the ends of a line of 30 nodes never suspect each other', () => {
+    const { run, blamed, view } = settled(30, { links: line(30) });
+    run(120_000);
+    expect([view(0, 29)?.state, view(29, 0)?.state]).toEqual(['alive', 'alive']);
+    expect([...blamed(0), ...blamed(29)]).toEqual([]);
+  });
+
   test('MEMBER-6 a node that comes back in a new incarnation is alive in it, to all', () => {
     const { cluster, members, view, states, run, until } = settled(4);
     members[3]!.crash();
