@@ -64,6 +64,13 @@ test('‘Two kings’ ends with two leaders', async () => {
   expect((await room.teacher.reaches('result')).outcome).toBe('2');
 });
 
+test('‘The lying leader’ takes 24 messages for an order, and breaks no rule', async () => {
+  const room = await openClass();
+  await room.join(4);
+  await room.teacher.startLab('the-lying-leader');
+  expect(await room.teacher.reaches('result')).toMatchObject({ outcome: '24', broken: [] });
+});
+
 test('a variant’s result begins at its first step, although the last one was skipped to its end', async () => {
   const { teacher } = await openClass();
   for (const settings of [{}, { remembers: true }]) {
