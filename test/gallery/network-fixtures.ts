@@ -219,6 +219,11 @@ const ROOMS: readonly (readonly [string, TeacherSnapshot, (() => TraceEvent[])?]
     () => [...ledBy(otter, five.slice(1), 3), ...ledBy(heron, [ibex], 4), ...ledBy(null, [tern], 4, 'candidate')],
   ],
   ['same-term', { ...partitioned }, () => [...ledBy(otter, five.slice(1), 4), ...ledBy(heron, [ibex, tern], 4)]],
+  [
+    'failed-raft',
+    snapshot(6),
+    () => four.map((id) => note(id, 'election', 'gave up', { problem: 'Line 2: missing is not defined' })),
+  ],
   ['voting', bereft(8), election],
   // Yesterday's room: its group has gone home.
   ['deserted', snapshot(4), () => ledBy(null, [newt, ...four], 0, 'learner')],

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { MAX_LINES } from '#client/views/stage/raft-checks/election-problems.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { sample } from '../../support/matrix.ts';
 import { findFaults, listenForErrors } from '../../gallery/faults.ts';
@@ -132,6 +133,19 @@ describe('the pages in every state', () => {
     await context.close();
     expect(words).toContain('Otter');
     expect(pair).toMatch(/Otter .*Heron|Heron .*Otter/);
+  });
+
+  it('on a small projector, a long list of the election’s problems leaves most of the room to the nodes', async () => {
+    const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
+    const page = await context.newPage();
+    await page.goto(`${gallery.url}#teacher/failed-raft`);
+    await part(page, 'election-problem-alarm')
+      .nth(MAX_LINES - 1)
+      .waitFor();
+    const heightOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!.height;
+    const [problems, picture] = [await heightOf('.problems'), await heightOf('.picture > svg')];
+    await context.close();
+    expect(problems).toBeLessThan(picture / 3);
   });
 
   it('keys pull the plug, open and close help, and are left alone while one types', async () => {
