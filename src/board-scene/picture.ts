@@ -29,7 +29,10 @@ export interface ListPicture {
 }
 
 /** How much of what somebody wrote while cut off is left in one engine. */
-export type Survival = 'kept' | 'lost' | 'partly-lost';
+type Survival = 'kept' | 'lost' | 'partly-lost';
+
+export const survivalOf = (lost: number, written: number): Survival =>
+  lost === 0 ? 'kept' : lost === written ? 'lost' : 'partly-lost';
 
 /** A student who has written while their plug was out. */
 export interface AwayRow {
@@ -340,7 +343,7 @@ function awayRows(things: readonly AwayThing[], naming: Naming, tells: 'none' | 
     const lww =
       lost === 0 ? `Last write wins kept ${them}` : `Last write wins lost ${lost === own.length ? them : lost}`;
     const fate = tells === 'both' ? `${lww}. The CRDT kept ${them}.` : `${lww}.`;
-    const survival = lost === 0 ? 'kept' : lost === own.length ? 'lost' : 'partly-lost';
+    const survival = survivalOf(lost, own.length);
     const isUnmerged = own.some((thing) => thing.fate === null);
     return {
       by,

@@ -1,4 +1,4 @@
-import type { AwayRow, Chip, Survival } from '#src/board-scene/picture.ts';
+import { type AwayRow, type Chip, survivalOf } from '#src/board-scene/picture.ts';
 import { type BoardAction, type EditId, idOf } from '#src/merge/edit.ts';
 import { type Hidden, shownWords } from '#src/room/hidden.ts';
 import { shortened } from '#src/trace/shortened.ts';
@@ -26,10 +26,8 @@ export function absenceRow(
     const shown = legible(shortened(shownWords(look.hidden, by, text).trim(), MAX_QUOTED.letters));
     return { by, text, shown, author: '', side: look.side, isGone: false };
   });
-  const survivalIn = (lost: ReadonlySet<EditId>): Survival => {
-    const count = edits.filter((edit) => lost.has(idOf(edit))).length;
-    return count === 0 ? 'kept' : count === edits.length ? 'lost' : 'partly-lost';
-  };
+  const survivalIn = (lost: ReadonlySet<EditId>) =>
+    survivalOf(edits.filter((edit) => lost.has(idOf(edit))).length, edits.length);
   const left = losses && { lww: survivalIn(losses.lww), crdt: survivalIn(losses.crdt) };
   return {
     by: authors[0]!,
