@@ -111,6 +111,23 @@ describe('the election', () => {
     expect(caption).toMatch(new RegExp(`${first.name}.*${next.name}`));
   });
 
+  test('CONFIG-12 if nobody can be elected after a student’s Raft, going back to ours brings a leader', async () => {
+    const room = await openClass();
+    const [ada, ben, ...others] = await room.join(5, { playsAlong: false });
+    await room.isFullMesh();
+    await room.elect();
+    await room.pass(10_000);
+    // There is no sandbox here. The majority leaves instead, which is as bad as what a wrong Raft can do.
+    for (const { page } of room.students) page.stallDownloads(/sandbox/);
+    await room.teacher.order(({ choose }) => choose({ raft: { by: 'Anna', code: '' } }));
+    await Promise.all(others.map((student) => student.close()));
+    await room.pass(10_000);
+    expect([ada, ben].map(({ shows }) => shows.election!.role)).not.toContain('leader');
+
+    await room.teacher.order(({ choose }) => choose({ raft: null }));
+    await room.leaderAmong([ada, ben]);
+  });
+
   test('a leader that sleeps hasn’t crashed', async () => {
     const { room } = await threeWhoWatch('leader');
     const leader = await room.elect();

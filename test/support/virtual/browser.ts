@@ -150,8 +150,6 @@ export class Page extends Process implements ModuleHost {
         return nodeModulesOf(this, this.device.files)[specifier];
       case 'workerAddress':
         return specifier;
-      case 'absent':
-        throw new Error(`${specifier} needs a real browser`);
     }
   }
 

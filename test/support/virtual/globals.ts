@@ -15,7 +15,7 @@ export function timeAndChanceOf(process: Process) {
   const random = world.random.fork(`chance of ${process.name}`);
   const setTimeout = (run: () => void, delayMs = 0) => process.after(Math.max(MIN_TIMER_MS, delayMs), run);
   const cancel = (timer?: Cancel | null) => timer?.();
-  const trueNow = () => Math.floor(EPOCH + world.now);
+  const trueNow = () => Math.floor(world.trueTime);
   return {
     setTimeout,
     clearTimeout: cancel,

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { join, posix, relative } from 'node:path';
+import { basename, join, posix, relative } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { type Plugin, rolldown } from 'rolldown';
 import { transform } from 'sucrase';
@@ -31,9 +31,10 @@ const REPLACED = {
   loro: /\/load-loro\.ts$/,
   machine: /^node:/,
   workerAddress: /\?worker&url$/,
-  // Students' code needs a real sandbox. Other software and the console's help are no part of a lesson.
-  absent: /\/sandbox\/(sandbox|own-player|own-raft|own-crdt)\.ts$|\/apps\/apps\.ts$|\/console-help\.ts$/,
 };
+
+/** These throw once they have arrived. Students' code needs a real sandbox, and the others are no part of a lesson. */
+const ABSENT = /\/sandbox\/(sandbox|own-player|own-raft|own-crdt)\.ts$|\/apps\/apps\.ts$|\/console-help\.ts$/;
 
 export type Replaced = keyof typeof REPLACED;
 
@@ -162,6 +163,10 @@ const leaveOut: Plugin = {
     if (SHARED_PACKAGES.test(specifier)) return { id: specifier, external: true };
     const [kind] = Object.entries(REPLACED).find(([, pattern]) => pattern.test(specifier)) ?? [];
     return kind === undefined ? null : { id: `${kind} ${specifier}`, external: true };
+  },
+  load: {
+    filter: { id: ABSENT },
+    handler: (id) => `throw new Error('${basename(id)} needs a real browser');`,
   },
 };
 
