@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import type { EngineName } from '#src/merge/engine.ts';
 import { ENGINE_WORDS } from '#src/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
@@ -12,13 +13,10 @@ import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
 
-/** The key of the board's text. */
-const NOTE = 'note';
-
 /** More marks on one letter than a page may draw. */
 const PILE = /\p{M}{7}/u;
 
-const note = ({ page }: Student) => page.getByRole('textbox', { name: NOTE });
+const note = ({ page }: Student) => page.getByRole('textbox', { name: USUAL_KEYS.text });
 const rows = (page: Page, engine: EngineName) =>
   page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
 const authorOf = (page: Page, text: string) =>

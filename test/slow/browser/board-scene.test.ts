@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import { isSceneKey, listKey } from '#src/board-scene/edits.ts';
 import { ownStoryOf } from '#src/board-scene/own-story.ts';
 import { CLOCK_AHEAD_MS, DEFAULT_TASK, sideOf, stepOf } from '#src/board-scene/steps.ts';
@@ -21,9 +22,6 @@ import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
 const TASK = 'What do we cook? Add one thing.';
-
-/** The key of the free board's text. */
-const NOTE = 'note';
 
 interface Pupil {
   readonly phone: Phone;
@@ -277,7 +275,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
   step('the free board is one click away, and has none of the scene’s fields', async () => {
     await press(projector, BOARD.free);
     await shows('board-empty');
-    await pupils[0]!.page.getByRole('textbox', { name: NOTE }).waitFor();
+    await pupils[0]!.page.getByRole('textbox', { name: USUAL_KEYS.text }).waitFor();
     // A field has its key as its title, and its comparison has it as its label.
     const labels = await pupils[0]!.page
       .locator('[title], [aria-label]')

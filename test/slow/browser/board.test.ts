@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import { contentsOf } from '#client/views/playground/copy.ts';
 import { CUT_LINK_TEXT } from '#client/views/playground/playground-address.ts';
 import { EXAMPLES } from '#src/merge/comparison/examples.ts';
@@ -14,10 +15,7 @@ import { sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
 
-/** The key of the board's text. */
-const NOTE = 'note';
-
-const note = ({ page }: Student) => page.getByRole('textbox', { name: NOTE });
+const note = ({ page }: Student) => page.getByRole('textbox', { name: USUAL_KEYS.text });
 const row = (page: Page, engine: EngineName) =>
   page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
 const absence = (page: Page, text: string) =>
@@ -176,7 +174,7 @@ describe('the board as free play, by clicks alone', () => {
     const { page } = await classroom.enter(`${classroom.server.origin}/merge#typed-backwards`);
     const { before, apart } = EXAMPLES.find(({ name }) => name === 'typed-backwards')!.scene;
     const [start, ofDove, ofSwift] = [[], apart['Dove']!, apart['Swift']!].map((edits) =>
-      contentsOf({ kind: 'text', key: NOTE }, [...before, ...edits]).join(''),
+      contentsOf({ kind: 'text', key: USUAL_KEYS.text }, [...before, ...edits]).join(''),
     ) as [string, string, string];
     const bothWords = ofDove + ofSwift.slice(start.length);
     await page.getByRole('radio', { name: bothWords }).check();

@@ -65,7 +65,11 @@ describe('a phone in an ordinary classroom', () => {
 
   async function phoneAt(path: string): Promise<Phone> {
     const phone = await Phone.in(classroom.browser);
-    onTestFinished(() => phone.page.context().close());
+    onTestFinished(async () => {
+      // So it says goodbye. The next phone would otherwise be isolated, for as long as the server holds this one's seat.
+      await phone.page.goto('about:blank');
+      await phone.page.context().close();
+    });
     await phone.scan(new URL(path, classroom.joinUrl).href);
     return phone;
   }

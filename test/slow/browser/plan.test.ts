@@ -11,6 +11,7 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { LAB, LEARN, LOBBY, PLANS, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
+import { button } from '../../support/tabs/press.ts';
 
 const QUESTION = 'Is the network reliable?';
 const WHY = 'Messages get lost, and nobody is told.';
@@ -18,8 +19,6 @@ const NOTES = 'Ask the back row first.';
 const TITLE = 'Week 3';
 const [WRONG, RIGHT] = ['Yes', 'No'];
 const [VARIANT] = Object.keys(didItArrive.variants) as [string];
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 describe('a lesson is prepared in one room, and taught in another', () => {
   let classroom: Classroom;

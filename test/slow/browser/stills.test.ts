@@ -11,7 +11,7 @@ import { faultsOn } from '../../support/tabs/camera.ts';
 import { BOARD, LAB, TEACHER, WATCH, WHAT_IF } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { labTitle } from '../../support/tabs/played-lab.ts';
-import { press } from '../../support/tabs/press.ts';
+import { button, press } from '../../support/tabs/press.ts';
 import { until } from '../../support/until.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, TeacherWindow } from '../../support/virtual/virtual-class.ts';
@@ -40,8 +40,6 @@ afterAll(async () => {
 /** Shows in the gallery's page what this tab shows now. */
 const draw = (tab: TeacherWindow | Student) =>
   page.evaluate((packed) => globalThis.showStillInGallery(packed), tab.still());
-
-const buttons = (name: string) => page.getByRole('button', { name, exact: true });
 
 async function savedLesson(): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, TEACHER.saveLesson)]);
@@ -206,7 +204,7 @@ test('WHATIF-9 a lab without messages of its own says why it has no ‘What if?�
     await draw(tab);
     if (tab === teacher) await press(page, LAB.details);
     await words(page, whyNoWhatIf('one-lock-for-all')!).waitFor();
-    expect(await buttons(WHAT_IF.open).count()).toBe(0);
+    expect(await button(page, WHAT_IF.open).count()).toBe(0);
   }
 });
 
@@ -247,6 +245,6 @@ test('a phone can’t start a rumour before its node has the code for that', asy
   await room.pass(5_000);
   for (const student of [ready, waiting]) {
     await draw(student);
-    expect(await buttons(WATCH.startRumour).isEnabled()).toBe(student === ready);
+    expect(await button(page, WATCH.startRumour).isEnabled()).toBe(student === ready);
   }
 });

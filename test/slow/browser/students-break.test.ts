@@ -177,13 +177,12 @@ describe('students break the network', () => {
   step('a replay shows a cut, and who pulled a plug', async () => {
     await teacher.order('choose', { studentsMayUnplug: true });
     await cem.call('cut', hostile.id);
-    // As a newcomer, it may have to wait for the pull of an earlier step.
-    const pull = async () => hostile.student.call('unplug', await idOf(ben)).then(() => true);
-    await until(pull, { what: 'a pull', everyMs: 1_000 });
+    // Everybody else would have to wait, because of the pulls of earlier steps.
+    await cem.call('unplug', await idOf(ben));
     const hasOrder = `netsplit.trace({ limit: 100000 }).some((event) => event.node === '${await idOf(ben)}' && event.under?.node.unpluggedBy)`;
     await until(() => projector.evaluate(hasOrder), { what: 'the pull in the recording' });
     const replay = await classroom.replay(projector);
-    await sees(replay, 'pulled-plug', await nameOf(hostile.student), await nameOf(ben));
+    await sees(replay, 'pulled-plug', await nameOf(cem), await nameOf(ben));
     await scissors(replay).first().waitFor({ state: 'attached' });
     await replay.context().close();
   });

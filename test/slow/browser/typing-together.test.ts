@@ -1,5 +1,6 @@
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import { beginningOf } from '#src/labs/one-story/typing.ts';
 import { MAX_POSITION } from '#src/merge/edit.ts';
 import { typeAtRandom, type TypingStage } from '../../support/merge/random-typing.ts';
@@ -14,8 +15,6 @@ import { part, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
 
-/** The keys of the board's text, and of the lab's. */
-const NOTE = 'note';
 const STORY = 'story';
 
 /** What is left of the screen while the keyboard is open. */
@@ -36,7 +35,7 @@ describe('a phone on the board, while a classmate writes', () => {
     await phone.scan(classroom.joinUrl);
     [classmate] = (await classroom.join(1)) as [Student];
     await fullMesh([phone.student, classmate]);
-    area = phone.page.getByRole('textbox', { name: NOTE });
+    area = phone.page.getByRole('textbox', { name: USUAL_KEYS.text });
   });
   afterAll(() => classroom?.close());
 

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import { site } from '#client/route.ts';
 import countTheGoals from '#src/labs/count-the-goals/lab.ts';
 import { EXAMPLES } from '#src/merge/comparison/examples.ts';
@@ -27,8 +28,8 @@ import { BOARD, EDITOR, LAB, LOBBY, REPLAY, TEACHER } from '../../support/tabs/c
 
 const PATIENT = { timeout: 60_000 };
 
-/** The key of the board’s text. */
-const NOTE = 'note';
+/** What a library makes of the edits in the playground's first example. */
+const MERGED = 'On Friday, bring cake.';
 
 const BROKEN_LAW: Law = 'merging is idempotent';
 
@@ -71,6 +72,8 @@ const VISITS: readonly Visit[] = [
         BOARD.allEngines,
         [`${rowOf('automerge')} [data-testid="verdict-kept"]`],
         [`${rowOf('loro')} [data-testid="verdict-kept"]`],
+        [rowOf('automerge'), MERGED],
+        [rowOf('loro'), MERGED],
       ],
     ],
   },
@@ -161,7 +164,7 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
       await openFreeBoard(teacher.page);
       await webkit.type('textarea', 'Hello from WebKit');
       await words(teacher.page, 'Hello from WebKit').first().waitFor(PATIENT);
-      const note = classmate.page.getByRole('textbox', { name: NOTE });
+      const note = classmate.page.getByRole('textbox', { name: USUAL_KEYS.text });
       await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from WebKit');
       await note.press('End');
       await note.pressSequentially(' and Chromium');

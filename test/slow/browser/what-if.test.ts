@@ -1,10 +1,10 @@
-import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { playLab } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { PUZZLE, WHAT_IF } from '../../support/tabs/controls.ts';
 import { sees } from '../../support/tabs/parts.ts';
+import { button } from '../../support/tabs/press.ts';
 
 let classroom: Classroom;
 let teacher: Teacher;
@@ -17,8 +17,6 @@ beforeAll(async () => {
   await teacher.watches(1);
 });
 afterAll(() => classroom?.close());
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 test('WHATIF-8 after a round with a student’s own code, every page offers a simulated one, says so, and marks it', async () => {
   const editor = await student.page.context().newPage();
