@@ -53,8 +53,8 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
     },
   });
   const inTurn = (turn: number) => ({ sequence: { groupOrder: 3 * TIERS.indexOf(tier) + turn } });
-  // Quick tests share their modules, which halves their time. A mutant is put in its place for each file anew.
-  const isolate = tier !== 'quick' || WITH_MUTANT;
+  // CI's files share their modules, which halves the time of quick ones. A mutant is put in its place for each file anew.
+  const isolate = tier === 'long' || WITH_MUTANT;
   return [
     project('node', '', { ...inTurn(0), isolate, exclude: ['client', 'browser', 'server'].map(testsIn) }),
     {
@@ -69,6 +69,7 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
       globalSetup: 'test/support/browsers/prepare-tabs.ts',
       setupFiles: 'test/tools/watch-pages.ts',
       hookTimeout: 180_000,
+      isolate,
       fileParallelism: tier !== 'long',
     }),
     // Real server processes, under attack.

@@ -46,6 +46,11 @@ export function expectPageErrors(pattern: RegExp): void {
   expectedErrors.push(pattern);
 }
 
+/** The next file in this process expects none. */
+export function forgetExpectedErrors(): void {
+  expectedErrors.length = 0;
+}
+
 export function takePageErrors(): string[] {
   const unexpected = pageErrors.filter((error) => !expectedErrors.some((pattern) => pattern.test(error)));
   pageErrors = [];

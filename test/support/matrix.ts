@@ -7,8 +7,8 @@ import { shuffled } from '#src/runtime/shuffled.ts';
 import { REPOSITORY } from './repository.ts';
 
 /**
- * A matrix is a test with a case for every lab and variant, every field of every message, or every attack in every
- * browser. The long tier plays all cases. The slow tier plays a sample, and every case whose code has changed since then.
+ * A matrix is a test with a case for every lab and variant, every field of every message, every attack in every browser,
+ * or many seeds. The long tier plays all cases. The slow tier plays a sample, and every case whose code has changed since.
  */
 
 export interface Sampling<Case> {

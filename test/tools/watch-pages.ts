@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { afterAll, afterEach, type RunnerTask } from 'vitest';
-import { saveEvidence, takePageErrors } from '../support/evidence.ts';
+import { forgetExpectedErrors, saveEvidence, takePageErrors } from '../support/evidence.ts';
 
 /** Runs before each file of tests with real tabs. An error that a page throws fails its test, and a failure leaves evidence. */
 
@@ -16,4 +16,4 @@ const hasFailedHook = (task: RunnerTask): boolean =>
 
 afterEach(({ task }) => judge(task, task.result?.state === 'fail'));
 
-afterAll(({}, file) => judge(file, hasFailedHook(file)));
+afterAll(({}, file) => judge(file, hasFailedHook(file)).finally(forgetExpectedErrors));

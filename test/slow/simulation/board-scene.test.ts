@@ -4,6 +4,7 @@ import { sideOf } from '#src/board-scene/steps.ts';
 import { type Edit, knows } from '#src/merge/edit.ts';
 import { Random } from '#src/runtime/random.ts';
 import { shuffled } from '#src/runtime/shuffled.ts';
+import { sample } from '../../support/matrix.ts';
 import { SceneClass } from '../../support/merge/scene-class.ts';
 import { lastWriteWins, latestOf, mergedBy } from '../../support/merge/scene-oracle.ts';
 
@@ -11,6 +12,12 @@ import { lastWriteWins, latestOf, mergedBy } from '../../support/merge/scene-ora
 
 const SIZES = [2, 4, 5, 9, 4, 6, 3, 12];
 const CLASSES = [...Array.from({ length: 48 }, (_, seed) => [seed, SIZES[seed % SIZES.length]!]), [48, 28], [49, 28]];
+
+const PLAYED = sample(CLASSES, {
+  name: 'classes of the scene',
+  oneIn: 4,
+  foldersOf: () => ['src/board-scene', 'src/merge', 'src/services/board'],
+});
 
 /** The kinds of sentence that the classes have brought about. */
 const told = new Set<string>();
@@ -185,7 +192,7 @@ function checkDispute(mesh: SceneClass, before: ReadonlySet<Edit>): void {
   }
 }
 
-test.each(CLASSES)('class %i, of %i students', (seed, size) => {
+test.each(PLAYED)('class %i, of %i students', (seed, size) => {
   const random = new Random(`class ${seed}`);
   const mesh = new SceneClass(size!, seed);
   for (const rank of mesh.ranks) if (random.next() < 0.15) mesh.setSkew(rank, random.below(10_000) - 5_000);
@@ -235,16 +242,17 @@ test.each(CLASSES)('class %i, of %i students', (seed, size) => {
   checkList(mesh, 'clock');
 });
 
-test('these classes have brought about every kind of sentence', () => {
-  expect([...told]).toEqual(
-    expect.arrayContaining([
-      'Last write wins kept one list. The _ side’s _ gone.',
-      'Last write wins kept one list. _ gone.',
-      'The _ side wrote first, and still won. The _ side’s _ gone.',
-      'Last write wins lost nothing when you met.',
-      'In every CRDT, adding _ beat removing it',
-      'The sides didn’t contradict each other',
-      ...['kept', 'overwritten', 'lost', 'lost to a clock', 'kept unplugged', 'lost unplugged'],
-    ]),
-  );
-});
+if (PLAYED.length === CLASSES.length)
+  test('these classes have brought about every kind of sentence', () => {
+    expect([...told]).toEqual(
+      expect.arrayContaining([
+        'Last write wins kept one list. The _ side’s _ gone.',
+        'Last write wins kept one list. _ gone.',
+        'The _ side wrote first, and still won. The _ side’s _ gone.',
+        'Last write wins lost nothing when you met.',
+        'In every CRDT, adding _ beat removing it',
+        'The sides didn’t contradict each other',
+        ...['kept', 'overwritten', 'lost', 'lost to a clock', 'kept unplugged', 'lost unplugged'],
+      ]),
+    );
+  });

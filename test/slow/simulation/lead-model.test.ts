@@ -3,8 +3,14 @@ import { hasFinished } from '#src/lab-kit/director.ts';
 import { anyOf } from '#src/lab-kit/lab.ts';
 import { MAX_ARRIVING_MS } from '#src/lesson/presence.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
-import { labNamed, LedClass, MODEL_LABS, type ModelStudent } from '../../support/simulated/led-class.ts';
-import { NOTICED_AFTER_MS } from '../../support/simulated/led-class.ts';
+import { sample } from '../../support/matrix.ts';
+import {
+  labNamed,
+  LedClass,
+  MODEL_LABS,
+  type ModelStudent,
+  NOTICED_AFTER_MS,
+} from '../../support/simulated/led-class.ts';
 
 /** Lessons in which phones sleep, pages reload, students come late and the server dies, all by chance. */
 
@@ -119,7 +125,9 @@ function teach(seed: number, seen: Seen): void {
 
 const batches = Array.from({ length: BATCHES }, (_, batch) => batch * LESSONS_PER_BATCH);
 
-test.each(batches)(
+const foldersOf = () => ['src/lesson', 'src/lab-kit', 'src/room/lesson'];
+
+test.each(sample(batches, { name: 'model lessons', oneIn: 4, foldersOf }))(
   'LEAD-3 to 8 each round ends, once, and none waits long for somebody absent (from seed %i)',
   (from) => {
     const seen: Seen = new Set();

@@ -5,6 +5,7 @@ import { startingSettings } from '#src/lab-kit/lab.ts';
 import { type Diagram, WITH_VERDICT } from '#src/room/lesson/diagram.ts';
 import { storySchema, type StoryView } from '#src/room/lesson/story.ts';
 import { playClass } from '#src/simulator/rounds/lab-proof.ts';
+import { sample } from '../../support/matrix.ts';
 import { tries } from '../../support/tries.ts';
 
 /** In each three seeds, somebody leaves, somebody reloads, and everybody stays. */
@@ -61,7 +62,13 @@ function momentsIn(diagram: Diagram): readonly number[] {
   );
 }
 
-test.for(LABS)(
+const PLAYED = sample(LABS, {
+  name: 'pictures of results',
+  oneIn: 3,
+  foldersOf: ({ name }) => [`src/labs/${name}`, 'src/lab-kit', 'src/room/lesson'],
+});
+
+test.for(PLAYED)(
   'LAB-26 LAB-27 the picture of $name has the headline’s numbers, and unfolds with the story',
   { timeout: 300_000 },
   async ({ load }) => {
