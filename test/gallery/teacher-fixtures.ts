@@ -135,7 +135,7 @@ const REFUSED = 'The server does not answer. Nothing was changed.';
 export const teacherActions: TeacherActions = {
   lesson: {
     open: agreed,
-    next: agreed,
+    endRound: agreed,
     back: agreed,
     close: agreed,
     unfold: agreed,

@@ -1,13 +1,12 @@
-import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';
-
 /** The latest thing that some buttons have asked of the lesson: whether it's still pending, and why it failed. */
 export class LessonRequest {
   isPending = $state(false);
   #reply = $state.raw<{ readonly problem: string | null; readonly position: string } | null>(null);
-  readonly #lesson: () => TeacherLessonView | null;
+  readonly #where: () => readonly unknown[];
 
-  constructor(lesson: () => TeacherLessonView | null) {
-    this.#lesson = lesson;
+  /** @param where gives values that change when the lesson moves on */
+  constructor(where: () => readonly unknown[]) {
+    this.#where = where;
   }
 
   /** A problem is only shown until the lesson moves on: a change that got no reply in time may have worked after all. */
@@ -24,7 +23,6 @@ export class LessonRequest {
   }
 
   get #position(): string {
-    const lesson = this.#lesson();
-    return `${lesson?.round} ${lesson?.phase}`;
+    return this.#where().join();
   }
 }

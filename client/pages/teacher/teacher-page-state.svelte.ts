@@ -114,6 +114,12 @@ export class TeacherPageState extends StageState {
       if (planStep === -1) this.panel = 'plan';
       else if (planStep !== undefined) untrack(() => this.#showStep(followed));
     });
+    // Notes that were shown for one plan mustn't bring the next one's to the projector.
+    const hasPlan = $derived(planStep !== undefined);
+    $effect(() => {
+      void hasPlan;
+      this.presenter.showsNotes = this.presenter.isSecondWindow;
+    });
     $effect(() => this.#watchRoster());
     $effect(() => () => this.announcer.stop());
   }

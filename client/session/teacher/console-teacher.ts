@@ -93,10 +93,7 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
       },
       next: async () => (await leading).nextFromConsole(),
       back: async () => (await leading).move('back'),
-      endRound: async () => {
-        const { lesson } = await leading;
-        if (observer.network.choices.lesson?.phase === 'play') await lesson.next();
-      },
+      endRound: async () => (await leading).lesson.endRound(),
       close: async () => (await leading).lesson.close(),
       whatIf: async (given: unknown = []) => {
         const changes = checkedChanges(given);

@@ -56,7 +56,7 @@ export class Leads {
     return moves(this.#position());
   }
 
-  /** @param seen the move that the teacher was offered. If the class has gone on since then, nothing happens */
+  /** @param seen the move that the teacher was offered. If it's no longer on offer, nothing happens */
   move(direction: Direction, seen?: Move): Promise<void> {
     return this.#make((position) => {
       const move = moves(position)[direction];

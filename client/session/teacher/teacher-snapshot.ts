@@ -60,7 +60,7 @@ export interface TeacherActions {
   readonly scene: SceneActions;
   readonly lesson: LessonActions;
   readonly plan: PlanActions;
-  /** Makes a move, unless the class has gone on since it was offered. */
+  /** Makes a move, unless it's no longer on offer. */
   move(direction: Direction, seen: Move): Promise<string | null>;
   setRoom(settings: Settings): Promise<string | null>;
   classmates(changes: Partial<ClassmateSettings>): Promise<string | null>;

@@ -34,7 +34,7 @@ export class TeacherSession implements TeacherActions {
 
   readonly lesson: LessonActions = {
     open: (name, settings) => this.#withLeads(({ lesson }) => lesson.open(name, settings)),
-    next: () => this.#withLeads(({ lesson }) => lesson.next()),
+    endRound: () => this.#withLeads(({ lesson }) => lesson.endRound()),
     back: () => this.#withLeads(({ lesson }) => lesson.back()),
     unfold: (by) => this.#withLeads(({ lesson }) => lesson.unfold(by)),
     playCodeOf: (id) => this.#withLeads(({ lesson }) => lesson.playCodeOf(id)),

@@ -23,7 +23,7 @@ describe('LEAD-1 a page that is out of step with the server catches up by itself
     await teacher.startLab('rumours');
     await room.pass(2_000);
     teacher.line.hold();
-    expect(await teacher.act(({ session }) => session.lesson.next())).toMatch(/^closing: /);
+    expect(await teacher.act(({ session }) => session.lesson.endRound())).toMatch(/^closing: /);
     expect(student.content.node.choices.lesson!.phase).toBe('result');
     teacher.line[fate]();
     await teacher.reaches('result');

@@ -110,7 +110,7 @@ test('MOVE-2 one press goes on without a student who doesn’t choose, and the r
   expect(await teacher.reaches('result')).toMatchObject({ isDisturbed: false });
 });
 
-test('MOVE-3 a press for a position that the class has left is dropped', async () => {
+test('MOVE-3 a press for a move that is no longer on offer is dropped', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(1);
@@ -122,6 +122,44 @@ test('MOVE-3 a press for a position that the class has left is dropped', async (
   expect(teacher.shows.lesson!.phase).toBe('answers');
   await teacher.order(({ back }) => back());
   expect(teacher.shows.lesson!.phase).toBe('ask');
+});
+
+test('‘End it now’ keeps the result of a round that has just ended by itself', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await room.join(1);
+  await teacher.startLab('did-it-arrive');
+  await teacher.reaches('result');
+  await teacher.act(({ session }) => session.lesson.endRound());
+  await room.pass(1_000);
+  expect(teacher.shows.lesson?.phase).toBe('result');
+});
+
+test('notes that were shown for one plan are closed for the next', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  async function choose(title: string | null): Promise<void> {
+    await teacher.order(({ plan }) => plan(title === null ? null : { title, steps: [QUESTION] }));
+    await room.pass(1_000);
+  }
+  const { presenter } = teacher.content.pageState;
+  await choose('First');
+  await teacher.press('n');
+  expect(presenter.showsNotes).toBe(true);
+  await choose(null);
+  await choose('Second');
+  expect(presenter.showsNotes).toBe(false);
+});
+
+test('a move that has failed isn’t complained about once the class is somewhere else', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await room.join(2);
+  await teacher.act(({ pageState }) => pageState.clicker.request.track(Promise.resolve('No answer.')));
+  expect(teacher.clicker.problem).toBe('No answer.');
+  await teacher.act(({ session }) => session.scene.open());
+  await teacher.offers('scene');
+  expect(teacher.clicker.problem).toBeNull();
 });
 
 test('MOVE-4 a page that is still loading its result doesn’t offer to skip it', async () => {

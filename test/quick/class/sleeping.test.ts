@@ -36,6 +36,17 @@ test('WAKE-1 a phone that has slept until the server gave up on it is back withi
   await room.until('a phone that has caught up', isBack, 5_000);
 });
 
+test('WAKE-2 a page that was only hidden keeps the links that answer', async () => {
+  const room = await openClass();
+  const [student] = await room.join(3);
+  await room.isFullMesh();
+  student.sleep();
+  await room.pass(20);
+  student.wake();
+  await room.pass(10_000);
+  expect(student.content.netsplit.trace({ limit: 100_000 }).filter(({ type }) => type === 'down')).toEqual([]);
+});
+
 test('LEAD-4 sleepers aren’t waited for and get no role, but a laptop’s hidden tab does', async () => {
   const room = await openClass();
   const { teacher } = room;

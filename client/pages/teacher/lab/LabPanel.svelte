@@ -27,7 +27,7 @@
     result: 'Play it again',
   } as const;
 
-  const request = new LessonRequest(() => lesson);
+  const request = new LessonRequest(() => [lesson.round, lesson.phase]);
   const isBusy = $derived(request.isPending);
 
   const isQuestion = $derived(lesson.name === OWN_QUESTION);
@@ -153,7 +153,7 @@
 {#if actions}
   <section class="go main">
     {#if lesson.phase === 'play' && lesson.canEnd}
-      <Button disabled={isBusy} onclick={() => void request.track(actions.next())}>End it now</Button>
+      <Button disabled={isBusy} onclick={() => void request.track(actions.endRound())}>End it now</Button>
     {/if}
     {#if lesson.phase !== 'ask'}
       <Button look="plain" disabled={isBusy} onclick={() => void request.track(actions.back())}

@@ -38,10 +38,10 @@
         <b>{lesson.title}</b>
       {:else if taught}
         <b>{taught.plan.title}</b>
-        {#if taught.at < 0}
-          <span class="dim">· Press Next, → or your clicker. If you are alone, simulated students join.</span>
-        {:else}
+        {#if taught.at >= 0}
           <span class="dim" data-testid="plan-over">is over.</span>
+        {:else if clicker.next?.kind === 'step'}
+          <span class="dim">· Press Next, → or your clicker. If you are alone, simulated students join.</span>
         {/if}
       {/if}
     </p>

@@ -1,3 +1,4 @@
+import { shownScene } from '#src/room/shown-scene.ts';
 import type { Milliseconds } from '#src/vocabulary.ts';
 import { type Direction, type Move, moves } from '../../../session/teacher/moves.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
@@ -22,11 +23,16 @@ export class Clicker {
   readonly #isInRound = $derived(this.isRunning || this.next?.kind === 'stop waiting');
   #wasInRound = $state(false);
   readonly #isMoving = $derived.by(
-    () => this.#request.isPending || this.#snapshot().plan?.isBusy === true || (this.#wasInRound && !this.#isInRound),
+    () => this.request.isPending || this.#snapshot().plan?.isBusy === true || (this.#wasInRound && !this.#isInRound),
   );
   /** ‘Next’ is ignored for now. */
   readonly isBusy = $derived(this.#isMoving || this.#moves.awaitsResult);
-  readonly #request = new LessonRequest(() => this.#snapshot().lesson);
+  /** Other buttons that move the class use it, too, so only the latest problem is shown. */
+  readonly request = new LessonRequest(() => {
+    const { lesson, plan, network } = this.#snapshot();
+    const scene = shownScene(network.choices);
+    return [lesson?.round, lesson?.phase, plan?.at, scene?.edition, scene?.step];
+  });
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;
   readonly #beforeMove: () => void;
@@ -39,7 +45,7 @@ export class Clicker {
 
   /** Why the last move has failed. */
   get problem(): string | null {
-    return this.#request.problem;
+    return this.request.problem;
   }
 
   /** Call it while a component is being set up, because it has effects. */
@@ -77,6 +83,6 @@ export class Clicker {
 
   #track(done: Promise<string | null>): void {
     this.#beforeMove();
-    void this.#request.track(done);
+    void this.request.track(done);
   }
 }

@@ -109,6 +109,11 @@ export class LessonLead {
     return this.#requestInLab({ do: 'next' });
   }
 
+  /** Does nothing if the round has just ended by itself: `next` would then close the lab, and its result. */
+  async endRound(): Promise<void> {
+    if (this.#lesson.phase === 'play') await this.next();
+  }
+
   /** Goes this many steps on or back within the result. */
   async unfold(by: number): Promise<void> {
     const view = this.view();

@@ -142,7 +142,8 @@ export type Fact = { readonly [field: string]: unknown };
 /** Each returns null, or a sentence that says why it failed. */
 export interface LessonActions {
   open(name: string, settings?: Lesson['settings']): Promise<string | null>;
-  next(): Promise<string | null>;
+  /** Does nothing unless a round is running. */
+  endRound(): Promise<string | null>;
   back(): Promise<string | null>;
   /** Goes this many steps on or back within the result, at most to its first or last. */
   unfold(by: number): Promise<string | null>;

@@ -36,20 +36,16 @@
   });
 
   const { clicker } = $derived(pageState);
-  let isMoving = $state(false);
-  let problem = $state<string | null>(null);
   /** Null unless the task is being changed. */
   let task = $state<string | null>(null);
 
   async function move(make: () => Promise<string | null>): Promise<void> {
-    if (isMoving) return;
-    isMoving = true;
-    problem = await make().finally(() => (isMoving = false));
+    if (!clicker.request.isPending) await clicker.request.track(make());
   }
 
-  /** With a plan, the bar below the stage has ‘Next’ and ‘Back’, and says what went wrong with them. */
+  /** With a plan, the bar below the stage has ‘Next’ and ‘Back’, and says what went wrong. */
   const hasButtons = $derived(snapshot.plan === null);
-  const alarm = $derived(problem ?? (hasButtons ? clicker.problem : null) ?? pageState.networkTools.problem);
+  const alarm = $derived((hasButtons ? clicker.problem : null) ?? pageState.networkTools.problem);
 
   /** A task that was refused stays in its input. */
   function saveTask(event: SubmitEvent): void {
@@ -57,9 +53,10 @@
     const text = task!.trim();
     if (text === '') task = null;
     else
-      void actions.scene.setTask(text).then((refusal) => {
-        problem = refusal;
+      void move(async () => {
+        const refusal = await actions.scene.setTask(text);
         if (refusal === null) task = null;
+        return refusal;
       });
   }
 </script>
