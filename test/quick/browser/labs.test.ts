@@ -121,14 +121,23 @@ describe('labs with two tabs, three classmates and a teacher', () => {
 
   step('a holder that slept finds its write refused by its token', async () => {
     const [holder, other] = nodes as [Student, Student];
-    const take = (student: Student) =>
-      student.run(({ lock }) => lock.acquire('file', { leaseMs: 1_000, waitMs: 60_000 }));
-    await take(holder);
+    /** @returns its token. On a starved processor, a short lease can be over before it has begun */
+    const take = (student: Student, leaseMs: number) =>
+      student.until(
+        'the lock',
+        async ({ lock }, leaseMs) => {
+          const outcome = await lock.acquire('file', { leaseMs, waitMs: 60_000 });
+          return 'token' in outcome && outcome.token;
+        },
+        leaseMs,
+      );
+    const old = await take(holder, 1_000);
     await holder.call('pause', 4_000);
-    expect(await take(other)).toMatchObject({ ok: true, token: 2 });
-    await other.run(({ lock }) => lock.write('file', 2, 'in time'));
+    const newer = await take(other, 60_000);
+    expect(newer).toBeGreaterThan(old);
+    await other.run(({ lock }, token) => lock.write('file', token, 'in time'), newer);
     await holder.is('joined');
-    expect(await holder.run(({ lock }) => lock.write('file', 1, 'late'))).toMatchObject({
+    expect(await holder.run(({ lock }, token) => lock.write('file', token, 'late'), old)).toMatchObject({
       ok: false,
       reason: 'stale-token',
       unchecked: { ok: true },

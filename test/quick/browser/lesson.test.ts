@@ -1,10 +1,9 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { isDone } from '#src/services/store/commands.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { causalOrder } from '../../support/traces/causal-order.ts';
 import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
-import { doubleVotes, get, put, type GivenVote } from '../../support/tabs/store-tabs.ts';
+import { doubleVotes, get, put, untilDone, type GivenVote } from '../../support/tabs/store-tabs.ts';
 import { story } from '../../support/story.ts';
 import { waitForNetwork, Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -95,7 +94,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     const roles = await tabs.voting();
     const leader = ids.indexOf(await tabs.agree());
     // A node that most others declared dead can write again once they have heard from it.
-    await until(async () => isDone(await put(nodes[leader]!, 'colour', 'green')), { what: 'a leader that may write' });
+    await untilDone(() => put(nodes[leader]!, 'colour', 'green'));
     const voters = [...nodes.keys()].filter((place) => roles[place] !== 'learner');
     const few = [leader, ...voters.filter((place) => place !== leader).slice(0, (voters.length - 3) / 2)];
     const many = but(...few);
@@ -103,7 +102,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     const [among, alone] = [nodes[many[0]!]!, nodes[leader]!];
     const asked = put(alone, 'colour', 'red');
     expect(many.map((place) => ids[place])).toContain(await tabs.agree(at(many)));
-    expect(await put(among, 'colour', 'blue')).toEqual({ ok: true });
+    expect(await untilDone(() => put(among, 'colour', 'blue'))).toEqual({ ok: true });
     const late = await asked;
     expect(late).not.toEqual({ ok: true });
     expect((await tabs.state(alone)).role).not.toBe('leader');
@@ -112,12 +111,8 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
 
     await heal();
     await tabs.agree();
-    const read = async (node: Student) => {
-      const answer = await get(node, 'colour');
-      return isDone(answer) && answer;
-    };
     // A node that was declared dead can't read until a majority has heard from it.
-    const seen = await Promise.all(nodes.map((node) => until(() => read(node), { what: 'a colour' })));
+    const seen = await Promise.all(nodes.map((node) => untilDone(() => get(node, 'colour'))));
     // A write without an answer may still have been committed, but then everybody has it.
     expect(seen).toEqual(seen.map(() => seen[0]));
     if (!('unknown' in late)) expect(seen[0]).toEqual({ ok: true, value: 'blue' });
@@ -128,7 +123,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     async () => {
       await tabs.voting();
       const leader = ids.indexOf(await tabs.agree());
-      expect(await put(nodes[leader]!, 'kept', 'yes')).toEqual({ ok: true });
+      expect(await untilDone(() => put(nodes[leader]!, 'kept', 'yes'))).toEqual({ ok: true });
       const ways = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : [{ from, to, latencyMs: SLOW_MS }])));
       await waitForNetwork(nodes, (await teacher.order('links', ways)).version);
       const rest = at(but(leader));
@@ -138,7 +133,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
       nodes.splice(leader, 1);
       await heal();
       expect(await tabs.agree(rest)).not.toBe(ids[leader]);
-      for (const node of rest) expect(await get(node, 'kept')).toEqual({ ok: true, value: 'yes' });
+      for (const node of rest) expect(await untilDone(() => get(node, 'kept'))).toEqual({ ok: true, value: 'yes' });
       await keepVotes();
       const given = [...votes.values()];
       expect(given.flat().length).toBeGreaterThan(nodes.length / 2);

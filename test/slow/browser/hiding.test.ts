@@ -83,7 +83,8 @@ describe('the teacher stays in charge of the projector', () => {
     await note(kind).press('End');
     await note(kind).press('ArrowLeft');
     await kind.page.keyboard.type('!');
-    await kind.until(
+    // An edit only leaves its node once it's stored.
+    await rude.until(
       'the edit',
       async ({ board }) => (await board.state('crdt'))['note'] === 'Our trip: Rome. You stink. Or Oslo!.',
     );
@@ -154,7 +155,8 @@ describe('the teacher stays in charge of the projector', () => {
     await startLab(teacher, [kind, rude], 'the-shared-board');
     await rude.until('the round’s board', async ({ board }) => !('note' in (await board.state('crdt'))));
     await rude.run(({ board }) => board.type('note', 0, 'Boring lab'));
-    await words(kind.page, 'Boring lab').first().waitFor();
+    // If the lab has put them on different sides by now, the words only come after its split.
+    await words(kind.page, 'Boring lab').first().waitFor({ timeout: 60_000 });
     await teacher.callConsole('endRound', []);
     const saved = async () => {
       const download = projector.waitForEvent('download');

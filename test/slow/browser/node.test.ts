@@ -141,14 +141,15 @@ describe('a node in a tab, over plain http', () => {
     const { id } = await first.call('self');
     await first.call('pause', 60_000);
     const unheard = await first.call('broadcast', 'said while frozen');
-    await words(first.page, pausedSentence()).waitFor();
-    await waitForShownState(teacher, first, LOOK_WORDS.paused);
+    // Before the pages, which may draw late: a few seconds later, the verdict is ‘dead’.
     const peer = others[0]!.until(
       'a suspicion',
       (net, paused) => net.peers().find((one) => one.id === paused && one.verdict === 'suspect'),
       id!,
     );
     expect((await peer).link).toBe('open');
+    await words(first.page, pausedSentence()).waitFor();
+    await waitForShownState(teacher, first, LOOK_WORDS.paused);
     // Replaces the rest of the minute.
     await first.call('pause', 1);
     await first.is('joined');

@@ -217,6 +217,9 @@ describe('in a lecture, where each node has a few neighbours', () => {
     await far.is('unplugged');
 
     await press(teacher.page, TEACHER.healAll);
+    // A pull also ends by itself, but later.
+    await until(async () => (await teacher.observe()).heals === 1, { what: 'the healed network' });
+    expect((await teacher.observe()).pulls).toEqual([]);
     await far.is('joined');
     await linkIs('open', linked, student);
   });

@@ -140,7 +140,7 @@ describe('gossip, clocks and the election, by taps alone', () => {
   step('the leader pulls its plug, and the stopwatch runs until the class has elected another', async () => {
     // A change of speed is a new election. This is still slow enough for this page's few frames to catch the stopwatch running.
     const slowness = projector.getByRole('spinbutton', { name: WATCH.slowness });
-    await slowness.fill('4');
+    await slowness.fill('7');
     await slowness.press('Enter');
     await stopwatch(projector, WATCH.stoppedWatch).waitFor(PATIENT);
     leader = await shownLeader(students);
@@ -151,8 +151,8 @@ describe('gossip, clocks and the election, by taps alone', () => {
     await ownElection(students[next]!).getByRole('button', { name: WATCH.pullOwnPlug }).waitFor();
     keptTime = await stopwatch(projector, WATCH.stoppedWatch).innerText();
     expect(keptTime).toMatch(new RegExp(`${names[leader]}.*${names[next]}`));
-    // No node stands before its shortest timeout of 4 × 600 ms, counted from a heartbeat up to 4 × 150 ms earlier.
-    expect(Number.parseFloat(keptTime)).toBeGreaterThan(1.5);
+    // No node stands before its shortest timeout of 7 × 600 ms, counted from a heartbeat up to 7 × 150 ms earlier.
+    expect(Number.parseFloat(keptTime)).toBeGreaterThan(2.7);
   });
 
   step('a replay shows all three, with the same time, and the stopwatch runs there, too', async () => {

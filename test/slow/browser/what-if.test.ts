@@ -6,6 +6,9 @@ import { PUZZLE, WHAT_IF } from '../../support/tabs/controls.ts';
 import { sees } from '../../support/tabs/parts.ts';
 import { button } from '../../support/tabs/press.ts';
 
+/** The page gives up its search for marks after a minute. */
+const SEARCH_MS = 90_000;
+
 let classroom: Classroom;
 let teacher: Teacher;
 let student: Student;
@@ -46,7 +49,7 @@ test('WHATIF-8 after a round with a student’s own code, every page offers a si
     await button(page, WHAT_IF.open).click();
     await sees(page, 'simulated-round', 7);
     await sees(page, 'marks-of-messages');
-    await button(page, WHAT_IF.stopLooking).waitFor({ state: 'detached' });
+    await button(page, WHAT_IF.stopLooking).waitFor({ state: 'detached', timeout: SEARCH_MS });
     expect(await page.locator('figure .diamond').count()).toBeGreaterThan(0);
     await button(page, WHAT_IF.nextMarked).click();
     await page.getByTitle(WHAT_IF.changesEnding).first().click();

@@ -81,7 +81,8 @@ export class Lan {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#running.map((each) => each.close()));
+    // The next file in this process needs the same names, even if a browser has crashed.
+    await Promise.allSettled(this.#running.map((each) => each.close()));
     for (let host = 1; host <= this.#hosts; host++) ip('netns', 'del', this.#host(host));
     ip('netns', 'del', this.#switch());
     await rm(this.#folder, { recursive: true, force: true });

@@ -1,6 +1,8 @@
+import { isDone } from '#src/services/store/commands.ts';
 import type { KvOutcome } from '#src/services/store/commands.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { until } from '../until.ts';
 import type { Student } from './classroom.ts';
 
 export function put(student: Student, key: string, value: Json): Promise<KvOutcome> {
@@ -9,6 +11,15 @@ export function put(student: Student, key: string, value: Json): Promise<KvOutco
 
 export function get(student: Student, key: string): Promise<KvOutcome> {
   return student.run((net, name) => net.kv.get(name), key);
+}
+
+/** A call fails if the class is electing a leader, which a starved tab can cause at any time. So a client asks again. */
+export function untilDone(call: () => Promise<KvOutcome>): Promise<KvOutcome> {
+  const ask = async () => {
+    const outcome = await call();
+    return isDone(outcome) && outcome;
+  };
+  return until(ask, { what: 'an answer of the store' }, call);
 }
 
 /** The detail of the last election event of this kind in its trace. */
