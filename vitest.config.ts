@@ -18,7 +18,7 @@ type Tier = (typeof TIERS)[number];
 const MAX_RUN_MINUTES = { quick: 20, slow: 70, long: 240 };
 
 /** For a test that hangs, not for one that is slow: a busy machine fails nothing. */
-const TEST_TIMEOUT_MS = { quick: 120_000, slow: 600_000, long: 900_000 };
+const TEST_TIMEOUT_MS = { quick: 120_000, slow: 900_000, long: 900_000 };
 
 /** Those with a deliberate bug in them: see `test/long/mutants/README.md`. */
 const WITH_MUTANT = process.env['NETSPLIT_MUTANT'] !== undefined;

@@ -5,6 +5,7 @@ import { recordIfAllPass } from '../../support/matrix.ts';
 
 describe('the demo', async () => void (await import('../../slow/browser/demo.test.ts')));
 describe('leading', async () => void (await import('../../slow/browser/leading.test.ts')));
+describe('own code', async () => void (await import('../../slow/browser/own-code.test.ts')));
 describe('the relay', async () => void (await import('../../slow/browser/relay.test.ts')));
 describe('writing a protocol', async () => void (await import('../../slow/browser/write.test.ts')));
 

@@ -260,70 +260,80 @@ test('every link works, and so do the addresses that the guide gives for a serve
   expect(deadEnds).toEqual([]);
 });
 
-test('a learner on a phone predicts and plays a lab, and the map knows it after the browser was closed', async () => {
-  const profile = await mkdtemp(join(tmpdir(), 'netsplit-learner-'));
-  const onPhone = async () => {
-    const browser = await launchPersistent(profile);
-    onTestFinished(() => browser.close());
-    const page = await browser.newPage();
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.goto(address);
-    await page.getByRole('link', { name: LOBBY.startLearning }).click();
-    return page;
-  };
-  onTestFinished(() => rm(profile, { recursive: true, force: true }));
-
-  const first = await onPhone();
-  await sees(first, 'course-progress', 0, COURSE.steps.length);
-  await first.getByRole('link', { name: LEARN.start }).click();
-  await learnLab(first);
-  expect(await first.evaluate('netsplit.peers().length')).toBe(CLASS);
-  const { answers, chosen } = (await first.evaluate(() => window.netsplit!.lab.state()))!;
-  expect(chosen).toBe(answers[0]);
-  expect(chosen).toContain(String(CLASS));
-  await sees(first, 'own-answer', chosen!);
-  await first.getByRole('button', { name: LEARN.playAgain }).click();
-  await sees(first, 'own-role');
-  const stop = playAlong(first);
-  await guideOf(first).getByRole('button', { name: LEARN.toPuzzle }).click({ timeout: 60_000 }).finally(stop);
-  await words(first, firstPuzzle.goal).waitFor();
-  await first.context().close();
-
-  const second = await onPhone();
-  await second.getByRole('link', { name: LEARN.done(labTitle('did-it-arrive')) }).waitFor();
-  await second.getByRole('link', { name: LEARN.goOnWith(labTitle('two-generals')) }).waitFor();
-  await second.getByRole('button', { name: LEARN.forget }).click();
-  await second.getByRole('button', { name: LEARN.confirmForgetting }).click();
-  await sees(second, 'course-progress', 0, COURSE.steps.length);
+/** Each of these starts a browser and a class or two. */
+const RETURNS = sample(['learner', 'back', 'offline'] as const, {
+  name: 'demo, returns',
+  oneIn: 3,
+  foldersOf: () => ['client/demo', 'client/pages/learn', 'client/pages/lobby', 'signaling/in-page'],
 });
 
-test('after ‘Back’, it starts again', async () => {
-  // Outside tests, browsers keep the page that you leave, and show it again as it was.
-  const browser = await launchBrowser({ isWhole: true, without: ['--disable-back-forward-cache'] });
-  onTestFinished(() => browser.close());
-  const page = await (await browser.newContext()).newPage();
-  await page.goto(address);
-  for (const _time of ['first', 'second']) {
+if (RETURNS.includes('learner'))
+  test('a learner on a phone predicts and plays a lab, and the map knows it after the browser was closed', async () => {
+    const profile = await mkdtemp(join(tmpdir(), 'netsplit-learner-'));
+    const onPhone = async () => {
+      const browser = await launchPersistent(profile);
+      onTestFinished(() => browser.close());
+      const page = await browser.newPage();
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.goto(address);
+      await page.getByRole('link', { name: LOBBY.startLearning }).click();
+      return page;
+    };
+    onTestFinished(() => rm(profile, { recursive: true, force: true }));
+
+    const first = await onPhone();
+    await sees(first, 'course-progress', 0, COURSE.steps.length);
+    await first.getByRole('link', { name: LEARN.start }).click();
+    await learnLab(first);
+    expect(await first.evaluate('netsplit.peers().length')).toBe(CLASS);
+    const { answers, chosen } = (await first.evaluate(() => window.netsplit!.lab.state()))!;
+    expect(chosen).toBe(answers[0]);
+    expect(chosen).toContain(String(CLASS));
+    await sees(first, 'own-answer', chosen!);
+    await first.getByRole('button', { name: LEARN.playAgain }).click();
+    await sees(first, 'own-role');
+    const stop = playAlong(first);
+    await guideOf(first).getByRole('button', { name: LEARN.toPuzzle }).click({ timeout: 60_000 }).finally(stop);
+    await words(first, firstPuzzle.goal).waitFor();
+    await first.context().close();
+
+    const second = await onPhone();
+    await second.getByRole('link', { name: LEARN.done(labTitle('did-it-arrive')) }).waitFor();
+    await second.getByRole('link', { name: LEARN.goOnWith(labTitle('two-generals')) }).waitFor();
+    await second.getByRole('button', { name: LEARN.forget }).click();
+    await second.getByRole('button', { name: LEARN.confirmForgetting }).click();
+    await sees(second, 'course-progress', 0, COURSE.steps.length);
+  });
+
+if (RETURNS.includes('back'))
+  test('after ‘Back’, it starts again', async () => {
+    // Outside tests, browsers keep the page that you leave, and show it again as it was.
+    const browser = await launchBrowser({ isWhole: true, without: ['--disable-back-forward-cache'] });
+    onTestFinished(() => browser.close());
+    const page = await (await browser.newContext()).newPage();
+    await page.goto(address);
+    for (const _time of ['first', 'second']) {
+      await page.getByRole('button', { name: LOBBY.startDemo }).click();
+      await whole(page, CLASS);
+      await page.evaluate('history.back()');
+      await until(async () => page.url() === address, { what: 'the first page' });
+    }
+  });
+
+if (RETURNS.includes('offline'))
+  test('after the first class, it works without a network', async () => {
+    const browser = await launchBrowser();
+    onTestFinished(() => browser.close());
+    const context = await browser.newContext();
+    const page = await context.newPage();
+    await page.goto(address);
     await page.getByRole('button', { name: LOBBY.startDemo }).click();
     await whole(page, CLASS);
-    await page.evaluate('history.back()');
-    await until(async () => page.url() === address, { what: 'the first page' });
-  }
-});
-
-test('after the first class, it works without a network', async () => {
-  const browser = await launchBrowser();
-  onTestFinished(() => browser.close());
-  const context = await browser.newContext();
-  const page = await context.newPage();
-  await page.goto(address);
-  await page.getByRole('button', { name: LOBBY.startDemo }).click();
-  await whole(page, CLASS);
-  await page.evaluate('navigator.serviceWorker.ready.then(() => 1)');
-  host.closeAllConnections();
-  await new Promise((resolve) => host.close(resolve));
-  await page.reload();
-  await whole(page, CLASS);
-  await page.goto(address);
-  await page.getByRole('button', { name: LOBBY.startDemo }).waitFor();
-});
+    await page.evaluate('navigator.serviceWorker.ready.then(() => 1)');
+    host.closeAllConnections();
+    await new Promise((resolve) => host.close(resolve));
+    await page.reload();
+    await whole(page, CLASS);
+    await page.goto(address);
+    await page.getByRole('button', { name: LOBBY.startDemo }).waitFor();
+  });

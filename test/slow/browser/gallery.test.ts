@@ -5,7 +5,7 @@ import { MAX_LINES } from '#client/views/stage/raft-checks/election-problems.ts'
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { sample } from '../../support/matrix.ts';
 import { findFaults, listenForErrors } from '../../gallery/faults.ts';
-import { listScenes, openScene, SIZES, THEMES } from '../../gallery/scenes.ts';
+import { listScenes, openScene, type Scene, SIZES, THEMES } from '../../gallery/scenes.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { serveGallery } from '../../gallery/serve.ts';
 import { PAGE, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
@@ -27,6 +27,10 @@ const WALKED_SIZES = [
     foldersOf: () => ['client/ui', 'client/views', 'client/pages', 'test/gallery'],
   }),
 ];
+
+/** Looking for faults takes most of a walk's time. While the pages stay as they are, a sample of the scenes is enough. */
+const inspectedOf = (scenes: readonly Scene[]) =>
+  WALKED_SIZES.length > 1 ? scenes : sample(scenes, { name: 'gallery, scenes', oneIn: 4 });
 
 /** Runs in the page. It gives what each part with a test id says, without the numbers, of which some are times. */
 const readParts = () =>
@@ -67,11 +71,13 @@ describe('the pages in every state', () => {
         const found: string[] = [];
         const sentences = new Set<string>();
         const scenes = await listScenes(page, gallery.url);
+        const inspected = inspectedOf(scenes);
         // Only positions are measured, so nothing has to be painted.
         await page.evaluate(() => (document.documentElement.style.opacity = '0'));
         for (const scene of scenes) {
           await openScene(page, scene);
-          for (const fault of [...(await findFaults(page)), ...errors.take()]) found.push(`${scene.name}: ${fault}`);
+          const faults = inspected.includes(scene) ? await findFaults(page) : [];
+          for (const fault of [...faults, ...errors.take()]) found.push(`${scene.name}: ${fault}`);
           for (const sentence of await page.evaluate(readParts)) sentences.add(sentence);
         }
         await context.close();

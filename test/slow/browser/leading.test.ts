@@ -76,7 +76,7 @@ const LABS_AT_ONCE = 12;
 
 const ENDED_LABS = sample(LABS, {
   name: 'real pages of labs',
-  oneIn: 3,
+  oneIn: 5,
   foldersOf: ({ name }) => [`src/labs/${name}`],
 });
 

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { sample } from '../../support/matrix.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf, type LessonState, playLab, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
@@ -8,6 +9,13 @@ import { sees } from '../../support/tabs/parts.ts';
 
 /** With six tabs, everybody plays even in labs with only one group. */
 const STUDENTS = 6;
+
+/** A round with a sandbox in each tab takes half a minute. */
+const PLAYED = sample(['all-or-nothing', 'the-lying-leader'] as const, {
+  name: 'own code in class',
+  oneIn: 2,
+  foldersOf: (lab) => [`src/labs/${lab}`, 'client/sandbox', 'src/student-code', 'src/lab-kit'],
+});
 
 describe('students’ own code in a class', () => {
   let classroom: Classroom;
@@ -51,23 +59,25 @@ describe('students’ own code in a class', () => {
     await sees(teacher.page, 'authors');
   }
 
-  test('WRITE-5 two students’ own code plays all-or-nothing with the others', async () => {
-    await write(students.slice(0, 2), 'all-or-nothing', ['/**', '// mine\n/**']);
-    await expectTwoAuthors(await playLab(teacher, students, 'all-or-nothing'));
-    await teacher.callConsole('close', []);
-  });
+  if (PLAYED.includes('all-or-nothing'))
+    test('WRITE-5 two students’ own code plays all-or-nothing with the others', async () => {
+      await write(students.slice(0, 2), 'all-or-nothing', ['/**', '// mine\n/**']);
+      await expectTwoAuthors(await playLab(teacher, students, 'all-or-nothing'));
+      await teacher.callConsole('close', []);
+    });
 
-  test('LAB-20 students’ code and the lab’s own protocol accept each other’s signatures', async () => {
-    // Four of the six play, so the group has both kinds of node.
-    await write(students.slice(0, 3), 'the-lying-leader', ['/**', '// mine\n/**']);
-    const { authors } = await playLab(teacher, students, 'the-lying-leader');
-    expect(authors.length).toBeGreaterThan(0);
-    // Every node has served the orders. A slow one may have given up on the leader, so the messages aren't counted here.
-    expect((await teacher.observe()).choices.lesson).toMatchObject({ isDisturbed: false, broken: [] });
-    await teacher.callConsole('close', []);
-  });
+  if (PLAYED.includes('the-lying-leader'))
+    test('LAB-20 students’ code and the lab’s own protocol accept each other’s signatures', async () => {
+      // Four of the six play, so the group has both kinds of node.
+      await write(students.slice(0, 3), 'the-lying-leader', ['/**', '// mine\n/**']);
+      const { authors } = await playLab(teacher, students, 'the-lying-leader');
+      expect(authors.length).toBeGreaterThan(0);
+      // Every node has served the orders. A slow one may have given up on the leader, so the messages aren't counted here.
+      expect((await teacher.observe()).choices.lesson).toMatchObject({ isDisturbed: false, broken: [] });
+      await teacher.callConsole('close', []);
+    });
 
-  test('WRITE-5 so it does in two-kings, where it plays on after a reload', async () => {
+  test('WRITE-5 two students’ own code plays two-kings with the others, also after a reload', async () => {
     await write(students.slice(0, 2), 'two-kings', ['/**', '// mine\n/**']);
     await startLab(teacher, students, 'two-kings');
     const [author] = students as [Student];

@@ -23,6 +23,13 @@ const SHORT = 700;
 const foldersOf = () => ['client/sandbox', 'client/pages/write', 'src/student-code', 'signaling/http'];
 const ENGINES = sample(['Chromium', 'Firefox'] as const, { name: 'sandbox, engines', oneIn: 2, foldersOf });
 
+/** `simulation/exercises.test.ts` has them without a browser. */
+const WRITTEN = sample(EXERCISES.slice(0, tries(1, Infinity)), {
+  name: 'sandbox, exercises',
+  oneIn: Infinity,
+  foldersOf,
+});
+
 describe.each(ENGINES)('students’ code in %s', (name) => {
   let server: TestServer;
   let browser: AnyBrowser;
@@ -65,8 +72,7 @@ describe.each(ENGINES)('students’ code in %s', (name) => {
     await server?.stop();
   });
 
-  // `simulation/exercises.test.ts` has all of them, without a browser.
-  test.each(EXERCISES.slice(0, tries(1, Infinity)))(
+  test.each(WRITTEN)(
     'WRITE-3 $lab: a solution passes, and mistakes fail',
     async ({ lab, begin, solution, mistakes }) => {
       await open(lab);

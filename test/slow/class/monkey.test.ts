@@ -56,7 +56,7 @@ describe('the known faults are still there. If one of these fails, take its faul
 });
 
 const SEED = 'ci';
-const RUNS = tries(4, 200);
+const RUNS = tries(3, 200);
 const hashes: string[] = [];
 
 test.for([...Array(RUNS).keys()])(

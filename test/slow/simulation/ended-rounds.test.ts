@@ -20,7 +20,6 @@ afterAll(() => console.table(total));
 
 test.for(LABS)(
   'LAB-14 no page throws or shows a hole, whenever a round of $name ends, and whoever has left',
-  { timeout: 600_000 },
   async ({ name, load }) => {
     const { default: lab } = await load();
     const problems: string[] = [];

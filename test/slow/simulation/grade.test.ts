@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { GradescopeResults } from '#cli/grader/report/gradescope.ts';
 import { sample } from '../../support/matrix.ts';
 import { COUNTER_AND_SET } from '../../support/student-code/crdts.ts';
@@ -13,13 +13,10 @@ import { REPOSITORY } from '../../support/repository.ts';
 
 /** What students can't do to the grader. `grade-class.test.ts` grades a whole class with all runs. */
 
-// An exercise is always graded with all of its classes, which takes minutes on a busy computer.
-vi.setConfig({ testTimeout: 900_000 });
-
-/** Each of these takes a quarter of a minute or more, so only one is played while the grader stays as it is. */
+/** Each of these takes a quarter of a minute or more, so CI only plays them when the grader has changed. */
 const PLAYED = sample(['exercise and process', 'exercise and checks', 'broken exercises', 'jobs'] as const, {
   name: 'long gradings',
-  oneIn: 4,
+  oneIn: Infinity,
   foldersOf: () => ['cli/grader', 'client/sandbox', 'src/projects', 'src/student-code', 'src/simulator/search'],
 });
 

@@ -70,7 +70,6 @@ const PLAYED = sample(LABS, {
 
 test.for(PLAYED)(
   'LAB-26 LAB-27 the picture of $name has the headline’s numbers, and unfolds with the story',
-  { timeout: 300_000 },
   async ({ load }) => {
     const lab = (await load()).default;
     const endings = CLASSES.flatMap(({ nodes, seeds }) =>
