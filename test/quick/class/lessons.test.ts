@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { openClass } from '../../support/virtual/open-class.ts';
+import type { TeacherWindow } from '../../support/virtual/virtual-class.ts';
 
 /** What one part of a lesson leaves behind for the next. */
 
@@ -19,6 +20,26 @@ test('a second question begins without answers, on the projector and on the phon
     await teacher.next('answers');
     await teacher.next('play');
   }
+});
+
+test('a window that has missed a round doesn’t take it out of the saved lesson', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const second = room.openWindow();
+  await second.isInside();
+  const play = async (window: TeacherWindow, question: string) => {
+    await window.order(({ plan }) => plan({ title: question, steps: [questionOf(question)] }));
+    for (const kind of ['step', 'answers', 'play', 'step'] as const) await window.next(kind);
+  };
+  second.line.cut();
+  await play(teacher, 'First?');
+  await teacher.close();
+  second.line.mend();
+  await room.until('the server', () => second.shows.server === 'connected');
+  await play(second, 'Second?');
+  await second.reload();
+  await room.until('the stored rounds', () => second.shows.rounds.length > 0);
+  expect(second.shows.rounds.map(({ ask }) => ask)).toEqual(['First?', 'Second?']);
 });
 
 test('a wall from a plan’s free play is gone in its next step', async () => {

@@ -29,7 +29,10 @@ export class PlayedRounds {
   }
 
   add(played: PlayedRound): void {
-    this.all = [...this.all, played].slice(-MAX_ROUNDS);
+    // The teacher's other window may have stored a round that this one has missed.
+    const stored = this.#key === null ? [] : read(this.#key);
+    const missed = stored.filter(({ round }) => round !== played.round && !this.has(round));
+    this.all = [...this.all, ...missed, played].sort((a, b) => a.at - b.at).slice(-MAX_ROUNDS);
     try {
       if (this.#key !== null) localStorage.setItem(this.#key, JSON.stringify(this.all));
     } catch {

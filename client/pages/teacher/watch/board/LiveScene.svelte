@@ -36,11 +36,12 @@
   });
 
   const { clicker } = $derived(pageState);
+  const { isPending } = $derived(clicker.request);
   /** Null unless the task is being changed. */
   let task = $state<string | null>(null);
 
   async function move(make: () => Promise<string | null>): Promise<void> {
-    if (!clicker.request.isPending) await clicker.request.track(make());
+    if (!isPending) await clicker.request.track(make());
   }
 
   /** With a plan, the bar below the stage has ‘Next’ and ‘Back’, and says what went wrong. */
@@ -74,7 +75,7 @@
           bind:value={task}
           {@attach (input) => input.select()}
         />
-        <Button type="submit">Set the task</Button>
+        <Button type="submit" disabled={isPending}>{isPending ? 'One moment…' : 'Set the task'}</Button>
         <Button look="plain" onclick={() => (task = null)}>Cancel</Button>
       </form>
     {:else}
