@@ -3,11 +3,13 @@ import { promisify } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
+import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
 import { REPOSITORY } from '../../support/repository.ts';
 import { tries } from '../../support/tries.ts';
 import { KNOWN_FAULTS } from '../../support/virtual/monkey/known-faults.ts';
 import { newFaultsOf, play } from '../../support/virtual/monkey/monkey.ts';
 import { type ActionKind, shrink, type Story, storyOf } from '../../support/virtual/monkey/story.ts';
+import { openClass } from '../../support/virtual/open-class.ts';
 import { VirtualClass } from '../../support/virtual/virtual-class.ts';
 
 /** `npm run soak -- monkey` plays many more runs. */
@@ -29,7 +31,9 @@ const A_ROUND: readonly Beat[] = [
 ];
 
 describe('the known faults are still there. If one of these fails, take its fault off the list', () => {
-  const STORIES: { readonly [Name in (typeof KNOWN_FAULTS)[number]['name']]: Story } = {
+  const RACE = 'if two windows open a step at once, the loser sets the plan back';
+
+  const STORIES: { readonly [Name in Exclude<(typeof KNOWN_FAULTS)[number]['name'], typeof RACE>]: Story } = {
     'a look takes the wall down': inFirstLesson(BOARD, ['next', 2_000], ['look', 1_000]),
     'Back takes a result away': inFirstLesson(DID_IT_ARRIVE, ...A_ROUND, ['back', 1_000]),
     'a second window takes simulated students for people': inFirstLesson(DID_IT_ARRIVE, ['second window', 2_000]),
@@ -48,10 +52,32 @@ describe('the known faults are still there. If one of these fails, take its faul
     ),
   };
 
-  test.for(KNOWN_FAULTS)('$name', async ({ name, breaks }) => {
+  test.for(KNOWN_FAULTS.filter((fault) => fault.name !== RACE))('$name', async ({ name, breaks }) => {
     const run = await play(STORIES[name]);
     expect([...run.broken.keys()], run.log.join('\n')).toContain(breaks[0]);
     expect(newFaultsOf(run), run.log.join('\n')).toEqual([]);
+  });
+
+  // The monkey seldom hits these few milliseconds, so here the server's replies are held back.
+  test(RACE, async () => {
+    const room = await openClass();
+    const windows = [room.teacher, room.openWindow()];
+    await windows[1]!.isInside();
+    await room.teacher.order(({ plan }) =>
+      plan({ title: 'A race', steps: [{ question: 'Who?', answers: ['A', 'B'] }] }),
+    );
+    for (const window of windows) await window.offers('step');
+    for (const window of windows) window.line.hold();
+    for (const window of windows) {
+      await window.press('PageDown');
+      await room.pass(200);
+    }
+    for (const window of windows) {
+      window.line.deliverHeld();
+      await room.pass(200);
+    }
+    await room.pass(10_000);
+    expect([room.server.roomState.choices.lesson?.lab, room.teacher.shows.plan!.at]).toEqual([OWN_QUESTION, -1]);
   });
 });
 
@@ -64,7 +90,8 @@ test.for([...Array(RUNS).keys()])(
   async (number) => {
     const run = await play(storyOf(`${SEED}-${number}`));
     hashes[number] = run.hash;
-    expect(newFaultsOf(run), run.log.join('\n')).toEqual([]);
+    const hint = `For its shortest story: npm run soak -- monkey --seed ${SEED} --first ${number} --runs 1`;
+    expect(newFaultsOf(run), [...run.log, hint].join('\n')).toEqual([]);
   },
 );
 

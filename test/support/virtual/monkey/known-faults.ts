@@ -7,7 +7,8 @@ import type { Invariant } from './invariants.ts';
  */
 
 /** Something that has happened in a run. */
-export type Circumstance = 'Back' | 'a look' | 'two windows' | 'two windows without a server';
+export type Circumstance =
+  'Back' | 'a look' | 'two windows' | 'two windows move at once' | 'two windows without a server';
 
 export interface KnownFault {
   readonly name: string;
@@ -24,6 +25,11 @@ export const KNOWN_FAULTS = [
     name: 'a second window takes simulated students for people',
     breaks: ['every window knows the simulated students'],
     needs: 'two windows',
+  },
+  {
+    name: 'if two windows open a step at once, the loser sets the plan back',
+    breaks: ['the plan is where the class is'],
+    needs: 'two windows move at once',
   },
   {
     name: 'without the server, each window leads alone',

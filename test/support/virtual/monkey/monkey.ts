@@ -106,6 +106,7 @@ class Monkey {
         const plan = window?.shows.plan;
         if (!plan || plan.isBusy) return;
         const index = pick % plan.plan.steps.length;
+        this.#noticeRace(window);
         await window.act(({ session }) => void session.plan.goTo(index));
         return `${window.title} goes to step ${index + 1}`;
       }
@@ -150,8 +151,14 @@ class Monkey {
   async #press(window: TeacherWindow, key: string): Promise<string> {
     const { next, isBusy } = window.clicker;
     const what = key === 'PageDown' ? `Next (${isBusy ? 'busy' : next?.label})` : key === 'PageUp' ? 'Back' : key;
+    if (key === 'PageDown' || key === 'PageUp') this.#noticeRace(window);
     await window.press(key);
     return `${window.title} presses ${what}`;
+  }
+
+  #noticeRace(mover: TeacherWindow): void {
+    if (openWindows(this.#room).some((other) => other !== mover && other.clicker.isBusy))
+      this.#circumstances.add('two windows move at once');
   }
 
   /** Students answer, choose and write by themselves. This is whatever else their page offers. */
