@@ -3,6 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Contract } from '#client/pages/write/editor/contract.ts';
+import { compileRaft } from '#client/sandbox/compile.ts';
+import { findBroken } from '#src/projects/build-raft/search.ts';
 import { STEPS } from '#src/projects/build-raft/steps.ts';
 import { MODEL, withBug } from '../../support/student-code/raft-bugs.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
@@ -16,8 +18,15 @@ import { REPOSITORY } from '../../support/repository.ts';
 /** From a saved file to the first problem, with a new process. */
 const FOUND_MS = 3_000;
 
+/** Enough to find both bugs. */
+const MAX_RUNS = 120;
+
 const FILE = 'raft.ts';
 const TITLES = STEPS.map(({ title }) => title);
+
+/** The page plays the same seeds, so it has to say the same. */
+const findingIn = (code: string, step: number): string =>
+  findBroken({ step, raft: compileRaft(code), seeds: Array(MAX_RUNS).keys() })!.says;
 
 /** How the contract explains a member of the host. Pages show code without its backticks. */
 function docOf(member: string): string {
@@ -66,11 +75,11 @@ test('students build Raft in the page, or with the folder that it offers', async
 
   await attempt();
   await sees(page, 'raft-step-broken', TITLES[0]!);
-  await sees(page, 'raft-finding');
+  await sees(page, 'raft-finding', findingIn(starter, 1));
   await write(withBug('a vote isn’t saved'));
   await attempt();
   await sees(page, 'raft-step-broken', '✗', TITLES[2]!);
-  await sees(page, 'raft-finding');
+  await sees(page, 'raft-finding', findingIn(withBug('a vote isn’t saved'), 3));
   for (const title of TITLES.slice(0, 2)) await sees(page, 'raft-step-passed', '✓', title);
   await sees(page, 'raft-step-open', 4, TITLES[3]!);
 

@@ -121,23 +121,14 @@ describe('labs with two tabs, three classmates and a teacher', () => {
 
   step('a holder that slept finds its write refused by its token', async () => {
     const [holder, other] = nodes as [Student, Student];
-    /** @returns its token. On a starved processor, a short lease can be over before it has begun */
     const take = (student: Student, leaseMs: number) =>
-      student.until(
-        'the lock',
-        async ({ lock }, leaseMs) => {
-          const outcome = await lock.acquire('file', { leaseMs, waitMs: 60_000 });
-          return 'token' in outcome && outcome.token;
-        },
-        leaseMs,
-      );
-    const old = await take(holder, 1_000);
+      student.run(({ lock }, leaseMs) => lock.acquire('file', { leaseMs, waitMs: 60_000 }), leaseMs);
+    await take(holder, 1_000);
     await holder.call('pause', 4_000);
-    const newer = await take(other, 60_000);
-    expect(newer).toBeGreaterThan(old);
-    await other.run(({ lock }, token) => lock.write('file', token, 'in time'), newer);
+    expect(await take(other, 60_000)).toMatchObject({ ok: true, token: 2 });
+    await other.run(({ lock }) => lock.write('file', 2, 'in time'));
     await holder.is('joined');
-    expect(await holder.run(({ lock }, token) => lock.write('file', token, 'late'), old)).toMatchObject({
+    expect(await holder.run(({ lock }) => lock.write('file', 1, 'late'))).toMatchObject({
       ok: false,
       reason: 'stale-token',
       unchecked: { ok: true },

@@ -102,7 +102,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     const [among, alone] = [nodes[many[0]!]!, nodes[leader]!];
     const asked = put(alone, 'colour', 'red');
     expect(many.map((place) => ids[place])).toContain(await tabs.agree(at(many)));
-    expect(await untilDone(() => put(among, 'colour', 'blue'))).toEqual({ ok: true });
+    expect(await put(among, 'colour', 'blue')).toEqual({ ok: true });
     const late = await asked;
     expect(late).not.toEqual({ ok: true });
     expect((await tabs.state(alone)).role).not.toBe('leader');
@@ -123,7 +123,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     async () => {
       await tabs.voting();
       const leader = ids.indexOf(await tabs.agree());
-      expect(await untilDone(() => put(nodes[leader]!, 'kept', 'yes'))).toEqual({ ok: true });
+      expect(await put(nodes[leader]!, 'kept', 'yes')).toEqual({ ok: true });
       const ways = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : [{ from, to, latencyMs: SLOW_MS }])));
       await waitForNetwork(nodes, (await teacher.order('links', ways)).version);
       const rest = at(but(leader));
@@ -133,7 +133,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
       nodes.splice(leader, 1);
       await heal();
       expect(await tabs.agree(rest)).not.toBe(ids[leader]);
-      for (const node of rest) expect(await untilDone(() => get(node, 'kept'))).toEqual({ ok: true, value: 'yes' });
+      for (const node of rest) expect(await get(node, 'kept')).toEqual({ ok: true, value: 'yes' });
       await keepVotes();
       const given = [...votes.values()];
       expect(given.flat().length).toBeGreaterThan(nodes.length / 2);

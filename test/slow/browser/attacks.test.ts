@@ -5,7 +5,7 @@ import { Tree } from '#src/services/store/tree.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { words } from '../../support/tabs/parts.ts';
-import { get, put, untilDone } from '../../support/tabs/store-tabs.ts';
+import { get, put } from '../../support/tabs/store-tabs.ts';
 import { story } from '../../support/story.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
 import { joinAttackedTabs } from '../../support/attacks/attacked-tabs.ts';
@@ -48,7 +48,7 @@ describe('a class of four with a teacher, and a student who has the developer to
   });
 
   step('it can’t replace the class’s store with one of its own', async () => {
-    expect(await untilDone(() => put(victims[0]!, 'x', 'safe'))).toEqual({ ok: true });
+    expect(await put(victims[0]!, 'x', 'safe')).toEqual({ ok: true });
     const by = { id: hostile.id, incarnation: 1 };
     const begins = { epoch: 999_999, by, lineage: 'invented', term: 1_000_000, entriesBefore: 0 };
     const next = withHash({ ...begins, members: [`${hostile.id}.1`], slowdown: 1, state: null });
@@ -64,8 +64,8 @@ describe('a class of four with a teacher, and a student who has the developer to
     for (let i = 0; i < 20; i++)
       for (const id of ids)
         await hostile.send(id, 'stream', hostile.frames('election', raftOver(new Tree()).version, begin));
-    for (const victim of victims) expect(await untilDone(() => get(victim, 'x'))).toEqual({ ok: true, value: 'safe' });
-    expect(await untilDone(() => put(victims[1]!, 'x', 'changed'))).toEqual({ ok: true });
+    for (const victim of victims) expect(await get(victim, 'x')).toEqual({ ok: true, value: 'safe' });
+    expect(await put(victims[1]!, 'x', 'changed')).toEqual({ ok: true });
   });
 
   step('it can’t pose as the teacher, nor as a classmate', async () => {

@@ -10,7 +10,7 @@ import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
 import { press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { PAGE, REPLAY, ROOM, startingWith, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { BROKEN, PAGE, REPLAY, ROOM, startingWith, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -41,10 +41,10 @@ function breakPart([selector, bug]: readonly [string, string]): void {
 const noticeIn = (place: Locator) =>
   place.getByRole('alert').filter({ has: place.page().getByRole('button', { name: PAGE.tryAgain }) });
 
-/** Takes the bug out, and waits until ‘Try again’ has brought the part back. */
-async function mend(place: Locator, selector: string): Promise<void> {
+/** Waits for the notice that names the part, takes the bug out, and waits until ‘Try again’ has brought the part back. */
+async function mend(place: Locator, name: string, selector: string): Promise<void> {
   const page = place.page();
-  const notice = noticeIn(place);
+  const notice = noticeIn(place).filter({ hasText: name });
   await notice.waitFor();
   await page.evaluate(() => (window.testBrokenPart = null));
   await notice.getByRole('button', { name: PAGE.tryAgain }).click();
@@ -76,21 +76,21 @@ describe('pages without a class', () => {
   }
 
   test.each([
-    ['/plan', 'the list of plans', 'main', 'input[type=file]'],
-    ['/puzzles#two-generals', 'the puzzle', 'main', 'figure'],
-    ['/merge', 'the copies', 'main', 'textarea'],
-    ['/write/build-raft', 'the results', 'section.found', 'span.number'],
-  ])('PAGE-1 at %s, a notice replaces %s, and the error is reported', async (path, _what, place, selector) => {
+    ['/plan', BROKEN.plans, 'main', 'input[type=file]'],
+    ['/puzzles#two-generals', BROKEN.puzzle, 'main', 'figure'],
+    ['/merge', BROKEN.copies, 'main', 'textarea'],
+    ['/write/build-raft', BROKEN.results, 'section.found', 'span.number'],
+  ])('PAGE-1 at %s, a notice replaces %s, and the error is reported', async (path, name, place, selector) => {
     const { page, errors } = await open(path, selector);
     await noticeIn(page.locator(place)).waitFor();
     await page.getByRole('banner').waitFor();
-    await mend(page.locator(place), selector);
+    await mend(page.locator(place), name, selector);
     expect(errors).toEqual([BUG]);
   });
 
   test('PAGE-1 a page that throws outside all of its parts doesn’t go blank', async () => {
     const { page } = await open('/learn', 'main');
-    await mend(page.locator('body'), 'main');
+    await mend(page.locator('body'), BROKEN.page, 'main');
   });
 
   test('PAGE-1 PAGE-2 a replay plays without its diagram, and says when it can’t update', async () => {
@@ -103,7 +103,7 @@ describe('pages without a class', () => {
     await press(page, REPLAY.play);
     await press(page, REPLAY.pause);
     const body = page.locator('body');
-    await mend(body, '.spacetime');
+    await mend(body, BROKEN.diagram, '.spacetime');
 
     // Every scene sorts its nodes.
     await page.evaluate(`window.sort = [].sort; Array.prototype.sort = () => { throw new Error('${BUG}'); }; null`);
@@ -148,7 +148,7 @@ describe('a class', () => {
     await ada.page.getByRole('heading', { name: STUDENT.clocks }).waitFor();
     await ben.hasDelivered((await ada.call('broadcast', 'Still here')).id);
     await press(ada.page, STUDENT.say);
-    await mend(messages, 'time');
+    await mend(messages, BROKEN.messages, 'time');
     expect(ada.errors.splice(0)).toEqual([`Error: ${BUG}`]);
   });
 
@@ -160,8 +160,8 @@ describe('a class', () => {
     await noticeIn(projector.locator('body')).waitFor();
     await ben.page.locator('.answers button').first().click();
     await sees(projector, 'answered', 1, 3);
-    await mend(projector.locator('body'), question);
-    await mend(ada.page.locator('.lab.part'), lesson);
+    await mend(projector.locator('body'), BROKEN.lab, question);
+    await mend(ada.page.locator('.lab.part'), BROKEN.lesson, lesson);
     expect([projectorErrors.splice(0), ada.errors.splice(0)]).toEqual([[BUG], [`Error: ${BUG}`]]);
     await teacher.callConsole('close', []);
     await projector.getByRole('button', { name: TEACHER.labs, exact: true }).waitFor();

@@ -181,6 +181,28 @@ test('the shared board’s round says that the teacher has cut in, and its detai
   expect(await savedLesson()).toMatch(/aria-label="snacks"[^]*<del /);
 });
 
+test('the projector says who has pulled a plug, below the mesh, a rumour, the board’s scene and the free board', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [ada, ben] = await room.join(3);
+  await teacher.order(({ choose }) => choose({ studentsMayUnplug: true }));
+  await room.isFullMesh();
+  expect(await ada.act(({ session }) => session.unplugClassmate(ben.id))).toBeNull();
+  for (const [watching, hasScene] of [
+    [null, false],
+    ['gossip', false],
+    ['board', false],
+    ['board', true],
+  ] as const) {
+    await teacher.order(({ choose }) => choose({ watching }));
+    if (hasScene) await teacher.order(({ next }) => next());
+    await room.pass(1_000);
+    await draw(teacher);
+    if (hasScene) await button(page, LAB.anyNext).waitFor();
+    await sees(page, 'pulled-plug', ada.name, ben.name);
+  }
+});
+
 test('in teams, a phone shows its own team’s result', async () => {
   const room = await openClass();
   await room.teacher.order(({ choose }) => choose({ inTeams: true }));

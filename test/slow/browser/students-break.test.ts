@@ -9,7 +9,7 @@ import { press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';
 import { Teacher, waitForNetwork } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { LAB, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -113,20 +113,15 @@ describe('students break the network', () => {
 
   step('below something to watch it works, too, and ‘Heal all’ undoes cuts and plugs at once', async () => {
     await press(projector, WATCH.spreadRumour);
-    await ben.page.getByRole('heading', { name: TEACHER.gossip }).waitFor();
+    const gossip = ben.page.getByRole('heading', { name: TEACHER.gossip });
+    await gossip.waitFor();
+    await press(projector.getByRole('group', { name: TEACHER.views }), TEACHER.picture);
     await cutLink(ben, cem);
     await isCut(ben, cem);
     await press(cem.page, STUDENT.unplug);
     await pullPlug(ben, ada);
     await sees(ada.page, 'own-reach', await nameOf(ben));
-    for (const [view, button] of [
-      [TEACHER.board, LAB.anyNext],
-      [TEACHER.picture, TEACHER.healAll],
-    ] as const) {
-      await press(projector.getByRole('group', { name: TEACHER.views }), view);
-      await projector.getByRole('button', { name: button }).waitFor();
-      await sees(projector, 'pulled-plug', await nameOf(ben), await nameOf(ada));
-    }
+    await gossip.waitFor();
     await press(projector, TEACHER.healAll);
     await until(async () => (await teacher.observe()).heals === 2, { what: 'the healed network' });
     const healed = await teacher.observe();

@@ -38,22 +38,19 @@ test('WHATIF-8 after a round with a student’s own code, every page offers a si
   expect(messages.map(({ from }) => from)).toContain(authors[0]);
 
   const [latecomer] = (await classroom.join(1)) as [Student];
-  for (const page of [latecomer.page, await classroom.replay(teacher.page)]) {
+  const visitors = [latecomer.page, await classroom.replay(teacher.page)];
+  for (const page of [...visitors, teacher.page, student.page]) {
     await button(page, WHAT_IF.open).click();
     await sees(page, 'simulated-round', 7);
     await sees(page, 'marks-of-messages');
-    // The search for marks would go on, and keep the processor from the other pages.
-    await page.context().close();
-  }
-  for (const page of [teacher.page, student.page]) {
-    await button(page, WHAT_IF.open).click();
-    await sees(page, 'simulated-round', 7);
-    await sees(page, 'marks-of-messages');
-    await button(page, WHAT_IF.stopLooking).waitFor({ state: 'detached', timeout: SEARCH_MS });
+    // All pages search alike, so the visitors only wait for their first mark.
+    if (!visitors.includes(page))
+      await button(page, WHAT_IF.stopLooking).waitFor({ state: 'detached', timeout: SEARCH_MS });
     expect(await page.locator('figure .diamond').count()).toBeGreaterThan(0);
     await button(page, WHAT_IF.nextMarked).click();
     await page.getByTitle(WHAT_IF.changesEnding).first().click();
     await page.getByRole('region', { name: WHAT_IF.section }).locator('del').waitFor();
+    if (visitors.includes(page)) await page.context().close();
   }
 
   // The puzzle's solution would be among the marks.

@@ -3,7 +3,6 @@ import { ENGINES } from '#src/merge/engine.ts';
 import { gossip } from '#src/services/gossip/gossip.ts';
 import { idOf } from '#src/services/gossip/store.ts';
 import { timeSync } from '#src/services/timesync/time-sync.ts';
-import { isDone } from '#src/services/store/commands.ts';
 import { eventSchema } from '#src/trace/event-schema.ts';
 import type { TraceEvent } from '#src/trace/event.ts';
 import { tickOf } from '#src/trace/timeline.ts';
@@ -15,7 +14,7 @@ import { AttackedClass } from './attacked-class.ts';
 import { extremesOf, Overheard } from './extremes.ts';
 import { newOverheard } from './liar.ts';
 import type { Student } from '../tabs/classroom.ts';
-import { put } from '../tabs/store-tabs.ts';
+import { put, untilDone } from '../tabs/store-tabs.ts';
 import { until } from '../until.ts';
 import type { AttackedTabs } from './attacked-tabs.ts';
 import { ROOM, startingWith } from '../tabs/controls.ts';
@@ -137,7 +136,7 @@ export async function untilClassWorks({ victims, ids }: AttackedTabs): Promise<v
     };
     await Promise.all([
       until(believesAll, { what: 'everybody to be believed alive' }),
-      until(async () => isDone(await put(victim, 'after', index)), { what: 'a write' }),
+      untilDone(() => put(victim, 'after', index)),
       ...victims.map((other) =>
         other.until('the broadcast', (net, wanted) => net.delivered().some(({ id }) => id === wanted), id),
       ),

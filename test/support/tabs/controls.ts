@@ -18,6 +18,19 @@ export const PAGE = {
   tryAgain: 'Try again',
 };
 
+/** What the notice of a failure calls the part that it replaces. */
+export const BROKEN = {
+  page: 'this page',
+  plans: 'your plans',
+  puzzle: 'this puzzle',
+  copies: 'the copies',
+  results: 'what happened',
+  diagram: 'the space-time diagram',
+  messages: 'the messages',
+  lab: 'the lab',
+  lesson: 'the lesson',
+};
+
 /** The first page, and the demo's. */
 export const LOBBY = {
   makeRoom: 'Make a room',

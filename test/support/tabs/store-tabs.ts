@@ -1,5 +1,4 @@
-import { isDone } from '#src/services/store/commands.ts';
-import type { KvOutcome } from '#src/services/store/commands.ts';
+import { isDone, type KvOutcome } from '#src/services/store/commands.ts';
 import type { NoteDetail } from '#src/trace/state-notes.ts';
 import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
 import { until } from '../until.ts';
@@ -13,7 +12,7 @@ export function get(student: Student, key: string): Promise<KvOutcome> {
   return student.run((net, name) => net.kv.get(name), key);
 }
 
-/** A call fails if the class is electing a leader, which a starved tab can cause at any time. So a client asks again. */
+/** For a class that is recovering from a split or an attack. Anywhere else, the first call has to succeed. */
 export function untilDone(call: () => Promise<KvOutcome>): Promise<KvOutcome> {
   const ask = async () => {
     const outcome = await call();
