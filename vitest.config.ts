@@ -73,7 +73,7 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
       fileParallelism: tier !== 'long',
     }),
     // Real server processes, under attack.
-    project('server', 'server', inTurn(2)),
+    project('server', 'server', { ...inTurn(2), setupFiles: 'test/tools/watch-pages.ts' }),
   ];
 }
 

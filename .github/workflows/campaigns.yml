@@ -33,3 +33,8 @@ jobs:
         run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
       - run: npm test -- --mode all --shard ${{ matrix.shard }}/4
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-results-${{ matrix.shard }}
+          path: test-results/

@@ -56,3 +56,8 @@ jobs:
           sudo apt-get install --yes --no-install-recommends coturn
           sudo systemctl stop coturn
           npm test -- test/quick/signaling/relay
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-results-${{ matrix.node }}
+          path: test-results/

@@ -2,7 +2,10 @@ import { basename } from 'node:path';
 import { afterAll, afterEach, type RunnerTask } from 'vitest';
 import { forgetExpectedErrors, saveEvidence, takePageErrors } from '../support/evidence.ts';
 
-/** Runs before each file of tests with real tabs. An error that a page throws fails its test, and a failure leaves evidence. */
+/**
+ * Runs before each file of tests with real tabs or servers. An error that a page throws fails its test, and a failure
+ * leaves evidence.
+ */
 
 async function judge(task: RunnerTask, hasFailed: boolean): Promise<void> {
   const errors = takePageErrors();

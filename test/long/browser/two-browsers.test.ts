@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
-import { firefox, launchFirefox } from '../../support/tabs/both-browsers.ts';
+import { firefox, firefoxTabIn, launchFirefox } from '../../support/tabs/both-browsers.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { story } from '../../support/story.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
@@ -22,7 +22,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
 
   const open = async (url: string, size?: typeof PROJECTOR): Promise<Page> => {
     // A tab behind another is hidden, and Firefox draws it more and more rarely.
-    const page = await (await browser.createBrowserContext()).newPage({ type: 'window' });
+    const page = await firefoxTabIn(await browser.createBrowserContext(), { type: 'window' });
     if (size) await page.setViewport(size);
     page.on('console', (message) => {
       if (message.type() === 'error') errors.push(message.text());

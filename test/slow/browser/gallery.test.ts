@@ -1,8 +1,9 @@
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { MAX_LINES } from '#client/views/stage/raft-checks/election-problems.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
+import { saveEvidence } from '../../support/evidence.ts';
 import { sample } from '../../support/matrix.ts';
 import { findFaults, listenForErrors } from '../../gallery/faults.ts';
 import { listScenes, openScene, type Scene, SIZES, THEMES } from '../../gallery/scenes.ts';
@@ -28,9 +29,9 @@ const WALKED_SIZES = [
   }),
 ];
 
-/** Looking for faults takes most of a walk's time. While the pages stay as they are, a sample of the scenes is enough. */
+/** Looking for faults takes most of a walk's time. A longer sentence can cause one, wherever the product makes it. */
 const inspectedOf = (scenes: readonly Scene[]) =>
-  WALKED_SIZES.length > 1 ? scenes : sample(scenes, { name: 'gallery, scenes', oneIn: 4 });
+  sample(scenes, { name: 'gallery, scenes', oneIn: 4, foldersOf: () => ['src', 'client', 'test/gallery'] });
 
 /** Runs in the page. It gives what each part with a test id says, without the numbers, of which some are times. */
 const readParts = () =>
@@ -77,7 +78,12 @@ describe('the pages in every state', () => {
         for (const scene of scenes) {
           await openScene(page, scene);
           const faults = inspected.includes(scene) ? await findFaults(page) : [];
-          for (const fault of [...faults, ...errors.take()]) found.push(`${scene.name}: ${fault}`);
+          const problems = [...faults, ...errors.take()];
+          if (problems.length > 0 && found.length === 0) {
+            await page.evaluate(() => (document.documentElement.style.opacity = ''));
+            await saveEvidence(`gallery: ${scene.name} at ${size.width}`);
+          }
+          found.push(...problems.map((problem) => `${scene.name}: ${problem}`));
           for (const sentence of await page.evaluate(readParts)) sentences.add(sentence);
         }
         await context.close();
@@ -87,9 +93,15 @@ describe('the pages in every state', () => {
       WALK_LIMIT_MS,
     );
 
+  /** It stays open until the test has ended, so that a failure leaves its picture. */
+  async function openPage(options: BrowserContextOptions): Promise<Page> {
+    const context = await browser.newContext(options);
+    onTestFinished(() => context.close());
+    return context.newPage();
+  }
+
   it('the chosen theme stays after a reload and is there before the first script of the page', async () => {
-    const context = await browser.newContext({ colorScheme: 'light' });
-    const page = await context.newPage();
+    const page = await openPage({ colorScheme: 'light' });
     await page.goto(`${gallery.url}#lobby/start`);
     await page.getByRole('button', { name: PAGE.theme }).click();
     await page.getByLabel(PAGE.darkTheme, { exact: true }).check();
@@ -97,13 +109,11 @@ describe('the pages in every state', () => {
     await page.route('**/assets/*.js', (route) => route.abort());
     await page.reload();
     const scheme = await page.evaluate(() => document.documentElement.dataset['theme']);
-    await context.close();
     expect(scheme).toBe('dark');
   });
 
   it('a key shows who believes whom dead, and leads back to the picture', async () => {
-    const context = await browser.newContext({ viewport: SIZES[1] });
-    const page = await context.newPage();
+    const page = await openPage({ viewport: SIZES[1] });
     await page.goto(`${gallery.url}#teacher/beliefs`);
     await page.getByRole('toolbar', { name: TEACHER.tools }).waitFor();
     await page.keyboard.press('b');
@@ -115,7 +125,6 @@ describe('the pages in every state', () => {
     const says = await Promise.all(cells.map((cell) => cell.getAttribute('aria-label')));
     await page.keyboard.press('b');
     const away = await page.getByRole('grid', { name: TEACHER.beliefsTable }).count();
-    await context.close();
     expect(away).toBe(0);
     expect(says.slice(0, 3)).toEqual([
       TEACHER.believesAlive('Heron', 'Crow'),
@@ -125,8 +134,7 @@ describe('the pages in every state', () => {
   });
 
   it('what is said about leaders is shown in time: both notes, one selected and the other beside it', async () => {
-    const context = await browser.newContext({ viewport: SIZES[1] });
-    const page = await context.newPage();
+    const page = await openPage({ viewport: SIZES[1] });
     await page.goto(`${gallery.url}#teacher/same-term`);
     await sees(page, 'election-problem-alarm', 4, 'Otter', 'Heron');
     await page.getByRole('button', { name: TEACHER.showInTime }).click();
@@ -136,27 +144,23 @@ describe('the pages in every state', () => {
       selected.textContent(),
       page.getByRole('region', { name: TEACHER.spaceTime }).locator('header p').textContent(),
     ]);
-    await context.close();
     expect(words).toContain('Otter');
     expect(pair).toMatch(/Otter .*Heron|Heron .*Otter/);
   });
 
   it('on a small projector, a long list of the election’s problems leaves most of the room to the nodes', async () => {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
-    const page = await context.newPage();
+    const page = await openPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
     await page.goto(`${gallery.url}#teacher/failed-raft`);
     await part(page, 'election-problem-alarm')
       .nth(MAX_LINES - 1)
       .waitFor();
     const heightOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!.height;
     const [problems, picture] = [await heightOf('.problems'), await heightOf('.picture > svg')];
-    await context.close();
     expect(problems).toBeLessThan(picture / 3);
   });
 
   it('keys pull the plug, open and close help, and are left alone while one types', async () => {
-    const context = await browser.newContext({ viewport: SIZES[1] });
-    const page = await context.newPage();
+    const page = await openPage({ viewport: SIZES[1] });
     await page.goto(`${gallery.url}#student/joined`);
     const pulled = (): Promise<number> =>
       page.evaluate(() => globalThis.galleryActions.filter((name) => name === 'unplug').length);
@@ -170,7 +174,6 @@ describe('the pages in every state', () => {
     const helped = await page.getByRole('dialog', { name: PAGE.help }).isVisible();
     await page.keyboard.press('Escape');
     const after = await page.getByRole('dialog').count();
-    await context.close();
     expect({ pulls, helped, after }).toEqual({ pulls: 1, helped: true, after: 0 });
   });
 });

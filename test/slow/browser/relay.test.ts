@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { relaySentence } from '#client/views/words/relay-words.ts';
 import type { NodeId } from '#src/vocabulary.ts';
 import { sample } from '../../support/matrix.ts';
-import { firefox } from '../../support/tabs/both-browsers.ts';
+import { firefox, firefoxTabIn } from '../../support/tabs/both-browsers.ts';
 import { fullMesh, idsOf, openLinks, Student, studentIn } from '../../support/tabs/classroom.ts';
 import { type Capture, Lan, whyNoLan } from '../../support/browsers/lan.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
@@ -60,7 +60,7 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
         const browser = await lan.launchFirefox(within);
         // Both kinds of page can evaluate an expression, and that's all that a student needs.
         for (let i = 0; i < users; i++)
-          tabs.push(new Student((await (await browser.createBrowserContext()).newPage()) as unknown as Page));
+          tabs.push(new Student((await firefoxTabIn(await browser.createBrowserContext())) as unknown as Page));
       } else {
         const browser = await lan.launch(within);
         if (number === 0) teacher = await Teacher.in(browser, server.teachUrl, { reducedMotion: 'reduce' });
