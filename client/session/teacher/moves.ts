@@ -10,8 +10,9 @@ import type { TeacherLessonView } from './lesson/lesson-view.ts';
 import { currentStepOf, type TaughtPlan } from './plan/taught-plans.ts';
 
 /**
- * What ‘Next’ and ‘Back’ do. Only this file decides that: the buttons, the clicker, the console and the learner's guide
- * show its answer, and `leads.ts` carries it out. README.md has MOVE-1 to MOVE-4.
+ * What ‘Next’ and ‘Back’ do. Only this file decides that: their buttons, the clicker and the console show its answer,
+ * and `leads.ts` carries it out. The learner's guide follows it within a step, and leaves a step by itself. Buttons with
+ * names of their own, such as ‘Play it again’, call a lead directly. README.md has MOVE-1 to MOVE-4.
  */
 
 /** Where a class is. A `TeacherSnapshot` has all of it. */
