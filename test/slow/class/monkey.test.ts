@@ -50,6 +50,13 @@ describe('the known faults are still there. If one of these fails, take its faul
       ['next', 1_000, 1],
       ['second window', 1_000],
     ),
+    'a reload forgets the moves that the returning server hasn’t heard of': inFirstLesson(
+      QUESTION,
+      ['server', 1_000],
+      ['next', 20_000],
+      ['server', 0],
+      ['reload window', 1_000],
+    ),
   };
 
   test.for(KNOWN_FAULTS.filter((fault) => fault.name !== RACE))('$name', async ({ name, breaks }) => {

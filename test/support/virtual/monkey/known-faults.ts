@@ -8,7 +8,12 @@ import type { Invariant } from './invariants.ts';
 
 /** Something that has happened in a run. */
 export type Circumstance =
-  'Back' | 'a look' | 'two windows' | 'two windows move at once' | 'two windows without a server';
+  | 'Back'
+  | 'a look'
+  | 'two windows'
+  | 'two windows move at once'
+  | 'two windows without a server'
+  | 'a reload ahead of the server';
 
 export interface KnownFault {
   readonly name: string;
@@ -45,6 +50,11 @@ export const KNOWN_FAULTS = [
     name: 'phones stay with a window that has led them alone, and closed',
     breaks: ['every page has the server’s state', 'every page shows the open lab'],
     needs: 'two windows without a server',
+  },
+  {
+    name: 'a reload forgets the moves that the returning server hasn’t heard of',
+    breaks: ['every page has the server’s state', 'every page shows the open lab'],
+    needs: 'a reload ahead of the server',
   },
 ] as const satisfies readonly KnownFault[];
 

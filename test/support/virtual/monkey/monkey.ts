@@ -114,6 +114,8 @@ class Monkey {
       case 'reload phone': {
         const tab = kind === 'reload window' ? window : student;
         if (!tab || !server.isUp) return;
+        if (tab === window && window.shows.network.version > server.roomState.version)
+          this.#circumstances.add('a reload ahead of the server');
         await tab.close();
         tab.open();
         return `${tab.title} reloads`;
