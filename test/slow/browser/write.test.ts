@@ -27,7 +27,7 @@ const ENGINES = sample(['Chromium', 'Firefox'] as const, { name: 'sandbox, engin
 const WRITTEN = sample(EXERCISES.slice(0, tries(1, Infinity)), {
   name: 'sandbox, exercises',
   oneIn: Infinity,
-  foldersOf,
+  foldersOf: ({ lab }) => [...foldersOf(), `src/labs/${lab}`, 'src/simulator/search'],
 });
 
 describe.each(ENGINES)('students’ code in %s', (name) => {
