@@ -57,8 +57,15 @@ test('LEAD-1 a page complains when a reply is late, and stops once it has caught
   line.deliverHeld();
   await pageShows('result');
   await complaint.waitFor({ state: 'hidden' });
-  await teacher.page.getByRole('button', { name: LAB.close }).click();
+
+  // This reply comes when the panel that waits for it has gone.
+  const close = teacher.page.getByRole('button', { name: LAB.close });
+  line.hold({ onlyReplies: true });
+  await close.click();
+  await close.waitFor({ state: 'detached' });
+  line.deliverHeld();
   await student.until('no lab', (net) => net.lab.state() === null);
+  await teacher.watches(1);
 });
 
 test('LEAD-3 the panel goes back to the answers and to the question, which counts a latecomer', async () => {

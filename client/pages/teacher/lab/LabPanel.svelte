@@ -27,7 +27,8 @@
     result: 'Play it again',
   } as const;
 
-  const request = new LessonRequest(() => [lesson.round, lesson.phase]);
+  // A reply may come after the lab has closed. This panel is gone by then, and its lesson is null.
+  const request = new LessonRequest(() => [lesson?.round, lesson?.phase]);
   const isBusy = $derived(request.isPending);
 
   const isQuestion = $derived(lesson.name === OWN_QUESTION);
