@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { attacks } from '../soak/attacks.ts';
+import { fingerprints } from '../soak/fingerprints.ts';
 import { kill } from '../soak/kill.ts';
 import { lecture } from '../soak/lecture.ts';
 import { lessons } from '../soak/lessons.ts';
@@ -33,6 +34,9 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
 
   monkey    in virtual time, a teacher and a class do anything at any time. Each run
             gets a line with its hash. --first N begins with run N
+  fingerprints
+            a line for each of some hundred seeded runs, in the simulator and in the
+            virtual class. Compare them before and after a change that should alter nothing
   kill      a tab is killed: how soon do all others declare it dead?
   suspend   a tab is stopped for 3 s: it's suspected, but not declared dead
   quiet     nothing happens (--minutes N): nobody is suspected
@@ -71,6 +75,7 @@ healed: --split cut|blackhole`;
 /** Each with the options that it accepts. */
 const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
   monkey: [monkey, 'seed', 'runs', 'minutes', 'first'],
+  fingerprints: [fingerprints],
   kill: [kill, 'trials', 'split'],
   suspend: [suspend, 'trials', 'split'],
   quiet: [quiet, 'minutes', 'split'],
@@ -135,7 +140,7 @@ async function main(): Promise<number> {
     labs,
     tell: (line) => console.log(line),
   };
-  if (soak !== monkey) prepareTabs();
+  if (soak !== monkey && soak !== fingerprints) prepareTabs();
   const findings = await soak(options);
   for (const finding of findings) console.log(lineOf(finding));
   return findings.every(keeps) ? 0 : 1;

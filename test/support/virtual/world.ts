@@ -42,6 +42,7 @@ export class World {
   readonly errors: ReportedError[] = [];
   readonly #queue = new TimerQueue();
   readonly #hash = new TraceHash();
+  readonly #timingHash = new TraceHash();
   #waiters = 0;
   #isRunning = false;
 
@@ -59,9 +60,16 @@ export class World {
     return this.#hash.hex;
   }
 
+  /** Of the times of all deliveries, without their contents. */
+  get timingHash(): string {
+    return this.#timingHash.hex;
+  }
+
   noteDelivery(content: string | Uint8Array): void {
     const text = typeof content === 'string' ? content : Buffer.from(content).toString('latin1');
-    this.#hash.text(`${Math.round(this.now * 1_000)} ${text}`);
+    const microseconds = Math.round(this.now * 1_000);
+    this.#hash.text(`${microseconds} ${text}`);
+    this.#timingHash.text(`${microseconds} `);
   }
 
   /** Events that are due at the same time run in the order in which they were set. */

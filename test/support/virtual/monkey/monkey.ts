@@ -16,6 +16,7 @@ import { type Action, PLANS, type Story } from './story.ts';
 
 export interface Run {
   readonly hash: string;
+  readonly timingHash: string;
   /** The invariants that broke, with what was wrong. */
   readonly broken: ReadonlyMap<Invariant, string>;
   readonly circumstances: ReadonlySet<Circumstance>;
@@ -79,7 +80,8 @@ class Monkey {
       await this.#pass(action.waitMs);
     }
     await this.#calmDown();
-    return { hash: world.hash, broken: this.#checker.broken, circumstances: this.#circumstances, log: this.#log };
+    const { hash, timingHash } = world;
+    return { hash, timingHash, broken: this.#checker.broken, circumstances: this.#circumstances, log: this.#log };
   }
 
   /** @returns what was done. Nothing if that isn't possible now: without its server, for one, no page loads */

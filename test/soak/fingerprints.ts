@@ -1,0 +1,90 @@
+import { labNamed, LABS } from '#src/course/contents.ts';
+import { type AnyLab, type AnyLabTypes, type Groups, startingSettings } from '#src/lab-kit/lab.ts';
+import { SIMULATIONS } from '#src/scenarios/campaign.ts';
+import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
+import { TraceHash } from '#src/simulator/trace-hash.ts';
+import type { TraceEvent } from '#src/trace/event.ts';
+import { storyOf } from '../support/virtual/monkey/story.ts';
+import { type Soak, told } from './soak.ts';
+
+/**
+ * Prints a line for each of some hundred seeded runs. If a change was meant to change no behaviour, `diff` finds nothing
+ * between the output before it and after it.
+ *
+ * A fingerprint covers when each event happened and what people read afterwards. It leaves out what is inside the
+ * messages, so renaming a field doesn't change it.
+ */
+
+const SIMULATED_NODES = 7;
+const SCENARIO_SEEDS = 4;
+const VIRTUAL_STUDENTS = 5;
+const MONKEY_RUNS = 10;
+
+export const fingerprints: Soak = async ({ tell }) => {
+  let runs = 0;
+  for (const lines of [simulatedRounds(), scenarioRuns(), virtualRounds(), monkeyRuns()])
+    for await (const line of lines) {
+      tell(line);
+      runs += 1;
+    }
+  return [told('runs', runs)];
+};
+
+/** Every variant of every lab, once with each surprise. */
+async function* simulatedRounds(): AsyncGenerator<string> {
+  for (const { name } of LABS) {
+    const lab = (await labNamed(name))!;
+    for (const [variant, changes] of Object.entries({ default: {}, ...lab.variants }))
+      for (const seed of SURPRISES.keys())
+        yield `simulator, ${name}, ${variant}, seed ${seed}: ${playSimulated(lab, changes, seed)}`;
+  }
+}
+
+function playSimulated(lab: AnyLab, changes: object, seed: number): string {
+  const settings = { ...startingSettings(lab), ...changes };
+  const hash = new TraceHash();
+  const { groups, story, stuckAt } = playRound(lab, settings, seed, {
+    ...SURPRISES[seed],
+    nodes: SIMULATED_NODES,
+    notesLost: 0.1,
+    tellsStory: true,
+    watch: (event) => hash.text(occurrenceOf(event)),
+  });
+  const result = stuckAt === null && groups.length > 0 ? lab.result(groups as Groups<AnyLabTypes>, settings) : stuckAt;
+  const moments = typeof story === 'object' && story !== null ? story.moments.map(({ says }) => says) : story;
+  return `${hash.hex} ${JSON.stringify([result, moments])}`;
+}
+
+async function* scenarioRuns(): AsyncGenerator<string> {
+  for (const { name, run } of SIMULATIONS)
+    for (let seed = 1; seed <= SCENARIO_SEEDS; seed++) {
+      const hash = new TraceHash();
+      run(SIMULATED_NODES, seed, undefined, (event) => hash.text(occurrenceOf(event)));
+      yield `scenario, ${name}, seed ${seed}: ${hash.hex}`;
+    }
+}
+
+async function* virtualRounds(): AsyncGenerator<string> {
+  // Only here, because it compiles the product.
+  const { VirtualClass } = await import('../support/virtual/virtual-class.ts');
+  for (const { name } of LABS) {
+    const room = await VirtualClass.open(name);
+    await room.join(VIRTUAL_STUDENTS);
+    await room.teacher.startLab(name);
+    const { result } = await room.teacher.reaches('result');
+    room.world.end();
+    yield `virtual class, ${name}: ${room.world.timingHash} ${JSON.stringify(result)}`;
+  }
+}
+
+async function* monkeyRuns(): AsyncGenerator<string> {
+  const { play } = await import('../support/virtual/monkey/monkey.ts');
+  for (let number = 0; number < MONKEY_RUNS; number++) {
+    const { timingHash, log } = await play(storyOf(`fingerprint-${number}`));
+    const hash = new TraceHash();
+    hash.text(log.join('\n'));
+    yield `monkey, run ${number}: ${timingHash} ${hash.hex}`;
+  }
+}
+
+const occurrenceOf = ({ at, node, type }: TraceEvent): string => `${at} ${node} ${type}\n`;
