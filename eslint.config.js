@@ -29,7 +29,7 @@ const INEXACT = ['acos', 'acosh', 'asin', 'asinh', 'atan', 'atan2', 'atanh', 'cb
   .map((property) => ({
     object: 'Math',
     property,
-    message: 'engines differ in its last bit: see src/network/distribution.ts.',
+    message: 'engines differ in its last bit: see src/node/network/distribution.ts.',
   }));
 
 const SPREAD_LITERAL = {
@@ -149,7 +149,7 @@ export default defineConfig(
   },
   {
     // A seed must give the same run everywhere, so the core knows neither the time nor the machine.
-    files: ['src/**/*.ts', 'test/quick/src/checkers/histories.ts'],
+    files: ['src/**/*.ts', 'test/quick/src/simulator/checkers/histories.ts'],
     rules: {
       'no-restricted-globals': ['error', ...IMPURE],
       'no-restricted-properties': [
@@ -161,7 +161,7 @@ export default defineConfig(
     },
   },
   {
-    files: ['src/labs/*/story.ts'],
+    files: ['src/course/labs/*/story.ts'],
     rules: {
       'no-restricted-syntax': [
         'error',

@@ -10,7 +10,7 @@ export default {
     'cli/grader/{grading,try}.ts',
     'client/pages/write/*/download/*',
     // Loaded by the names of their labs, and as text for the sandbox.
-    'src/labs/*/starters.ts',
+    'src/course/labs/*/starters.ts',
     'client/sandbox/guest/worker.ts',
     'cli/grader/guest/{raft,crdt,lab}.ts',
     // The build gives them to simple-peer.

@@ -30,7 +30,7 @@ const CLASS_BOARD = 'client/views/board/ClassBoard.svelte';
 const TELEMETRY = 'client/session/student/reporting/telemetry.ts';
 const TEACHER_CHANGES = 'client/pages/student/node/TeacherChanges.svelte';
 const OWN_LINKS = 'client/pages/student/links/OwnLinks.svelte';
-const ELECTIONS = 'src/services/consensus.ts';
+const ELECTIONS = 'src/protocols/consensus.ts';
 const MACS = 'src/room/identity/macs.ts';
 const ELECTED = 'client/pages/student/node/election-parts.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
@@ -47,7 +47,7 @@ const SOURCES = 'client/sandbox/sources.ts';
 const FOR_FEW = new RegExp(
   [
     'node_modules/yaml',
-    'src/(plans/(?!own-question)|projects|student-code|checkers)',
+    'src/(lesson/plan/(?!own-question)|course/bundled-plans|workshop|simulator/checkers)',
     'client/(pages/plan|pages/learn|views/plan-editor|demo)/',
     'client/platform/signaling/rooms-in-page',
     'signaling/in-page/',
@@ -149,7 +149,7 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   // Every phone fetches these ahead, so they have nothing else in them.
   if ([LESSON, OWN_LESSON].some((root) => isNeededBy(root, id, modules))) return 'lesson';
   if (isNeededBy(BOARD, id, modules)) return 'board';
-  if (!/src[\\/]labs[\\/]/.test(id) && isNeededBy(ANY_LAB, id, modules)) return 'lab-kit';
+  if (!/src[\\/]course[\\/]labs[\\/]/.test(id) && isNeededBy(ANY_LAB, id, modules)) return 'lab-kit';
   if (isNeededBy(APPS, id, modules)) return 'documents';
   if (FOLLOWS.modules.some((root) => isNeededBy(root, id, modules))) return null;
   if ([OWN_PLAYER, SANDBOX].some((root) => isNeededBy(root, id, modules))) return 'sandbox';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { checkLinearizability, explain } from '#src/checkers/linearizability.ts';
-import { keyValueModel, registerModel } from '#src/checkers/models.ts';
-import { parseKeyValueHistory, parseRegisterHistory } from '#src/checkers/parse-history.ts';
+import { checkLinearizability, explain } from '#src/simulator/checkers/linearizability.ts';
+import { keyValueModel, registerModel } from '#src/simulator/checkers/models.ts';
+import { parseKeyValueHistory, parseRegisterHistory } from '#src/simulator/checkers/parse-history.ts';
 import { commandLine } from './usage.ts';
 
 /** The exit codes are for scripts. */

@@ -15,7 +15,7 @@ import { startGrading } from './grader/submission.ts';
 import { type Assignment, assignmentsOf, MAX_SECONDS, type Task, TASK_NAMES } from './grader/tasks.ts';
 import { commandLine, UsageError } from './usage.ts';
 import { RAFT } from './grader/handed-in/project-of.ts';
-import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
+import { CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
 
 const USAGE = `${commandLine('grade')} FOLDER
 ${commandLine('grade')} FILE --gradescope results.json

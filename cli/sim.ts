@@ -1,14 +1,20 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
-import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure, type Simulation } from '#src/scenarios/campaign.ts';
+import {
+  campaign,
+  SIMULATIONS,
+  WITH_AUTOMERGE,
+  type Failure,
+  type Simulation,
+} from '#src/simulator/scenarios/campaign.ts';
 import { LABS, labNamed } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { proveLab, showLab, CLASS_SIZES, MIN_POINT_SHARE, missesOf } from '#src/simulator/rounds/lab-proof.ts';
 import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { recordingOf } from '#src/simulator/rounds/recording.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import { commandLine, UsageError, wholeNumber } from './usage.ts';
 
 const USAGE = `${commandLine('sim')} --scenario NAME [--nodes N] [--seed S] [--seeds K]

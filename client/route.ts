@@ -1,4 +1,4 @@
-import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
+import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 
 /**
  * The page that an address leads to. 'keyless' is the teacher's address without its key, and 'nowhere' an unknown one.

@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#src/wire/refusals.ts';
+import type { RefusalCode } from '#src/node/wire/refusals.ts';
 
 /** What the server has done since it started, for /metrics. */
 export class Counters {

@@ -1,5 +1,5 @@
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto';
-import type { Ed25519 } from '#src/runtime/key-pair.ts';
+import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
 
 /** Node only imports a bare secret key inside this PKCS #8 structure (RFC 8410). */
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');

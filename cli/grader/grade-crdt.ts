@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import type { CrdtCaller } from '#src/projects/build-crdt/checked-crdt.ts';
-import { CRDT_FILE } from '#src/projects/build-crdt/contract.ts';
-import { type CheckedStep, type CheckOptions, checkSteps } from '#src/projects/build-crdt/search.ts';
-import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
-import { UNREADABLE } from '#src/student-code/mistake.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { CrdtCaller } from '#src/workshop/projects/build-crdt/checked-crdt.ts';
+import { CRDT_FILE } from '#src/workshop/student-code/crdt/contract.ts';
+import { type CheckedStep, type CheckOptions, checkSteps } from '#src/workshop/projects/build-crdt/search.ts';
+import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
+import { UNREADABLE } from '#src/workshop/student-code/mistake.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { BadCode } from '#client/sandbox/script.ts';
 import guest from './guest/crdt.ts?sandboxed';
 import { type GradingListener, type StepResult, stoppedAt } from './result.ts';

@@ -1,6 +1,6 @@
-import { onlyAddsRules, passesAlso, play } from '#src/projects/build-raft/play.ts';
-import { type Attempt, findBroken, type Finding, trySteps } from '#src/projects/build-raft/search.ts';
-import { STEPS } from '#src/projects/build-raft/steps.ts';
+import { onlyAddsRules, passesAlso, play } from '#src/workshop/projects/build-raft/play.ts';
+import { type Attempt, findBroken, type Finding, trySteps } from '#src/workshop/projects/build-raft/search.ts';
+import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import { type GradingListener, type StepResult, stoppedAt } from './result.ts';
 import { openRaft, type StudentRaft } from './student-raft.ts';
 

@@ -1,8 +1,8 @@
-import type { Finding } from '#src/projects/build-raft/search.ts';
+import type { Finding } from '#src/workshop/projects/build-raft/search.ts';
 import { BadCode } from '#client/sandbox/script.ts';
 import { dependsOnComputer } from './sandbox/sandbox.ts';
-import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
-import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
+import type { CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
+import type { CrdtFinding } from '#src/workshop/projects/build-crdt/finding.ts';
 
 export interface CrdtStoryProps {
   readonly type: CrdtType;

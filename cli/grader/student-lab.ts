@@ -1,5 +1,5 @@
-import type { AnyLab } from '#src/lab-kit/lab.ts';
-import { studentLab } from '#src/student-code/lab/calls.ts';
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import { studentLab } from '#src/workshop/student-code/lab/calls.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { refuseAsync } from '#client/sandbox/script.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';

@@ -1,5 +1,5 @@
-import type { Raft } from '#src/services/raft/contract.ts';
-import { studentRaft } from '#src/student-code/raft/calls.ts';
+import type { Raft } from '#src/protocols/raft/contract.ts';
+import { studentRaft } from '#src/workshop/student-code/raft/calls.ts';
 import { refuseAsync } from '#client/sandbox/script.ts';
 import guest from './guest/raft.ts?sandboxed';
 import { Sandbox } from './sandbox/sandbox.ts';

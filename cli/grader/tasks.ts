@@ -1,6 +1,6 @@
 import { LABS } from '#src/course/contents.ts';
-import { STEPS } from '#src/projects/build-raft/steps.ts';
-import modelRaft from '#src/services/raft/raft.ts?raw';
+import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import modelRaft from '#src/protocols/raft/raft.ts?raw';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import type { GradeExerciseRequest } from './exercise.ts';
@@ -10,8 +10,8 @@ import type { GradeCrdtRequest } from './grade-crdt.ts';
 import { RAFT } from './handed-in/project-of.ts';
 import { type Submission, uniqueNames } from './handed-in/handed-in.ts';
 import type { GradeRaftRequest } from './grade-raft.ts';
-import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
-import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+import { CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
+import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
 
 export interface Task {
   /** A project, or the name of a lab. */

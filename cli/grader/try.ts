@@ -3,16 +3,16 @@ import { readFileSync, rmSync, watch, writeFileSync, existsSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, styleText } from 'node:util';
-import { STEPS } from '#src/projects/build-raft/steps.ts';
-import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
+import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import type { CrdtFinding } from '#src/workshop/projects/build-crdt/finding.ts';
 import { gradeRaft, type GradeRaftRequest } from './grade-raft.ts';
 import { pageOf, type ReportSection } from './report/report-page.ts';
 import { plainText } from './report/plain-text.ts';
 import type { StepResult } from './result.ts';
 import { isGradingProcess, type Grading, serveGrading, startGrading } from './submission.ts';
-import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
-import { NODE_NAMES } from '#src/projects/build-crdt/meanings.ts';
-import { CRDT_STEPS, LAWS } from '#src/projects/build-crdt/steps.ts';
+import { CRDT_FILE, CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
+import { NODE_NAMES } from '#src/workshop/projects/build-crdt/meanings.ts';
+import { CRDT_STEPS, LAWS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { type GradeCrdtRequest, gradeCrdt } from './grade-crdt.ts';
 import { projectOf } from './handed-in/project-of.ts';
 

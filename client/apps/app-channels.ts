@@ -1,5 +1,5 @@
-import type { Channel, ChannelListener, Channels } from '#src/services/channels/channels.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { Channel, ChannelListener, Channels } from '#src/protocols/channels/channels.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 export interface ChannelSource {
   /**

@@ -1,7 +1,7 @@
 import * as Y from 'yjs';
-import { channels } from '#src/services/channels/channels.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Node } from '#src/runtime/node.ts';
+import { channels } from '#src/protocols/channels/channels.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Node } from '#src/node/runtime/node.ts';
 import { AppChannels } from './app-channels.ts';
 import { NetsplitNetworkAdapter } from './network-adapter.ts';
 import { NetsplitProvider, type NetsplitProviderOptions } from './yjs-provider.ts';

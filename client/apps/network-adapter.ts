@@ -1,7 +1,7 @@
 import { EventEmitter } from 'eventemitter3';
-import type { Channel } from '#src/services/channels/channels.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { decodeBody, encodeBody } from '#src/wire/frame.ts';
+import type { Channel } from '#src/protocols/channels/channels.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { decodeBody, encodeBody } from '#src/node/wire/frame.ts';
 import { type ChannelSource, guarded } from './app-channels.ts';
 
 /** A repo that asks for a document waits this long for its first peer, as with the WebSocket adapter. */

@@ -3,8 +3,8 @@ import * as encoding from 'lib0/encoding';
 import { ObservableV2 } from 'lib0/observable';
 import { applyAwarenessUpdate, Awareness, encodeAwarenessUpdate, removeAwarenessStates } from 'y-protocols/awareness';
 import * as Yjs from 'yjs';
-import type { Channel } from '#src/services/channels/channels.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Channel } from '#src/protocols/channels/channels.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { type ChannelSource, guarded } from './app-channels.ts';
 
 /** How often to sync with one peer, each in turn, to fetch missing updates. A sync costs a few bytes per author. */

@@ -1,4 +1,4 @@
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 
 /** By then, the browser has saved the file, however large it is. */
 const REVOKE_URL_AFTER_MS = 60_000;

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import type { Edit } from '#src/merge/edit.ts';
-import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
-import { MAX_LETTERS, type ReplayOutcome } from '#src/projects/build-crdt/replay.ts';
-import { CRDT_VERDICTS } from '#src/projects/build-crdt/result.ts';
-import type { CheckedStep } from '#src/projects/build-crdt/search.ts';
-import { type Law, LAWS } from '#src/projects/build-crdt/steps.ts';
+import type { Edit } from '#src/protocols/merge/edit.ts';
+import type { CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
+import { MAX_LETTERS, type ReplayOutcome } from '#src/workshop/projects/build-crdt/replay.ts';
+import { CRDT_VERDICTS } from '#src/workshop/projects/build-crdt/result.ts';
+import type { CheckedStep } from '#src/workshop/projects/build-crdt/search.ts';
+import { type Law, LAWS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { type CodeProblem, problemSchema } from './protocol-code.ts';
 
 /** The orders that a page gives the sandbox for a student's CRDTs, and the schemas of the reports that come back. */

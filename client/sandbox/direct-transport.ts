@@ -1,6 +1,6 @@
-import type { Connect } from '#src/student-code/dispatcher.ts';
-import { copyOf } from '#src/student-code/json.ts';
-import { type CodeEvent, type Program, Stub } from '#src/student-code/stub.ts';
+import type { Connect } from '#src/workshop/student-code/dispatcher.ts';
+import { copyOf } from '#src/workshop/student-code/json.ts';
+import { type CodeEvent, type Program, Stub } from '#src/workshop/student-code/stub.ts';
 import { countTurn, resetLoopGuard } from './loop-guard.ts';
 
 /** The transport of the page's checks. The simulator runs in the same worker as the code, so a call is a function call. */

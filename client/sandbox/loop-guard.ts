@@ -1,5 +1,5 @@
 import { parser } from '@lezer/javascript';
-import { NEVER_ENDS } from '#src/student-code/mistake.ts';
+import { NEVER_ENDS } from '#src/workshop/student-code/mistake.ts';
 
 /**
  * Guards against endless loops in students' code. Each iteration of a loop and each call of a function counts as one

@@ -1,9 +1,9 @@
-import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/lab-kit/lab.ts';
-import { delegate } from '#src/lab-kit/signatures.ts';
-import type { Signer } from '#src/runtime/environment.ts';
-import { SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
-import { studentPlayer } from '#src/student-code/lab/calls.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { AnyLab, AnyLabTypes, LabHost, Player } from '#src/lesson/lab-kit/lab.ts';
+import { delegate } from '#src/lesson/lab-kit/signatures.ts';
+import type { Signer } from '#src/node/runtime/environment.ts';
+import { SECRET_KEY_BYTES } from '#src/node/runtime/key-pair.ts';
+import { studentPlayer } from '#src/workshop/student-code/lab/calls.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { PlayRequest } from './player-messages.ts';
 import { type CodeRunner, type ConnectionOptions, PortTransport } from './port-transport.ts';
 import type { ProtocolCode } from './protocol-code.ts';

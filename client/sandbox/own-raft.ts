@@ -1,6 +1,6 @@
-import type { Raft } from '#src/services/raft/contract.ts';
-import { studentRaft } from '#src/student-code/raft/calls.ts';
-import { fitForClass } from '#src/student-code/raft/in-class.ts';
+import type { Raft } from '#src/protocols/raft/contract.ts';
+import { studentRaft } from '#src/workshop/student-code/raft/calls.ts';
+import { fitForClass } from '#src/workshop/student-code/raft/in-class.ts';
 import { type CodeRunner, type ConnectionOptions, PortTransport } from './port-transport.ts';
 
 /** A student's Raft plays in a sandbox in everybody's tab, since nobody else has checked it. */

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Delegation } from '#src/lab-kit/signatures.ts';
-import type { CodeEvent } from '#src/student-code/stub.ts';
-import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
+import type { Delegation } from '#src/lesson/lab-kit/signatures.ts';
+import type { CodeEvent } from '#src/workshop/student-code/stub.ts';
+import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import { problemSchema, type ProtocolCode } from './protocol-code.ts';
 
 /** Messages between a node and the student's code in its sandbox. */

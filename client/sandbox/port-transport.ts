@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Connect } from '#src/student-code/dispatcher.ts';
-import { decode } from '#src/student-code/json.ts';
-import { UNREADABLE } from '#src/student-code/mistake.ts';
+import type { Connect } from '#src/workshop/student-code/dispatcher.ts';
+import { decode } from '#src/workshop/student-code/json.ts';
+import { UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import {
   MAX_CALLS_PER_SECOND,
   MAX_JSON_PER_SECOND,

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { storySchema } from '#src/room/lesson/story.ts';
-import type { Finding } from '#src/projects/build-raft/search.ts';
+import type { Finding } from '#src/workshop/projects/build-raft/search.ts';
 import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { SimulatedRound } from '#src/simulator/what-if/what-if.ts';
 
 /**

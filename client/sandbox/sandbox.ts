@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { UNREADABLE } from '#src/student-code/mistake.ts';
+import { UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import { site } from '../route.ts';
 import { type CodeProblem, type LoadRequest, NO_ANSWER } from './protocol-code.ts';
 import program from './guest/worker.ts?sandboxed';

@@ -1,5 +1,5 @@
 import { transform } from 'sucrase';
-import { CANNOT_WAIT } from '#src/student-code/mistake.ts';
+import { CANNOT_WAIT } from '#src/workshop/student-code/mistake.ts';
 import { firstLineWith, unreadable } from './loop-guard.ts';
 import type { CodeProblem, ProtocolCode } from './protocol-code.ts';
 

@@ -1,8 +1,11 @@
 /** The text of each lab's files, exactly as in this build. Loaded on demand. */
-const SOURCES = import.meta.glob<string>(['../../src/labs/*/*.ts', '!../../src/labs/*/{starters,puzzle,puzzle-*}.ts'], {
-  query: '?raw',
-  import: 'default',
-});
+const SOURCES = import.meta.glob<string>(
+  ['../../src/course/labs/*/*.ts', '!../../src/course/labs/*/{starters,puzzle,puzzle-*}.ts'],
+  {
+    query: '?raw',
+    import: 'default',
+  },
+);
 
 /** Files that describe a lab. All others are its protocol. */
 export const DESCRIPTION_FILES = ['lab.ts', 'story.ts', 'diagram.ts'];

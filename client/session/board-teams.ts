@@ -1,5 +1,5 @@
-import type { Edit } from '#src/merge/edit.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { Edit } from '#src/protocols/merge/edit.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { USUAL_KEYS } from './default-board-fields.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /** Orders by name, then by id, so that lists never jump. Ignores the locale, because it runs many times a second. */
 export function byName(

@@ -1,5 +1,5 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { isOneNode, PhoneStorage } from '../platform/identity/phone-storage.ts';
 import { linkToServer } from '../platform/signaling/signaling-client.ts';
 import type { DiskProblem } from '../platform/storage/disk-problem.ts';

@@ -1,7 +1,7 @@
 import { labNamed } from '#src/course/contents.ts';
-import { propertiesOf } from '#src/lab-kit/property.ts';
-import type { AnyLab } from '#src/lab-kit/lab.ts';
-import { ownQuestion } from '#src/plans/own-question.ts';
+import { propertiesOf } from '#src/lesson/lab-kit/property.ts';
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import { ownQuestion } from '#src/lesson/plan/own-question.ts';
 
 export const UNREADABLE_RESULT = 'Somebody’s node reported what this lab can’t read.';
 

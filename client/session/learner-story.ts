@@ -1,7 +1,7 @@
-import type { AnyLab, AnyLabTypes, Group, Past, Story } from '#src/lab-kit/lab.ts';
-import { drawnIn, storyOf, type TracedRound } from '#src/lab-kit/story.ts';
+import type { AnyLab, AnyLabTypes, Group, Past, Story } from '#src/lesson/lab-kit/lab.ts';
+import { drawnIn, storyOf, type TracedRound } from '#src/lesson/lab-kit/story.ts';
 import { MAX_ROWS, type StoryView } from '#src/room/lesson/story.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
  * The story of a round for somebody who learns alone: that of their own group, with a row for their own node. If their

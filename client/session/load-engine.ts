@@ -1,5 +1,5 @@
-import type { EngineFactory } from '#src/merge/engines.ts';
-import type { WebAssemblyEngine } from '#src/merge/light-engines.ts';
+import type { EngineFactory } from '#src/protocols/merge/engines.ts';
+import type { WebAssemblyEngine } from '#src/protocols/merge/light-engines.ts';
 import type { Timers } from '../platform/time/timers.ts';
 import type { DownloadProgress } from '../platform/wasm/fetch-bytes.ts';
 
@@ -22,20 +22,20 @@ export async function loadEngine(
   onProgress: (fetched: DownloadProgress) => void = () => {},
 ): Promise<EngineFactory> {
   if (name === 'yjs') {
-    const { YjsEngine } = await import('#src/merge/yjs/yjs-engine.ts');
+    const { YjsEngine } = await import('#src/protocols/merge/yjs/yjs-engine.ts');
     return (world) => new YjsEngine(world);
   }
   if (name === 'automerge') {
     const [{ loadAutomerge }, { AutomergeEngine }] = await Promise.all([
       import('../platform/wasm/load-automerge.ts'),
-      import('#src/merge/automerge/automerge-engine.ts'),
+      import('#src/protocols/merge/automerge/automerge-engine.ts'),
     ]);
     const library = await loadAutomerge(PAGE_TIMERS, onProgress);
     return (world) => new AutomergeEngine(world, library);
   }
   const [{ loadLoro }, { LoroEngine }] = await Promise.all([
     import('../platform/wasm/load-loro.ts'),
-    import('#src/merge/loro/loro-engine.ts'),
+    import('#src/protocols/merge/loro/loro-engine.ts'),
   ]);
   const library = await loadLoro(PAGE_TIMERS, onProgress);
   return (world) => new LoroEngine(world, library);

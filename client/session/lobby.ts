@@ -1,8 +1,8 @@
 import { type LobbyOutcome, type RoomOptions, site } from '../route.ts';
 import * as v from 'valibot';
-import { roomCodeSchema } from '#src/wire/signaling-messages.ts';
+import { roomCodeSchema } from '#src/node/wire/signaling-messages.ts';
 import { type ClassmateSettings, saveClassmates } from './classmates/settings.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 
 export interface LobbyActions {
   bringClassmates(room: RoomCode, settings: Partial<ClassmateSettings>): void;

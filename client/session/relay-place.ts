@@ -1,4 +1,4 @@
-import type { IceAdvice } from '#src/wire/signaling-messages.ts';
+import type { IceAdvice } from '#src/node/wire/signaling-messages.ts';
 
 /** Where relayed links pass: through the server, which may run on this computer, or through a relay of the site. */
 export type RelayPlace = 'this computer' | 'server' | 'site';

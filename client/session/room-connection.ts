@@ -1,12 +1,12 @@
 import type { ActAnswer, Admission } from '#src/room/control-plane.ts';
 import { shownName } from '#src/room/hidden.ts';
 import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
-import type { NodeOrder } from '#src/network/node-condition.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { SUPERSEDED_TEXT } from '#src/wire/refusal-texts.ts';
-import type { RefusalCode } from '#src/wire/refusals.ts';
-import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/wire/signaling-messages.ts';
+import type { NodeOrder } from '#src/node/network/node-condition.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { SUPERSEDED_TEXT } from '#src/node/wire/refusal-texts.ts';
+import type { RefusalCode } from '#src/node/wire/refusals.ts';
+import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/node/wire/signaling-messages.ts';
 import { animalName } from '../platform/identity/animal-names.ts';
 import { iceSetupFor, relayMemory, serverAddress } from '../platform/webrtc/ice.ts';
 import { IdentityHolder } from '../platform/identity/identity.ts';

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** After this long, the tab's other tasks get their turn. */
 const SLICE_MS: Milliseconds = 15;

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
  * What the projector and the phones call this node's group. Null if the class plays as one, or the node only watches.

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { PUZZLES } from '#src/course/puzzles.ts';
-  import { EXAMPLES } from '#src/merge/comparison/examples.ts';
+  import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
   import type { Exercise } from '#src/room/choices.ts';
   import LazyComponent from '../ui/LazyComponent.svelte';
 

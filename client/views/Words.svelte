@@ -1,6 +1,6 @@
 <script lang="ts">
   import { shownWords } from '#src/room/hidden.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import { getHidden, wordsAttributes } from './hidden-words.ts';
 
   /** Something short that a student has written, unless the teacher has hidden it. */

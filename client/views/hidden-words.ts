@@ -1,7 +1,7 @@
 import { getContext, setContext } from 'svelte';
 import { NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { isHidden, PLACEHOLDER, type Hidden, type Phrase } from '#src/room/hidden.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 const KEY = Symbol('hidden');
 

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
-import { nodeOrderSchema } from '#src/network/node-condition.ts';
+import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { networkChangeSchema } from '#src/room/room-schemas.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
-import type { RefusalCode } from '#src/wire/refusals.ts';
+import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import {
   enterSchema,
   presentSchema,
@@ -14,7 +14,7 @@ import {
   settingsSchema,
   type Signal,
   unplugSchema,
-} from '#src/wire/signaling-messages.ts';
+} from '#src/node/wire/signaling-messages.ts';
 import { type AnyReply, contain, mayWork, type ServerContext, refuse } from './server-context.ts';
 import { charge, COSTS, RULES_UNIT, SIGNAL_UNIT, WORK } from '../limits/limits.ts';
 import { enter, leave, present } from './join.ts';

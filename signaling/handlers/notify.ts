@@ -1,6 +1,6 @@
 import { isForAll, type RoomState, seenBy } from '#src/room/room-state.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import type { RefusalCode } from '#src/wire/refusals.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import { type ServerContext, disconnectTab, seatedAt, connectedTabs } from './server-context.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Seat } from '../rooms/stored-room.ts';

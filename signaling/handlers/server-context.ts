@@ -1,7 +1,7 @@
-import type { Ed25519 } from '#src/runtime/key-pair.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { type RefusalCode, REFUSALS } from '#src/wire/refusals.ts';
-import type { IceAdvice, Refusal } from '#src/wire/signaling-messages.ts';
+import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { type RefusalCode, REFUSALS } from '#src/node/wire/refusals.ts';
+import type { IceAdvice, Refusal } from '#src/node/wire/signaling-messages.ts';
 import { type Limits, WORK } from '../limits/limits.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Rooms } from '../rooms/rooms.ts';
@@ -34,7 +34,7 @@ export interface ServerContext {
   readonly closing: boolean;
 }
 
-/** Sends the answer to a tab's request. `src/wire/signaling-messages.ts` has the exact type for each event. */
+/** Sends the answer to a tab's request. `src/node/wire/signaling-messages.ts` has the exact type for each event. */
 export type AnyReply = (answer: object) => void;
 
 const refusals = new Map(

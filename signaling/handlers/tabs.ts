@@ -1,7 +1,7 @@
 import type { ServerToTab } from '#src/room/control-plane.ts';
-import type { NodeOrder } from '#src/network/node-condition.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { type Rate, TokenBucket } from '#src/network/token-bucket.ts';
+import type { NodeOrder } from '#src/node/network/node-condition.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { Replica } from '../rooms/rooms.ts';
 import type { Holder } from '../limits/shares.ts';
 import type { Post } from '../rooms/stored-room.ts';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { actAnswerSchema } from '#src/room/control-plane.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
-import type { NodeOrder } from '#src/network/node-condition.ts';
-import type { Removal, Settings } from '#src/wire/signaling-messages.ts';
+import type { NodeOrder } from '#src/node/network/node-condition.ts';
+import type { Removal, Settings } from '#src/node/wire/signaling-messages.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Replica } from '../rooms/rooms.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { type AnyReply, type ServerContext, refuse } from './server-context.ts';
 import type { TabSocket } from './tabs.ts';
 

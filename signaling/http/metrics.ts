@@ -1,5 +1,5 @@
 import { collectDefaultMetrics, Counter, Gauge, Registry } from 'prom-client';
-import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
+import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
 import type { Relay } from '../relay/relay.ts';
 import type { Counters } from '../counters.ts';
 

@@ -4,7 +4,7 @@ import type { Limits } from '../limits/limits.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Store } from '../stores/store.ts';
 import { type StoredRoom, storedRoomSchema } from '../rooms/stored-room.ts';
-import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
+import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import type { Channel } from './channel.ts';
 
 interface Kept {

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** Messages between the tabs of one browser. Servers send each other the same ones through Redis. */
 type ChannelMessage =

@@ -1,6 +1,6 @@
 import type { Message, Question, Tabs, TabSocket, Visitor } from '../handlers/tabs.ts';
 import type { ServerToTab } from '#src/room/control-plane.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Channel } from './channel.ts';
 
 /** Connections between tabs and the server in the same page. Other pages are reached through the channel. */

@@ -1,7 +1,7 @@
 import { MAX_CHANGE_CHARACTERS } from '#src/room/room-state.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
-import { MAX_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
-import { type Rate, TokenBucket } from '#src/network/token-bucket.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { MAX_CAPACITY, MAX_OBSERVERS, MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
+import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
 
 /** The limits of one server. Tests and benchmarks can replace some. */
 export type Limits = Readonly<typeof DEFAULT_LIMITS>;

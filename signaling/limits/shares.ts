@@ -1,5 +1,5 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
-import type { Rate } from '#src/network/token-bucket.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { Rate } from '#src/node/network/token-bucket.ts';
 
 /**
  * Fair shares of a limited resource, such as connections or memory. Anybody may use what is free. When nothing

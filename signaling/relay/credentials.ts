@@ -1,6 +1,6 @@
 import { createHash, createHmac, randomBytes } from 'node:crypto';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { IceServer } from '#src/wire/signaling-messages.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import type { IceServer } from '#src/node/wire/signaling-messages.ts';
 import { subscriberOf } from '../http/addresses.ts';
 
 /**

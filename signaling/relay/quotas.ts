@@ -1,5 +1,5 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
-import { TokenBucket } from '#src/network/token-bucket.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { RelayLimit } from '../limits/limits.ts';
 import { type Holder, SharedRate, Shares } from '../limits/shares.ts';
 

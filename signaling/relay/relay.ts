@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { TokenBucket } from '#src/network/token-bucket.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import { charge, type Limits, MAX_CHANNELS, MAX_RELAYED_BYTES, RELAY_COSTS } from '../limits/limits.ts';
 import {
   ATTRIBUTE,

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Endpoint } from '../stun/stun-message.ts';
 
 /** Reserved for documentation (RFC 5737). No socket is ever opened for such an address. */

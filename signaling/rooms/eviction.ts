@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
+import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { RoomRecord } from './stored-room.ts';
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '#src/vocabulary.ts';
-import type { Signal } from '#src/wire/signaling-messages.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Signal } from '#src/node/wire/signaling-messages.ts';
 
 /**
  * Drops signals of older connection attempts. An offer starts an attempt between two tabs, and its answer and

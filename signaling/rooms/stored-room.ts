@@ -5,9 +5,9 @@ import { UNTOUCHED } from '#src/room/room-state.ts';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import { pullSchema } from '#src/room/plugs/pulled-plugs.ts';
-import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
-import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/wire/signaling-messages.ts';
+import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/node/wire/signaling-messages.ts';
 
 /**
  * The kind of a seat. An `observer` has the teacher's key, and an `onlooker` is a student who watches the whole class.

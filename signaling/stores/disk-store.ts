@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, parse } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import * as v from 'valibot';
-import { type Milliseconds, ROOM_CODE_PATTERN, type RoomCode } from '#src/vocabulary.ts';
+import { type Milliseconds, ROOM_CODE_PATTERN, type RoomCode } from '#src/node/vocabulary.ts';
 import type { Limits } from '../limits/limits.ts';
 import { hasExpired, roomToDelete, type RoomUse, type RoomUses, useOf } from '../rooms/eviction.ts';
 import { type Store, StoreError } from './store.ts';

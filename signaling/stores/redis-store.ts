@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { createClient } from '@redis/client';
 import { createAdapter } from '@socket.io/redis-streams-adapter';
 import * as v from 'valibot';
-import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/vocabulary.ts';
+import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import type { DiskOptions } from './disk-store.ts';
 import { roomToDelete, type RoomUses, roomUseSchema, useOf } from '../rooms/eviction.ts';
 import { type Store, StoreError } from './store.ts';

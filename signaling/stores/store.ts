@@ -1,5 +1,5 @@
 import type { ServerOptions } from 'socket.io';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { RoomUses } from '../rooms/eviction.ts';
 import type { Room } from '../rooms/room.ts';
 import type { StoredRoom } from '../rooms/stored-room.ts';

@@ -1,4 +1,4 @@
-import { TokenBucket } from '#src/network/token-bucket.ts';
+import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';

@@ -1,4 +1,4 @@
-import { TokenBucket } from '#src/network/token-bucket.ts';
+import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket as TcpSocket } from 'node:net';
 import { subscriberOf, visitorAddress } from '../http/addresses.ts';

@@ -1,5 +1,5 @@
 import { setImmediate as nextLoop } from 'node:timers/promises';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** After this much work, the event loop gets a turn to accept connections, read, write and run its timers. */
 const WORK_FOR_MS: Milliseconds = 10;

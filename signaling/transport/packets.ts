@@ -1,6 +1,6 @@
 import { Decoder as UsualDecoder, Encoder as UsualEncoder, type Packet, PacketType } from 'socket.io-parser';
 import type { RoomState } from '#src/room/room-state.ts';
-import { isJson } from '#src/wire/schema.ts';
+import { isJson } from '#src/node/wire/schema.ts';
 
 /** The server's parser for socket.io. It speaks the usual protocol, but only takes the part of it that tabs use. */
 

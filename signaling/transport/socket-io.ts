@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { Server, type Socket } from 'socket.io';
 import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
 import type { ServerToTab, TabToServer } from '#src/room/control-plane.ts';
-import { TokenBucket } from '#src/network/token-bucket.ts';
+import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { Connections } from './connections.ts';
 import { contain, type ServerContext } from '../handlers/server-context.ts';
 import { isAllowedHost, sameOrigin, visitorAddress } from '../http/addresses.ts';

@@ -1,5 +1,5 @@
 import type * as v from 'valibot';
-import { nodeIdSchema, type Refusal } from '../wire/signaling-messages.ts';
+import { nodeIdSchema, type Refusal } from '../node/wire/signaling-messages.ts';
 
 /** Says in words why a change doesn't fit its schema. */
 

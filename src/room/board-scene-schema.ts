@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { MAX_WALL_OFFSET_MS } from '../network/node-condition.ts';
-import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
-import { nodeIdSchema } from '../wire/signaling-messages.ts';
+import { MAX_WALL_OFFSET_MS } from '../node/network/node-condition.ts';
+import { MAX_CAPACITY } from '../node/wire/signaling-limits.ts';
+import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
 import { type BoardScene, MAX_TASK_LENGTH, MAX_THING_LENGTH, SCENE_CRDTS } from './board-scene.ts';
 import { MAX_EDITION } from './choices.ts';
 
 /** The server's check of the board's scene. Tabs trust the server. */
 
-/** `src/board-scene/steps.ts` has this many. */
+/** `src/lesson/board-scene/steps.ts` has this many. */
 export const SCENE_STEPS = 11;
 
 /** Of the things in an outcome, and of the nodes in any list: four for each seat, or as many visitors. */

@@ -1,9 +1,9 @@
-import type { Milliseconds, NodeId } from '../vocabulary.ts';
+import type { Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { Phrase } from './hidden.ts';
 
 /**
  * The board's scene as the room's state has it: a class adds things to a list, is split, and meets again.
- * `src/board-scene/` tells it.
+ * `src/lesson/board-scene/` tells it.
  */
 
 /** It has to fit on two lines of the projector. */

@@ -1,8 +1,8 @@
-import type { Milliseconds, NodeId } from '../vocabulary.ts';
-import type { RefusalCode } from '../wire/refusals.ts';
-import { canonicalRules, type LinkRule, MAX_RULES, partition, effectiveFields } from '../network/link-rule.ts';
+import type { Milliseconds, NodeId } from '../node/vocabulary.ts';
+import type { RefusalCode } from '../node/wire/refusals.ts';
+import { canonicalRules, type LinkRule, MAX_RULES, partition, effectiveFields } from '../node/network/link-rule.ts';
 import { MAX_ROOM_STATE_CHARACTERS, type NetworkChange, type RoomState } from './room-state.ts';
-import type { NodeCondition } from '../network/node-condition.ts';
+import type { NodeCondition } from '../node/network/node-condition.ts';
 import { withChoices, type RoomChoices } from './choices.ts';
 import { shownName } from './hidden.ts';
 import { mayPull, type Pull } from './plugs/pulled-plugs.ts';

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import { isJson } from '../wire/schema.ts';
-import { MAX_CAPACITY, MAX_NAME_LENGTH } from '../wire/signaling-limits.ts';
-import { nodeIdSchema } from '../wire/signaling-messages.ts';
+import { isJson } from '../node/wire/schema.ts';
+import { MAX_CAPACITY, MAX_NAME_LENGTH } from '../node/wire/signaling-limits.ts';
+import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
 import type { Hidden } from './hidden.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { Lesson } from './lesson/lesson.ts';
-import { whole } from '../network/link-rule.ts';
+import { whole } from '../node/network/link-rule.ts';
 import { versionedChoiceSchema } from './versioned-choice.ts';
 
 /** The protocols that a teacher has chosen. They're part of the room's state, so every node has the same ones. */

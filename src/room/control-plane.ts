@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { NodeId } from '../vocabulary.ts';
+import type { NodeId } from '../node/vocabulary.ts';
 import type {
   Answer,
   Enter,
@@ -12,9 +12,9 @@ import type {
   RoomInfo,
   Settings,
   Signal,
-} from '../wire/signaling-messages.ts';
+} from '../node/wire/signaling-messages.ts';
 import type { NetworkChange, RoomState } from './room-state.ts';
-import type { NodeOrder } from '../network/node-condition.ts';
+import type { NodeOrder } from '../node/network/node-condition.ts';
 
 /** The server's reply to a tab that may join. */
 export interface Admission {

@@ -1,4 +1,4 @@
-import type { NodeId } from '../vocabulary.ts';
+import type { NodeId } from '../node/vocabulary.ts';
 import { shownName, type Hidden, type Phrase } from './hidden.ts';
 
 /** Hides what is only a part of a longer text: some letters on the board, or a name in a sentence. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '../vocabulary.ts';
+import type { NodeId } from '../node/vocabulary.ts';
 import { isAnimal } from './identity/animals.ts';
 
 export interface Phrase {

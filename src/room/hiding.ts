@@ -1,4 +1,4 @@
-import type { NodeId } from '../vocabulary.ts';
+import type { NodeId } from '../node/vocabulary.ts';
 import { MAX_HIDDEN_LENGTH } from './choices.ts';
 import { MASK } from './hidden-text.ts';
 import { shownName, type Hidden, type Phrase } from './hidden.ts';

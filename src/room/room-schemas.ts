@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
+import { MAX_CAPACITY } from '../node/wire/signaling-limits.ts';
 import { versionedChoiceSchema } from './versioned-choice.ts';
-import type { FaultNamed } from '../network/fault.ts';
-import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../network/link-rule.ts';
-import { nodeConditionSchema } from '../network/node-condition.ts';
+import type { FaultNamed } from '../node/network/fault.ts';
+import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../node/network/link-rule.ts';
+import { nodeConditionSchema } from '../node/network/node-condition.ts';
 import { DEFAULT_CHOICES, roomChoicesSchema, someChoicesSchema } from './choices.ts';
 import { MAX_PULLED_AT_ONCE, pullSchema } from './plugs/pulled-plugs.ts';
 

@@ -1,5 +1,5 @@
 import type * as v from 'valibot';
-import type { NodeId } from '../vocabulary.ts';
+import type { NodeId } from '../node/vocabulary.ts';
 import { DEFAULT_CHOICES } from './choices.ts';
 import type { networkChangeSchema, roomStateSchema } from './room-schemas.ts';
 

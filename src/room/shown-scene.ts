@@ -1,4 +1,4 @@
-import type { NodeId } from '../vocabulary.ts';
+import type { NodeId } from '../node/vocabulary.ts';
 import type { BoardScene } from './board-scene.ts';
 import type { RoomChoices } from './choices.ts';
 import type { RoomState } from './room-state.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../clocks/vector-clock.ts';
-import { nodeIdSchema } from '../wire/signaling-messages.ts';
+import { MAX_INCARNATION } from '../node/clocks/vector-clock.ts';
+import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
 
 /** No lesson has this many changes. But a hostile node may begin with the highest epoch, so epochs wrap around to 1. */
 export const MAX_EPOCH = 1_000_000;

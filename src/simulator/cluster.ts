@@ -1,11 +1,11 @@
-import type { Links } from '../services/membership/overlay.ts';
-import { MemoryNetwork, type Delay, type Steer } from '../network/memory-network.ts';
-import type { LinkRule } from '../network/link-rule.ts';
-import type { Node } from '../runtime/node.ts';
-import type { TraceEvent } from '../trace/event.ts';
-import { makeNodeId, type Incarnation, type NodeId } from '../vocabulary.ts';
+import type { Links } from '../protocols/membership/overlay.ts';
+import { MemoryNetwork, type Delay, type Steer } from '../node/network/memory-network.ts';
+import type { LinkRule } from '../node/network/link-rule.ts';
+import type { Node } from '../node/runtime/node.ts';
+import type { TraceEvent } from '../node/trace/event.ts';
+import { makeNodeId, type Incarnation, type NodeId } from '../node/vocabulary.ts';
 import { Machine } from './machine.ts';
-import { Random } from '../runtime/random.ts';
+import { Random } from '../node/runtime/random.ts';
 import { VirtualTime } from './virtual-time.ts';
 import { WantedLinks, type ConnectingMs } from './wanted-links.ts';
 

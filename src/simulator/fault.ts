@@ -1,7 +1,7 @@
-import type { NetworkFault, NodeFault } from '../network/fault.ts';
-import { shuffled } from '../runtime/shuffled.ts';
-import type { Milliseconds } from '../vocabulary.ts';
-import type { Random } from '../runtime/random.ts';
+import type { NetworkFault, NodeFault } from '../node/network/fault.ts';
+import { shuffled } from '../node/runtime/shuffled.ts';
+import type { Milliseconds } from '../node/vocabulary.ts';
+import type { Random } from '../node/runtime/random.ts';
 
 /** A fault at a given time. Nodes are given by index. */
 export type TimedFault = { readonly at: Milliseconds } & (

@@ -1,12 +1,12 @@
-import { MonotonicClock, WallClock } from '../clocks/machine-clocks.ts';
-import type { MemoryTransport } from '../network/memory-network.ts';
-import type { Disk, DiskWrite, TransportListener } from '../runtime/environment.ts';
-import type { Cancel } from '../runtime/host.ts';
-import { Node } from '../runtime/node.ts';
-import type { TraceEvent } from '../trace/event.ts';
-import { type Incarnation, type Json, type Milliseconds, type NodeId, parseRoomCode } from '../vocabulary.ts';
-import { copyJson } from '../wire/schema.ts';
-import type { Random } from '../runtime/random.ts';
+import { MonotonicClock, WallClock } from '../node/clocks/machine-clocks.ts';
+import type { MemoryTransport } from '../node/network/memory-network.ts';
+import type { Disk, DiskWrite, TransportListener } from '../node/runtime/environment.ts';
+import type { Cancel } from '../node/runtime/host.ts';
+import { Node } from '../node/runtime/node.ts';
+import type { TraceEvent } from '../node/trace/event.ts';
+import { type Incarnation, type Json, type Milliseconds, type NodeId, parseRoomCode } from '../node/vocabulary.ts';
+import { copyJson } from '../node/wire/schema.ts';
+import type { Random } from '../node/runtime/random.ts';
 import { simulatedSigner } from './signer.ts';
 import type { VirtualTime } from './virtual-time.ts';
 

@@ -1,6 +1,6 @@
-import type { FaultNamed, NetworkFault } from '../network/fault.ts';
-import { type LinkRule, partition } from '../network/link-rule.ts';
-import type { Milliseconds } from '../vocabulary.ts';
+import type { FaultNamed, NetworkFault } from '../node/network/fault.ts';
+import { type LinkRule, partition } from '../node/network/link-rule.ts';
+import type { Milliseconds } from '../node/vocabulary.ts';
 import type { Cluster } from './cluster.ts';
 import type { Swizzle, TimedFault } from './fault.ts';
 

@@ -1,5 +1,5 @@
-import type { Signer } from '../runtime/environment.ts';
-import type { NodeId } from '../vocabulary.ts';
+import type { Signer } from '../node/runtime/environment.ts';
+import type { NodeId } from '../node/vocabulary.ts';
 import { TraceHash } from './trace-hash.ts';
 
 /** Fake signatures that are only hashes, because simulations check thousands of them. */

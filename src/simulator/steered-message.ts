@@ -1,5 +1,5 @@
-import { DELAY_MS, type MessageAction, PAUSE, RELOAD, REPEAT_AFTER_MS } from '../lab-kit/action.ts';
-import type { Milliseconds } from '../vocabulary.ts';
+import { DELAY_MS, type MessageAction, PAUSE, RELOAD, REPEAT_AFTER_MS } from '../lesson/lab-kit/action.ts';
+import type { Milliseconds } from '../node/vocabulary.ts';
 
 /** What the faults that are aimed at one message do to it. Labs and Build Raft both steer their messages with this. */
 

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../trace/event.ts';
+import type { TraceEvent } from '../node/trace/event.ts';
 
 /** Runs with equal hashes did the same. It's FNV-1a, twice with different starting values, so it has 64 bits. */
 export class TraceHash {

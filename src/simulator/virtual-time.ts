@@ -1,6 +1,6 @@
-import type { Cancel } from '../runtime/host.ts';
-import { TimerQueue } from '../runtime/timer-queue.ts';
-import type { Milliseconds } from '../vocabulary.ts';
+import type { Cancel } from '../node/runtime/host.ts';
+import { TimerQueue } from '../node/runtime/timer-queue.ts';
+import type { Milliseconds } from '../node/vocabulary.ts';
 
 /** If more callbacks than this run without time passing, they are scheduling each other in an endless loop. */
 export const MAX_CALLS_AT_ONE_INSTANT = 10_000_000;

@@ -1,8 +1,8 @@
-import type { Links } from '../services/membership/overlay.ts';
-import type { MemoryNetwork } from '../network/memory-network.ts';
-import type { Milliseconds, NodeId } from '../vocabulary.ts';
+import type { Links } from '../protocols/membership/overlay.ts';
+import type { MemoryNetwork } from '../node/network/memory-network.ts';
+import type { Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { Machine } from './machine.ts';
-import type { Random } from '../runtime/random.ts';
+import type { Random } from '../node/runtime/random.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
 /** How long it takes to make a connection, at least and at most. */

@@ -1,5 +1,5 @@
 import { CLASS_SIZES, MAX_CLASSMATES_ON_WEBRTC } from '#client/session/classmates/settings.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { percentile } from '../support/percentile.ts';

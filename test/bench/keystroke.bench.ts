@@ -1,4 +1,4 @@
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { cpuMs } from './child.ts';
 import { compare, type Row } from './section.ts';
 import { onBoard, type Patch } from './writers.ts';

@@ -1,10 +1,10 @@
 import * as automerge from '@automerge/automerge';
-import { AutomergeEngine } from '#src/merge/automerge/automerge-engine.ts';
-import type { EngineName, EngineOperation } from '#src/merge/engine.ts';
-import { type EngineFactory, OUR_ENGINES } from '#src/merge/engines.ts';
-import { keyOf, type BoardAction, type Edit, type Replica, type ReplicaKey } from '#src/merge/edit.ts';
-import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
-import { Random } from '#src/runtime/random.ts';
+import { AutomergeEngine } from '#src/protocols/merge/automerge/automerge-engine.ts';
+import type { EngineName, EngineOperation } from '#src/protocols/merge/engine.ts';
+import { type EngineFactory, OUR_ENGINES } from '#src/protocols/merge/engines.ts';
+import { keyOf, type BoardAction, type Edit, type Replica, type ReplicaKey } from '#src/protocols/merge/edit.ts';
+import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { testNodeId } from '../support/node-ids.ts';
 
 /**

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { Child, cpuMs, play } from './child.ts';
 import { type Bar, compare, type Row } from './section.ts';

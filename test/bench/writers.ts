@@ -1,12 +1,19 @@
 import * as automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
-import { ENGINES, type EngineName, type EngineOperation } from '#src/merge/engine.ts';
-import { keyOf, MAX_TAKEN, MAX_TYPED_LENGTH, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/edit.ts';
-import type { Host } from '#src/runtime/host.ts';
-import { Board } from '#src/services/board/board.ts';
-import type { BoardMessage, SignedRun } from '#src/services/board/messages.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { ENGINES, type EngineName, type EngineOperation } from '#src/protocols/merge/engine.ts';
+import {
+  keyOf,
+  MAX_TAKEN,
+  MAX_TYPED_LENGTH,
+  type BoardAction,
+  type Edit,
+  type ReplicaKey,
+} from '#src/protocols/merge/edit.ts';
+import type { Host } from '#src/node/runtime/host.ts';
+import { Board } from '#src/protocols/board/board.ts';
+import type { BoardMessage, SignedRun } from '#src/protocols/board/messages.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { EVERY_ENGINE } from '../support/merge/every-engine.ts';
 import { testNodeId } from '../support/node-ids.ts';
 

@@ -1,9 +1,17 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import type { BoardValue, MergeEngine, EngineOperation } from '#src/merge/engine.ts';
-import { fieldOf, idOf, kindOf, MAX_INCREMENT, MAX_POSITION, type BoardAction, type Edit } from '#src/merge/edit.ts';
-import { effectOf } from '#src/merge/comparison/ledger.ts';
-import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
+import type { BoardValue, MergeEngine, EngineOperation } from '#src/protocols/merge/engine.ts';
+import {
+  fieldOf,
+  idOf,
+  kindOf,
+  MAX_INCREMENT,
+  MAX_POSITION,
+  type BoardAction,
+  type Edit,
+} from '#src/protocols/merge/edit.ts';
+import { effectOf } from '#src/protocols/merge/comparison/ledger.ts';
+import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { anyWords, KNOWN_WORDS, writingOf } from '../support/merge/any-text.ts';
 import { erase, seen, type } from '../support/merge/actions.ts';
 import { MergeClass, newcomer, type AppliedEdit, type MakeEngine, type Member } from '../support/merge/merge-class.ts';
@@ -18,7 +26,7 @@ import {
 } from '../support/merge/merge-session.ts';
 import { tries } from '../support/tries.ts';
 
-/** What every merge engine must pass: MERGE-1 to MERGE-10 in `src/merge/README.md`. */
+/** What every merge engine must pass: MERGE-1 to MERGE-10 in `src/protocols/merge/README.md`. */
 interface MergeEngineCase {
   readonly title: string;
   run(make: MakeEngine): void;

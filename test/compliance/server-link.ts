@@ -1,5 +1,5 @@
 import type { SignalingClient, SignalingListener } from '#client/platform/signaling/signaling-client.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { Identity } from '../support/entering.ts';
 
 /** What a tab needs of its socket. The real server has to pass it, and so does the virtual class's stand-in. */

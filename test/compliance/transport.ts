@@ -1,6 +1,6 @@
-import type { Transport, TransportListener } from '#src/runtime/environment.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import { CHUNK_BYTES, MAX_CARRIED_BYTES, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES, type Lane } from '#src/wire/lane.ts';
+import type { Transport, TransportListener } from '#src/node/runtime/environment.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { CHUNK_BYTES, MAX_CARRIED_BYTES, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES, type Lane } from '#src/node/wire/lane.ts';
 
 /**
  * What every transport must pass, as plain data: the same cases run in Node over the in-memory network, and

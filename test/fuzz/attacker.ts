@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Random } from '#src/runtime/random.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { Random } from '#src/node/runtime/random.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import { newIdentity } from '../support/entering.ts';
 import { frame, OPCODE, RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../support/server/raw-tab.ts';
 import { anyJson, anyName, EVENTS, type Flaw, FLAWS, jsonOfEvent, type Knowledge, pick, size } from './values.ts';

@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { Random } from '#src/runtime/random.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import { Child } from '../bench/child.ts';
 import { startTestServer, type TestServer } from '../support/server/server.ts';
 import { Raid, type Target } from './attacker.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import type { RoomState } from '#src/room/room-state.ts';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { Answer } from '#src/wire/signaling-messages.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import type { Answer } from '#src/node/wire/signaling-messages.ts';
 import { play } from '../bench/child.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { until } from '../support/until.ts';

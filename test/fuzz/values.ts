@@ -1,7 +1,7 @@
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { NO_LESSON } from '#src/room/lesson/lesson.ts';
-import type { Random } from '#src/runtime/random.ts';
-import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
+import type { Random } from '#src/node/runtime/random.ts';
+import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
 
 /** The events that tabs send, with random contents, and what a mutation makes of them. */
 

@@ -4,7 +4,7 @@
   import OwnWatch from '#client/pages/student/watch/OwnWatch.svelte';
   import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
   import type { ClassSnapshot } from '#client/session/observing/class-view.svelte.ts';
-  import { TraceIndex } from '#src/trace/trace-index.ts';
+  import { TraceIndex } from '#src/node/trace/trace-index.ts';
   import type { Still } from './still.ts';
   import { studentActions } from './student-fixtures.ts';
   import { teacherActions } from './teacher-fixtures.ts';

@@ -1,5 +1,5 @@
 import type { Findings } from '#client/pages/lobby/check/connection-check.svelte.ts';
-import { REFUSALS } from '#src/wire/refusals.ts';
+import { REFUSALS } from '#src/node/wire/refusals.ts';
 
 /** One device for which everything works, including a relay. */
 const ALONE: Findings = {

@@ -2,15 +2,15 @@ import { leadView, playedRound } from '#client/session/teacher/lesson/lead-view.
 import type { TeacherLessonView } from '#client/session/teacher/lesson/lesson-view.ts';
 import type { LessonView } from '#client/session/student/snapshot/lesson-view.ts';
 import type { PlayedRound } from '#client/session/teacher/lesson/played-round.ts';
-import howLong from '#src/labs/how-long/lab.ts';
-import { type AnyLab, startingSettings, textOf } from '#src/lab-kit/lab.ts';
-import { ALGORITHMS, DELAYS, FAILURES } from '#src/lab-kit/system-models.ts';
-import pickYourModel from '#src/labs/pick-your-model/lab.ts';
-import type { RoundState } from '#src/lab-kit/round.ts';
-import twoGenerals from '#src/labs/two-generals/lab.ts';
+import howLong from '#src/course/labs/how-long/lab.ts';
+import { type AnyLab, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';
+import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
+import type { RoundState } from '#src/lesson/lab-kit/round.ts';
+import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { ANIMALS, idOf } from './names.ts';
 
 /** Real labs, played by simulated students, as the class sees them and as one student does. */

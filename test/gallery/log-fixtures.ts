@@ -1,7 +1,7 @@
 import type { NamedNode } from '#client/pages/teacher/watch/leader/log-table.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { StoreClass } from '../support/simulated/store-class.ts';
 import { ANIMALS } from './names.ts';
 

@@ -1,5 +1,5 @@
-import { makeNodeId, parseRoomCode, type NodeId } from '#src/vocabulary.ts';
-import type { RoomInfo } from '#src/wire/signaling-messages.ts';
+import { makeNodeId, parseRoomCode, type NodeId } from '#src/node/vocabulary.ts';
+import type { RoomInfo } from '#src/node/wire/signaling-messages.ts';
 
 /** Sixty animals, starting with the shortest names, and one of the longest names possible. */
 export const ANIMALS = `Heron Ibex Tern Otter Lynx Mole Wren Newt Crow Dove Finch Gecko Hare Jackdaw Kestrel Lapwing

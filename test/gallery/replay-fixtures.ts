@@ -1,5 +1,5 @@
 import { OpenRecording } from '#client/session/replay/replay.svelte.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import { LESSON_BEGAN_AT, splitLesson } from '../support/traces/lesson-trace.ts';
 import { ANIMALS, CODE } from './names.ts';
 

@@ -1,6 +1,6 @@
 import type { SpaceTimeNode } from '#client/views/spacetime/picture.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import { crowdedLesson, quietLesson, splitLesson, type LessonTrace } from '../support/traces/lesson-trace.ts';
 import { ANIMALS } from './names.ts';
 

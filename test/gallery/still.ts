@@ -1,7 +1,7 @@
 import type { Scene } from '#client/session/observing/scene.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 
 /** All that one page of a virtual class draws at one moment. The gallery shows it with the real components. */
 export type Still =

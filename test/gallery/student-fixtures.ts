@@ -5,9 +5,9 @@ import type {
 } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { OtherClockView } from '#client/session/student/snapshot/other-clocks.ts';
 import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
-import type { RaftRole } from '#src/services/raft/roles.ts';
-import { NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
-import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
+import type { RaftRole } from '#src/protocols/raft/roles.ts';
+import { NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
+import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
 import { NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { ANIMALS, idOf, LONG_NAME, ROOM } from './names.ts';
 

@@ -4,7 +4,7 @@ import type { ObservedLink, ObservedNode } from '#client/session/observing/obser
 import type { TeacherActions, TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { someChoicesSchema } from '#src/room/choices.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
-import { REFUSALS, type RefusalCode } from '#src/wire/refusals.ts';
+import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
 import { ANIMALS, CODE, idOf, LONG_NAME, ROOM } from './names.ts';
 
 export function node(index: number, change: Partial<ObservedNode> = {}): ObservedNode {

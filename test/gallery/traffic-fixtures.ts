@@ -1,5 +1,5 @@
 import type { SpaceTimeNode } from '#client/views/spacetime/picture.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import { Lesson, LESSON_BEGAN_AT } from '../support/traces/lesson-trace.ts';
 import { namedNodes, traceIndexOf } from './spacetime-fixtures.ts';
 

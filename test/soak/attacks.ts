@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import fc from 'fast-check';
 import { io } from 'socket.io-client';
-import { Random } from '#src/runtime/random.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { chunksOf } from '#src/wire/lane.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { chunksOf } from '#src/node/wire/lane.ts';
 import { HostileTab } from '../support/attacks/hostile-tab.ts';
 import { longestFreeze, watchFreezes } from '../support/attacks/freezes.ts';
 import { mutateFrame, mutateLinkMessage, noise } from '../support/attacks/mutations.ts';

@@ -1,9 +1,9 @@
 import { labNamed, LABS } from '#src/course/contents.ts';
-import { type AnyLab, type AnyLabTypes, type Groups, startingSettings } from '#src/lab-kit/lab.ts';
-import { SIMULATIONS } from '#src/scenarios/campaign.ts';
+import { type AnyLab, type AnyLabTypes, type Groups, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { SIMULATIONS } from '#src/simulator/scenarios/campaign.ts';
 import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
 import { TraceHash } from '#src/simulator/trace-hash.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import { storyOf } from '../support/virtual/monkey/story.ts';
 import { type Soak, told } from './soak.ts';
 

@@ -1,7 +1,7 @@
 import { LABS } from '#src/course/contents.ts';
-import { isDone } from '#src/services/store/commands.ts';
-import type { AcquireOutcome } from '#src/services/store/lock.ts';
-import type { NodeId, Milliseconds } from '#src/vocabulary.ts';
+import { isDone } from '#src/protocols/store/commands.ts';
+import type { AcquireOutcome } from '#src/protocols/store/lock.ts';
+import type { NodeId, Milliseconds } from '#src/node/vocabulary.ts';
 import { Classroom, withoutFrames, type Student } from '../support/tabs/classroom.ts';
 import { hostNodes } from '../support/tabs/crowd.ts';
 import { lessonOf, playToTheEnd } from '../support/tabs/played-lab.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { LABS } from '#src/course/contents.ts';
-import { Random } from '#src/runtime/random.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { Classroom, Student } from '../support/tabs/classroom.ts';
 import { lessonOf, playToTheEnd, startLab } from '../support/tabs/played-lab.ts';
 import { Teacher } from '../support/tabs/teacher.ts';

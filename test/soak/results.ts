@@ -2,7 +2,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UsageError } from '#cli/usage.ts';
 import { LABS } from '#src/course/contents.ts';
-import { MIN_NODES } from '#src/lesson/casting.ts';
+import { MIN_NODES } from '#src/lesson/lead/casting.ts';
 import { REPOSITORY } from '../support/repository.ts';
 import { shoot } from '../support/tabs/camera.ts';
 import { Classroom } from '../support/tabs/classroom.ts';

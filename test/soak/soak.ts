@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { percentile } from '../support/percentile.ts';
 
 /** One line in the results of a soak. */

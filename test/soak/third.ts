@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { PartialClass } from '../support/tabs/partial-class.ts';
 import { timed, type Soak } from './soak.ts';
 

@@ -1,6 +1,6 @@
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
-import { shuffled } from '#src/runtime/shuffled.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import { shuffled } from '#src/node/runtime/shuffled.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
 import { playLab } from '../support/tabs/played-lab.ts';

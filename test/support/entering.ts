@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
 import { challengeOf } from '#src/room/identity/tickets.ts';
-import { idOfKey, KeyPair, SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
-import { toBase64 } from '#src/wire/base64.ts';
+import { idOfKey, KeyPair, SECRET_KEY_BYTES } from '#src/node/runtime/key-pair.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { toBase64 } from '#src/node/wire/base64.ts';
 
 /** What a program needs to enter a room as a tab does. */
 export interface Identity {

@@ -4,8 +4,8 @@ import {
   type ConnectionListener,
   totalBytes,
 } from '#client/platform/webrtc/connection.ts';
-import type { SendOutcome } from '#src/wire/lane.ts';
-import type { Path } from '#src/wire/link-messages.ts';
+import type { SendOutcome } from '#src/node/wire/lane.ts';
+import type { Path } from '#src/node/wire/link-messages.ts';
 
 /** A connection in which the test plays the browser: it calls the listener, finds the path and empties the queues. */
 export class FakeConnection implements Connection {

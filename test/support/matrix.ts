@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, type RunnerTask } from 'vitest';
 import { hashIngredients } from '#cli/setup/build.js';
-import { Random } from '#src/runtime/random.ts';
-import { shuffled } from '#src/runtime/shuffled.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { shuffled } from '#src/node/runtime/shuffled.ts';
 import { REPOSITORY } from './repository.ts';
 
 /**

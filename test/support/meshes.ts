@@ -2,13 +2,13 @@ import type { Timers } from '#client/platform/time/timers.ts';
 import type { PeerNetwork } from '#client/platform/webrtc/connection.ts';
 import { type IceSetup, WITHOUT_SERVERS } from '#client/platform/webrtc/ice.ts';
 import { Mesh } from '#client/platform/webrtc/mesh.ts';
-import { RuledTransport } from '#src/network/ruled-transport.ts';
+import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
-import type { Transport } from '#src/runtime/environment.ts';
-import { Random } from '#src/runtime/random.ts';
+import type { Transport } from '#src/node/runtime/environment.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { Member } from '#src/wire/signaling-messages.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { Member } from '#src/node/wire/signaling-messages.ts';
 import type { TransportHarness } from '../compliance/transport.ts';
 import { TEST_ROOM, testNodeId } from './node-ids.ts';
 

@@ -1,4 +1,4 @@
-import { parseNodeId, parseRoomCode, type NodeId } from '#src/vocabulary.ts';
+import { parseNodeId, parseRoomCode, type NodeId } from '#src/node/vocabulary.ts';
 
 /** Ids that are easy to tell apart in a failing test: `n000000001` and so on. */
 export function testNodeId(index: number): NodeId {

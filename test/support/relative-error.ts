@@ -1,4 +1,4 @@
-import type { LinkRule, Rule } from '#src/network/link-rule.ts';
+import type { LinkRule, Rule } from '#src/node/network/link-rule.ts';
 import { testNodeId } from './node-ids.ts';
 
 export function mean(values: readonly number[]): number {

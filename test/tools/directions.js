@@ -14,18 +14,13 @@ import manifest from '../../package.json' with { type: 'json' };
 /** Later layers may import earlier ones. Within a layer everything is allowed except cycles. */
 const TOP_LAYERS = [['src'], ['client', 'signaling'], ['cli'], ['test']];
 
-const CORE_LAYERS = [
-  ['clocks', 'trace'],
-  ['runtime', 'wire'],
-  ['network', 'merge'],
-  ['room'],
-  ['services'],
-  ['lab-kit', 'board-scene'],
-  ['labs'],
-  ['course'],
-  ['simulator', 'checkers', 'plans'],
-  ['projects', 'student-code', 'scenarios', 'lesson'],
-];
+const CORE_LAYERS = [['node'], ['room'], ['protocols'], ['lesson'], ['simulator'], ['course'], ['workshop']];
+
+const NODE_LAYERS = [['clocks', 'trace'], ['runtime', 'wire'], ['network']];
+
+const LESSON_LAYERS = [['lab-kit', 'board-scene'], ['plan'], ['lead'], ['observer']];
+
+const WORKSHOP_LAYERS = [['student-code'], ['projects']];
 
 /** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board and notes on gossip. */
 const SERVICES = ['membership', '(gossip|board|notes)', 'epidemic', 'timesync', 'channels', '(raft|store)'];
@@ -102,19 +97,26 @@ export const DIRECTIONS = [
   { comment: OVER_THE_WIRE, from: '^client/', fromNot: ROOMS_IN_PAGE, to: '^signaling/' },
   { comment: OVER_THE_WIRE, from: ROOMS_IN_PAGE, to: '^signaling/', toNot: '^signaling/in-page/' },
   ...oneWay('src/', CORE_LAYERS),
+  ...oneWay('src/node/', NODE_LAYERS),
+  ...oneWay('src/lesson/', LESSON_LAYERS),
+  ...oneWay('src/workshop/', WORKSHOP_LAYERS),
   {
-    // The simulator also runs the elections and commits of three labs under system models.
     comment: 'only the course knows a lab by its name. What others need of it belongs in lab-kit',
     from: '^(src|client|signaling|cli)/',
-    fromNot: '^src/(labs|course|simulator/models)/',
-    to: '^src/labs/',
+    fromNot: '^src/course/',
+    to: '^src/course/labs/',
   },
-  ...strangers('src/', ['network', 'merge'], 'merging knows nothing of links, and links nothing of merging'),
-  ...strangers('src/services/', SERVICES, 'services don’t know each other'),
+  {
+    comment: 'merging knows nothing of links, of the room or of other protocols',
+    from: '^src/protocols/merge/',
+    to: '^src/(node/network|room|protocols)/',
+    toNot: '^src/protocols/merge/',
+  },
+  ...strangers('src/protocols/', SERVICES, 'services don’t know each other'),
   {
     comment: 'the board and notes are built on gossip',
-    from: '^src/services/gossip/',
-    to: '^src/services/(board|notes)/',
+    from: '^src/protocols/gossip/',
+    to: '^src/protocols/(board|notes)/',
   },
   {
     comment: 'the core only uses packages that run anywhere, and nothing of Node',

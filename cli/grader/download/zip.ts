@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import { crc32 } from '#src/wire/frame.ts';
+import { crc32 } from '#src/node/wire/frame.ts';
 
 /** 1 January 1980, as a date of MS-DOS. A fixed date makes builds reproducible. */
 const DATE = 0x21;

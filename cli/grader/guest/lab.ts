@@ -1,8 +1,8 @@
 // This comes first, because it adds globals that the labs' libraries need.
 import { modules, serve, transport } from './transport.ts';
-import { labProgram } from '#src/student-code/lab/host.ts';
-import { outlineOf } from '#src/student-code/lab/messages.ts';
-import { Stub } from '#src/student-code/stub.ts';
+import { labProgram } from '#src/workshop/student-code/lab/host.ts';
+import { outlineOf } from '#src/workshop/student-code/lab/messages.ts';
+import { Stub } from '#src/workshop/student-code/stub.ts';
 import { linkLab } from '#client/sandbox/lab-linker.ts';
 
 /** Runs a student's protocol for a lab in QuickJS, for `../student-lab.ts`. */

@@ -1,5 +1,5 @@
-import { raftProgram } from '#src/student-code/raft/host.ts';
-import { Stub } from '#src/student-code/stub.ts';
+import { raftProgram } from '#src/workshop/student-code/raft/host.ts';
+import { Stub } from '#src/workshop/student-code/stub.ts';
 import { modules, serve, transport } from './transport.ts';
 
 /** Runs a student's Raft in QuickJS, for `../student-raft.ts`. */

@@ -1,7 +1,7 @@
 import './text-coding.ts';
-import { type Module, PROTOCOL_GLOBALS } from '#src/student-code/globals.ts';
-import { encode } from '#src/student-code/json.ts';
-import type { CallTransport } from '#src/student-code/stub.ts';
+import { type Module, PROTOCOL_GLOBALS } from '#src/workshop/student-code/globals.ts';
+import { encode } from '#src/workshop/student-code/json.ts';
+import type { CallTransport } from '#src/workshop/student-code/stub.ts';
 
 /**
  * The grader's transport, at the code's end, which runs in QuickJS. `../sandbox/sandbox.ts` is the node's end. The

@@ -1,4 +1,4 @@
-import { CRDT_PROJECT, CRDT_TYPES } from '#src/projects/build-crdt/contract.ts';
+import { CRDT_PROJECT, CRDT_TYPES } from '#src/workshop/student-code/crdt/contract.ts';
 import { tokensOf } from './similarity.ts';
 
 export const RAFT = 'build-raft';

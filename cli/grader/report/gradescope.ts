@@ -1,5 +1,5 @@
-import { NODE_NAMES } from '#src/projects/build-crdt/meanings.ts';
-import { LAWS } from '#src/projects/build-crdt/steps.ts';
+import { NODE_NAMES } from '#src/workshop/projects/build-crdt/meanings.ts';
+import { LAWS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { hasPassed, type StepResult } from '../result.ts';
 import { plainText } from './plain-text.ts';
 

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { Connect, Dispatcher } from '#src/student-code/dispatcher.ts';
-import { moduleSourceOf } from '#src/student-code/globals.ts';
-import { decode } from '#src/student-code/json.ts';
-import { NEVER_ENDS, UNREADABLE } from '#src/student-code/mistake.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { Connect, Dispatcher } from '#src/workshop/student-code/dispatcher.ts';
+import { moduleSourceOf } from '#src/workshop/student-code/globals.ts';
+import { decode } from '#src/workshop/student-code/json.ts';
+import { NEVER_ENDS, UNREADABLE } from '#src/workshop/student-code/mistake.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
 import { upgradeLab } from '#client/sandbox/upgrade-lab.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';

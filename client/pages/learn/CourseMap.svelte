@@ -1,10 +1,10 @@
 <script lang="ts">
   import { CHAPTERS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
-  import { COURSE, LESSONS, TOPIC_OF, TOPICS } from '#src/plans/bundled.ts';
-  import { KIND_TITLES, kindOf, type Plan, type PlanStep, titleOf } from '#src/plans/plan.ts';
-  import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
-  import { STEPS as RAFT_STEPS } from '#src/projects/build-raft/steps.ts';
+  import { COURSE, LESSONS, TOPIC_OF, TOPICS } from '#src/course/bundled-plans.ts';
+  import { KIND_TITLES, kindOf, type Plan, type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
+  import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
+  import { STEPS as RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
   import { forgetProgress, isDone } from '../../platform/storage/progress.ts';
   import { site } from '../../route.ts';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { type StepName, stepOf } from '#src/board-scene/steps.ts';
-  import { titleOf } from '#src/plans/plan.ts';
+  import { type StepName, stepOf } from '#src/lesson/board-scene/steps.ts';
+  import { titleOf } from '#src/lesson/plan/plan.ts';
   import type { Watch } from '#src/room/choices.ts';
   import Button from '../../ui/Button.svelte';
   import type { Learner } from './learner.svelte.ts';

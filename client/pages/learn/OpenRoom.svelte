@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Plan } from '#src/plans/plan.ts';
+  import type { Plan } from '#src/lesson/plan/plan.ts';
   import { lobby } from '../../session/lobby.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import LazyComponent from '../../ui/LazyComponent.svelte';

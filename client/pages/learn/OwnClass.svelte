@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { type Plan, titleOf } from '#src/plans/plan.ts';
+  import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
   import { setAlone } from '../student/learning-alone.ts';
   import { liveAnimationTime } from '../../session/observing/class-view.svelte.ts';
   import type { NewRoom } from '../../session/lobby.ts';

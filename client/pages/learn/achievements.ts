@@ -1,4 +1,4 @@
-import type { Plan, PlanStep } from '#src/plans/plan.ts';
+import type { Plan, PlanStep } from '#src/lesson/plan/plan.ts';
 import { type Achievement, isDone } from '../../platform/storage/progress.ts';
 
 /** The key under which a step is marked as done. It's the same in every plan. A lab's variant has a key of its own. */

@@ -1,5 +1,5 @@
-import { COURSE } from '#src/plans/bundled.ts';
-import type { Plan } from '#src/plans/plan.ts';
+import { COURSE } from '#src/course/bundled-plans.ts';
+import type { Plan } from '#src/lesson/plan/plan.ts';
 import { fragmentOf, planInLink } from '../../views/plan-editor/plan-address.ts';
 
 /** `#PLAN` is the map of a plan, and `#3.PLAN` its third step. Without a plan, it's the whole course. */

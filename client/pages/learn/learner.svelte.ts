@@ -1,5 +1,5 @@
-import type { Plan, PlanStep } from '#src/plans/plan.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Plan, PlanStep } from '#src/lesson/plan/plan.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { pageNetwork } from '../../platform/in-page/this-page.ts';
 import { markDone } from '../../platform/storage/progress.ts';
 import { CLASS_SIZES } from '../../session/classmates/settings.ts';

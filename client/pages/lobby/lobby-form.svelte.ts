@@ -1,5 +1,5 @@
-import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/wire/refusal-texts.ts';
-import { parseRoomCode } from '#src/vocabulary.ts';
+import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/node/wire/refusal-texts.ts';
+import { parseRoomCode } from '#src/node/vocabulary.ts';
 import { site } from '../../route.ts';
 import type { ClassmateSettings } from '../../session/classmates/settings.ts';
 import type { LobbyActions } from '../../session/lobby.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Plan } from '#src/plans/plan.ts';
+  import type { Plan } from '#src/lesson/plan/plan.ts';
   import { site } from '../../route.ts';
   import { lobby } from '../../session/lobby.ts';
   import { notBegun, TAUGHT_PLANS } from '../../session/teacher/plan/taught-plans.ts';

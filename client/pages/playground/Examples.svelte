@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { EXAMPLE_GROUPS, type Example } from '#src/merge/comparison/examples.ts';
+  import { EXAMPLE_GROUPS, type Example } from '#src/protocols/merge/comparison/examples.ts';
   import { STARTERS } from '../../views/playground/playground-address.ts';
 
   const { current }: { current: Example | null } = $props();

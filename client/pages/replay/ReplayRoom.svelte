@@ -1,7 +1,7 @@
 <script lang="ts">
   import { LABS } from '#src/course/contents.ts';
   import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
-  import type { TraceEvent } from '#src/trace/event.ts';
+  import type { TraceEvent } from '#src/node/trace/event.ts';
   import type { Playback } from '../../session/replay/playback.ts';
   import type { ReplayFrame, OpenRecording } from '../../session/replay/replay.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';

@@ -1,7 +1,7 @@
 <!-- @component Tells the student what happened while the phone slept. It lies over the header, so nothing moves. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { Milliseconds } from '#src/node/vocabulary.ts';
   import type { StudentNode } from '../../session/student/student-node.ts';
   import type { Pause } from '../../session/waking.ts';
   import Button from '../../ui/Button.svelte';

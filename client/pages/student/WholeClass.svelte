@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { RoomCode } from '#src/vocabulary.ts';
+  import type { RoomCode } from '#src/node/vocabulary.ts';
   import { GodView, liveAnimationTime } from '../../session/observing/class-view.svelte.ts';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
   import Stage from '../../views/stage/Stage.svelte';

@@ -3,7 +3,7 @@
 
 import { LABS } from '#src/course/contents.ts';
 import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { currentStepOf } from '../../session/teacher/plan/taught-plans.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
 import { untrack } from 'svelte';

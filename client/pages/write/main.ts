@@ -1,4 +1,4 @@
-import { CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
+import { CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
 import { site } from '../../route.ts';
 import { showPage } from '../../views/page/show-page.ts';
 import BuildCrdt from './crdt/BuildCrdt.svelte';

@@ -1,4 +1,4 @@
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import { site } from '../../route.ts';
 import { randomHex } from '../random.ts';
 import { isPhoneOrTablet } from '../wake-lock.ts';

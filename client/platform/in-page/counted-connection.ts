@@ -1,4 +1,4 @@
-import type { SendOutcome } from '#src/wire/lane.ts';
+import type { SendOutcome } from '#src/node/wire/lane.ts';
 import {
   type ConnectionLane,
   MAX_DATAGRAM_BACKLOG_BYTES,

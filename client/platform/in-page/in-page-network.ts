@@ -1,6 +1,6 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { Path } from '#src/wire/link-messages.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { Path } from '#src/node/wire/link-messages.ts';
 import { randomHex } from '../random.ts';
 import type {
   AttemptSignal,

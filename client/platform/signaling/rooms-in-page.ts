@@ -1,5 +1,5 @@
 import { site } from '../../route.ts';
-import { REFUSALS } from '#src/wire/refusals.ts';
+import { REFUSALS } from '#src/node/wire/refusals.ts';
 import { PageLink } from '#signaling/in-page/tabs.ts';
 import { randomBytes } from '../random.ts';
 

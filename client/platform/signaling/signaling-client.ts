@@ -2,12 +2,12 @@ import { io, type Socket } from 'socket.io-client';
 import { site, type TabLink } from '../../route.ts';
 import type { ActAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
 import { MAX_CHANGE_CHARACTERS, type NetworkChange, type RoomState } from '#src/room/room-state.ts';
-import type { NodeOrder } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { challengeOf } from '#src/room/identity/tickets.ts';
-import type { KeyPair } from '#src/runtime/key-pair.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import { toBase64 } from '#src/wire/base64.ts';
-import { TOO_LARGE_TEXT } from '#src/wire/refusal-texts.ts';
+import type { KeyPair } from '#src/node/runtime/key-pair.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { toBase64 } from '#src/node/wire/base64.ts';
+import { TOO_LARGE_TEXT } from '#src/node/wire/refusal-texts.ts';
 import type {
   Answer,
   Enter,
@@ -17,7 +17,7 @@ import type {
   RoomInfo,
   Settings,
   Signal,
-} from '#src/wire/signaling-messages.ts';
+} from '#src/node/wire/signaling-messages.ts';
 import type { SignalSender } from '../webrtc/mesh.ts';
 
 /** On a LAN, an answer takes a few milliseconds. */

@@ -1,5 +1,5 @@
-import type { ClockMemory } from '#src/services/notes/notes.ts';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { ClockMemory } from '#src/protocols/notes/notes.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { NodeStorage } from '../identity/phone-storage.ts';
 
 /**

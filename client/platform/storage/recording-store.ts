@@ -1,6 +1,6 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { Tick } from '#src/clocks/vector-clock.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { Tick } from '#src/node/clocks/vector-clock.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 
 export interface RecordingInfo {
   readonly id: string;

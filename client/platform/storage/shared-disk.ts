@@ -1,5 +1,5 @@
-import type { DiskWrite } from '#src/runtime/environment.ts';
-import type { Json, NodeId } from '#src/vocabulary.ts';
+import type { DiskWrite } from '#src/node/runtime/environment.ts';
+import type { Json, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../time/timers.ts';
 import { DiskFailure, type DiskProblem } from './disk-problem.ts';
 import { TabDisk } from './tab-disk.ts';

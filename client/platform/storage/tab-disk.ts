@@ -1,6 +1,6 @@
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
-import type { Disk, DiskWrite } from '#src/runtime/environment.ts';
-import type { Json, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { Disk, DiskWrite } from '#src/node/runtime/environment.ts';
+import type { Json, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { IdentityHolder } from '../identity/identity.ts';
 import type { Timers } from '../time/timers.ts';
 import { trueTime } from '../time/true-time.ts';

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** The real time since 1970, which faults of the node's clocks don't affect. */
 export function trueTime(): Milliseconds {

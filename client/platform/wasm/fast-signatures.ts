@@ -1,5 +1,5 @@
 import sodium from 'libsodium-wrappers';
-import type { Ed25519 } from '#src/runtime/key-pair.ts';
+import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
 
 /**
  * Puts libsodium in front of another Ed25519. Its WebAssembly is much faster than JavaScript's big integers.

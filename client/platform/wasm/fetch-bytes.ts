@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { site } from '../../route.ts';
 import type { Timers } from '../time/timers.ts';
 

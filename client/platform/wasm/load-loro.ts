@@ -1,7 +1,7 @@
 import * as loro from 'loro-crdt/web';
 import wasm from 'loro-crdt/web/loro_wasm_bg.wasm?url';
 import initialise from 'loro-crdt/web/loro_wasm.js';
-import type { LoroLibrary } from '#src/merge/loro/loro-engine.ts';
+import type { LoroLibrary } from '#src/protocols/merge/loro/loro-engine.ts';
 import { loadOnce } from './load-once.ts';
 
 export const loadLoro = loadOnce(wasm, LORO_WASM_BYTES, async (bytes) => {

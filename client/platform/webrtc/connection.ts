@@ -1,8 +1,8 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import type { SendOutcome } from '#src/wire/lane.ts';
-import type { Path } from '#src/wire/link-messages.ts';
-import type { Signal } from '#src/wire/signaling-messages.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { SendOutcome } from '#src/node/wire/lane.ts';
+import type { Path } from '#src/node/wire/link-messages.ts';
+import type { Signal } from '#src/node/wire/signaling-messages.ts';
 
 /** Room for four frames of the largest size. */
 export const MAX_STREAM_BACKLOG_BYTES = 4 * 1024 * 1024;

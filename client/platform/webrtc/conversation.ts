@@ -1,5 +1,5 @@
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
-import { chunksOf, type Lane, MAX_CARRIED_BYTES, Reassembler, type SendOutcome } from '#src/wire/lane.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { chunksOf, type Lane, MAX_CARRIED_BYTES, Reassembler, type SendOutcome } from '#src/node/wire/lane.ts';
 import {
   decodeLinkMessage,
   encodeLinkMessage,
@@ -7,8 +7,8 @@ import {
   type LinkMessage,
   type Path,
   type ConnectionStage,
-} from '#src/wire/link-messages.ts';
-import type { Member } from '#src/wire/signaling-messages.ts';
+} from '#src/node/wire/link-messages.ts';
+import type { Member } from '#src/node/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason, ConnectionLane } from './connection.ts';
 import { FairShare } from './fair-share.ts';
 import { PathRace, type PathRaceOptions } from './path-race.ts';

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Timers } from '../time/timers.ts';
 
 /** A neighbour may take half of the tab's time. The rest is for other neighbours, and keeps the page responsive. */

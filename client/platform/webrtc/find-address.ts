@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** A server answers within milliseconds, but this leaves time to resend a lost packet four times. */
 const TIMEOUT_MS: Milliseconds = 5_000;

@@ -1,4 +1,4 @@
-import type { IceAdvice } from '#src/wire/signaling-messages.ts';
+import type { IceAdvice } from '#src/node/wire/signaling-messages.ts';
 
 /** How a tab looks for paths to another: first for a direct one, and then through a relay. */
 export interface IceSetup {

@@ -1,8 +1,8 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Incarnation, Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { Lane, SendOutcome } from '#src/wire/lane.ts';
-import type { ByeReason, LinkMessage, Path, ConnectionStage } from '#src/wire/link-messages.ts';
-import type { Member, Signal } from '#src/wire/signaling-messages.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Incarnation, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import type { Lane, SendOutcome } from '#src/node/wire/lane.ts';
+import type { ByeReason, LinkMessage, Path, ConnectionStage } from '#src/node/wire/link-messages.ts';
+import type { Member, Signal } from '#src/node/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason, PeerNetwork } from './connection.ts';
 import { Conversation, type ManagementMessage, type TimeShares, sharesOf } from './conversation.ts';
 import type { IceSetup, RelayMemory } from './ice.ts';

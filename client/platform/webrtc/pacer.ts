@@ -1,5 +1,5 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** A class of up to this size is linked sooner if all its tabs call each other at once, even on one machine. */
 const SMALL_CLASS = 12;

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /** A link exists while either end wants it. */
 export class WantedLinks {

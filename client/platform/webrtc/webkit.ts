@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** Ways around two faults in Safari's WebRTC. Both are known from its bug reports, and were never seen on a device here. */
 

@@ -1,6 +1,6 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
-import type { SendOutcome } from '#src/wire/lane.ts';
-import type { Path } from '#src/wire/link-messages.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { SendOutcome } from '#src/node/wire/lane.ts';
+import type { Path } from '#src/node/wire/link-messages.ts';
 import { coalesced, type Timers } from '../time/timers.ts';
 import {
   type AttemptSignal,

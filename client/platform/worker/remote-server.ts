@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { TabLink } from '../../route.ts';
 import { type Caller, callerOf, handleCalls } from './calls.ts';
 

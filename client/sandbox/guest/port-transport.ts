@@ -1,10 +1,10 @@
-import { hasSignedInRound, signAsDelegate } from '#src/lab-kit/signatures.ts';
+import { hasSignedInRound, signAsDelegate } from '#src/lesson/lab-kit/signatures.ts';
 import { TicketVerifier } from '#src/room/identity/tickets.ts';
-import { type Signer, signedText } from '#src/runtime/environment.ts';
-import type { Calls } from '#src/student-code/dispatcher.ts';
-import { copyOf, encode } from '#src/student-code/json.ts';
-import { signingCalls } from '#src/student-code/lab/calls.ts';
-import { Stub, type CallTransport } from '#src/student-code/stub.ts';
+import { type Signer, signedText } from '#src/node/runtime/environment.ts';
+import type { Calls } from '#src/workshop/student-code/dispatcher.ts';
+import { copyOf, encode } from '#src/workshop/student-code/json.ts';
+import { signingCalls } from '#src/workshop/student-code/lab/calls.ts';
+import { Stub, type CallTransport } from '#src/workshop/student-code/stub.ts';
 import { labLoader, placeOf, problemOf, raftLoader } from '../compile.ts';
 import { resetLoopGuard } from '../loop-guard.ts';
 import {

@@ -1,9 +1,9 @@
-import { carryOut, crdtIn, type Exports, type Method } from '#src/student-code/crdt/calls.ts';
-import type { CrdtCaller } from '#src/projects/build-crdt/checked-crdt.ts';
-import type { Crdt, CrdtAction, CrdtType } from '#src/projects/build-crdt/contract.ts';
-import { replayField } from '#src/projects/build-crdt/replay.ts';
-import { type CheckOptions, checkSteps } from '#src/projects/build-crdt/search.ts';
-import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+import { carryOut, crdtIn, type Exports, type Method } from '#src/workshop/student-code/crdt/calls.ts';
+import type { CrdtCaller } from '#src/workshop/projects/build-crdt/checked-crdt.ts';
+import type { Crdt, CrdtAction, CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
+import { replayField } from '#src/workshop/projects/build-crdt/replay.ts';
+import { type CheckOptions, checkSteps } from '#src/workshop/projects/build-crdt/search.ts';
+import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { compileCrdt, problemOf } from '../compile.ts';
 import type { CrdtReport, ReplayCrdtRequest, ReplayReport, TryCrdtRequest } from '../crdt-requests.ts';
 import { resetLoopGuard } from '../loop-guard.ts';

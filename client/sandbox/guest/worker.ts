@@ -1,11 +1,11 @@
-import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { Search } from '#src/simulator/search/search.ts';
 import { triedText } from '#src/simulator/search/aimed-runs.ts';
 import { type SimulatedRound, type WhatIf, whatIf } from '#src/simulator/what-if/what-if.ts';
-import { play as playRun } from '#src/projects/build-raft/play.ts';
-import { trySteps } from '#src/projects/build-raft/search.ts';
-import { STEPS } from '#src/projects/build-raft/steps.ts';
-import { whatIfOf } from '#src/projects/build-raft/story.ts';
+import { play as playRun } from '#src/workshop/projects/build-raft/play.ts';
+import { trySteps } from '#src/workshop/projects/build-raft/search.ts';
+import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import { whatIfOf } from '#src/workshop/projects/build-raft/story.ts';
 import { builtInLab, compileLab, compileRaft, lineNow, problemOf } from '../compile.ts';
 import { playInClass } from './port-transport.ts';
 import type { PlayRequest, RaftPlayRequest } from '../player-messages.ts';

@@ -1,10 +1,10 @@
-import { ANSWERS, type Offers } from '#src/board-scene/edits.ts';
-import { type BoardAction, MAX_TAKEN } from '#src/merge/edit.ts';
+import { ANSWERS, type Offers } from '#src/lesson/board-scene/edits.ts';
+import { type BoardAction, MAX_TAKEN } from '#src/protocols/merge/edit.ts';
 import type { Watch } from '#src/room/choices.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Random } from '#src/runtime/random.ts';
-import { shuffled } from '#src/runtime/shuffled.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Random } from '#src/node/runtime/random.ts';
+import { shuffled } from '#src/node/runtime/shuffled.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import { USUAL_KEYS } from '../default-board-fields.ts';
 import { NOTES, RUMOURS } from '../things-to-say.ts';

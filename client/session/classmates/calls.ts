@@ -1,4 +1,4 @@
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { NetsplitConsole } from '../student/console/console.ts';
 import type { Habit } from './habits.ts';
 import type { ClassmateSettings } from './settings.ts';

@@ -1,4 +1,4 @@
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { SharedDisk } from '../../platform/storage/shared-disk.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';

@@ -1,5 +1,5 @@
-import { portableEd25519 } from '#src/runtime/key-pair.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { portableEd25519 } from '#src/node/runtime/key-pair.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { InPageNetwork } from '../../platform/in-page/in-page-network.ts';
 import { linkToServer } from '../../platform/signaling/signaling-client.ts';
 import { SharedDisk } from '../../platform/storage/shared-disk.ts';

@@ -1,4 +1,4 @@
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { NetsplitConsole } from '../student/console/console.ts';
 import type { ClassmateView, Outcome } from './calls.ts';
 import { checkedSettings, type ClassmateSettings, loadClassmates, NO_CLASSMATES, saveClassmates } from './settings.ts';

@@ -1,5 +1,5 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
 import type { TabLink } from '../../route.ts';

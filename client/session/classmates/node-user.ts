@@ -1,9 +1,9 @@
-import { offersFor } from '#src/board-scene/edits.ts';
-import { sideOf } from '#src/board-scene/steps.ts';
-import { type BoardAction, EditRefused } from '#src/merge/edit.ts';
+import { offersFor } from '#src/lesson/board-scene/edits.ts';
+import { sideOf } from '#src/lesson/board-scene/steps.ts';
+import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
 import { isLabOpen, mayPull } from '#src/room/plugs/pulled-plugs.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { teamTextsOf, textsWrittenIn } from '../board-teams.ts';
 import type { StudentNode } from '../student/student-node.ts';
 import type { Screen } from './behaviour.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 
 /** The most simulated students in a page: a lecture. They share one thread. */
 export const MAX_CLASSMATES = 100;

@@ -1,5 +1,5 @@
-import type { Ed25519 } from '#src/runtime/key-pair.ts';
-import { toBase64 } from '#src/wire/base64.ts';
+import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
+import { toBase64 } from '#src/node/wire/base64.ts';
 
 /** A lecture's tickets, and the signatures of its last few hundred edits. */
 export const MAX_VERDICTS = 512;

@@ -1,6 +1,6 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import { Random } from '#src/runtime/random.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { animalName } from '../../platform/identity/animal-names.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
 import { enliven, enlivenClass, pause } from './behaviour.ts';

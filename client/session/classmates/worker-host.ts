@@ -1,4 +1,4 @@
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { memoryOfPage } from '../../platform/in-page/this-page.ts';
 import { deleteOldDisks, noteDiskInUse } from '../../platform/storage/tab-disk.ts';
 import { TabTimers } from '../../platform/time/timers.ts';

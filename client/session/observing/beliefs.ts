@@ -1,6 +1,6 @@
-import type { Verdict } from '#src/services/membership/peer.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import type { Report } from '#src/wire/link-messages.ts';
+import type { Verdict } from '#src/protocols/membership/peer.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Report } from '#src/node/wire/link-messages.ts';
 import { memoized } from './memoized.ts';
 import type { ObservedNode } from './observed.ts';
 

@@ -1,7 +1,7 @@
-import { shortened } from '#src/trace/shortened.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { MAX_EVENT_BYTES } from '#src/wire/event-batch.ts';
-import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import { shortened } from '#src/node/trace/shortened.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { MAX_EVENT_BYTES } from '#src/node/wire/event-batch.ts';
+import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 
 /** Texts in a note's detail are cut to this length. A page that had to draw 30,000 letters would freeze. */
 const MAX_DETAIL_LENGTH = 1_000;

@@ -1,8 +1,8 @@
-import type { LiveClass } from '#src/board-scene/picture.ts';
-import { knows } from '#src/merge/edit.ts';
-import { WatchedBoards } from '#src/services/board/watched.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { LiveClass } from '#src/lesson/board-scene/picture.ts';
+import { knows } from '#src/protocols/merge/edit.ts';
+import { WatchedBoards } from '#src/protocols/board/watched.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { memoized } from './memoized.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
 

@@ -1,5 +1,5 @@
-import type { Incarnation, Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { LinkState, NodeState, Path } from '#src/wire/link-messages.ts';
+import type { Incarnation, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { LinkState, NodeState, Path } from '#src/node/wire/link-messages.ts';
 import type { Habit } from '../classmates/habits.ts';
 
 /** The class's nodes and links as an observer knows them, live or from a recording. */

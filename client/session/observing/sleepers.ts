@@ -1,4 +1,4 @@
-import type { Incarnation, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Incarnation, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 
 export const CHECK_EVERY_MS: Milliseconds = 500;

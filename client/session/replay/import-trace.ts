@@ -1,9 +1,9 @@
-import { shortened } from '#src/trace/shortened.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
-import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/trace/file/trace-file.ts';
-import { type Portion, TraceFileReader } from '#src/trace/file/trace-reader.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
+import { shortened } from '#src/node/trace/shortened.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
+import { type LessonAt, MAX_FILE_EVENTS, type TraceFileHead } from '#src/node/trace/file/trace-file.ts';
+import { type Portion, TraceFileReader } from '#src/node/trace/file/trace-reader.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/timers.ts';
 import { boundedEvent } from '../observing/bounded-event.ts';
 

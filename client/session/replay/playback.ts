@@ -1,5 +1,5 @@
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** At 0.25 you can follow a single message, at 4 the course of a lesson. */
 export const SPEEDS = [0.25, 1, 4] as const;

@@ -1,7 +1,7 @@
-import { assumedIn } from '#src/lab-kit/system-models.ts';
-import type { TraceFileHead } from '#src/trace/file/trace-file.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { assumedIn } from '#src/lesson/lab-kit/system-models.ts';
+import type { TraceFileHead } from '#src/node/trace/file/trace-file.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { type Imported, importTrace } from './import-trace.ts';
 import { Playback, type Speed, SPEEDS } from './playback.ts';
 import { Publisher } from '../publishing/publisher.ts';

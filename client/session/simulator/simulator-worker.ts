@@ -1,19 +1,19 @@
 import { expose } from 'comlink';
-import type { Assumptions } from '#src/lab-kit/system-models.ts';
+import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
-import { runOf } from '#src/simulator/models/run.ts';
+import { runOf } from '#src/course/system-models/run.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
-import { storyOfRun } from '#src/simulator/models/story.ts';
+import { storyOfRun } from '#src/course/system-models/story.ts';
 import { recordingOf } from '#src/simulator/rounds/recording.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** The worker's end of `simulator.ts`. */
 

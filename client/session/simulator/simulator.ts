@@ -1,12 +1,12 @@
 import { type Remote, wrap } from 'comlink';
-import type { Assumptions, Ending } from '#src/lab-kit/system-models.ts';
+import type { Assumptions, Ending } from '#src/lesson/lab-kit/system-models.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
 import type { Tasks } from './simulator-worker.ts';

@@ -1,5 +1,5 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
-import type { Cancel } from '#src/runtime/host.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
 import type { NodeChange } from './student-node.ts';
 import type { PeerView } from './snapshot/peer-view.ts';
 import type { JoinPhase, ServerView } from '../room-connection.ts';

@@ -1,9 +1,9 @@
-import { MonotonicClock, WallClock } from '#src/clocks/machine-clocks.ts';
-import type { Disk, Signer, Transport } from '#src/runtime/environment.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import { Node } from '#src/runtime/node.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Incarnation, Milliseconds, RoomCode } from '#src/vocabulary.ts';
+import { MonotonicClock, WallClock } from '#src/node/clocks/machine-clocks.ts';
+import type { Disk, Signer, Transport } from '#src/node/runtime/environment.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import { Node } from '#src/node/runtime/node.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Incarnation, Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import { DiskFailure, type DiskProblem } from '../../platform/storage/disk-problem.ts';
 import { randomUnit } from '../../platform/random.ts';
 import type { Timers } from '../../platform/time/timers.ts';

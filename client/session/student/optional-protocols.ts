@@ -1,9 +1,9 @@
 import type { RoomChoices } from '#src/room/choices.ts';
-import type { NodeProtocols } from '#src/services/node-protocols.ts';
-import type { addConsensus } from '#src/services/consensus.ts';
-import type { Epidemic, epidemic } from '#src/services/epidemic/epidemic.ts';
-import type { Node } from '#src/runtime/node.ts';
-import type { ReconfigurableRaft } from '#src/services/raft/reconfigurable-raft.ts';
+import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
+import type { addConsensus } from '#src/protocols/consensus.ts';
+import type { Epidemic, epidemic } from '#src/protocols/epidemic/epidemic.ts';
+import type { Node } from '#src/node/runtime/node.ts';
+import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
 import type { BoardTab, TabBoard } from './board/tab-board.ts';
 import { FETCH_AGAIN_MS } from './fetch-again.ts';
@@ -41,7 +41,7 @@ export class OptionalProtocols {
       tab,
       async () => {
         const { identityHolder } = tab.roomConnection;
-        const [consensus] = await Promise.all([import('#src/services/consensus.ts'), identityHolder.loadMacs()]);
+        const [consensus] = await Promise.all([import('#src/protocols/consensus.ts'), identityHolder.loadMacs()]);
         return consensus.addConsensus;
       },
       (parts, node, protocols) => {
@@ -55,7 +55,7 @@ export class OptionalProtocols {
     );
     this.epidemic = new LazyProtocol(
       tab,
-      async () => (await import('#src/services/epidemic/epidemic.ts')).epidemic,
+      async () => (await import('#src/protocols/epidemic/epidemic.ts')).epidemic,
       (definition, node) =>
         node.extend(() => {
           const protocol = node.add(definition);

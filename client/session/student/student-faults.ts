@@ -1,8 +1,8 @@
 import type { RoomState } from '#src/room/room-state.ts';
 import { isLabOpen, LAB_IS_OPEN_TEXT, mayPull, type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { ActiveFaults } from '#src/trace/event.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { ActiveFaults } from '#src/node/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { RoomConnection } from '../room-connection.ts';
 
 interface Tab {

@@ -1,12 +1,12 @@
 import { withSceneFaults } from '#src/room/shown-scene.ts';
 import { type RoomState, withLessonRules, UNTOUCHED } from '#src/room/room-state.ts';
-import type { NodeOrder, NodeCondition } from '#src/network/node-condition.ts';
+import type { NodeOrder, NodeCondition } from '#src/node/network/node-condition.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
-import type { RuledTransport } from '#src/network/ruled-transport.ts';
+import type { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import { faultsOf, titleOfAct } from '#src/room/titles/node-titles.ts';
-import type { Node } from '#src/runtime/node.ts';
-import type { ActiveFaults } from '#src/trace/event.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Node } from '#src/node/runtime/node.ts';
+import type { ActiveFaults } from '#src/node/trace/event.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Mesh } from '../../platform/webrtc/mesh.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';

@@ -1,5 +1,5 @@
-import { KeyPair, SECRET_KEY_BYTES } from '#src/runtime/key-pair.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { KeyPair, SECRET_KEY_BYTES } from '#src/node/runtime/key-pair.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** Enough for a browser to compile the curve's arithmetic to machine code. */
 const SIGNATURES = 32;

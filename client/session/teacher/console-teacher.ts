@@ -1,19 +1,19 @@
 import * as v from 'valibot';
 import { CHAPTERS } from '#src/course/contents.ts';
-import { flag, type LinkRule } from '#src/network/link-rule.ts';
+import { flag, type LinkRule } from '#src/node/network/link-rule.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import {
   type NodeOrder,
   nodeOrderSchema,
   type NodeCondition,
   nodeConditionSchema,
-} from '#src/network/node-condition.ts';
+} from '#src/node/network/node-condition.ts';
 import type { SomeChoices } from '#src/room/choices.ts';
 import { hideAuthor, showAuthor } from '#src/room/hiding.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import { checkedChanges } from '#src/simulator/what-if/changes.ts';
-import type { Json, NodeId } from '#src/vocabulary.ts';
-import type { Refusal } from '#src/wire/signaling-messages.ts';
+import type { Json, NodeId } from '#src/node/vocabulary.ts';
+import type { Refusal } from '#src/node/wire/signaling-messages.ts';
 import { type ClassmateSettings, NO_CLASSMATES } from '../classmates/settings.ts';
 import { classRoundOf } from '../simulator/class-round.ts';
 import { playAgain, roundToChange } from '../simulator/simulator.ts';

@@ -1,7 +1,7 @@
-import { actToJudge, nextLabel } from '#src/board-scene/steps.ts';
+import { actToJudge, nextLabel } from '#src/lesson/board-scene/steps.ts';
 import { LABS } from '#src/course/contents.ts';
-import { announcementOf } from '#src/lesson/unfolding.ts';
-import { type PlanStep, titleOf } from '#src/plans/plan.ts';
+import { announcementOf } from '#src/lesson/lead/unfolding.ts';
+import { type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';

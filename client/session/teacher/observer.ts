@@ -1,8 +1,8 @@
 import { isFullMesh } from '#src/room/choices.ts';
 import type { RoomState } from '#src/room/room-state.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { DeviceReport, Report } from '#src/wire/link-messages.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import type { DeviceReport, Report } from '#src/node/wire/link-messages.ts';
 import { pageNetwork } from '../../platform/in-page/this-page.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';

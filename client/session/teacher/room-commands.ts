@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import type { NodeOrder } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import { someChoicesSchema, type RoomChoices } from '#src/room/choices.ts';
 import type { Hiding } from '#src/room/hiding.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import { type NetworkChange, type RoomState, seenBy, UNTOUCHED } from '#src/room/room-state.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { RefusalCode } from '#src/wire/refusals.ts';
-import type { Refusal, Settings } from '#src/wire/signaling-messages.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { RefusalCode } from '#src/node/wire/refusals.ts';
+import type { Refusal, Settings } from '#src/node/wire/signaling-messages.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import type { RoomConnection, TeacherMessage } from '../room-connection.ts';
 import type { Observer } from './observer.ts';

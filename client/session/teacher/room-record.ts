@@ -1,4 +1,4 @@
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 
 /** Values are kept for this many rooms: more than a teacher uses side by side. */
 const MAX_ROOMS = 10;

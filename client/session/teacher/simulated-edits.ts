@@ -1,5 +1,5 @@
-import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { teamTextsOf } from '../board-teams.ts';
 
 const SENTENCES = [

@@ -1,4 +1,4 @@
-import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
+import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import { Classmates } from '../classmates/classmates.ts';
 import type { FieldNotes } from './field-report.ts';
 import { Observer } from './observer.ts';

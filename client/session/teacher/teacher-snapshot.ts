@@ -1,8 +1,8 @@
-import type { NodeOrder } from '#src/network/node-condition.ts';
+import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { Hiding } from '#src/room/hiding.ts';
 import type { NetworkChange, RoomState } from '#src/room/room-state.ts';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { RoomInfo, Settings } from '#src/wire/signaling-messages.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import type { RoomInfo, Settings } from '#src/node/wire/signaling-messages.ts';
 import type { ClassBeliefs } from '../observing/beliefs.ts';
 import type { ObservedNode, ObservedLink } from '../observing/observed.ts';
 import type { RelayPlace } from '../relay-place.ts';

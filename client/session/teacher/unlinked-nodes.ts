@@ -1,4 +1,4 @@
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 
 /** A node that joins a large class on a slow laptop needs up to half a minute for its first link. */

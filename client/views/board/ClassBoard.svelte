@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { isSceneKey } from '#src/board-scene/edits.ts';
-  import { compare, type Comparer } from '#src/merge/comparison/comparison.ts';
-  import type { EngineName } from '#src/merge/engine.ts';
-  import { fieldOf, idOf, knows, type Edit } from '#src/merge/edit.ts';
+  import { isSceneKey } from '#src/lesson/board-scene/edits.ts';
+  import { compare, type Comparer } from '#src/protocols/merge/comparison/comparison.ts';
+  import type { EngineName } from '#src/protocols/merge/engine.ts';
+  import { fieldOf, idOf, knows, type Edit } from '#src/protocols/merge/edit.ts';
   import type { BoardCrdt } from '#src/room/choices.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import { boardsOf } from '../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';

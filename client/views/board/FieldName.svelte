@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { splitKey } from '#src/lab-kit/board-round.ts';
-  import type { ComparedField } from '#src/merge/comparison/comparison.ts';
+  import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
+  import type { ComparedField } from '#src/protocols/merge/comparison/comparison.ts';
   import { isInClass } from '../hidden-words.ts';
   import Words from '../Words.svelte';
   import { legible } from './drawn-text.ts';

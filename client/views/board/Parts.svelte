@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Fold, ComparedPart } from '#src/merge/comparison/comparison.ts';
-  import type { FieldKind } from '#src/merge/edit.ts';
+  import type { Fold, ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
+  import type { FieldKind } from '#src/protocols/merge/edit.ts';
   import { getHidden, isInClass } from '../hidden-words.ts';
   import type { AuthorOf } from './authors.ts';
   import { drawnParts } from './drawn-text.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Comparison } from '#src/merge/comparison/comparison.ts';
-  import { failureSentence } from '#src/merge/words.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { Comparison } from '#src/protocols/merge/comparison/comparison.ts';
+  import { failureSentence } from '#src/protocols/merge/words.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { AuthorOf } from './authors.ts';
   import FieldName from './FieldName.svelte';
   import Parts from './Parts.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { BoardFocus } from '#src/lab-kit/lab.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import { boardsOf } from '../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import { classAuthors } from './authors.ts';

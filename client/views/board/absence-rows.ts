@@ -1,8 +1,8 @@
-import { type AwayRow, type Chip, survivalOf } from '#src/board-scene/picture.ts';
-import { type BoardAction, type EditId, idOf } from '#src/merge/edit.ts';
+import { type AwayRow, type Chip, survivalOf } from '#src/lesson/board-scene/picture.ts';
+import { type BoardAction, type EditId, idOf } from '#src/protocols/merge/edit.ts';
 import { type Hidden, shownWords } from '#src/room/hidden.ts';
-import { shortened } from '#src/trace/shortened.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { shortened } from '#src/node/trace/shortened.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { shortNameList } from '../words/sentences.ts';
 import type { Absence } from './class-board.ts';
 import { legible } from './drawn-text.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 const COLOURS = ['blue', 'pink', 'green', 'olive', 'amber'].map((hue) => `var(--hue-${hue})`);
 

@@ -1,9 +1,9 @@
-import { type Edit, knows, type Seen } from '#src/merge/edit.ts';
-import { sidesOf } from '#src/network/parts.ts';
-import type { WatchedBoard } from '#src/services/board/watched.ts';
-import type { ActiveFaults } from '#src/trace/event.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { type Edit, knows, type Seen } from '#src/protocols/merge/edit.ts';
+import { sidesOf } from '#src/node/network/parts.ts';
+import type { WatchedBoard } from '#src/protocols/board/watched.ts';
+import type { ActiveFaults } from '#src/node/trace/event.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { memoized } from '../../session/observing/memoized.ts';
 import { isRunning } from '../../session/observing/observed.ts';
 import type { Scene, SceneLink } from '../../session/observing/scene.ts';

@@ -1,6 +1,6 @@
-import type { ComparedPart, Fold } from '#src/merge/comparison/comparison.ts';
-import type { FieldKind } from '#src/merge/edit.ts';
-import { withFewMarks } from '#src/trace/marks.ts';
+import type { ComparedPart, Fold } from '#src/protocols/merge/comparison/comparison.ts';
+import type { FieldKind } from '#src/protocols/merge/edit.ts';
+import { withFewMarks } from '#src/node/trace/marks.ts';
 
 /**
  * What a page draws of the strings that people write. The board itself keeps them whole. README.md has VIEW-10 and

@@ -1,18 +1,18 @@
-import { splitKey } from '#src/lab-kit/board-round.ts';
-import type { BoardFocus } from '#src/lab-kit/lab.ts';
+import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
+import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
 import {
   compare,
   type ComparedPart,
   type Comparison,
   type CompareOptions,
   type Fold,
-} from '#src/merge/comparison/comparison.ts';
-import type { MergeEngine } from '#src/merge/engine.ts';
-import { idOf, knows, type Edit } from '#src/merge/edit.ts';
-import type { Merged } from '#src/merge/comparison/replay.ts';
-import { EVERYBODY } from '#src/merge/comparison/scene.ts';
-import type { WatchedBoards } from '#src/services/board/watched.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+} from '#src/protocols/merge/comparison/comparison.ts';
+import type { MergeEngine } from '#src/protocols/merge/engine.ts';
+import { idOf, knows, type Edit } from '#src/protocols/merge/edit.ts';
+import type { Merged } from '#src/protocols/merge/comparison/replay.ts';
+import { EVERYBODY } from '#src/protocols/merge/comparison/scene.ts';
+import type { WatchedBoards } from '#src/protocols/board/watched.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { AuthorOf } from './authors.ts';
 
 /** The comparison at the end of a lab's round: on the projector, on a phone and in the saved lesson. */

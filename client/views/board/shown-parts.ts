@@ -1,8 +1,8 @@
-import type { ComparedPart, Fold } from '#src/merge/comparison/comparison.ts';
-import type { FieldKind } from '#src/merge/edit.ts';
+import type { ComparedPart, Fold } from '#src/protocols/merge/comparison/comparison.ts';
+import type { FieldKind } from '#src/protocols/merge/edit.ts';
 import { hiddenSpans, MASK, shownLetters } from '#src/room/hidden-text.ts';
 import { shownWords, type Hidden } from '#src/room/hidden.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { USUAL_KEYS } from '../../session/default-board-fields.ts';
 import { hiddenMark, wordsAttributes, type WordsAttributes } from '../hidden-words.ts';
 

@@ -1,5 +1,5 @@
 import type { SimpleDiff } from 'lib0/diff';
-import { type BoardAction, MAX_TAKEN, MAX_TYPED_LENGTH } from '#src/merge/edit.ts';
+import { type BoardAction, MAX_TAKEN, MAX_TYPED_LENGTH } from '#src/protocols/merge/edit.ts';
 
 /** As much text as one edit may have. It never ends in the middle of a character. */
 const CHUNK = new RegExp(`[^]{1,${MAX_TYPED_LENGTH}}(?![\\udc00-\\udfff])`, 'g');

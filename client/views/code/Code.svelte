@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { shortened } from '#src/trace/shortened.ts';
+  import { shortened } from '#src/node/trace/shortened.ts';
   import { site } from '../../route.ts';
   import type { Fact } from '../../session/teacher/lesson/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { Verdict } from '#src/services/membership/peer.ts';
+  import type { Verdict } from '#src/protocols/membership/peer.ts';
   import { wave } from './node-look.ts';
 
   const MARKS: { readonly [V in Verdict]: string } = {

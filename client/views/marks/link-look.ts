@@ -1,5 +1,5 @@
-import type { Rule } from '#src/network/link-rule.ts';
-import type { LinkState, Path } from '#src/wire/link-messages.ts';
+import type { Rule } from '#src/node/network/link-rule.ts';
+import type { LinkState, Path } from '#src/node/wire/link-messages.ts';
 
 /** `split`: only one end reports it as open. */
 export type LinkLook = LinkState | 'relayed' | 'split';

@@ -1,11 +1,11 @@
 // Turns a scene into what the picture of the class shows: the looks of nodes and links, and the groups that walls
 // separate.
 
-import type { LinkRule } from '#src/network/link-rule.ts';
-import { sidesOf } from '#src/network/parts.ts';
-import type { RaftRole } from '#src/services/raft/roles.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
+import type { LinkRule } from '#src/node/network/link-rule.ts';
+import { sidesOf } from '#src/node/network/parts.ts';
+import type { RaftRole } from '#src/protocols/raft/roles.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import type { Scene, SceneLink, SceneNode } from '../../session/observing/scene.ts';
 import type { ObservedLink } from '../../session/observing/observed.ts';
 import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';

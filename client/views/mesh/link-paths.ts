@@ -1,4 +1,4 @@
-import type { Rule } from '#src/network/link-rule.ts';
+import type { Rule } from '#src/node/network/link-rule.ts';
 import {
   type DirectionLook,
   type LinkEnds,

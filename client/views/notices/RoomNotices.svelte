@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Path } from '#src/wire/link-messages.ts';
+  import type { Path } from '#src/node/wire/link-messages.ts';
   import type { RelayPlace } from '../../session/relay-place.ts';
   import type { ServerView } from '../../session/room-connection.ts';
   import Button from '../../ui/Button.svelte';

@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#src/wire/refusals.ts';
+import type { RefusalCode } from '#src/node/wire/refusals.ts';
 
 const TITLES: { readonly [Code in RefusalCode]?: string } = {
   'unknown-room': 'No such room',

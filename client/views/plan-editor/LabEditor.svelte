@@ -1,10 +1,10 @@
 <script lang="ts">
   import { labNamed, LABS } from '#src/course/contents.ts';
-  import { type AnyLab, type Setting, startingSettings } from '#src/lab-kit/lab.ts';
-  import { TOPIC_OF } from '#src/plans/bundled.ts';
-  import type { LabStep } from '#src/plans/plan.ts';
-  import type { Json } from '#src/vocabulary.ts';
-  import { valueText, variantOf } from '#src/lesson/question.ts';
+  import { type AnyLab, type Setting, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+  import { TOPIC_OF } from '#src/course/bundled-plans.ts';
+  import type { LabStep } from '#src/lesson/plan/plan.ts';
+  import type { Json } from '#src/node/vocabulary.ts';
+  import { valueText, variantOf } from '#src/lesson/lead/question.ts';
   import Boundary from '../../ui/Boundary.svelte';
 
   /** Chooses a lab and its settings, and shows the question that the class will get. */

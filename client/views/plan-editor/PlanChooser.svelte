@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { LESSONS, TOPICS } from '#src/plans/bundled.ts';
-  import { minutesOf, type Plan, titleOf } from '#src/plans/plan.ts';
-  import { MAX_FILE_LENGTH, planInFile } from '#src/plans/plan-file.ts';
+  import { LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
+  import { minutesOf, type Plan, titleOf } from '#src/lesson/plan/plan.ts';
+  import { MAX_FILE_LENGTH, planInFile } from '#src/lesson/plan/plan-file.ts';
   import Button from '../../ui/Button.svelte';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
   import { Draft, EMPTY_PLAN } from './draft.svelte.ts';

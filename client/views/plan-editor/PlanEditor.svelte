@@ -1,8 +1,16 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { MAX_LENGTHS } from '#src/plans/check.ts';
-  import { KIND_TITLES, kindOf, minutesOf, type Plan, type StepKind, titleOf, withoutNotes } from '#src/plans/plan.ts';
-  import { fileOf } from '#src/plans/plan-file.ts';
+  import { MAX_LENGTHS } from '#src/lesson/plan/check.ts';
+  import {
+    KIND_TITLES,
+    kindOf,
+    minutesOf,
+    type Plan,
+    type StepKind,
+    titleOf,
+    withoutNotes,
+  } from '#src/lesson/plan/plan.ts';
+  import { fileOf } from '#src/lesson/plan/plan-file.ts';
   import { saveFile } from '../../platform/save-file.ts';
   import { site } from '../../route.ts';
   import Boundary from '../../ui/Boundary.svelte';

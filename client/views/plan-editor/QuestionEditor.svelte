@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { MAX_ANSWERS, MAX_LENGTHS } from '#src/plans/check.ts';
-  import type { QuestionStep } from '#src/plans/plan.ts';
+  import { MAX_ANSWERS, MAX_LENGTHS } from '#src/lesson/plan/check.ts';
+  import type { QuestionStep } from '#src/lesson/plan/plan.ts';
   import Button from '../../ui/Button.svelte';
 
   const { step, onchange }: { step: QuestionStep; onchange: (step: QuestionStep) => void } = $props();

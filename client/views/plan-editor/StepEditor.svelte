@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { DEFAULT_TASK } from '#src/board-scene/steps.ts';
+  import { DEFAULT_TASK } from '#src/lesson/board-scene/steps.ts';
   import { LABS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
-  import { EXAMPLE_GROUPS, EXAMPLES } from '#src/merge/comparison/examples.ts';
-  import { MAX_LENGTHS } from '#src/plans/check.ts';
-  import type { PlanStep } from '#src/plans/plan.ts';
+  import { EXAMPLE_GROUPS, EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
+  import { MAX_LENGTHS } from '#src/lesson/plan/check.ts';
+  import type { PlanStep } from '#src/lesson/plan/plan.ts';
   import { type Watch, WATCH_TITLES, WATCHES } from '#src/room/choices.ts';
   import { site } from '../../route.ts';
   import Boundary from '../../ui/Boundary.svelte';

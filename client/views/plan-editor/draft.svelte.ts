@@ -1,8 +1,8 @@
 import { LABS } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
-import { EXAMPLES } from '#src/merge/comparison/examples.ts';
-import { checkedPlan, MAX_STEPS, PlanProblem } from '#src/plans/check.ts';
-import type { Plan, PlanStep, StepKind } from '#src/plans/plan.ts';
+import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
+import { checkedPlan, MAX_STEPS, PlanProblem } from '#src/lesson/plan/check.ts';
+import type { Plan, PlanStep, StepKind } from '#src/lesson/plan/plan.ts';
 import { idFor, savedPlans, savePlan } from './saved-plans.ts';
 
 interface Row {

@@ -1,7 +1,7 @@
-import { BUNDLED_PLANS } from '#src/plans/bundled.ts';
-import { checkedPlan, PlanProblem } from '#src/plans/check.ts';
-import type { Plan } from '#src/plans/plan.ts';
-import type { OpenedPlan } from '#src/plans/plan-file.ts';
+import { BUNDLED_PLANS } from '#src/course/bundled-plans.ts';
+import { checkedPlan, PlanProblem } from '#src/lesson/plan/check.ts';
+import type { Plan } from '#src/lesson/plan/plan.ts';
+import type { OpenedPlan } from '#src/lesson/plan/plan-file.ts';
 
 /** A link names a bundled plan, or carries a whole one. It's all in the fragment, so no server sees it. */
 

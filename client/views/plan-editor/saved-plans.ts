@@ -1,4 +1,4 @@
-import type { Plan } from '#src/plans/plan.ts';
+import type { Plan } from '#src/lesson/plan/plan.ts';
 import { randomHex } from '../../platform/random.ts';
 
 /** The teacher's own plans, in this browser. One that is still being written may not pass `checkedPlan`. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { EXAMPLES } from '#src/merge/comparison/examples.ts';
-  import { fieldId, type BoardAction } from '#src/merge/edit.ts';
-  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
+  import { fieldId, type BoardAction } from '#src/protocols/merge/edit.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import Comparison from '../board/comparison/Comparison.svelte';
   import { legible } from '../board/drawn-text.ts';
   import Button from '../../ui/Button.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
+  import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
   import Button from '../../ui/Button.svelte';
   import { drawnItem, legible } from '../board/drawn-text.ts';
   import { editsFromTyping, type FieldName } from './copy.ts';

@@ -1,7 +1,7 @@
 import { simpleDiffStringWithCursor } from 'lib0/diff';
-import { fieldId, fieldOf, kindOf, type BoardAction, type EditId, type FieldKind } from '#src/merge/edit.ts';
-import type { MergeScene } from '#src/merge/comparison/scene.ts';
-import { carryOut, type Pieces } from '#src/merge/whole-values.ts';
+import { fieldId, fieldOf, kindOf, type BoardAction, type EditId, type FieldKind } from '#src/protocols/merge/edit.ts';
+import type { MergeScene } from '#src/protocols/merge/comparison/scene.ts';
+import { carryOut, type Pieces } from '#src/protocols/merge/whole-values.ts';
 import { actionsOf } from '../board/text-edits.ts';
 
 export interface FieldName {

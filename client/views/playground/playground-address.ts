@@ -1,6 +1,6 @@
-import { EXAMPLES, type Example } from '#src/merge/comparison/examples.ts';
-import { EditRefused, type BoardAction, type FieldKind } from '#src/merge/edit.ts';
-import { checkedScene, type MergeScene } from '#src/merge/comparison/scene.ts';
+import { EXAMPLES, type Example } from '#src/protocols/merge/comparison/examples.ts';
+import { EditRefused, type BoardAction, type FieldKind } from '#src/protocols/merge/edit.ts';
+import { checkedScene, type MergeScene } from '#src/protocols/merge/comparison/scene.ts';
 
 /** The playground's address says what it shows. It's all in the fragment, so no server sees people's edits. */
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
-  import type { MessageAction } from '#src/lab-kit/action.ts';
+  import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
   import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
   import Button from '../../ui/Button.svelte';
   import type { Attempt } from './attempt.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { AnyPuzzle } from '#src/lab-kit/puzzle.ts';
+  import type { AnyPuzzle } from '#src/lesson/lab-kit/puzzle.ts';
   import { playPuzzle } from '../../session/simulator/simulator.ts';
   import Button from '../../ui/Button.svelte';
   import { Attempt } from './attempt.svelte.ts';

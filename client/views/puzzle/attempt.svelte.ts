@@ -1,4 +1,4 @@
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { PlayedPuzzle, PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 
 type Play = (moves: readonly MessageAction[]) => Promise<PlayedPuzzle | null>;

@@ -1,4 +1,4 @@
-import { DELAY_MS, type MessageAction, PAUSE } from '#src/lab-kit/action.ts';
+import { DELAY_MS, type MessageAction, PAUSE } from '#src/lesson/lab-kit/action.ts';
 import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 
 /** A puzzle's moves in words. */

@@ -1,7 +1,7 @@
-import { sumOf } from '#src/lab-kit/lab.ts';
+import { sumOf } from '#src/lesson/lab-kit/lab.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** Lays out a puzzle's list and time axis, so that long waits and repeated retries take little space. */
 

@@ -1,5 +1,5 @@
 import type { StoryView } from '#src/room/lesson/story.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** A round until the moment when this message leaves: what comes next isn't decided yet. */
 export function storySoFar(story: StoryView, number: number): StoryView {

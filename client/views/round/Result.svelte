@@ -3,7 +3,7 @@
   import { fade } from 'svelte/transition';
   import { whyNoWhatIf } from '#src/course/contents.ts';
   import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
-  import { missedAnswerOf } from '#src/lesson/unfolding.ts';
+  import { missedAnswerOf } from '#src/lesson/lead/unfolding.ts';
   import type { RoundResult } from '../../session/teacher/lesson/played-round.ts';
   import { usualOutcomes } from '../../session/simulator/simulator.ts';
   import Boundary from '../../ui/Boundary.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { missedAnswerOf, verdictsOf } from '#src/lesson/unfolding.ts';
+  import { missedAnswerOf, verdictsOf } from '#src/lesson/lead/unfolding.ts';
   import { WITH_VERDICT } from '#src/room/lesson/diagram.ts';
   import type { TeacherLessonView, Unfolding } from '../../session/teacher/lesson/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { TraceEvent } from '#src/trace/event.ts';
-  import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+  import type { TraceEvent } from '#src/node/trace/event.ts';
+  import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
   import { timeOfDay } from '../words/time-words.ts';
   import { clockLabel } from './clock.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { MAX_CLOCK_ENTRIES } from '#src/clocks/vector-clock.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/vector-clock.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { LinkQueue } from '../../session/observing/observed.ts';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { TraceIndex } from '#src/trace/trace-index.ts';
-  import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+  import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+  import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import type { LinkQueue } from '../../session/observing/observed.ts';
   import { inSight } from '../../ui/dom/in-sight.ts';
   import { scrollable } from '../../ui/dom/scrollable.ts';

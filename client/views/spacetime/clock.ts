@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { DiagramLayout } from './arrows.ts';
 
 const STEPS: readonly Milliseconds[] = [

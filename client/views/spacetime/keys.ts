@@ -1,4 +1,4 @@
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { SpaceTimeView } from './space-time.svelte.ts';
 
 export const SPACE_TIME_KEYS = [

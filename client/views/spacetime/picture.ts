@@ -1,8 +1,8 @@
-import { levelOf } from '#src/trace/batch-summary.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Flight, ReceiveEvent, SendEvent } from '#src/trace/messages.ts';
-import type { TraceOrder, TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { levelOf } from '#src/node/trace/batch-summary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Flight, ReceiveEvent, SendEvent } from '#src/node/trace/messages.ts';
+import type { TraceOrder, TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { isBackground, lookOfProtocol } from '../marks/protocol-looks.ts';
 import { type Arrow, arrowsOf, cross, type DiagramLayout, type Stroke, type Weight } from './arrows.ts';
 

@@ -1,8 +1,8 @@
 import { withShownNames } from '#src/room/hidden-text.ts';
 import { PLACEHOLDER, type Hidden } from '#src/room/hidden.ts';
-import { describeEvent } from '#src/trace/describe-event.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { describeEvent } from '#src/node/trace/describe-event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /** The details of a note that quote what its student wrote: a rumour, a note, or an edit of the board. */
 const QUOTING_DETAILS = ['text', 'action'];

@@ -1,5 +1,5 @@
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { DiagramLayout } from './arrows.ts';
 import { isShown, type DiagramInput, type DiagramPicture, pictureOf } from './picture.ts';
 

@@ -1,5 +1,5 @@
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** The length of the chart: about as far back as a class remembers. */
 const SECONDS = 60;

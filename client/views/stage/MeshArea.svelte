@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { innerWidth } from 'svelte/reactivity/window';
-  import { parseNodeId } from '#src/vocabulary.ts';
+  import { parseNodeId } from '#src/node/vocabulary.ts';
   import type { DrawnMesh } from '../mesh/drawn-mesh.ts';
   import type { FlightSource, MotionCount } from '../mesh/flights/flight-source.ts';
   import MeshView from '../mesh/MeshView.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, type Snippet, untrack } from 'svelte';
-  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { Milliseconds } from '#src/node/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
   import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';

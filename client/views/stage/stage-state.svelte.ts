@@ -1,5 +1,5 @@
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';
 import { linkKey } from '../mesh/drawn-parts.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Box, Point } from '../mesh/layout/geometry.ts';
 
 /** What the picture of the class needs from the teacher's tools. Without any, a click only selects. */

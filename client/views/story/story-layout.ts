@@ -1,5 +1,5 @@
 import type { StoryView } from '#src/room/lesson/story.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { arrowsOf, type DiagramLayout } from '../spacetime/arrows.ts';
 import { arrowLabelsOf } from './arrow-labels.ts';
 

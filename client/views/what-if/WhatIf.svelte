@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { MessageAction } from '#src/lab-kit/action.ts';
+  import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
   import Button from '../../ui/Button.svelte';
   import { alignStories } from './align-stories.ts';
   import Diamond from './Diamond.svelte';

@@ -1,5 +1,5 @@
 import type { StoryView } from '#src/room/lesson/story.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** Two endings of one round, on the same scale: the same moment has the same place in both pictures. */
 export function alignStories(one: StoryView, other: StoryView): readonly [StoryView, StoryView] {

@@ -1,5 +1,5 @@
-import type { MessageAction } from '#src/lab-kit/action.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { ResultWith } from '../../session/simulator/simulator.ts';
 import type { Experiment, Way } from './what-if.svelte.ts';
 

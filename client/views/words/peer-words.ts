@@ -1,6 +1,6 @@
-import { MS_A_DAY_PER_PPM } from '#src/clocks/clock-sync.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
-import type { Path, ConnectionStage } from '#src/wire/link-messages.ts';
+import { MS_A_DAY_PER_PPM } from '#src/node/clocks/clock-sync.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { Path, ConnectionStage } from '#src/node/wire/link-messages.ts';
 import type { OtherClockView } from '../../session/student/snapshot/other-clocks.ts';
 import type { PeerView } from '../../session/student/snapshot/peer-view.ts';
 import { asSentence, shortNameList } from './sentences.ts';

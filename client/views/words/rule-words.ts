@@ -1,5 +1,5 @@
-import type { Rule } from '#src/network/link-rule.ts';
-import type { NodeCondition } from '#src/network/node-condition.ts';
+import type { Rule } from '#src/node/network/link-rule.ts';
+import type { NodeCondition } from '#src/node/network/node-condition.ts';
 
 const SHAPES = { uniform: '', normal: ' (bell)', 'long-tailed': ' (long tail)' } as const;
 

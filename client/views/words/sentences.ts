@@ -1,5 +1,5 @@
-import { shortened } from '#src/trace/shortened.ts';
-import type { Json } from '#src/vocabulary.ts';
+import { shortened } from '#src/node/trace/shortened.ts';
+import type { Json } from '#src/node/vocabulary.ts';
 import { listOf } from '../../ui/list.ts';
 
 /** 'Otter', 'Otter and Lynx', 'Otter, Lynx and 3 more'. */

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** '8 ms', '0.4 ms', '3.4 s', '2 min'. */
 export function duration(ms: Milliseconds): string {

@@ -4,8 +4,8 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { Signer } from '../../runtime/environment.ts';
-import type { NodeId } from '../../vocabulary.ts';
+import type { Signer } from '../../node/runtime/environment.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
 import type { TicketSigner } from './tickets.ts';
 
 /** A MAC is shorter than a signature, so a proof's length shows which of the two it is. */

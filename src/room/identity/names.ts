@@ -1,5 +1,5 @@
-import { withFewMarks } from '../../trace/marks.ts';
-import { MAX_NAME_LENGTH } from '../../wire/signaling-limits.ts';
+import { withFewMarks } from '../../node/trace/marks.ts';
+import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
 
 /**
  * The names of nodes. People must be able to tell them apart, in any script, and only the teacher may be called that.

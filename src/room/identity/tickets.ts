@@ -1,8 +1,8 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import type { Signer } from '../../runtime/environment.ts';
-import { idOfKey, isSignedWith, type KeyPair, PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../runtime/key-pair.ts';
-import type { NodeId, RoomCode } from '../../vocabulary.ts';
-import { fromBase64, toBase64 } from '../../wire/base64.ts';
+import type { Signer } from '../../node/runtime/environment.ts';
+import { idOfKey, isSignedWith, type KeyPair, PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../node/runtime/key-pair.ts';
+import type { NodeId, RoomCode } from '../../node/vocabulary.ts';
+import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
 
 /**
  * Ties an id to its key, and the key to a room:

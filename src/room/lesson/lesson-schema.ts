@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { isJson } from '../../wire/schema.ts';
-import { MAX_CAPACITY } from '../../wire/signaling-limits.ts';
-import { nodeIdSchema } from '../../wire/signaling-messages.ts';
-import { linkRuleSchema, MAX_RULES } from '../../network/link-rule.ts';
+import { isJson } from '../../node/wire/schema.ts';
+import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
+import { linkRuleSchema, MAX_RULES } from '../../node/network/link-rule.ts';
 import { PHASES, type Lesson } from './lesson.ts';
 import { storySchema } from './story.ts';
 

@@ -1,5 +1,5 @@
-import type { Json, NodeId } from '../../vocabulary.ts';
-import type { LinkRule } from '../../network/link-rule.ts';
+import type { Json, NodeId } from '../../node/vocabulary.ts';
+import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { StoryView } from './story.ts';
 
 /**

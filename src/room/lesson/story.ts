@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { MAX_CAPACITY } from '../../wire/signaling-limits.ts';
-import { nodeIdSchema } from '../../wire/signaling-messages.ts';
+import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
+import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import { diagramSchema } from './diagram.ts';
 
 /**

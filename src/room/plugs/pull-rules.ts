@@ -1,5 +1,5 @@
-import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { Refusal } from '../../wire/signaling-messages.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import type { RoomChoices } from '../choices.ts';
 import { isLabOpen, LAB_IS_OPEN_TEXT, MAX_PULLED_AT_ONCE, type Pull, PULL_MS } from './pulled-plugs.ts';
 

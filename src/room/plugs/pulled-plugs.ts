@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Milliseconds } from '../../vocabulary.ts';
-import { MAX_NAME_LENGTH } from '../../wire/signaling-limits.ts';
-import { nodeIdSchema } from '../../wire/signaling-messages.ts';
+import type { Milliseconds } from '../../node/vocabulary.ts';
+import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
+import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import type { RoomChoices } from '../choices.ts';
 
 /** A plug that a student has pulled, as every tab knows it. `pull-rules.ts` says when they may. */

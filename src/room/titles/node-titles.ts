@@ -1,7 +1,7 @@
-import { canonicalRules, effectiveFields } from '../../network/link-rule.ts';
-import type { NodeOrder } from '../../network/node-condition.ts';
-import type { AppliedFaults, ActiveFaults } from '../../trace/event.ts';
-import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import { canonicalRules, effectiveFields } from '../../node/network/link-rule.ts';
+import type { NodeOrder } from '../../node/network/node-condition.ts';
+import type { AppliedFaults, ActiveFaults } from '../../node/trace/event.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { RoomState } from '../room-state.ts';
 
 /** How a node describes in its trace what the teacher has done to it. Phones load this, but not `titles.ts`. */

@@ -1,5 +1,5 @@
-import { type LinkRule, effectiveRule } from '../../network/link-rule.ts';
-import type { NodeCondition } from '../../network/node-condition.ts';
+import { type LinkRule, effectiveRule } from '../../node/network/link-rule.ts';
+import type { NodeCondition } from '../../node/network/node-condition.ts';
 import { withChoices, WATCH_TITLES, type RoomChoices, type SomeChoices } from '../choices.ts';
 import { MAX_TITLE_LENGTH } from '../room-schemas.ts';
 import type { NetworkChange, RoomState } from '../room-state.ts';

@@ -6,14 +6,14 @@ import {
   type Groups,
   type Measure,
   startingSettings,
-} from '../../lab-kit/lab.ts';
-import { measuredForTheory, type Measured } from '../../lab-kit/measure.ts';
+} from '../../lesson/lab-kit/lab.ts';
+import { measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
 import { storySchema } from '../../room/lesson/story.ts';
-import { naturalLog } from '../../network/distribution.ts';
-import type { Action } from '../../lab-kit/action.ts';
-import { canMakeItsPoint } from '../../lab-kit/director.ts';
-import { examplesFirst, teamsOf } from '../../lab-kit/endings.ts';
-import { groupSizes, teamSize } from '../../lab-kit/round.ts';
+import { naturalLog } from '../../node/network/distribution.ts';
+import type { Action } from '../../lesson/lab-kit/action.ts';
+import { canMakeItsPoint } from '../../lesson/lab-kit/director.ts';
+import { examplesFirst, teamsOf } from '../../lesson/lab-kit/endings.ts';
+import { groupSizes, teamSize } from '../../lesson/lab-kit/round.ts';
 import { DEFAULT_CHOICES, isFullMesh } from '../../room/choices.ts';
 import type { Ending } from '../../room/lesson/lesson.ts';
 import { type Conditions, type PlayedRound, playRound, SURPRISES } from './lab-round.ts';

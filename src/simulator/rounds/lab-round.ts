@@ -1,33 +1,41 @@
-import { CAUSE } from '../../lab-kit/cause.ts';
-import { nextMove, scriptOf, type Progress } from '../../lab-kit/director.ts';
-import { isAbsence, isChoice, RELOAD } from '../../lab-kit/action.ts';
-import { anyOf, type AnyLab, type AnyLabTypes, type Group } from '../../lab-kit/lab.ts';
-import { type Decision, definitionOf, isAmong, type LabNode, type Plan } from '../../lab-kit/lab-node.ts';
-import { fieldsIn, noteOfReport, REPORT_NOTE, type ReportedFields } from '../../lab-kit/report.ts';
-import { boardEnginesOf, type NodeServices } from '../../lab-kit/services.ts';
-import type { ReconfigurableRaft } from '../../services/raft/reconfigurable-raft.ts';
-import { addRaftStore } from '../../services/store/client.ts';
-import { boardOf } from '../../services/board/board.ts';
-import type { BoardEngineName } from '../../merge/engine.ts';
-import { type EngineFactory, OUR_ENGINES_BY_NAME } from '../../merge/engines.ts';
-import { YjsEngine } from '../../merge/yjs/yjs-engine.ts';
-import { assignmentOf, groupsOf, groupSizes, newRound, RoundState, teamSize, type Round } from '../../lab-kit/round.ts';
-import { type AppliedRules, storyOf } from '../../lab-kit/story.ts';
+import { CAUSE } from '../../lesson/lab-kit/cause.ts';
+import { nextMove, scriptOf, type Progress } from '../../lesson/lab-kit/director.ts';
+import { isAbsence, isChoice, RELOAD } from '../../lesson/lab-kit/action.ts';
+import { anyOf, type AnyLab, type AnyLabTypes, type Group } from '../../lesson/lab-kit/lab.ts';
+import { type Decision, definitionOf, isAmong, type LabNode, type Plan } from '../../lesson/lab-kit/lab-node.ts';
+import { fieldsIn, noteOfReport, REPORT_NOTE, type ReportedFields } from '../../lesson/lab-kit/report.ts';
+import { boardEnginesOf, type NodeServices } from '../../lesson/lab-kit/services.ts';
+import type { ReconfigurableRaft } from '../../protocols/raft/reconfigurable-raft.ts';
+import { addRaftStore } from '../../protocols/store/client.ts';
+import { boardOf } from '../../protocols/board/board.ts';
+import type { BoardEngineName } from '../../protocols/merge/engine.ts';
+import { type EngineFactory, OUR_ENGINES_BY_NAME } from '../../protocols/merge/engines.ts';
+import { YjsEngine } from '../../protocols/merge/yjs/yjs-engine.ts';
+import {
+  assignmentOf,
+  groupsOf,
+  groupSizes,
+  newRound,
+  RoundState,
+  teamSize,
+  type Round,
+} from '../../lesson/lab-kit/round.ts';
+import { type AppliedRules, storyOf } from '../../lesson/lab-kit/story.ts';
 import { DEFAULT_CHOICES, isFullMesh } from '../../room/choices.ts';
 import type { StoryView } from '../../room/lesson/story.ts';
-import { shuffled } from '../../runtime/shuffled.ts';
-import type { NodeOrder } from '../../network/node-condition.ts';
-import type { Node } from '../../runtime/node.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import type { Flight } from '../../trace/messages.ts';
-import { TraceIndex } from '../../trace/trace-index.ts';
-import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
+import { shuffled } from '../../node/runtime/shuffled.ts';
+import type { NodeOrder } from '../../node/network/node-condition.ts';
+import type { Node } from '../../node/runtime/node.ts';
+import type { TraceEvent } from '../../node/trace/event.ts';
+import type { Flight } from '../../node/trace/messages.ts';
+import { TraceIndex } from '../../node/trace/trace-index.ts';
+import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Cluster } from '../cluster.ts';
-import type { Assumptions } from '../../lab-kit/system-models.ts';
-import { endingOf } from '../models/run.ts';
-import { storyOfRun } from '../models/story.ts';
-import { Random, RandomByLabel } from '../../runtime/random.ts';
-import { withSummary } from '../../lab-kit/run-summary.ts';
+import type { Assumptions } from '../../lesson/lab-kit/system-models.ts';
+import { endingOf } from '../../course/system-models/run.ts';
+import { storyOfRun } from '../../course/system-models/story.ts';
+import { Random, RandomByLabel } from '../../node/runtime/random.ts';
+import { withSummary } from '../../lesson/lab-kit/run-summary.ts';
 import type { RecordedIncarnation } from './recorded-round.ts';
 import { type SentMessage, Steering, type SteeringOptions } from './steering.ts';
 import { TraceHash } from '../trace-hash.ts';

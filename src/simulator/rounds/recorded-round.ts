@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, Groups } from '../../lab-kit/lab.ts';
-import type { Decision } from '../../lab-kit/lab-node.ts';
-import { type Round, RoundState } from '../../lab-kit/round.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import type { NoteEvent, TraceIndex } from '../../trace/trace-index.ts';
-import type { Json, Milliseconds, NodeId } from '../../vocabulary.ts';
-import { isJson } from '../../wire/schema.ts';
+import type { AnyLab, AnyLabTypes, Groups } from '../../lesson/lab-kit/lab.ts';
+import type { Decision } from '../../lesson/lab-kit/lab-node.ts';
+import { type Round, RoundState } from '../../lesson/lab-kit/round.ts';
+import type { TraceEvent } from '../../node/trace/event.ts';
+import type { NoteEvent, TraceIndex } from '../../node/trace/trace-index.ts';
+import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { isJson } from '../../node/wire/schema.ts';
 
 /** Everything that the simulator needs to repeat a class's round. It's JSON, and times begin with the round. */
 export interface RecordedRound {

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../room/lesson/lesson.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import { lessonLine, writeTraceFile } from '../../trace/file/trace-file.ts';
-import type { Milliseconds } from '../../vocabulary.ts';
+import type { TraceEvent } from '../../node/trace/event.ts';
+import { lessonLine, writeTraceFile } from '../../node/trace/file/trace-file.ts';
+import type { Milliseconds } from '../../node/vocabulary.ts';
 import { ROOM } from '../machine.ts';
 
 /** Reports a class's events and lessons. Returns the time at which the recording ends. */

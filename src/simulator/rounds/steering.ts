@@ -1,13 +1,13 @@
-import { type Action, isAtMessage, type MessageAction } from '../../lab-kit/action.ts';
-import type { AnyLab } from '../../lab-kit/lab.ts';
-import type { Departure } from '../../network/memory-network.ts';
-import type { NodeOrder } from '../../network/node-condition.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import { decodeFrame } from '../../wire/frame.ts';
+import { type Action, isAtMessage, type MessageAction } from '../../lesson/lab-kit/action.ts';
+import type { AnyLab } from '../../lesson/lab-kit/lab.ts';
+import type { Departure } from '../../node/network/memory-network.ts';
+import type { NodeOrder } from '../../node/network/node-condition.ts';
+import type { TraceEvent } from '../../node/trace/event.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { decodeFrame } from '../../node/wire/frame.ts';
 import { ROOM } from '../machine.ts';
 import { arrivalsWith, faultsAt, nodeFaultsOf } from '../steered-message.ts';
-import type { RandomByLabel } from '../../runtime/random.ts';
+import type { RandomByLabel } from '../../node/runtime/random.ts';
 import type { Journey, RecordedRound } from './recorded-round.ts';
 
 /**

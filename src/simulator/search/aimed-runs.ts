@@ -1,7 +1,13 @@
-import { type Action, AT_A_NODE, type ChoiceAction, type MessageAction, possibleFaults } from '../../lab-kit/action.ts';
-import { type AnyLab, meanOf } from '../../lab-kit/lab.ts';
-import { ON_THE_WAY } from '../../network/fault.ts';
-import { Random } from '../../runtime/random.ts';
+import {
+  type Action,
+  AT_A_NODE,
+  type ChoiceAction,
+  type MessageAction,
+  possibleFaults,
+} from '../../lesson/lab-kit/action.ts';
+import { type AnyLab, meanOf } from '../../lesson/lab-kit/lab.ts';
+import { ON_THE_WAY } from '../../node/network/fault.ts';
+import { Random } from '../../node/runtime/random.ts';
 import type { AskedQuestion } from '../rounds/lab-round.ts';
 import type { SentMessage } from '../rounds/steering.ts';
 

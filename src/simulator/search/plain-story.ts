@@ -1,5 +1,5 @@
-import type { AnyLabTypes, Group, Past, Report, Story } from '../../lab-kit/lab.ts';
-import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import type { AnyLabTypes, Group, Past, Report, Story } from '../../lesson/lab-kit/lab.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /** More rows don't fit into a picture, and more messages aren't readable. */
 const MAX_ROWS = 5;

@@ -1,4 +1,4 @@
-import { type Action, isAbsence, isAtMessage, isChoice } from '../../lab-kit/action.ts';
+import { type Action, isAbsence, isAtMessage, isChoice } from '../../lesson/lab-kit/action.ts';
 import {
   type AnyLab,
   type AnyLabTypes,
@@ -7,13 +7,13 @@ import {
   startingSettings,
   type Story,
   type Property,
-} from '../../lab-kit/lab.ts';
-import { measuredForTheory, type Measured } from '../../lab-kit/measure.ts';
-import { brokenProperties, propertiesOf } from '../../lab-kit/property.ts';
-import { smallestGroup } from '../../lab-kit/round.ts';
+} from '../../lesson/lab-kit/lab.ts';
+import { measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
+import { brokenProperties, propertiesOf } from '../../lesson/lab-kit/property.ts';
+import { smallestGroup } from '../../lesson/lab-kit/round.ts';
 import type { StoryView } from '../../room/lesson/story.ts';
-import type { TraceEvent } from '../../trace/event.ts';
-import type { Milliseconds, NodeId } from '../../vocabulary.ts';
+import type { TraceEvent } from '../../node/trace/event.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type AimedRun, type AimedRuns, aimedRuns, type CalmRun, fairChoices, fairFaults } from './aimed-runs.ts';
 import { sentenceOf } from '../what-if/change-story.ts';
 import { isOff } from '../rounds/lab-proof.ts';

@@ -1,7 +1,7 @@
-import type { AnyLab, AnyLabTypes, Group, Message, Past, Story } from '../../lab-kit/lab.ts';
+import type { AnyLab, AnyLabTypes, Group, Message, Past, Story } from '../../lesson/lab-kit/lab.ts';
 import { MAX_ARROWS, MAX_ROWS } from '../../room/lesson/story.ts';
-import type { Milliseconds, NodeId } from '../../vocabulary.ts';
-import type { MessageAction } from '../../lab-kit/action.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { MessageAction } from '../../lesson/lab-kit/action.ts';
 
 /** The text that a student's page shows about their node, from a time on. */
 export interface Reading {

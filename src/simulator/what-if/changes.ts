@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { FORMER_FAULT_FIELDS, FORMER_FAULT_NAMES, withPresentNames } from '../../former-names.ts';
-import { AT_A_NODE, type MessageAction } from '../../lab-kit/action.ts';
-import { ON_THE_WAY } from '../../network/fault.ts';
+import { AT_A_NODE, type MessageAction } from '../../lesson/lab-kit/action.ts';
+import { ON_THE_WAY } from '../../node/network/fault.ts';
 
 const message = v.pipe(v.number(), v.integer(), v.minValue(0));
 const atANode = v.pipe(

@@ -1,6 +1,6 @@
-import type { AnyLab } from '../../lab-kit/lab.ts';
-import type { MessageAction } from '../../lab-kit/action.ts';
-import type { AnyPuzzle } from '../../lab-kit/puzzle.ts';
+import type { AnyLab } from '../../lesson/lab-kit/lab.ts';
+import type { MessageAction } from '../../lesson/lab-kit/action.ts';
+import type { AnyPuzzle } from '../../lesson/lab-kit/puzzle.ts';
 import { movesOf, tryPuzzle } from './puzzle.ts';
 
 type Tried = ReturnType<typeof tryPuzzle>;

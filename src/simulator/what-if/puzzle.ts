@@ -1,4 +1,4 @@
-import { type MessageAction, possibleFaults } from '../../lab-kit/action.ts';
+import { type MessageAction, possibleFaults } from '../../lesson/lab-kit/action.ts';
 import {
   type AnyLab,
   type AnyLabTypes,
@@ -6,11 +6,11 @@ import {
   isComplete,
   startingSettings,
   type StoryBuilder,
-} from '../../lab-kit/lab.ts';
-import { brokenProperties } from '../../lab-kit/property.ts';
-import type { AnyPuzzle } from '../../lab-kit/puzzle.ts';
+} from '../../lesson/lab-kit/lab.ts';
+import { brokenProperties } from '../../lesson/lab-kit/property.ts';
+import type { AnyPuzzle } from '../../lesson/lab-kit/puzzle.ts';
 import { MAX_ARROWS, type StoryView } from '../../room/lesson/story.ts';
-import type { Milliseconds } from '../../vocabulary.ts';
+import type { Milliseconds } from '../../node/vocabulary.ts';
 import { momentOf, spanAround } from './change-story.ts';
 import { type PlayedRound, playRound } from '../rounds/lab-round.ts';
 import type { SentMessage } from '../rounds/steering.ts';

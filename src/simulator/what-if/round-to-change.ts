@@ -1,6 +1,6 @@
-import { type AnyLab, startingSettings } from '../../lab-kit/lab.ts';
-import { isSameQuestion, smallestGroup } from '../../lab-kit/round.ts';
-import type { Json } from '../../vocabulary.ts';
+import { type AnyLab, startingSettings } from '../../lesson/lab-kit/lab.ts';
+import { isSameQuestion, smallestGroup } from '../../lesson/lab-kit/round.ts';
+import type { Json } from '../../node/vocabulary.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';
 import { repetitionOf, type SimulatedRound, type WhatIf, whatIf } from './what-if.ts';
 

@@ -1,10 +1,10 @@
-import type { AnyLab, AnyLabTypes, Groups, Message, Past } from '../../lab-kit/lab.ts';
-import { drawnIn } from '../../lab-kit/story.ts';
+import type { AnyLab, AnyLabTypes, Groups, Message, Past } from '../../lesson/lab-kit/lab.ts';
+import { drawnIn } from '../../lesson/lab-kit/story.ts';
 import type { StoryView } from '../../room/lesson/story.ts';
 import { changeStory, type Reading, readingsOf } from './change-story.ts';
 import { type Conditions, type PlayedRound, playRound } from '../rounds/lab-round.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';
-import type { MessageAction } from '../../lab-kit/action.ts';
+import type { MessageAction } from '../../lesson/lab-kit/action.ts';
 
 export interface SimulatedRound extends Partial<
   Pick<Conditions, 'loss' | 'actions' | 'hasPlayedBefore' | 'isUneven' | 'playsOn' | 'isBrief' | 'names'>

@@ -1,8 +1,8 @@
-import type { Entry, Host, Player } from '#src/services/raft/contract.ts';
-import raft from '#src/services/raft/raft.ts';
-import { Random } from '#src/runtime/random.ts';
+import type { Entry, Host, Player } from '#src/protocols/raft/contract.ts';
+import raft from '#src/protocols/raft/raft.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { entry } from '../../support/simulated/raft-bench.ts';
 

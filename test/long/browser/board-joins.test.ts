@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FETCH_AGAIN_MS } from '#client/session/student/fetch-again.ts';
 import { STALL_TIMEOUTS_MS } from '#client/platform/download.ts';
 import { NO_ANSWER_REASON } from '#client/platform/wasm/fetch-bytes.ts';
-import { ENGINES } from '#src/merge/engine.ts';
-import { ENGINE_WORDS } from '#src/merge/words.ts';
+import { ENGINES } from '#src/protocols/merge/engine.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { holds } from '../../support/until.ts';
 

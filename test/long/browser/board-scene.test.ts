@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { listKey } from '#src/board-scene/edits.ts';
-import { STEPS } from '#src/board-scene/steps.ts';
+import { listKey } from '#src/lesson/board-scene/edits.ts';
+import { STEPS } from '#src/lesson/board-scene/steps.ts';
 import type { Side } from '#src/room/board-scene.ts';
 import { boardOn, captainsOn, clickTo, misfitsOn, sceneOf } from '../../support/tabs/board-scene.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { DEFAULT_TASK, STEPS } from '#src/board-scene/steps.ts';
+import { DEFAULT_TASK, STEPS } from '#src/lesson/board-scene/steps.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
-import { COURSE, LESSONS, TOPICS } from '#src/plans/bundled.ts';
-import { type PlanStep, titleOf } from '#src/plans/plan.ts';
+import { COURSE, LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
+import { type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
 import { WATCH_TITLES } from '#src/room/choices.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { parseRoomCode } from '#src/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import { parseRoomCode } from '#src/node/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { tab, verdict } from '../../support/server/signaling.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { until } from '../../support/until.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { MAX_SUSPICION_MS } from '#src/services/membership/beliefs.ts';
-import { PAUSE_THRESHOLD_MS } from '#src/runtime/node.ts';
+import { MAX_SUSPICION_MS } from '#src/protocols/membership/beliefs.ts';
+import { PAUSE_THRESHOLD_MS } from '#src/node/runtime/node.ts';
 import { BrowserProcesses } from '../../support/browsers/browser-processes.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { Classroom, fullMesh, studentIn } from '../../support/tabs/classroom.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { Plan } from '#src/plans/plan.ts';
+import type { Plan } from '#src/lesson/plan/plan.ts';
 import { saveContactSheet } from '../../soak/rehearsal/contact-sheet.ts';
 import type { PhoneStudent } from '../../soak/rehearsal/phone-student.ts';
 import { type Pace, RehearsedClass, USUAL_PACE } from '../../soak/rehearsal/rehearsed-class.ts';

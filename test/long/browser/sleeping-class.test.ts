@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { UNREADABLE_RESULT } from '#client/session/guarded-lab.ts';
 import { LABS } from '#src/course/contents.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';

@@ -1,7 +1,7 @@
-import type * as channels from '#src/services/channels/channels.ts';
-import type { ChannelsMessage } from '#src/services/channels/messages.ts';
-import type { Host } from '#src/runtime/host.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type * as channels from '#src/protocols/channels/channels.ts';
+import type { ChannelsMessage } from '#src/protocols/channels/messages.ts';
+import type { Host } from '#src/node/runtime/host.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { wordsOnChannels } from './checks.ts';
 import { textMutant, mutant, type Mutant } from './mutant.ts';
 
@@ -10,7 +10,7 @@ export const CHANNEL_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'channels-repeat-nothing',
-      module: 'services/channels/connection.ts',
+      module: 'protocols/channels/connection.ts',
       caughtBy: wordsOnChannels,
       withFaultsOff: 'missed',
     },
@@ -22,7 +22,7 @@ export const CHANNEL_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'channels-hear-twice',
-      module: 'services/channels/connection.ts',
+      module: 'protocols/channels/connection.ts',
       caughtBy: wordsOnChannels,
       withFaultsOff: 'missed',
     },
@@ -34,7 +34,7 @@ export const CHANNEL_MUTANTS: readonly Mutant[] = [
   mutant<typeof channels>(
     {
       name: 'channels-mix-up-meetings',
-      module: 'services/channels/channels.ts',
+      module: 'protocols/channels/channels.ts',
       caughtBy: wordsOnChannels,
       withFaultsOff: 'missed',
     },

@@ -1,7 +1,7 @@
-import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';
-import type { Simulation } from '#src/scenarios/campaign.ts';
+import type { Protocol, ProtocolDefinition } from '#src/node/runtime/protocol.ts';
+import type { Simulation } from '#src/simulator/scenarios/campaign.ts';
 import type { TimedFault } from '#src/simulator/fault.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 
 /**
  * Looks for a bug, with or without faults, and returns whether it found one. Its imports must wait until it's
@@ -36,7 +36,7 @@ interface Search {
  */
 export function scenario(name: string, search: Search = {}): Check {
   return searched(name, search, async () => {
-    const { SIMULATIONS } = await import('#src/scenarios/campaign.ts');
+    const { SIMULATIONS } = await import('#src/simulator/scenarios/campaign.ts');
     return SIMULATIONS.find((simulation) => simulation.name === name)!;
   });
 }
@@ -44,7 +44,7 @@ export function scenario(name: string, search: Search = {}): Check {
 /** This scenario's engine needs its library passed in. */
 export function scenarioWithAutomerge(search: Search = {}): Check {
   return searched('board-automerge', search, async () => {
-    const { WITH_AUTOMERGE } = await import('#src/scenarios/campaign.ts');
+    const { WITH_AUTOMERGE } = await import('#src/simulator/scenarios/campaign.ts');
     return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
   });
 }
@@ -88,7 +88,7 @@ export const vectorsAgainstTruth: Check = {
 export const deliveriesOneWay: Check = {
   name: 'deliveries over a link that fails one way',
   async finds(faults) {
-    const { timeSync } = await import('#src/services/timesync/time-sync.ts');
+    const { timeSync } = await import('#src/protocols/timesync/time-sync.ts');
     const { Nemesis } = await import('#src/simulator/nemesis.ts');
     const { cluster, traces } = await traced(2, timeSync);
     const oneWay: TimedFault = { do: 'links', at: 0, rules: [{ from: 0, to: 1, blackhole: true }], forMs: 20_000 };
@@ -123,7 +123,7 @@ export const newcomers: Check = {
   name: 'newcomers in a ring',
   async finds() {
     const { OverlayClass } = await import('../../support/simulated/overlay-class.ts');
-    const { componentsOf } = await import('#src/network/parts.ts');
+    const { componentsOf } = await import('#src/node/network/parts.ts');
     let present = 8;
     const knows = (self: number, other: number) => Math.max(self, other) < present;
     const room = new OverlayClass({ nodes: 24, fullMeshUpTo: 0, activeView: 2, knows });

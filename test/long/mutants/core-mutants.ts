@@ -1,5 +1,5 @@
-import type * as linearizability from '#src/checkers/linearizability.ts';
-import type * as vector from '#src/clocks/vector-clock.ts';
+import type * as linearizability from '#src/simulator/checkers/linearizability.ts';
+import type * as vector from '#src/node/clocks/vector-clock.ts';
 import { deliveriesOneWay, scenario, vectorsAgainstTruth } from './checks.ts';
 import { textMutant, mutant, type Mutant } from './mutant.ts';
 
@@ -9,7 +9,7 @@ export const CORE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'lost-store-before-send',
-      module: 'runtime/outbox.ts',
+      module: 'node/runtime/outbox.ts',
       caughtBy: scenario('store'),
       withFaultsOff: 'missed',
     },
@@ -21,7 +21,7 @@ export const CORE_MUTANTS: readonly Mutant[] = [
   mutant<typeof vector>(
     {
       name: 'vector-forgets-to-merge',
-      module: 'clocks/vector-clock.ts',
+      module: 'node/clocks/vector-clock.ts',
       caughtBy: vectorsAgainstTruth,
       withFaultsOff: 'caught',
     },
@@ -36,7 +36,7 @@ export const CORE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'shaper-ignores-direction',
-      module: 'network/shaper.ts',
+      module: 'node/network/shaper.ts',
       caughtBy: deliveriesOneWay,
       withFaultsOff: 'missed',
     },
@@ -48,7 +48,7 @@ export const CORE_MUTANTS: readonly Mutant[] = [
   mutant<typeof linearizability>(
     {
       name: 'checker-drops-pending',
-      module: 'checkers/linearizability.ts',
+      module: 'simulator/checkers/linearizability.ts',
       caughtBy: scenario('raft'),
       withFaultsOff: 'missed',
     },

@@ -1,6 +1,6 @@
-import type * as causal from '#src/services/gossip/causal.ts';
-import type * as gossip from '#src/services/gossip/gossip.ts';
-import type * as store from '#src/services/gossip/store.ts';
+import type * as causal from '#src/protocols/gossip/causal.ts';
+import type * as gossip from '#src/protocols/gossip/gossip.ts';
+import type * as store from '#src/protocols/gossip/store.ts';
 import { scenario } from './checks.ts';
 import { mutant, type Mutant } from './mutant.ts';
 
@@ -9,7 +9,7 @@ export const GOSSIP_MUTANTS: readonly Mutant[] = [
   mutant<typeof gossip>(
     {
       name: 'tree-prunes-its-last-link',
-      module: 'services/gossip/gossip.ts',
+      module: 'protocols/gossip/gossip.ts',
       caughtBy: scenario('gossip'),
       withFaultsOff: 'caught',
     },
@@ -32,7 +32,7 @@ export const GOSSIP_MUTANTS: readonly Mutant[] = [
   mutant<typeof store>(
     {
       name: 'entropy-skips-its-own',
-      module: 'services/gossip/store.ts',
+      module: 'protocols/gossip/store.ts',
       caughtBy: scenario('gossip'),
       withFaultsOff: 'missed',
     },
@@ -49,7 +49,7 @@ export const GOSSIP_MUTANTS: readonly Mutant[] = [
   mutant<typeof store>(
     {
       name: 'entropy-only-counts',
-      module: 'services/gossip/store.ts',
+      module: 'protocols/gossip/store.ts',
       caughtBy: scenario('class'),
       withFaultsOff: 'missed',
     },
@@ -66,7 +66,7 @@ export const GOSSIP_MUTANTS: readonly Mutant[] = [
   mutant<typeof causal>(
     {
       name: 'causal-forgets-what-it-heard',
-      module: 'services/gossip/causal.ts',
+      module: 'protocols/gossip/causal.ts',
       caughtBy: scenario('causal'),
       withFaultsOff: 'caught',
     },

@@ -10,7 +10,7 @@ export const LIBRARY_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'yjs-client-outlives-its-disk',
-      module: 'merge/yjs/yjs-engine.ts',
+      module: 'protocols/merge/yjs/yjs-engine.ts',
       caughtBy: onYjs,
       withFaultsOff: 'missed',
     },
@@ -22,7 +22,7 @@ export const LIBRARY_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'automerge-forgets-its-conflicts',
-      module: 'merge/automerge/automerge-engine.ts',
+      module: 'protocols/merge/automerge/automerge-engine.ts',
       caughtBy: onAutomerge,
       withFaultsOff: 'caught',
     },

@@ -1,6 +1,6 @@
-import type { LockMember } from '#src/scenarios/lock.ts';
+import type { LockMember } from '#src/simulator/scenarios/lock.ts';
 import type { Cluster } from '#src/simulator/cluster.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Check } from './checks.ts';
 
 const LEASE_MS: Milliseconds = 1_000;
@@ -15,8 +15,8 @@ export const setBackAndCutOff: Check = {
   name: 'a holder whose clock is set back, and that is cut off',
   async finds(faults) {
     const { Cluster: Made } = await import('#src/simulator/cluster.ts');
-    const { lockScenario } = await import('#src/scenarios/lock.ts');
-    const { Random } = await import('#src/runtime/random.ts');
+    const { lockScenario } = await import('#src/simulator/scenarios/lock.ts');
+    const { Random } = await import('#src/node/runtime/random.ts');
     const cluster: Cluster<LockMember> = new Made<LockMember>({
       nodes: 3,
       seed: 1,

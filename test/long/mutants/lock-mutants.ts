@@ -8,7 +8,7 @@ const lock = scenario('lock', { seeds: 60, sample: 4 });
 /** Common mistakes in locks, which fencing tokens are there to catch. */
 export const LOCK_MUTANTS: readonly Mutant[] = [
   textMutant(
-    { name: 'lock-ignores-the-token', module: 'services/store/lock.ts', caughtBy: lock, withFaultsOff: 'caught' },
+    { name: 'lock-ignores-the-token', module: 'protocols/store/lock.ts', caughtBy: lock, withFaultsOff: 'caught' },
     'const taken = token === newest;',
     'const taken = token <= newest;',
   ),
@@ -16,7 +16,7 @@ export const LOCK_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'lock-lease-on-the-wall-clock',
-      module: 'services/store/lock.ts',
+      module: 'protocols/store/lock.ts',
       caughtBy: setBackAndCutOff,
       withFaultsOff: 'missed',
     },
@@ -25,7 +25,7 @@ export const LOCK_MUTANTS: readonly Mutant[] = [
   ),
   /** A new holder gets the token of one that has gone. */
   textMutant(
-    { name: 'lock-gives-tokens-again', module: 'services/store/tree.ts', caughtBy: lock, withFaultsOff: 'caught' },
+    { name: 'lock-gives-tokens-again', module: 'protocols/store/tree.ts', caughtBy: lock, withFaultsOff: 'caught' },
     'numberedPath(operation.path, parent.numbers)',
     'numberedPath(operation.path, this.childrenOf(above).length)',
   ),

@@ -1,6 +1,6 @@
-import type * as claims from '#src/services/membership/messages.ts';
-import type * as membership from '#src/services/membership/membership.ts';
-import type * as ownStatus from '#src/services/membership/peer.ts';
+import type * as claims from '#src/protocols/membership/messages.ts';
+import type * as membership from '#src/protocols/membership/membership.ts';
+import type * as ownStatus from '#src/protocols/membership/peer.ts';
 import { scenario } from './checks.ts';
 import { mutant, type Mutant } from './mutant.ts';
 
@@ -13,7 +13,7 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   mutant<typeof ownStatus>(
     {
       name: 'refutation-raises-nothing',
-      module: 'services/membership/peer.ts',
+      module: 'protocols/membership/peer.ts',
       caughtBy: inScenario,
       withFaultsOff: 'caught',
     },
@@ -33,7 +33,7 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   mutant<typeof membership>(
     {
       name: 'membership-measures-wall-clock',
-      module: 'services/membership/membership.ts',
+      module: 'protocols/membership/membership.ts',
       caughtBy: inScenario,
       withFaultsOff: 'missed',
     },
@@ -49,7 +49,7 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   mutant<typeof claims>(
     {
       name: 'membership-never-forgives',
-      module: 'services/membership/messages.ts',
+      module: 'protocols/membership/messages.ts',
       caughtBy: inScenario,
       withFaultsOff: 'caught',
     },

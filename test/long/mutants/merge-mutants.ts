@@ -1,7 +1,7 @@
-import { editsOf } from '#src/services/board/messages.ts';
-import type * as runs from '#src/services/board/runs.ts';
-import type * as engine from '#src/merge/engine.ts';
-import type * as log from '#src/services/board/log.ts';
+import { editsOf } from '#src/protocols/board/messages.ts';
+import type * as runs from '#src/protocols/board/runs.ts';
+import type * as engine from '#src/protocols/merge/engine.ts';
+import type * as log from '#src/protocols/board/log.ts';
 import { scenario } from './checks.ts';
 import { mutant, textMutant, type Mutant } from './mutant.ts';
 
@@ -14,7 +14,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'lww-breaks-ties-by-arrival',
-      module: 'merge/lww.ts',
+      module: 'protocols/merge/last-write-wins.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
@@ -26,7 +26,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   mutant<typeof runs>(
     {
       name: 'repair-forgets-removals',
-      module: 'services/board/runs.ts',
+      module: 'protocols/board/runs.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
@@ -43,7 +43,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'set-removes-what-was-not-seen',
-      module: 'merge/crdt/crdt-engine.ts',
+      module: 'protocols/merge/crdt/crdt-engine.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
@@ -55,7 +55,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   mutant<typeof engine>(
     {
       name: 'sequence-without-a-tie-break',
-      module: 'merge/engine.ts',
+      module: 'protocols/merge/engine.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
@@ -68,7 +68,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   mutant<typeof log>(
     {
       name: 'board-forgets-at-a-restart',
-      module: 'services/board/log.ts',
+      module: 'protocols/board/log.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
@@ -83,7 +83,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   mutant<typeof log>(
     {
       name: 'board-takes-answers-first',
-      module: 'services/board/log.ts',
+      module: 'protocols/board/log.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
@@ -103,7 +103,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'ledger-misses-what-was-hidden',
-      module: 'merge/comparison/ledger.ts',
+      module: 'protocols/merge/comparison/ledger.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },

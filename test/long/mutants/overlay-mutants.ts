@@ -1,8 +1,8 @@
-import type * as overlay from '#src/services/membership/overlay.ts';
+import type * as overlay from '#src/protocols/membership/overlay.ts';
 import { islandsMeet, newcomers } from './checks.ts';
 import { mutant, type Mutant } from './mutant.ts';
 
-const MODULE = 'services/membership/overlay.ts';
+const MODULE = 'protocols/membership/overlay.ts';
 
 export const OVERLAY_MUTANTS: readonly Mutant[] = [
   /** Two halves that have declared each other dead stay separate for ever. */

@@ -1,7 +1,7 @@
 import type { Check } from './checks.ts';
 
 const load = async () => {
-  const { default: raft } = await import('#src/services/raft/raft.ts');
+  const { default: raft } = await import('#src/protocols/raft/raft.ts');
   return { raft, ...(await import('../../support/simulated/raft-bench.ts')) };
 };
 
@@ -37,8 +37,8 @@ export const memberThatReturns: Check = {
   name: 'a member that leaves its configuration and comes back',
   async finds(faults) {
     const { StoreClass } = await import('../../support/simulated/store-class.ts');
-    const { LEADERLESS_MS } = await import('#src/services/raft/catch-up.ts');
-    const { withHash } = await import('#src/services/raft/configuration.ts');
+    const { LEADERLESS_MS } = await import('#src/protocols/raft/catch-up.ts');
+    const { withHash } = await import('#src/protocols/raft/configuration.ts');
     const room = new StoreClass({ nodes: 3 });
     const old = room.of(2).elections.configuration!;
     const by = { id: room.id(1), incarnation: 1 };
@@ -69,7 +69,7 @@ export const memberThatReturns: Check = {
 export const retryInTheNextGroup: Check = {
   name: 'a command that is retried in the next configuration',
   async finds(faults) {
-    const { Tree } = await import('#src/services/store/tree.ts');
+    const { Tree } = await import('#src/protocols/store/tree.ts');
     const operation = { kind: 'create', path: '/n-', value: null, numbered: true, owner: null, leaseMs: 0 } as const;
     const command = { client: 'c', number: 1, operation };
     const [tree, next] = [new Tree(), new Tree()];

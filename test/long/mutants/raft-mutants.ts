@@ -5,7 +5,7 @@ import { memberThatReturns, olderTermCommitted, retryInTheNextGroup, voteOverACr
 /** Each run is long and has many events. */
 const raft = scenario('raft', { seeds: 100, sample: 2 });
 
-const module = 'services/raft/raft.ts';
+const module = 'protocols/raft/raft.ts';
 
 /** Each breaks one of the paper's safety rules, or one of those that let groups follow each other. */
 export const RAFT_MUTANTS: readonly Mutant[] = [
@@ -43,7 +43,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'store-forgets-its-clients',
-      module: 'services/store/tree.ts',
+      module: 'protocols/store/tree.ts',
       caughtBy: retryInTheNextGroup,
       withFaultsOff: 'missed',
     },
@@ -54,7 +54,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'group-votes-after-its-return',
-      module: 'services/raft/reconfigurable-raft.ts',
+      module: 'protocols/raft/reconfigurable-raft.ts',
       caughtBy: memberThatReturns,
       withFaultsOff: 'missed',
     },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import raft from '#src/services/raft/raft.ts';
-import { findBroken } from '#src/projects/build-raft/search.ts';
+import raft from '#src/protocols/raft/raft.ts';
+import { findBroken } from '#src/workshop/projects/build-raft/search.ts';
 import { brokenBy, IN_SMALL_BATCHES, withBug } from '../../support/student-code/raft-bugs.ts';
 
 /** A false alarm would fail a student who has done everything right. */

@@ -4,7 +4,7 @@ import { openLab } from '#cli/grader/student-lab.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { startWith } from '#client/pages/write/lab/starters.ts';
 import { labNamed, LABS } from '#src/course/contents.ts';
-import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { BUGS, MODEL, RARE, withBug } from '../../support/student-code/raft-bugs.ts';
 import { grade } from '../../support/student-code/grading.ts';

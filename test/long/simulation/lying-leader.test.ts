@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import lab from '#src/labs/the-lying-leader/lab.ts';
-import { LIES, type Lie } from '#src/labs/the-lying-leader/messages.ts';
-import { pbft } from '#src/labs/the-lying-leader/pbft.ts';
+import lab from '#src/course/labs/the-lying-leader/lab.ts';
+import { LIES, type Lie } from '#src/course/labs/the-lying-leader/messages.ts';
+import { pbft } from '#src/course/labs/the-lying-leader/pbft.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 /** Lies from the second order on, without hesitation, and may switch to another lie later. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { membershipCluster } from '../../support/simulated/membership-cluster.ts';
 
 /** Eight tabs in a full mesh, on Wi-Fi. */

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from '#src/lab-kit/system-models.ts';
-import { RUNS } from '#src/labs/pick-your-model/trials.ts';
+import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from '#src/lesson/lab-kit/system-models.ts';
+import { RUNS } from '#src/course/labs/pick-your-model/trials.ts';
 import { storySchema } from '#src/room/lesson/story.ts';
-import { runOf } from '#src/simulator/models/run.ts';
-import { storyOfRun } from '#src/simulator/models/story.ts';
+import { runOf } from '#src/course/system-models/run.ts';
+import { storyOfRun } from '#src/course/system-models/story.ts';
 import { tries } from '../../support/tries.ts';
 
 const ALL: readonly Assumptions[] = ALGORITHMS.flatMap((algorithm) =>

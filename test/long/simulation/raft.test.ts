@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { raftScenario } from '#src/scenarios/raft.ts';
-import { simulate } from '#src/scenarios/simulate.ts';
+import { raftScenario } from '#src/simulator/scenarios/raft.ts';
+import { simulate } from '#src/simulator/scenarios/simulate.ts';
 
 /** A crash in the middle of a command is rare, but every kind of command must have one in some seed. */
 const MIN_SEEDS = 8;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { roundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../support/simulated/record-round.ts';

@@ -8,9 +8,9 @@ import { builtInLab, compileLab, compileRaft, problemOf } from '#client/sandbox/
 import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { labNamed, LABS } from '#src/course/contents.ts';
-import { checkStep } from '#src/projects/build-crdt/search.ts';
-import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
-import { type Attempt, findBroken } from '#src/projects/build-raft/search.ts';
+import { checkStep } from '#src/workshop/projects/build-crdt/search.ts';
+import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
+import { type Attempt, findBroken } from '#src/workshop/projects/build-raft/search.ts';
 import { Search } from '#src/simulator/search/search.ts';
 import { sample } from '../../support/matrix.ts';
 import { RIGHT, TIMES_AS_TEXT, UNFIT, WRONG } from '../../support/student-code/crdts.ts';

@@ -1,9 +1,9 @@
 import { afterAll, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { Search } from '#src/simulator/search/search.ts';
-import { isChoice } from '#src/lab-kit/action.ts';
-import { propertiesOf } from '#src/lab-kit/property.ts';
+import { isChoice } from '#src/lesson/lab-kit/action.ts';
+import { propertiesOf } from '#src/lesson/lab-kit/property.ts';
 import type { AimedRun } from '#src/simulator/search/aimed-runs.ts';
 import { sample } from '../../support/matrix.ts';
 

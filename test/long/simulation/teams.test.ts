@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
-import board from '#src/labs/the-shared-board/lab.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
-import { measuredForTheory } from '#src/lab-kit/measure.ts';
+import board from '#src/course/labs/the-shared-board/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { measuredForTheory } from '#src/lesson/lab-kit/measure.ts';
 import { isOff } from '#src/simulator/rounds/lab-proof.ts';
 import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
 

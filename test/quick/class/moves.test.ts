@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { CONFIRM_WITHIN_MS, RESULT_STAYS_MS } from '#client/pages/teacher/presenting/clicker.svelte.ts';
-import { STEPS } from '#src/board-scene/steps.ts';
+import { STEPS } from '#src/lesson/board-scene/steps.ts';
 import { LABS } from '#src/course/contents.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
 import { openClass } from '../../support/virtual/open-class.ts';

@@ -8,7 +8,7 @@ import { addFiles, tempFolder } from '../../support/temp-folder.ts';
 const SOURCE = {
   'client/main.ts': 'main',
   'client/views/Roster.svelte': 'roster',
-  'src/vocabulary.ts': 'words',
+  'src/node/vocabulary.ts': 'words',
   'cli/grader/try.ts': 'try',
   'signaling/in-page/page-server.ts': 'server',
   'signaling/rooms/room.ts': 'room',
@@ -28,7 +28,7 @@ test('the hash is of contents and names, not of times', () => {
 
 test.each([
   ['a changed file', { 'client/views/Roster.svelte': 'Roster' }],
-  ['a new file', { 'src/wire/frame.ts': '' }],
+  ['a new file', { 'src/node/wire/frame.ts': '' }],
   ['a change of what students download', { 'cli/grader/try.ts': 'Try' }],
   ['a change of the rooms that a learner’s page runs', { 'signaling/rooms/room.ts': 'Room' }],
   ['a change of the console’s help', { 'docs/console.md': 'Help' }],

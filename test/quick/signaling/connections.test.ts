@@ -9,7 +9,7 @@ import { Room } from '#signaling/rooms/room.ts';
 import { Rooms } from '#signaling/rooms/rooms.ts';
 import type { SignalingServer } from '#signaling/server.ts';
 import { NO_LESSON } from '#src/room/lesson/lesson.ts';
-import { MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
+import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { newIdentity } from '../../support/entering.ts';
 import { frame, OPCODE, type RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../../support/server/raw-tab.ts';
 import { until } from '../../support/until.ts';

@@ -3,8 +3,8 @@ import { DEFAULT_LIMITS } from '#signaling/limits/limits.ts';
 import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
 import { TicketSigner } from '#src/room/identity/tickets.ts';
-import { fromBase64 } from '#src/wire/base64.ts';
-import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import { fromBase64 } from '#src/node/wire/base64.ts';
+import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { proofOf } from '../../support/entering.ts';
 import { classroom, openRoom, serve, serveAll, settled, tab, verdict } from '../../support/server/signaling.ts';
 

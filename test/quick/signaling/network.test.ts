@@ -17,7 +17,7 @@ import {
 } from '../../support/server/signaling.ts';
 
 /**
- * The teacher changes the network, and gives orders to nodes. `test/quick/src/network/` has the effect of each change.
+ * The teacher changes the network, and gives orders to nodes. `test/quick/src/node/network/` has the effect of each change.
  */
 
 const server = await serveAll();

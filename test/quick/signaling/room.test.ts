@@ -3,8 +3,8 @@ import { Attempts } from '#signaling/rooms/link-attempts.ts';
 import { DEFAULT_LIMITS } from '#signaling/limits/limits.ts';
 import { type Claim, Room } from '#signaling/rooms/room.ts';
 import { afterRestart, newRoom, type StoredRoom } from '#signaling/rooms/stored-room.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
-import { MAX_ONLOOKERS, MAX_TEACHERS } from '#src/wire/signaling-limits.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import { MAX_ONLOOKERS, MAX_TEACHERS } from '#src/node/wire/signaling-limits.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 
 /** One room, without sockets. Time only passes when a test says so. */

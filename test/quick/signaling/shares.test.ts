@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { subscriberOf } from '#signaling/http/addresses.ts';
 import { roomToEnd, type RoomUse } from '#signaling/rooms/eviction.ts';
 import { SharedRate, Shares } from '#signaling/limits/shares.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { until } from '../../support/until.ts';
 import {
   intruder,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
+import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { classroom, OFFER, openRoom, serveAll, settled, tab, type Tab } from '../../support/server/signaling.ts';
 
 /** Signals between tabs, through the server, to set up a connection. */

@@ -11,7 +11,7 @@ import { openRedisStore } from '#signaling/stores/redis-store.ts';
 import { Room } from '#signaling/rooms/room.ts';
 import { type Store } from '#signaling/stores/store.ts';
 import { newRoom } from '#signaling/rooms/stored-room.ts';
-import { makeRoomCode, type RoomCode } from '#src/vocabulary.ts';
+import { makeRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { Redis, whyWithout } from '../../support/server/programs.ts';
 import { until } from '../../support/until.ts';

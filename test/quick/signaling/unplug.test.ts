@@ -8,8 +8,8 @@ import {
   VICTIM_RESTS_MS,
 } from '#src/room/plugs/pull-rules.ts';
 import { LAB_IS_OPEN_TEXT, MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
-import { REFUSALS } from '#src/wire/refusals.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { REFUSALS } from '#src/node/wire/refusals.ts';
 import { makeFolder, openRoom, serve, settled, tab, type Tab, verdict } from '../../support/server/signaling.ts';
 
 /** Students pull each other's plugs. Each tab here is a bare socket, which no page holds back. */

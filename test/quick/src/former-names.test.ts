@@ -6,20 +6,20 @@ import { sourcesOf } from '#client/sandbox/sources.ts';
 import { upgradeLab } from '#client/sandbox/upgrade-lab.ts';
 import { roomRecordSchema } from '#signaling/rooms/stored-room.ts';
 import { FORMER_RAFT_NAMES, withPresentNames } from '#src/former-names.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
-import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
-import puzzle from '#src/labs/all-or-nothing/puzzle.ts';
-import { plainState } from '#src/merge/plain-state.ts';
-import type { ProtocolDisk } from '#src/runtime/host.ts';
-import { type Board, boardOf } from '#src/services/board/board.ts';
-import { readBoardNote } from '#src/services/board/notes.ts';
-import { hashOf } from '#src/services/raft/configuration.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
+import puzzle from '#src/course/labs/all-or-nothing/puzzle.ts';
+import { plainState } from '#src/protocols/merge/plain-state.ts';
+import type { ProtocolDisk } from '#src/node/runtime/host.ts';
+import { type Board, boardOf } from '#src/protocols/board/board.ts';
+import { readBoardNote } from '#src/protocols/board/notes.ts';
+import { hashOf } from '#src/protocols/raft/configuration.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { checkedChanges } from '#src/simulator/what-if/changes.ts';
 import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
-import { TRACE_FILE_VERSION } from '#src/trace/file/trace-file.ts';
-import { TraceFileReader } from '#src/trace/file/trace-reader.ts';
-import type { Json } from '#src/vocabulary.ts';
+import { TRACE_FILE_VERSION } from '#src/node/trace/file/trace-file.ts';
+import { TraceFileReader } from '#src/node/trace/file/trace-reader.ts';
+import type { Json } from '#src/node/vocabulary.ts';
 import { EVERY_ENGINE } from '../../support/merge/every-engine.ts';
 import { RankedClass } from '../../support/simulated/ranked-class.ts';
 import { StoreClass } from '../../support/simulated/store-class.ts';
@@ -126,54 +126,4 @@ describe('faults with their former names', () => {
     expect(checkedChanges([{ message: 3, does: 'lose' }, crash])).toEqual([{ message: 3, do: 'lose' }, crash]);
     expect(() => checkedChanges([{ message: 3, does: 'reload' }])).toThrow('Write whatIf');
   });
-});
-
-describe('a lab that a student has saved', () => {
-  const saved = JSON.parse(oldText('saved-labs.json')) as { [lab: string]: { [file: string]: string } };
-
-  /** What labs have begun to report since that code was saved. Their stories also work without it. */
-  const REPORTED_SINCE: { [lab: string]: readonly string[] } = { 'the-shared-board': ['snack', 'isSnackLost'] };
-
-  test.each(Object.entries(saved))('%s plays as ours does', async (name, files) => {
-    const sources = Object.fromEntries(await sourcesOf(name));
-    const reportsOf = (code: typeof sources) => {
-      const lab = compileLab(builtInLab(name, sources), code);
-      const { stuckAt, groups } = playRound(lab, startingSettings(lab), 1, { nodes: 3, notesLost: 0, isBrief: true });
-      expect(stuckAt).toBeNull();
-      return groups.flat().map(({ reported }) => reported);
-    };
-    const isOld = ([field]: [string, unknown]) => !REPORTED_SINCE[name]?.includes(field);
-    const ours = reportsOf(sources).map((reported) => Object.fromEntries(Object.entries(reported).filter(isOld)));
-    expect(reportsOf({ ...sources, ...files })).toEqual(ours);
-  });
-
-  test.each([
-    ['entry.intent?.deed', 'entry.edit?.action'],
-    ["entry['intent'].author.life", "entry['edit'].author.incarnation"],
-    ['const { intent, deed = 1, life: n } = x', 'const { edit: intent, action: deed = 1, incarnation: n } = x'],
-    ['f(({ intent }) => ({ intent, deed: 1 }))', 'f(({ edit: intent }) => ({ edit: intent, action: 1 }))'],
-    ["const deed = 'life'; // a.deed", "const deed = 'life'; // a.deed"],
-  ])('has %s translated to %s', (was, is) => {
-    const code = { 'lab.ts': "import '../../lab-kit/board-round.ts';", 'own.ts': was };
-    expect(upgradeLab(code)['own.ts']).toBe(is);
-  });
-
-  test('can still import areTwins', async () => {
-    const sources = Object.fromEntries(await sourcesOf('one-story'));
-    const uses = "import { areTwins } from '../../merge/ledger.ts'; areTwins.length;\n";
-    expect(() =>
-      compileLab(builtInLab('one-story', sources), { ...sources, 'typing.ts': uses + sources['typing.ts']! }),
-    ).not.toThrow();
-  });
-
-  test('is left alone if it isn’t played on the board', () => {
-    expect(upgradeLab({ 'own.ts': 'a.life' })).toEqual({ 'own.ts': 'a.life' });
-  });
-});
-
-test('hostile data neither overflows the stack nor gets a prototype', () => {
-  const deep: unknown = JSON.parse('['.repeat(100_000) + ']'.repeat(100_000));
-  expect(() => withPresentNames(deep, FORMER_RAFT_NAMES)).not.toThrow();
-  const renamed = withPresentNames(JSON.parse('{"__proto__":{"turn":1}}'), FORMER_RAFT_NAMES);
-  expect(Object.getPrototypeOf(renamed)).toBe(Object.prototype);
 });

@@ -24,19 +24,19 @@ test.each([
   "await import('#client/views/words/peer-words.ts');",
   "type Words = import('#client/views/words/peer-words.ts').Words;",
 ])('src/ imports nothing from client/: %s', async (code) => {
-  expect(await complaints('src/merge/new.ts', code)).toEqual([
+  expect(await complaints('src/room/new.ts', code)).toEqual([
     expect.stringMatching(
-      /^src\/merge\/new.ts may not import client\/views\/words\/peer-words.ts: the core knows neither/,
+      /^src\/room\/new.ts may not import client\/views\/words\/peer-words.ts: the core knows neither/,
     ),
   ]);
 });
 
 test.each([
-  ['src/clocks/new.ts', "import '../merge/lww.ts';", 'what is built on it'],
-  ['src/merge/new.ts', "import 'svelte';", 'packages that run anywhere'],
+  ['src/node/clocks/new.ts', "import '../../room/hidden.ts';", 'what is built on it'],
+  ['src/room/new.ts', "import 'svelte';", 'packages that run anywhere'],
   [
     'client/ui/New.svelte',
-    '<script lang="ts">import type { Json } from \'#src/vocabulary.ts\';</script>',
+    '<script lang="ts">import type { Json } from \'#src/node/vocabulary.ts\';</script>',
     'only know Svelte',
   ],
   ['client/session/new.ts', "import '#signaling/rooms/room.ts';", 'over the wire'],
@@ -44,14 +44,19 @@ test.each([
   ['signaling/in-page/new.ts', "import '#client/route.ts';", 'over the wire'],
   ['client/views/mesh/new.ts', "import '../../pages/teacher/main.ts';", 'what is built on it'],
   ['client/pages/student/new.ts', "import '../teacher/main.ts';", 'the code of another'],
-  ['src/simulator/new.ts', "import '../labs/two-generals/lab.ts';", 'only the course'],
-  ['src/labs/two-kings/new.ts', "import '../../course/contents.ts';", 'what is built on it'],
+  ['client/views/new.ts', "import '#src/course/labs/two-generals/lab.ts';", 'only the course'],
+  ['src/lesson/plan/new.ts', "import '../../course/contents.ts';", 'what is built on it'],
+  ['src/simulator/new.ts', "import '../course/system-models/run.ts';", 'what is built on it'],
+  ['src/simulator/new.ts', "import '../workshop/student-code/stub.ts';", 'what is built on it'],
+  ['src/workshop/student-code/new.ts', "import '../projects/build-raft/rules.ts';", 'what is built on it'],
   ['cli/new.ts', "import 'vitest/node';", 'no devDependencies'],
 ])('%s may not say %s', async (file, code, why) => {
   expect(await complaints(file, code)).toEqual([expect.stringContaining(why)]);
 });
 
 test('imports in the right direction pass', async () => {
-  expect(await complaints('client/views/new.ts', "import '#src/merge/lww.ts'; import 'svelte';")).toEqual([]);
-  expect(await complaints('src/merge/new.ts', "import '../clocks/hybrid.ts'; import 'yjs';")).toEqual([]);
+  expect(
+    await complaints('client/views/new.ts', "import '#src/protocols/merge/last-write-wins.ts'; import 'svelte';"),
+  ).toEqual([]);
+  expect(await complaints('src/room/new.ts', "import '../node/clocks/hybrid.ts'; import 'yjs';")).toEqual([]);
 });

@@ -12,10 +12,10 @@ test('every test file belongs to a tier', () => {
   expect(tests.filter((file) => !/^test\/(quick|slow|long)\/.+\.test\.ts$/.test(file))).toEqual([]);
 });
 
-test('src/labs/ has only labs', () => {
-  const strays = FILES.filter((file) => file.startsWith('src/labs/') && file !== 'src/labs/README.md').filter(
-    (file) => !FILES.includes(`src/labs/${file.split('/')[2]}/lab.ts`),
-  );
+test('src/course/labs/ has only labs', () => {
+  const strays = FILES.filter(
+    (file) => file.startsWith('src/course/labs/') && file !== 'src/course/labs/README.md',
+  ).filter((file) => !FILES.includes(`src/course/labs/${file.split('/')[3]}/lab.ts`));
   expect(strays).toEqual([]);
 });
 

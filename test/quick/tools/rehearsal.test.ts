@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { fileOf } from '#src/plans/plan-file.ts';
+import { fileOf } from '#src/lesson/plan/plan-file.ts';
 import { planNamed } from '../../soak/rehearsal/rehearsal.ts';
 import { MAX_WAIT_MS, WaitTimer } from '../../soak/rehearsal/waits.ts';
 

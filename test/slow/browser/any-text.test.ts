@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
-import type { EngineName } from '#src/merge/engine.ts';
-import { ENGINE_WORDS } from '#src/merge/words.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { story } from '../../support/story.ts';

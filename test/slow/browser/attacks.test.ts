@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { withHash } from '#src/services/raft/configuration.ts';
-import { raftOver } from '#src/services/raft/reconfigurable-raft.ts';
-import { Tree } from '#src/services/store/tree.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { withHash } from '#src/protocols/raft/configuration.ts';
+import { raftOver } from '#src/protocols/raft/reconfigurable-raft.ts';
+import { Tree } from '#src/protocols/store/tree.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { words } from '../../support/tabs/parts.ts';
 import { get, put } from '../../support/tabs/store-tabs.ts';

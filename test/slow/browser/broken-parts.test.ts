@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { epidemic, MAX_RUMOURS } from '#src/services/epidemic/epidemic.ts';
-import { writeTraceFile } from '#src/trace/file/trace-file.ts';
+import { epidemic, MAX_RUMOURS } from '#src/protocols/epidemic/epidemic.ts';
+import { writeTraceFile } from '#src/node/trace/file/trace-file.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { expectPageErrors } from '../../support/evidence.ts';
 import { TraceBuilder } from '../../support/traces/trace-builder.ts';

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
+import { NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { story } from '../../support/story.ts';
 import { PAGE, ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { story } from '../../support/story.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { startLab } from '../../support/tabs/played-lab.ts';

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { Incarnation } from '#src/vocabulary.ts';
-import type { Member } from '#src/wire/signaling-messages.ts';
+import type { Incarnation } from '#src/node/vocabulary.ts';
+import type { Member } from '#src/node/wire/signaling-messages.ts';
 import { Laptop } from '../../support/browsers/laptop.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { holds } from '../../support/until.ts';

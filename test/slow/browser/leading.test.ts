@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
-import twoGenerals from '#src/labs/two-generals/lab.ts';
+import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { sample } from '../../support/matrix.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { lessonOf, playToTheEnd } from '../../support/tabs/played-lab.ts';
@@ -84,7 +84,7 @@ const LABS_AT_ONCE = 12;
 const ENDED_LABS = sample(LABS, {
   name: 'real pages of labs',
   oneIn: 5,
-  foldersOf: ({ name }) => [`src/labs/${name}`],
+  foldersOf: ({ name }) => [`src/course/labs/${name}`],
 });
 
 const LAB_BATCHES = Array.from({ length: Math.ceil(ENDED_LABS.length / LABS_AT_ONCE) }, (_, nth) => ({

@@ -5,7 +5,7 @@ import { aboutMe } from '#client/pages/student/node/about-me.ts';
 import { PAGE_MISSING_TEXT } from '#client/session/student/arrival.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import {
   Classroom,
   fullMesh,

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
 import { CannotRunHere } from '#client/platform/wasm/load-once.ts';
 import { NO_WEBRTC_ADVICE } from '#client/views/words/browser-words.ts';
-import { ENGINE_WORDS } from '#src/merge/words.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { openFreeBoard } from '../../support/tabs/press.ts';

@@ -14,7 +14,7 @@ const STUDENTS = 6;
 const PLAYED = sample(['all-or-nothing', 'the-lying-leader'] as const, {
   name: 'own code in class',
   oneIn: 2,
-  foldersOf: (lab) => [`src/labs/${lab}`, 'client/sandbox', 'src/student-code', 'src/lab-kit'],
+  foldersOf: (lab) => [`src/course/labs/${lab}`, 'client/sandbox', 'src/workshop/student-code', 'src/lesson/lab-kit'],
 });
 
 describe('students’ own code in a class', () => {

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { DEFAULT_TASK, STEPS } from '#src/board-scene/steps.ts';
-import didItArrive from '#src/labs/did-it-arrive/lab.ts';
+import { DEFAULT_TASK, STEPS } from '#src/lesson/board-scene/steps.ts';
+import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
 import { story } from '../../support/story.ts';

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import didItArrive from '#src/labs/did-it-arrive/lab.ts';
+import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { story } from '../../support/story.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';

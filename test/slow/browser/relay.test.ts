@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { relaySentence } from '#client/views/words/relay-words.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { sample } from '../../support/matrix.ts';
 import { firefox, firefoxTabIn } from '../../support/tabs/both-browsers.ts';
 import { fullMesh, idsOf, openLinks, Student, studentIn } from '../../support/tabs/classroom.ts';

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { ENGINES } from '#src/merge/engine.ts';
+import { ENGINES } from '#src/protocols/merge/engine.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { story } from '../../support/story.ts';

@@ -1,8 +1,8 @@
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
-import { beginningOf } from '#src/labs/one-story/typing.ts';
-import { MAX_POSITION } from '#src/merge/edit.ts';
+import { beginningOf } from '#src/course/labs/one-story/typing.ts';
+import { MAX_POSITION } from '#src/protocols/merge/edit.ts';
 import { typeAtRandom, type TypingStage } from '../../support/merge/random-typing.ts';
 import { Phone, PHONE_SCREEN } from '../../support/phones/phone.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';

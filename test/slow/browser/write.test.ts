@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import ticketLab from '#src/labs/did-it-arrive/lab.ts';
+import ticketLab from '#src/course/labs/did-it-arrive/lab.ts';
 import { sample } from '../../support/matrix.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
@@ -20,14 +20,14 @@ interface Found {
 /** In messages: short enough for a student to follow. */
 const SHORT = 700;
 
-const foldersOf = () => ['client/sandbox', 'client/pages/write', 'src/student-code', 'signaling/http'];
+const foldersOf = () => ['client/sandbox', 'client/pages/write', 'src/workshop/student-code', 'signaling/http'];
 const ENGINES = sample(['Chromium', 'Firefox'] as const, { name: 'sandbox, engines', oneIn: 2, foldersOf });
 
 /** `simulation/exercises.test.ts` has them without a browser. */
 const WRITTEN = sample(EXERCISES.slice(0, tries(1, Infinity)), {
   name: 'sandbox, exercises',
   oneIn: Infinity,
-  foldersOf: ({ lab }) => [...foldersOf(), `src/labs/${lab}`, 'src/simulator/search'],
+  foldersOf: ({ lab }) => [...foldersOf(), `src/course/labs/${lab}`, 'src/simulator/search'],
 });
 
 describe.each(ENGINES)('students’ code in %s', (name) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
+import { NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** Who gets into a room, and who can't stay. `slow/browser/door.test.ts` has the buttons. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
-import { LESSONS } from '#src/plans/bundled.ts';
+import { LESSONS } from '#src/course/bundled-plans.ts';
 import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** How long the teacher gives the class to answer, or to write on the board. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { STEPS } from '#src/board-scene/steps.ts';
+import { STEPS } from '#src/lesson/board-scene/steps.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
 

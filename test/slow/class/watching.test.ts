@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { electionStory } from '#client/pages/teacher/watch/leader/election-story.ts';
 import { classElectorate } from '#client/pages/teacher/watch/leader/electorate.ts';
-import { spreadOf } from '#src/services/epidemic/spread.ts';
-import { causalRelation, historyOf } from '#src/services/notes/history.ts';
+import { spreadOf } from '#src/protocols/epidemic/spread.ts';
+import { causalRelation, historyOf } from '#src/protocols/notes/history.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
 

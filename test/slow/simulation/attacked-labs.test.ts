@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CHAPTERS } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playAfterAttack } from '../../support/attacks/attacked-lab.ts';
 import { sample } from '../../support/matrix.ts';
 
@@ -15,7 +15,7 @@ test.each(CHAPTERS.flatMap(({ labs }) => labs))(
     for (const { variant, place } of sample(attacks, {
       name: `attacks on ${name}`,
       oneIn: 12,
-      foldersOf: () => [`src/labs/${name}`],
+      foldersOf: () => [`src/course/labs/${name}`],
     })) {
       const { stuckAt, groups } = playAfterAttack(lab, { ...startingSettings(lab), ...variant }, place);
       expect(stuckAt, `${JSON.stringify(variant)}, place ${place}`).toBeNull();

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { ANSWERS, BAG_KEY, CAPTAIN_KEY, listKey } from '#src/board-scene/edits.ts';
-import { sideOf } from '#src/board-scene/steps.ts';
-import { type Edit, knows } from '#src/merge/edit.ts';
-import { Random } from '#src/runtime/random.ts';
-import { shuffled } from '#src/runtime/shuffled.ts';
+import { ANSWERS, BAG_KEY, CAPTAIN_KEY, listKey } from '#src/lesson/board-scene/edits.ts';
+import { sideOf } from '#src/lesson/board-scene/steps.ts';
+import { type Edit, knows } from '#src/protocols/merge/edit.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { shuffled } from '#src/node/runtime/shuffled.ts';
 import { sample } from '../../support/matrix.ts';
 import { SceneClass } from '../../support/merge/scene-class.ts';
 import { lastWriteWins, latestOf, mergedBy } from '../../support/merge/scene-oracle.ts';
@@ -16,7 +16,7 @@ const CLASSES = [...Array.from({ length: 48 }, (_, seed) => [seed, SIZES[seed % 
 const PLAYED = sample(CLASSES, {
   name: 'classes of the scene',
   oneIn: 4,
-  foldersOf: () => ['src/board-scene', 'src/merge', 'src/services/board'],
+  foldersOf: () => ['src/lesson/board-scene', 'src/protocols/merge', 'src/protocols/board'],
 });
 
 /** The kinds of sentence that the classes have brought about. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { EngineName } from '#src/merge/engine.ts';
-import { boardScenario } from '#src/scenarios/board.ts';
-import { simulate } from '#src/scenarios/simulate.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import { boardScenario } from '#src/simulator/scenarios/board.ts';
+import { simulate } from '#src/simulator/scenarios/simulate.ts';
 
 test('acknowledged edits are lost by last write wins, by whichever clock, and by no other rule', () => {
   const lost = new Map<EngineName, number>();

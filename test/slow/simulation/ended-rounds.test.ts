@@ -26,7 +26,11 @@ test.for(LABS)(
     const plans = ['As it is', ...Object.keys(lab.variants)].flatMap((variant) =>
       CLASSES.map((plan) => ({ ...plan, variant })),
     );
-    for (const plan of sample(plans, { name: `ends of ${name}`, oneIn: 12, foldersOf: () => [`src/labs/${name}`] })) {
+    for (const plan of sample(plans, {
+      name: `ends of ${name}`,
+      oneIn: 12,
+      foldersOf: () => [`src/course/labs/${name}`],
+    })) {
       const found = await endEverywhere(name, plan);
       problems.push(...found.problems);
       total.endings += found.endings;

@@ -5,7 +5,7 @@ import { RANDOM_CLASSES, searchOn } from '../../support/student-code/try-it.ts';
 
 /** Against false marks, in both directions. `test/long/simulation/try-it.test.ts` has every lab and every mistake. */
 
-const PLAYED = sample(EXERCISES, { name: 'exercises', oneIn: 5, foldersOf: ({ lab }) => [`src/labs/${lab}`] });
+const PLAYED = sample(EXERCISES, { name: 'exercises', oneIn: 5, foldersOf: ({ lab }) => [`src/course/labs/${lab}`] });
 
 test.for(PLAYED)('WRITE-3 WRITE-7 $lab: its solution passes', async ({ lab, begin, solution }) => {
   const { gamble, aim } = await searchOn({ lab, begin, changes: solution });

@@ -17,13 +17,19 @@ import { REPOSITORY } from '../../support/repository.ts';
 const PLAYED = sample(['exercise and process', 'exercise and checks', 'broken exercises', 'jobs'] as const, {
   name: 'long gradings',
   oneIn: Infinity,
-  foldersOf: () => ['cli/grader', 'client/sandbox', 'src/projects', 'src/student-code', 'src/simulator/search'],
+  foldersOf: () => [
+    'cli/grader',
+    'client/sandbox',
+    'src/workshop/projects',
+    'src/workshop/student-code',
+    'src/simulator/search',
+  ],
 });
 
 const FEW_RUNS = ['--runs', '2'];
 const EMPTY = 'export default () => ({});';
 
-const SAGA = readFileSync(join(REPOSITORY, 'src/labs/undo-the-coffee/saga.ts'), 'utf8');
+const SAGA = readFileSync(join(REPOSITORY, 'src/course/labs/undo-the-coffee/saga.ts'), 'utf8');
 const WRONG_SAGA = SAGA.replace('if (place > 0) letUndo(place - 1);', '');
 const saved = (code: object, lab = 'undo-the-coffee') => JSON.stringify({ lab, code });
 
@@ -80,7 +86,7 @@ describe('GRADER-1 a student’s code reaches nothing of the grader', () => {
 
   if (PLAYED.includes('exercise and checks'))
     test('an exercise can’t change its checks', async () => {
-      const lab = readFileSync(join(REPOSITORY, 'src/labs/undo-the-coffee/lab.ts'), 'utf8');
+      const lab = readFileSync(join(REPOSITORY, 'src/course/labs/undo-the-coffee/lab.ts'), 'utf8');
       const withoutChecks = `${lab.replace('export default', 'const lab =')}
       export default { ...lab, measures: {}, script: () => [] };`;
       const hidesVerdict = `const { stringify } = JSON;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { hasFinished } from '#src/lab-kit/director.ts';
-import { anyOf } from '#src/lab-kit/lab.ts';
-import { MAX_ARRIVING_MS } from '#src/lesson/presence.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { hasFinished } from '#src/lesson/lab-kit/director.ts';
+import { anyOf } from '#src/lesson/lab-kit/lab.ts';
+import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { sample } from '../../support/matrix.ts';
 import {
   labNamed,
@@ -125,7 +125,7 @@ function teach(seed: number, seen: Seen): void {
 
 const batches = Array.from({ length: BATCHES }, (_, batch) => batch * LESSONS_PER_BATCH);
 
-const foldersOf = () => ['src/lesson', 'src/lab-kit', 'src/room/lesson'];
+const foldersOf = () => ['src/lesson/lead', 'src/lesson/lab-kit', 'src/room/lesson'];
 
 test.each(sample(batches, { name: 'model lessons', oneIn: 4, foldersOf }))(
   'LEAD-3 to 8 each round ends, once, and none waits long for somebody absent (from seed %i)',

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { type Diagram, WITH_VERDICT } from '#src/room/lesson/diagram.ts';
 import { storySchema, type StoryView } from '#src/room/lesson/story.ts';
 import { playClass } from '#src/simulator/rounds/lab-proof.ts';
@@ -65,7 +65,7 @@ function momentsIn(diagram: Diagram): readonly number[] {
 const PLAYED = sample(LABS, {
   name: 'pictures of results',
   oneIn: 3,
-  foldersOf: ({ name }) => [`src/labs/${name}`, 'src/lab-kit', 'src/room/lesson'],
+  foldersOf: ({ name }) => [`src/course/labs/${name}`, 'src/lesson/lab-kit', 'src/room/lesson'],
 });
 
 test.for(PLAYED)(

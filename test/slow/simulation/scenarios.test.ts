@@ -1,8 +1,8 @@
 import * as automerge from '@automerge/automerge';
 import { expect, test } from 'vitest';
-import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure } from '#src/scenarios/campaign.ts';
+import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure } from '#src/simulator/scenarios/campaign.ts';
 import { LABS } from '#src/course/contents.ts';
-import type { AnyLab } from '#src/lab-kit/lab.ts';
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import { proveLab } from '#src/simulator/rounds/lab-proof.ts';
 import { tries } from '../../support/tries.ts';
 
@@ -14,7 +14,7 @@ test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('SIM-10 scenario $na
   expect(failures).toEqual([]);
 });
 
-/** The first two seeds are classes in which somebody reloads or has played before. `quick/src/labs/choices.test.ts` has others. */
+/** The first two seeds are classes in which somebody reloads or has played before. `quick/src/course/labs/choices.test.ts` has others. */
 test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
   const lab: AnyLab = (await load()).default;
   // In `npm test`, `headlines.test.ts` plays the variants.

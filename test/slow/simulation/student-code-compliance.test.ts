@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import * as v from 'valibot';
-import type { AnyLab } from '#src/lab-kit/lab.ts';
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { type Place, PLACES } from '../../support/student-code/places.ts';
 import { REFUSED_RAFTS, UNUSUAL } from '../../support/student-code/unusual-rafts.ts';
 

@@ -1,10 +1,10 @@
 import type { JSHandle } from 'playwright-core';
 import { fetchLab } from '#client/session/guarded-lab.ts';
-import { actToJudge } from '#src/board-scene/steps.ts';
-import { scriptOf } from '#src/lab-kit/director.ts';
+import { actToJudge } from '#src/lesson/board-scene/steps.ts';
+import { scriptOf } from '#src/lesson/lab-kit/director.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { LAB } from '../../support/tabs/controls.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
 import { awaitedInRound, roundStateOf, type Wait } from './waits.ts';

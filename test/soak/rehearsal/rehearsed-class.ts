@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { PAUSES } from '#client/session/classmates/behaviour.ts';
-import { type Plan, titleOf } from '#src/plans/plan.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { type Classroom, Student } from '../../support/tabs/classroom.ts';
 import { press } from '../../support/tabs/press.ts';

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Fault } from '../../gallery/inspect-page.ts';
 
 /** What a rehearsal looks for, each with the words that it's counted under. */

@@ -1,9 +1,9 @@
-import { hasFinished, nextMove } from '#src/lab-kit/director.ts';
-import type { AnyLab } from '#src/lab-kit/lab.ts';
-import { RoundState } from '#src/lab-kit/round.ts';
+import { hasFinished, nextMove } from '#src/lesson/lab-kit/director.ts';
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { inSeconds } from './report.ts';
 
 /** A class notices a longer wait, and begins to talk. */

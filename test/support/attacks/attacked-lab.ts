@@ -1,7 +1,7 @@
-import { definitionOf } from '#src/lab-kit/lab-node.ts';
-import type { AnyLab } from '#src/lab-kit/lab.ts';
-import type { Host } from '#src/runtime/host.ts';
-import type { Protocol } from '#src/runtime/protocol.ts';
+import { definitionOf } from '#src/lesson/lab-kit/lab-node.ts';
+import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
+import type { Host } from '#src/node/runtime/host.ts';
+import type { Protocol } from '#src/node/runtime/protocol.ts';
 import { playRound, type PlayedRound } from '#src/simulator/rounds/lab-round.ts';
 import { Liar, LIE_EVERY_MS } from './liar.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { type Classroom, fullMesh, idsOf, Student } from '../tabs/classroom.ts';
 import { Teacher } from '../tabs/teacher.ts';
 import { HostileTab } from './hostile-tab.ts';

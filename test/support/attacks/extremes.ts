@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
  * Reads a schema, and makes a message for every extreme value that each of its fields allows. Nothing here knows any

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import type { HostileTab } from './hostile-tab.ts';
 
 /** Attacks that once froze pages for 3.5 to 50 seconds, and a way to measure that. */

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { encode } from '@msgpack/msgpack';
-import type { VectorEntries } from '#src/clocks/vector-clock.ts';
+import type { VectorEntries } from '#src/node/clocks/vector-clock.ts';
 import { issueTicket, TicketSigner } from '#src/room/identity/tickets.ts';
-import { KeyPair } from '#src/runtime/key-pair.ts';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
-import { encodeBody, encodeFrame, type FrameHeader } from '#src/wire/frame.ts';
-import { chunksOf, LABEL_BYTES, type Lane } from '#src/wire/lane.ts';
-import { decodeLinkMessage, LINK_VERSION, type LinkMessage } from '#src/wire/link-messages.ts';
+import { KeyPair } from '#src/node/runtime/key-pair.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { encodeBody, encodeFrame, type FrameHeader } from '#src/node/wire/frame.ts';
+import { chunksOf, LABEL_BYTES, type Lane } from '#src/node/wire/lane.ts';
+import { decodeLinkMessage, LINK_VERSION, type LinkMessage } from '#src/node/wire/link-messages.ts';
 import type { Classroom, Student } from '../tabs/classroom.ts';
 import { isCallerOf } from '#client/platform/webrtc/link.ts';
 import { until } from '../until.ts';

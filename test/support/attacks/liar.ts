@@ -1,17 +1,17 @@
 import * as v from 'valibot';
-import { editSchema, type WireEdit } from '#src/services/board/messages.ts';
-import { RunLog, signedTextOf as signedHead } from '#src/services/board/runs.ts';
+import { editSchema, type WireEdit } from '#src/protocols/board/messages.ts';
+import { RunLog, signedTextOf as signedHead } from '#src/protocols/board/runs.ts';
 import { nextEpoch } from '#src/room/versioned-choice.ts';
-import type { Host } from '#src/runtime/host.ts';
-import type { Node } from '#src/runtime/node.ts';
-import type { Protocol } from '#src/runtime/protocol.ts';
-import type { SentBroadcast } from '#src/services/gossip/messages.ts';
-import { signedTextOf } from '#src/services/gossip/store.ts';
-import { withHash } from '#src/services/raft/configuration.ts';
-import type { Configuration } from '#src/services/raft/messages.ts';
-import { Tree } from '#src/services/store/tree.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { encodeBody } from '#src/wire/frame.ts';
+import type { Host } from '#src/node/runtime/host.ts';
+import type { Node } from '#src/node/runtime/node.ts';
+import type { Protocol } from '#src/node/runtime/protocol.ts';
+import type { SentBroadcast } from '#src/protocols/gossip/messages.ts';
+import { signedTextOf } from '#src/protocols/gossip/store.ts';
+import { withHash } from '#src/protocols/raft/configuration.ts';
+import type { Configuration } from '#src/protocols/raft/messages.ts';
+import { Tree } from '#src/protocols/store/tree.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { encodeBody } from '#src/node/wire/frame.ts';
 import { extremesOf, Overheard, type Extreme } from './extremes.ts';
 
 interface Definition {

@@ -1,16 +1,16 @@
 import * as v from 'valibot';
-import { boardOf } from '#src/services/board/board.ts';
-import { channels } from '#src/services/channels/channels.ts';
-import { gossip } from '#src/services/gossip/gossip.ts';
-import { membership } from '#src/services/membership/membership.ts';
-import { raftOver } from '#src/services/raft/reconfigurable-raft.ts';
-import { Tree } from '#src/services/store/tree.ts';
-import { timeSync } from '#src/services/timesync/time-sync.ts';
-import type { Random } from '#src/runtime/random.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
-import { decodeBody, decodeFrame, encodeBody, encodeFrame } from '#src/wire/frame.ts';
-import { LABEL_BYTES } from '#src/wire/lane.ts';
-import { linkMessageSchema } from '#src/wire/link-messages.ts';
+import { boardOf } from '#src/protocols/board/board.ts';
+import { channels } from '#src/protocols/channels/channels.ts';
+import { gossip } from '#src/protocols/gossip/gossip.ts';
+import { membership } from '#src/protocols/membership/membership.ts';
+import { raftOver } from '#src/protocols/raft/reconfigurable-raft.ts';
+import { Tree } from '#src/protocols/store/tree.ts';
+import { timeSync } from '#src/protocols/timesync/time-sync.ts';
+import type { Random } from '#src/node/runtime/random.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import { decodeBody, decodeFrame, encodeBody, encodeFrame } from '#src/node/wire/frame.ts';
+import { LABEL_BYTES } from '#src/node/wire/lane.ts';
+import { linkMessageSchema } from '#src/node/wire/link-messages.ts';
 
 /**
  * Almost valid messages, made from real ones. A link closes after a few that are unreadable, so most of these still

@@ -14,12 +14,12 @@ interface Campaign {
 
 /** The folders of the protocols that aren't named as their service is. */
 const FOLDERS = new Map([
-  ['election', ['src/services/raft', 'src/services/store']],
-  ['kv', ['src/services/store']],
-  ['lock', ['src/services/store']],
-  ['self-fencing', ['src/services/membership']],
-  ['overlay', ['src/services/membership']],
-  ['lab', ['src/labs/one-lock-for-all']],
+  ['election', ['src/protocols/raft', 'src/protocols/store']],
+  ['kv', ['src/protocols/store']],
+  ['lock', ['src/protocols/store']],
+  ['self-fencing', ['src/protocols/membership']],
+  ['overlay', ['src/protocols/membership']],
+  ['lab', ['src/course/labs/one-lock-for-all']],
 ]);
 
 /** Adds tests for every protocol of a tab, and the groups of its extreme messages. */
@@ -31,7 +31,7 @@ export function testRecovery({ groupOf, victims, oneIn }: Campaign): void {
     const positions: readonly Position[] = protocol === 'election' ? POSITIONS : ['a follower'];
     const groups = [...new Set(liar.extremes(ids).map(groupOf))];
     const cases = groups.flatMap((group) => positions.map((position) => [group, position] as const));
-    const folders = FOLDERS.get(protocol) ?? [`src/services/${protocol}`];
+    const folders = FOLDERS.get(protocol) ?? [`src/protocols/${protocol}`];
 
     test.for(sample(cases, { name: `${protocol} to ${victims}`, oneIn, foldersOf: () => folders }))(
       `a class recovers from ${protocol} (%s), sent by a node that is %s`,

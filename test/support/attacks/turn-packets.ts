@@ -1,6 +1,6 @@
 import { channelData } from '#signaling/relay/relay.ts';
 import { ATTRIBUTE, type Attribute, CLASS, type Endpoint, METHOD, uint16 } from '#signaling/stun/stun-message.ts';
-import type { Random } from '#src/runtime/random.ts';
+import type { Random } from '#src/node/runtime/random.ts';
 import { FOR_UDP, peerAttribute, type TurnClient } from '../server/turn-client.ts';
 
 const TYPES = [...Object.values(METHOD), METHOD.send + CLASS.indication, METHOD.data + CLASS.indication];

@@ -2,7 +2,7 @@ import { diskName, type TabDisk, openNodeDisk, deleteOldDisks } from '#client/pl
 import { IdentityHolder } from '#client/platform/identity/identity.ts';
 import { openRecordingStore, type RecordingInfo } from '#client/platform/storage/recording-store.ts';
 import { TabTimers } from '#client/platform/time/timers.ts';
-import type { Json, NodeId } from '#src/vocabulary.ts';
+import type { Json, NodeId } from '#src/node/vocabulary.ts';
 import { TEST_ROOM } from '../node-ids.ts';
 
 /** The disks that a browser keeps, and their order, without any nodes. */

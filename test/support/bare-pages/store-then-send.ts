@@ -4,12 +4,12 @@ import { webRtc } from '#client/platform/webrtc/data-channels.ts';
 import { Mesh } from '#client/platform/webrtc/mesh.ts';
 import { TabTimers } from '#client/platform/time/timers.ts';
 import { NodeLifecycle } from '#client/session/student/node-lifecycle.ts';
-import type { Host } from '#src/runtime/host.ts';
-import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';
+import type { Host } from '#src/node/runtime/host.ts';
+import type { Protocol, ProtocolDefinition } from '#src/node/runtime/protocol.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
-import { Recorder } from '#src/trace/recorder.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import type { Member, Relay } from '#src/wire/signaling-messages.ts';
+import { Recorder } from '#src/node/trace/recorder.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Member, Relay } from '#src/node/wire/signaling-messages.ts';
 import { TEST_ROOM } from '../node-ids.ts';
 
 /**

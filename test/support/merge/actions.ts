@@ -1,5 +1,5 @@
-import type { Atom, MergeEngine } from '#src/merge/engine.ts';
-import type { FieldKind, Scalar } from '#src/merge/edit.ts';
+import type { Atom, MergeEngine } from '#src/protocols/merge/engine.ts';
+import type { FieldKind, Scalar } from '#src/protocols/merge/edit.ts';
 import type { MergeClass } from './merge-class.ts';
 
 /** Short names for edits. All of them are about the field 'k'. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { BoardValue } from '#src/merge/engine.ts';
-import { checkedAction, type BoardAction } from '#src/merge/edit.ts';
+import type { BoardValue } from '#src/protocols/merge/engine.ts';
+import { checkedAction, type BoardAction } from '#src/protocols/merge/edit.ts';
 
 /** Pieces that a library, an encoding or JavaScript could take for something other than text. */
 const TRAPS = [

@@ -1,9 +1,9 @@
 import * as Automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
-import type { BoardAction, FieldKind } from '#src/merge/edit.ts';
-import { EVERYBODY, writerId, type MergeScene } from '#src/merge/comparison/scene.ts';
-import { clientOf } from '#src/merge/yjs/yjs-engine.ts';
+import type { BoardAction, FieldKind } from '#src/protocols/merge/edit.ts';
+import { EVERYBODY, writerId, type MergeScene } from '#src/protocols/merge/comparison/scene.ts';
+import { clientOf } from '#src/protocols/merge/yjs/yjs-engine.ts';
 
 /**
  * A scene, played with nothing but the library, as its manual shows. Only the replicas' ids come from our code,

@@ -1,6 +1,6 @@
 import { LogComparisons } from '#client/pages/student/board/comparing/log-comparisons.ts';
 import type { Comparisons } from '#client/pages/student/board/comparing/requests.ts';
-import type { LoggedEdit } from '#src/services/board/log.ts';
+import type { LoggedEdit } from '#src/protocols/board/log.ts';
 
 function loaded(log: readonly LoggedEdit[]): LogComparisons {
   const comparisons = new LogComparisons();

@@ -1,7 +1,7 @@
-import { MAX_OPERATION_BYTES } from '#src/merge/effect.ts';
-import type { EngineWorld, MergeEngine, EngineOperation } from '#src/merge/engine.ts';
-import { idOf, keyOf, knows, type BoardAction, type Edit, type ReplicaKey } from '#src/merge/edit.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { MAX_OPERATION_BYTES } from '#src/protocols/merge/effect.ts';
+import type { EngineWorld, MergeEngine, EngineOperation } from '#src/protocols/merge/engine.ts';
+import { idOf, keyOf, knows, type BoardAction, type Edit, type ReplicaKey } from '#src/protocols/merge/edit.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../node-ids.ts';
 
 export type MakeEngine = (world: EngineWorld) => MergeEngine;

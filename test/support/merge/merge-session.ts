@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { MergeEngine } from '#src/merge/engine.ts';
-import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
+import type { MergeEngine } from '#src/protocols/merge/engine.ts';
+import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
 import { MergeClass, type Apply, type MakeEngine } from './merge-class.ts';
 
 export const REPLICAS = 3;

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 
 /** A student's input on an empty text, and a classmate who writes in the same text. */
 export interface TypingStage {

@@ -1,15 +1,15 @@
 import * as v from 'valibot';
 import { runToEnd } from '#client/session/slices.ts';
-import { bagOf, type Offers, offersFor } from '#src/board-scene/edits.ts';
-import { judgeDispute, judgeList } from '#src/board-scene/judge.ts';
-import { ownStoryOf } from '#src/board-scene/own-story.ts';
-import { type LiveClass, pictureOf, type Wording } from '#src/board-scene/picture.ts';
-import { actToJudge, DEFAULT_TASK, forward, newScene, sideOf } from '#src/board-scene/steps.ts';
-import { type BoardAction, type Edit, idOf, knows } from '#src/merge/edit.ts';
+import { bagOf, type Offers, offersFor } from '#src/lesson/board-scene/edits.ts';
+import { judgeDispute, judgeList } from '#src/lesson/board-scene/judge.ts';
+import { ownStoryOf } from '#src/lesson/board-scene/own-story.ts';
+import { type LiveClass, pictureOf, type Wording } from '#src/lesson/board-scene/picture.ts';
+import { actToJudge, DEFAULT_TASK, forward, newScene, sideOf } from '#src/lesson/board-scene/steps.ts';
+import { type BoardAction, type Edit, idOf, knows } from '#src/protocols/merge/edit.ts';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { type BoardScene, SCENE_CRDTS } from '#src/room/board-scene.ts';
-import { type Board, boardOf } from '#src/services/board/board.ts';
-import { WatchedBoards } from '#src/services/board/watched.ts';
+import { type Board, boardOf } from '#src/protocols/board/board.ts';
+import { WatchedBoards } from '#src/protocols/board/watched.ts';
 import { EVERY_ENGINE } from './every-engine.ts';
 import { RankedClass } from '../simulated/ranked-class.ts';
 

@@ -1,8 +1,8 @@
 import * as Automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
-import { type Edit, knows } from '#src/merge/edit.ts';
-import { clientOf } from '#src/merge/yjs/yjs-engine.ts';
+import { type Edit, knows } from '#src/protocols/merge/edit.ts';
+import { clientOf } from '#src/protocols/merge/yjs/yjs-engine.ts';
 
 /**
  * What becomes of a class's edits, found without our engines: with the libraries as their manuals show, and with last

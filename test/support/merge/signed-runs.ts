@@ -1,9 +1,9 @@
-import type { WireEdit, SignedRun } from '#src/services/board/messages.ts';
-import { RunLog, signedTextOf } from '#src/services/board/runs.ts';
+import type { WireEdit, SignedRun } from '#src/protocols/board/messages.ts';
+import { RunLog, signedTextOf } from '#src/protocols/board/runs.ts';
 import { ROOM } from '#src/simulator/machine.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import { encodeBody } from '#src/wire/frame.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { encodeBody } from '#src/node/wire/frame.ts';
 
 /**
  * Makes a run of each list of edits, as a board in the simulator does. Each author's first list begins its chain.

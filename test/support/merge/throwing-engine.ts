@@ -1,7 +1,7 @@
-import type { EditOutcome, EngineOperation, Content } from '#src/merge/engine.ts';
-import type { EngineFactory } from '#src/merge/engines.ts';
-import type { Edit, FieldKind } from '#src/merge/edit.ts';
-import { YjsEngine } from '#src/merge/yjs/yjs-engine.ts';
+import type { EditOutcome, EngineOperation, Content } from '#src/protocols/merge/engine.ts';
+import type { EngineFactory } from '#src/protocols/merge/engines.ts';
+import type { Edit, FieldKind } from '#src/protocols/merge/edit.ts';
+import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 
 /** The name of the field that the engine can't cope with. */
 export const FATAL_KEY = 'fatal';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { GIVE_WAY, launchBrowser, writeWrapper } from '../browsers/browser.ts';
 import { Classroom, type Student } from '../tabs/classroom.ts';
 import { classmatesWorkerOf, Teacher } from '../tabs/teacher.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { MAX_SDP_LENGTH } from '#src/wire/signaling-limits.ts';
+import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { newIdentity, proofOf } from '../entering.ts';
 import type { OpenRoom } from './signaling.ts';
 

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { RoomCode } from '#src/vocabulary.ts';
-import type { Answer } from '#src/wire/signaling-messages.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import type { Answer } from '#src/node/wire/signaling-messages.ts';
 import { type Identity, newIdentity, proofOf } from '../entering.ts';
 
 export const OPCODE = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9, pong: 10 } as const;

@@ -8,19 +8,19 @@ import { leadView, playedRound } from '#client/session/teacher/lesson/lead-view.
 import { endRound, hasGroups } from '#client/session/teacher/lesson/round-end.ts';
 import { fetchLab } from '#client/session/guarded-lab.ts';
 import { ticksOf } from '#client/views/spacetime/clock.ts';
-import type { Progress } from '#src/lab-kit/director.ts';
-import { type AnyLab, startingSettings, sumOf, textOf } from '#src/lab-kit/lab.ts';
-import type { Assumptions } from '#src/lab-kit/system-models.ts';
-import { type Round, RoundState } from '#src/lab-kit/round.ts';
-import { type AppliedRules, storyOf } from '#src/lab-kit/story.ts';
+import type { Progress } from '#src/lesson/lab-kit/director.ts';
+import { type AnyLab, startingSettings, sumOf, textOf } from '#src/lesson/lab-kit/lab.ts';
+import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
+import { type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
+import { type AppliedRules, storyOf } from '#src/lesson/lab-kit/story.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
-import { storyOfRun } from '#src/simulator/models/story.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { storyOfRun } from '#src/course/system-models/story.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /**
  * Plays a round in the simulator, and then ends it at many moments: each time, the teacher's page only knows the events

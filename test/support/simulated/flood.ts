@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { Host } from '#src/runtime/host.ts';
-import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';
-import type { Json, NodeId } from '#src/vocabulary.ts';
-import { jsonSchema } from '#src/wire/schema.ts';
+import type { Host } from '#src/node/runtime/host.ts';
+import type { Protocol, ProtocolDefinition } from '#src/node/runtime/protocol.ts';
+import type { Json, NodeId } from '#src/node/vocabulary.ts';
+import { jsonSchema } from '#src/node/wire/schema.ts';
 
 const schema = v.object({ id: v.string(), payload: jsonSchema });
 type Message = v.InferOutput<typeof schema>;

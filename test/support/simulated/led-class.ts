@@ -1,21 +1,21 @@
 import * as v from 'valibot';
-import type { AnyLab, AnyLabTypes, Group } from '#src/lab-kit/lab.ts';
-import { REPORT_NOTE } from '#src/lab-kit/report.ts';
-import { RoundState } from '#src/lab-kit/round.ts';
-import { step } from '#src/lesson/lead.ts';
-import type { Attendee, Availability } from '#src/lesson/presence.ts';
-import { type Command, type Effect, type LeadEvent, type LeadState, newLead } from '#src/lesson/state.ts';
-import { linkRuleSchema } from '#src/network/link-rule.ts';
-import type { NodeOrder } from '#src/network/node-condition.ts';
-import { ownQuestion } from '#src/plans/own-question.ts';
+import type { AnyLab, AnyLabTypes, Group } from '#src/lesson/lab-kit/lab.ts';
+import { REPORT_NOTE } from '#src/lesson/lab-kit/report.ts';
+import { RoundState } from '#src/lesson/lab-kit/round.ts';
+import { step } from '#src/lesson/lead/lead.ts';
+import type { Attendee, Availability } from '#src/lesson/lead/presence.ts';
+import { type Command, type Effect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
+import { linkRuleSchema } from '#src/node/network/link-rule.ts';
+import type { NodeOrder } from '#src/node/network/node-condition.ts';
+import { ownQuestion } from '#src/lesson/plan/own-question.ts';
 import { applyChange } from '#src/room/change.ts';
 import { type Lesson, NO_LESSON, NOT_PLAYED } from '#src/room/lesson/lesson.ts';
 import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { Refusal } from '#src/wire/signaling-messages.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { Refusal } from '#src/node/wire/signaling-messages.ts';
 import { testNodeId } from '../node-ids.ts';
 
 /**

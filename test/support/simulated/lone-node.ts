@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import type { Disk, Environment } from '#src/runtime/environment.ts';
-import type { Host } from '#src/runtime/host.ts';
-import { Node } from '#src/runtime/node.ts';
-import type { Protocol, ProtocolDefinition } from '#src/runtime/protocol.ts';
+import type { Disk, Environment } from '#src/node/runtime/environment.ts';
+import type { Host } from '#src/node/runtime/host.ts';
+import { Node } from '#src/node/runtime/node.ts';
+import type { Protocol, ProtocolDefinition } from '#src/node/runtime/protocol.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Incarnation, NodeId } from '#src/vocabulary.ts';
-import { encodeBody, encodeFrame, type FrameHeader } from '#src/wire/frame.ts';
-import type { Lane, SendOutcome } from '#src/wire/lane.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Incarnation, NodeId } from '#src/node/vocabulary.ts';
+import { encodeBody, encodeFrame, type FrameHeader } from '#src/node/wire/frame.ts';
+import type { Lane, SendOutcome } from '#src/node/wire/lane.ts';
 import { TEST_ROOM, testNodeId } from '../node-ids.ts';
 
 export interface Sent {

@@ -1,10 +1,10 @@
-import { membership, type Membership } from '#src/services/membership/membership.ts';
-import type { MembershipMessage, MemberState } from '#src/services/membership/messages.ts';
-import type { MemberView, Verdict } from '#src/services/membership/peer.ts';
-import type { Detail, Host } from '#src/runtime/host.ts';
+import { membership, type Membership } from '#src/protocols/membership/membership.ts';
+import type { MembershipMessage, MemberState } from '#src/protocols/membership/messages.ts';
+import type { MemberView, Verdict } from '#src/protocols/membership/peer.ts';
+import type { Detail, Host } from '#src/node/runtime/host.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { Random } from '#src/runtime/random.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 export interface MembershipClusterOptions {
   readonly seed?: string | number;

@@ -1,6 +1,6 @@
-import { gossip, type Gossip } from '#src/services/gossip/gossip.ts';
-import { historyOf, type WrittenNote } from '#src/services/notes/history.ts';
-import { notesOver, type Note, type Notes } from '#src/services/notes/notes.ts';
+import { gossip, type Gossip } from '#src/protocols/gossip/gossip.ts';
+import { historyOf, type WrittenNote } from '#src/protocols/notes/history.ts';
+import { notesOver, type Note, type Notes } from '#src/protocols/notes/notes.ts';
 import { RankedClass } from './ranked-class.ts';
 
 /** What happened at a node, as its student saw it. */

@@ -1,8 +1,8 @@
-import { OUR_ENGINES } from '#src/merge/engines.ts';
-import type { BoardAction } from '#src/merge/edit.ts';
-import { boardOf, type Board } from '#src/services/board/board.ts';
-import { WatchedBoards } from '#src/services/board/watched.ts';
-import type { NoteEvent } from '#src/trace/trace-index.ts';
+import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
+import type { BoardAction } from '#src/protocols/merge/edit.ts';
+import { boardOf, type Board } from '#src/protocols/board/board.ts';
+import { WatchedBoards } from '#src/protocols/board/watched.ts';
+import type { NoteEvent } from '#src/node/trace/trace-index.ts';
 import { RankedClass } from './ranked-class.ts';
 
 /** Real boards in virtual time, which note what they have as tabs do. */

@@ -1,11 +1,11 @@
-import { membership } from '#src/services/membership/membership.ts';
-import { type Overlay, type OverlayChoices, overlayOver } from '#src/services/membership/overlay.ts';
+import { membership } from '#src/protocols/membership/membership.ts';
+import { type Overlay, type OverlayChoices, overlayOver } from '#src/protocols/membership/overlay.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { componentsOf } from '#src/network/parts.ts';
-import { linksOf } from '#src/scenarios/scenario.ts';
+import { componentsOf } from '#src/node/network/parts.ts';
+import { linksOf } from '#src/simulator/scenarios/scenario.ts';
 import type { ConnectingMs } from '#src/simulator/wanted-links.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 
 export interface OverlayClassOptions extends OverlayChoices {
   readonly nodes: number;

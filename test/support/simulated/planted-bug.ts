@@ -1,6 +1,6 @@
-import { simulation as simulationOf } from '#src/scenarios/campaign.ts';
-import { Keeper, keeperOf, type KeeperMessage, storeScenario } from '#src/scenarios/store.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { simulation as simulationOf } from '#src/simulator/scenarios/campaign.ts';
+import { Keeper, keeperOf, type KeeperMessage, storeScenario } from '#src/simulator/scenarios/store.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
  * A keeper with a bug: after a pause it thinks that the disk is slow, and keeps new values in memory. Only a

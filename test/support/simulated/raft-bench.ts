@@ -1,6 +1,6 @@
-import type { Command, Entry, Host, Messages, Persisted, Player, Raft } from '#src/services/raft/contract.ts';
+import type { Command, Entry, Host, Messages, Persisted, Player, Raft } from '#src/protocols/raft/contract.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../node-ids.ts';
 
 export const [SELF, A, B] = [0, 1, 2].map(testNodeId) as [NodeId, NodeId, NodeId];

@@ -1,7 +1,7 @@
 import { flood, type Flood } from './flood.ts';
-import { timeSync } from '#src/services/timesync/time-sync.ts';
+import { timeSync } from '#src/protocols/timesync/time-sync.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { TrueOrder } from '../traces/true-order.ts';
 
 const STEPS = 14;

@@ -1,7 +1,7 @@
-import type { LinkRule } from '#src/network/link-rule.ts';
+import type { LinkRule } from '#src/node/network/link-rule.ts';
 import { Cluster, type ClusterOptions } from '#src/simulator/cluster.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 type Note = Extract<TraceEvent, { type: 'note' }>;
 

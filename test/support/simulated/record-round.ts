@@ -1,9 +1,9 @@
-import { type AnyLab, sumOf } from '#src/lab-kit/lab.ts';
-import type { Json } from '#src/vocabulary.ts';
+import { type AnyLab, sumOf } from '#src/lesson/lab-kit/lab.ts';
+import type { Json } from '#src/node/vocabulary.ts';
 import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { type RecordedRound, recordedRound } from '#src/simulator/rounds/recorded-round.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
 
 /** Plays a simulated round, and records it as the teacher's page would record a class. */
 export function recordRound(

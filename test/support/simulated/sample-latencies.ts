@@ -1,5 +1,5 @@
-import { drawLatency } from '#src/network/distribution.ts';
-import { Random } from '#src/runtime/random.ts';
+import { drawLatency } from '#src/node/network/distribution.ts';
+import { Random } from '#src/node/runtime/random.ts';
 
 /** Samples of every latency shape at full precision: two browser engines must agree to the last bit. */
 export function sampleLatencies(count: number): { readonly [shape: string]: readonly number[] } {

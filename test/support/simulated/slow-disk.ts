@@ -1,5 +1,5 @@
-import type { Disk, DiskWrite } from '#src/runtime/environment.ts';
-import type { Json } from '#src/vocabulary.ts';
+import type { Disk, DiskWrite } from '#src/node/runtime/environment.ts';
+import type { Json } from '#src/node/vocabulary.ts';
 
 /** A disk that the test controls: a write is durable when the test says so. */
 export class SlowDisk implements Disk {

@@ -1,8 +1,8 @@
-import { nodeOf } from '#src/services/raft/messages.ts';
-import { addRaftStore, type Kv, type RaftStore } from '#src/services/store/client.ts';
-import type { KvOutcome } from '#src/services/store/commands.ts';
-import { lockOver, type Lock } from '#src/services/store/lock.ts';
-import type { Json, Milliseconds } from '#src/vocabulary.ts';
+import { nodeOf } from '#src/protocols/raft/messages.ts';
+import { addRaftStore, type Kv, type RaftStore } from '#src/protocols/store/client.ts';
+import type { KvOutcome } from '#src/protocols/store/commands.ts';
+import { lockOver, type Lock } from '#src/protocols/store/lock.ts';
+import type { Json, Milliseconds } from '#src/node/vocabulary.ts';
 import { RankedClass } from './ranked-class.ts';
 
 interface Options {

@@ -1,8 +1,8 @@
-import { membership } from '#src/services/membership/membership.ts';
-import { addConsensus, type ConsensusProtocols } from '#src/services/consensus.ts';
+import { membership } from '#src/protocols/membership/membership.ts';
+import { addConsensus, type ConsensusProtocols } from '#src/protocols/consensus.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** Nodes that elect leaders, with a store, locks and failure detectors. All are linked. */
 export function votingClass(nodes: number, trace: (event: TraceEvent) => void = () => {}) {

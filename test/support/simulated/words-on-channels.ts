@@ -1,6 +1,6 @@
-import { PART_BYTES } from '#src/services/channels/messages.ts';
-import type { LinkRule } from '#src/network/link-rule.ts';
-import { channelsCluster, type Heard } from '../../quick/src/services/channels/channels-cluster.ts';
+import { PART_BYTES } from '#src/protocols/channels/messages.ts';
+import type { LinkRule } from '#src/node/network/link-rule.ts';
+import { channelsCluster, type Heard } from '../../quick/src/protocols/channels/channels-cluster.ts';
 
 const MEETINGS = 6;
 const WORDS = 8;

@@ -1,5 +1,5 @@
-import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
-import type { Law } from '#src/projects/build-crdt/steps.ts';
+import type { CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
+import type { Law } from '#src/workshop/projects/build-crdt/steps.ts';
 
 /** CRDTs as students hand them in: right ones of different designs, and wrong ones. */
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { compileRaft } from '#client/sandbox/compile.ts';
-import { type Finding, findBroken } from '#src/projects/build-raft/search.ts';
+import { type Finding, findBroken } from '#src/workshop/projects/build-raft/search.ts';
 
 /** What students get wrong when they build Raft. Each bug replaces a text of the class's own, which must be there once. */
 
-export const MODEL = readFileSync(new URL('../../../src/services/raft/raft.ts', import.meta.url), 'utf8');
+export const MODEL = readFileSync(new URL('../../../src/protocols/raft/raft.ts', import.meta.url), 'utf8');
 
 export const BUGS: { readonly [name: string]: readonly [was: string, is: string] } = {
   'a vote isn’t saved': ['votedFor = candidateId;\n        save();', 'votedFor = candidateId;'],

@@ -2,11 +2,11 @@ import { tabDevice } from '#client/session/device.ts';
 import { nameOf, RoomConnection } from '#client/session/room-connection.ts';
 import { Reporter } from '#client/session/student/reporting/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/reporting/telemetry.ts';
-import { MAX_CLOCK_ENTRIES } from '#src/clocks/vector-clock.ts';
-import { ringSuccessors } from '#src/services/membership/overlay.ts';
-import type { Happening } from '#src/trace/event.ts';
-import { Recorder } from '#src/trace/recorder.ts';
-import type { NodeId, RoomCode } from '#src/vocabulary.ts';
+import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/vector-clock.ts';
+import { ringSuccessors } from '#src/protocols/membership/overlay.ts';
+import type { Happening } from '#src/node/trace/event.ts';
+import { Recorder } from '#src/node/trace/recorder.ts';
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 
 /**
  * Runs in a page: tabs without a node. Each has a real data channel to the teacher's page alone, and reports as if it

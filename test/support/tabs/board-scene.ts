@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { type StepName, stepOf } from '#src/board-scene/steps.ts';
+import { type StepName, stepOf } from '#src/lesson/board-scene/steps.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
 import { until } from '../until.ts';
 import { shoot } from './camera.ts';

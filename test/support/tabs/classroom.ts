@@ -1,6 +1,6 @@
 import type { Browser, BrowserContext, Page, Worker } from 'playwright-core';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { launchBrowser, NAMING_HELPER, type BrowserOptions } from '../browsers/browser.ts';
 import { rendererOf } from '../browsers/renderer.ts';
 import { Laptop } from '../browsers/laptop.ts';

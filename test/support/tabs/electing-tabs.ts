@@ -1,5 +1,5 @@
-import type { ElectionState } from '#src/services/raft/notes.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { ElectionState } from '#src/protocols/raft/notes.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { idsOf, type Student } from './classroom.ts';
 import { until } from '../until.ts';
 

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type ClassroomOptions, type Session, type Student } from './classroom.ts';
 import { rendererOf } from '../browsers/renderer.ts';
 import { waitForNetwork, Teacher } from './teacher.ts';

@@ -1,5 +1,5 @@
-import { componentsOf } from '#src/network/parts.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { componentsOf } from '#src/node/network/parts.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, idsOf, type Student } from './classroom.ts';
 import { rendererOf } from '../browsers/renderer.ts';
 import { Teacher } from './teacher.ts';

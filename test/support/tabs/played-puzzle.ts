@@ -1,6 +1,6 @@
 import { labNamed } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import { playPuzzle } from '#src/simulator/what-if/puzzle.ts';
 
 /** A puzzle, and its round after these moves. A page plays the same round, so it has the same names and sentences. */

@@ -1,6 +1,6 @@
-import { isDone, type KvOutcome } from '#src/services/store/commands.ts';
-import type { NoteDetail } from '#src/trace/state-notes.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { isDone, type KvOutcome } from '#src/protocols/store/commands.ts';
+import type { NoteDetail } from '#src/node/trace/state-notes.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { until } from '../until.ts';
 import type { Student } from './classroom.ts';
 

@@ -1,5 +1,5 @@
-import type { Verdict } from '#src/services/membership/peer.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Verdict } from '#src/protocols/membership/peer.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Student } from './classroom.ts';
 
 /** One node changed its verdict on another, according to its trace. */

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import { frameKey, TrueOrder } from './true-order.ts';
 
 /** Enough to see what is wrong, few enough to read. */

@@ -1,5 +1,5 @@
-import type { Order, Tick, Vector } from '#src/clocks/vector-clock.ts';
-import { isNodeId, type NodeId } from '#src/vocabulary.ts';
+import type { Order, Tick, Vector } from '#src/node/clocks/vector-clock.ts';
+import { isNodeId, type NodeId } from '#src/node/vocabulary.ts';
 
 /** `before` if `b` knew everything that `a` knew, and more. */
 export function compareVectors(a: Vector, b: Vector): Order {

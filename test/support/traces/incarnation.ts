@@ -1,6 +1,6 @@
-import type { Happening, Stamp } from '#src/trace/event.ts';
-import { tickOf } from '#src/trace/timeline.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Happening, Stamp } from '#src/node/trace/event.ts';
+import { tickOf } from '#src/node/trace/timeline.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** Builds the events of one incarnation of a node. The test says what it knows of other nodes. */
 export class TracedIncarnation {

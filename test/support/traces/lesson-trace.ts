@@ -1,10 +1,10 @@
 import { flood, type Flood } from '../simulated/flood.ts';
-import type { LinkRule } from '#src/network/link-rule.ts';
+import type { LinkRule } from '#src/node/network/link-rule.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { Random } from '#src/runtime/random.ts';
-import { timeSync } from '#src/services/timesync/time-sync.ts';
-import type { ActiveFaults, TraceEvent } from '#src/trace/event.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { timeSync } from '#src/protocols/timesync/time-sync.ts';
+import type { ActiveFaults, TraceEvent } from '#src/node/trace/event.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** 2026-03-02 10:42:07 UTC: virtual time begins at 0, and no lesson was held in 1970. */
 export const LESSON_BEGAN_AT: Milliseconds = Date.UTC(2026, 2, 2, 10, 42, 7);

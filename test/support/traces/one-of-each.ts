@@ -1,4 +1,4 @@
-import type { Happening } from '#src/trace/event.ts';
+import type { Happening } from '#src/node/trace/event.ts';
 import { testNodeId } from '../node-ids.ts';
 
 const B = testNodeId(1);

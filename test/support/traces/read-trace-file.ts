@@ -1,4 +1,4 @@
-import { type TraceFile, TraceFileReader } from '#src/trace/file/trace-reader.ts';
+import { type TraceFile, TraceFileReader } from '#src/node/trace/file/trace-reader.ts';
 
 /** Reads a whole file at once. */
 export function readTraceFile(text: string): TraceFile {

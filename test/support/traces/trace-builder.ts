@@ -1,7 +1,7 @@
-import { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Happening, TraceEvent } from '#src/trace/event.ts';
-import type { NoteDetail } from '#src/trace/state-notes.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Happening, TraceEvent } from '#src/node/trace/event.ts';
+import type { NoteDetail } from '#src/node/trace/state-notes.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 export function traceIndexOf(events: Iterable<TraceEvent>): TraceIndex {
   const traceIndex = new TraceIndex();

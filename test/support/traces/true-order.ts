@@ -1,7 +1,7 @@
-import type { Node } from '#src/runtime/node.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import { decodeFrame, type FrameHeader } from '#src/wire/frame.ts';
+import type { Node } from '#src/node/runtime/node.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { decodeFrame, type FrameHeader } from '#src/node/wire/frame.ts';
 import { TEST_ROOM } from '../node-ids.ts';
 
 /**

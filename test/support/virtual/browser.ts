@@ -2,8 +2,8 @@ import * as automerge from '@automerge/automerge';
 import * as loro from 'loro-crdt';
 import { withSharedVerdicts } from '#client/session/classmates/shared-verdicts.ts';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
-import type { Ed25519 } from '#src/runtime/key-pair.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { timeAndChanceOf, WebStorage } from './globals.ts';
 import { type Globals, type ModuleHost, Product, type Replaced } from './modules.ts';
 import { Process } from './process.ts';
@@ -24,7 +24,7 @@ const [DOWNLOAD_MS, SLOW_DOWNLOAD_MS, SLOW_DOWNLOAD_SHARE] = [[5, 80], [80, 800]
 const WORKER_START_MS = [20, 150] as const;
 
 const product = await Product.compile();
-useNativeSignatures(product.loadCore('src/runtime/key-pair.ts') as { portableEd25519: Ed25519 });
+useNativeSignatures(product.loadCore('src/node/runtime/key-pair.ts') as { portableEd25519: Ed25519 });
 
 /**
  * A page may put a faster Ed25519 in front of the portable one. Here, that's Node's own, for all pages at once. So no

@@ -1,5 +1,5 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Process } from './process.ts';
 import { EPOCH } from './world.ts';
 

@@ -76,7 +76,7 @@ export class Product {
     const pages = readdirSync(join(REPOSITORY, PAGES_FOLDER)).map((name) => `${PAGES_FOLDER}/${name}`);
     const bundle = await rolldown({
       cwd: REPOSITORY,
-      input: [...pages, ...WORKERS, 'src/runtime/key-pair.ts'],
+      input: [...pages, ...WORKERS, 'src/node/runtime/key-pair.ts'],
       platform: 'browser',
       resolve: { conditionNames: ['production', 'browser', 'import', 'default'] },
       transform: { define: { 'import.meta.url': JSON.stringify('http://class.test/') } },

@@ -1,6 +1,6 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Random } from '#src/runtime/random.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Random } from '#src/node/runtime/random.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { World } from './world.ts';
 
 /** `closed`: in good order, so its connections are closed for it. `killed`: its device has died. */

@@ -10,8 +10,8 @@ import type { TeacherLessonView } from '#client/session/teacher/lesson/lesson-vi
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import type { RoomRecord } from '#signaling/rooms/stored-room.ts';
 import type { RoomState } from '#src/room/room-state.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
-import type { RefusalCode } from '#src/wire/refusals.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import { packStill } from '../../gallery/still.ts';
 import { Device, Network, Page } from './browser.ts';
 import { WebStorage } from './globals.ts';

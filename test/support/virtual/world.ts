@@ -1,8 +1,8 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import { Random } from '#src/runtime/random.ts';
-import { TimerQueue } from '#src/runtime/timer-queue.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { TimerQueue } from '#src/node/runtime/timer-queue.ts';
 import { TraceHash } from '#src/simulator/trace-hash.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** A world begins at this true time: a Friday morning in January 2027. */
 export const EPOCH: Milliseconds = 1_800_000_000_000;

@@ -1,6 +1,6 @@
-import type { RoomCode } from '#src/vocabulary.ts';
-import type { Path } from '#src/wire/link-messages.ts';
-import type { IceAdvice } from '#src/wire/signaling-messages.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import type { Path } from '#src/node/wire/link-messages.ts';
+import type { IceAdvice } from '#src/node/wire/signaling-messages.ts';
 import { findsAddress } from '../../../platform/webrtc/find-address.ts';
 import { iceSetupFor, isTurn, serverAddress } from '../../../platform/webrtc/ice.ts';
 import { lobby } from '../../../session/lobby.ts';

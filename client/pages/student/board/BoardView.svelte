@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { fieldId } from '#src/merge/edit.ts';
+  import { fieldId } from '#src/protocols/merge/edit.ts';
   import Button from '../../../ui/Button.svelte';
   import { inSight } from '../../../ui/dom/in-sight.ts';
   import Comparison from '../../../views/board/comparison/Comparison.svelte';

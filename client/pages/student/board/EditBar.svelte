@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { BoardAction } from '#src/merge/edit.ts';
+  import type { BoardAction } from '#src/protocols/merge/edit.ts';
   import type { FieldPicture } from './picture.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';

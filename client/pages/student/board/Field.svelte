@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { splitKey } from '#src/lab-kit/board-round.ts';
-  import type { BoardAction } from '#src/merge/edit.ts';
+  import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
+  import type { BoardAction } from '#src/protocols/merge/edit.ts';
   import Button from '../../../ui/Button.svelte';
   import { legible } from '../../../views/board/drawn-text.ts';
   import InPlace from './InPlace.svelte';

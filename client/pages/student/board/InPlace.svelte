@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { Scalar } from '#src/merge/edit.ts';
+  import type { Scalar } from '#src/protocols/merge/edit.ts';
   import { drawnItem } from '../../../views/board/drawn-text.ts';
   import { ValueEditor } from './editing.svelte.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MAX_POSITION, type BoardAction } from '#src/merge/edit.ts';
+  import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
   import Button from '../../../ui/Button.svelte';
   import { drawnItem } from '../../../views/board/drawn-text.ts';
   import type { FieldPicture } from './picture.ts';

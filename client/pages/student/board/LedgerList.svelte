@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { ENGINES } from '#src/merge/engine.ts';
+  import { ENGINES } from '#src/protocols/merge/engine.ts';
   import type { EngineLoader } from '../../../views/board/comparison/engines.svelte.ts';
   import { FATE_WORDS } from './fate-words.ts';
-  import { ENGINE_WORDS } from '#src/merge/words.ts';
-  import { FATES, type Fate } from '#src/merge/comparison/ledger.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+  import { FATES, type Fate } from '#src/protocols/merge/comparison/ledger.ts';
   import Choice from '../../../ui/Choice.svelte';
   import { legible } from '../../../views/board/drawn-text.ts';
   import type { LedgerFocus, LedgerPicture, OpenBoard } from './picture.ts';

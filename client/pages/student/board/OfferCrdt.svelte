@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
-  import { MAX_OFFER_BYTES } from '#src/services/board/notes.ts';
+  import { CRDT_FILE, CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
+  import { MAX_OFFER_BYTES } from '#src/protocols/board/notes.ts';
   import { site } from '../../../route.ts';
   import { ownCode } from '../../../sandbox/own-code.ts';
   import { offeredCrdt, saveOfferedCrdt } from '../../../session/student/board/crdt-offer.ts';

@@ -1,13 +1,13 @@
-import type { Cancel } from '#src/runtime/host.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
 import { NODE_SHARE, Publisher, TICK_MS } from '../../../session/publishing/publisher.ts';
 import type { StudentNode } from '../../../session/student/student-node.ts';
-import type { Board } from '#src/services/board/board.ts';
-import { type BoardAction, EditRefused, fieldId } from '#src/merge/edit.ts';
-import type { Atom, MergeEngine } from '#src/merge/engine.ts';
+import type { Board } from '#src/protocols/board/board.ts';
+import { type BoardAction, EditRefused, fieldId } from '#src/protocols/merge/edit.ts';
+import type { Atom, MergeEngine } from '#src/protocols/merge/engine.ts';
 import { isTeamText } from '../../../session/board-teams.ts';
 import { NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { shownName } from '#src/room/hidden.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
 import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
 import { loadExtrasSoon } from './extras.ts';

@@ -1,6 +1,6 @@
 import type { SimpleDiff } from 'lib0/diff';
-import type { Atom } from '#src/merge/engine.ts';
-import { type BoardAction, type EditId, MAX_POSITION } from '#src/merge/edit.ts';
+import type { Atom } from '#src/protocols/merge/engine.ts';
+import { type BoardAction, type EditId, MAX_POSITION } from '#src/protocols/merge/edit.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
 import { actionsOf } from '../../../views/board/text-edits.ts';
 

@@ -1,4 +1,4 @@
-import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/merge/edit.ts';
+import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/protocols/merge/edit.ts';
 
 /** A kind of field, as `EditBar` offers it. */
 interface BarKind {

@@ -1,5 +1,5 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import { portableEd25519 } from '#src/runtime/key-pair.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import { portableEd25519 } from '#src/node/runtime/key-pair.ts';
 import { ownTurnInMs } from '../../../platform/download.ts';
 import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
 

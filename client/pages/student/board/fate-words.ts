@@ -1,4 +1,4 @@
-import type { Fate } from '#src/merge/comparison/ledger.ts';
+import type { Fate } from '#src/protocols/merge/comparison/ledger.ts';
 
 export const FATE_WORDS: {
   readonly [F in Fate]: { readonly name: string; readonly means: string };

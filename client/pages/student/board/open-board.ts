@@ -1,12 +1,12 @@
-import type { Comparer } from '#src/merge/comparison/comparison.ts';
-import { fieldId, fieldOf } from '#src/merge/edit.ts';
-import type { EngineName } from '#src/merge/engine.ts';
-import { failureSentence } from '#src/merge/words.ts';
+import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
+import { fieldId, fieldOf } from '#src/protocols/merge/edit.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import { failureSentence } from '#src/protocols/merge/words.ts';
 import { type BoardCrdt, NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { shownName, type Hidden } from '#src/room/hidden.ts';
 import { freeName } from '#src/room/identity/names.ts';
-import type { Board } from '#src/services/board/board.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { Board } from '#src/protocols/board/board.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { teamTextsOf, textsWrittenIn } from '../../../session/board-teams.ts';
 import { authorClockOffsetsOf } from '../../../session/student/board/clock-notes.ts';
 import { classAuthors } from '../../../views/board/authors.ts';

@@ -1,6 +1,6 @@
-import { isSceneKey } from '#src/board-scene/edits.ts';
-import type { Comparer } from '#src/merge/comparison/comparison.ts';
-import type { Atom, BoardValue, EngineName } from '#src/merge/engine.ts';
+import { isSceneKey } from '#src/lesson/board-scene/edits.ts';
+import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
+import type { Atom, BoardValue, EngineName } from '#src/protocols/merge/engine.ts';
 import {
   fieldId,
   fieldOf,
@@ -12,12 +12,12 @@ import {
   type EditId,
   type FieldKind,
   type Scalar,
-} from '#src/merge/edit.ts';
-import type { EditRecord, Fate, Ledger } from '#src/merge/comparison/ledger.ts';
-import { sentence } from '#src/merge/comparison/sentence.ts';
+} from '#src/protocols/merge/edit.ts';
+import type { EditRecord, Fate, Ledger } from '#src/protocols/merge/comparison/ledger.ts';
+import { sentence } from '#src/protocols/merge/comparison/sentence.ts';
 import type { BoardCrdt } from '#src/room/choices.ts';
-import { NODE_LIMITS } from '#src/services/board/notes.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { NODE_LIMITS } from '#src/protocols/board/notes.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { listOf } from '../../../ui/list.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';

@@ -1,10 +1,10 @@
-import { splitKey } from '#src/lab-kit/board-round.ts';
-import type { EditRecord } from '#src/merge/comparison/ledger.ts';
-import { fieldId, fieldOf, type Edit, type FieldKind, type Scalar } from '#src/merge/edit.ts';
-import type { BoardValue, MergeEngine } from '#src/merge/engine.ts';
+import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
+import type { EditRecord } from '#src/protocols/merge/comparison/ledger.ts';
+import { fieldId, fieldOf, type Edit, type FieldKind, type Scalar } from '#src/protocols/merge/edit.ts';
+import type { BoardValue, MergeEngine } from '#src/protocols/merge/engine.ts';
 import { shownLetters } from '#src/room/hidden-text.ts';
 import { isHidden, PLACEHOLDER, shownWords, type Hidden } from '#src/room/hidden.ts';
-import { NODE_ID_LENGTH, type NodeId } from '#src/vocabulary.ts';
+import { NODE_ID_LENGTH, type NodeId } from '#src/node/vocabulary.ts';
 import { isStudentsKey } from '../../../views/board/shown-parts.ts';
 
 /** A node's own board without what the teacher has hidden. README.md in `views/board/` has VIEW-19. */

@@ -1,5 +1,5 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { Draft, type BoardText, type TextSelection } from './draft.ts';
 
 /** After a pause this long, typed text becomes an edit: about a word at a time. */

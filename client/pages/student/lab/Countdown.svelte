@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { Milliseconds } from '#src/node/vocabulary.ts';
   import { trueTime } from '../../../platform/time/true-time.ts';
   import { timeLeftText } from './own-result.ts';
 

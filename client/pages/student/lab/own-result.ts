@@ -1,6 +1,6 @@
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** What students read about their own answer, their own node and their own team. */
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ConnectionStage } from '#src/wire/link-messages.ts';
+  import type { ConnectionStage } from '#src/node/wire/link-messages.ts';
   import { CONNECTION_STAGES_DRAWN } from '../../../views/words/peer-words.ts';
 
   interface Props {

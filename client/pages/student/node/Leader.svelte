@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MIN_WAIT_MS } from '#src/trace/election-notes.ts';
+  import { MIN_WAIT_MS } from '#src/node/trace/election-notes.ts';
   import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import { leaderSentence } from './about-me.ts';
 

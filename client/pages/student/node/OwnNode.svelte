@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
+  import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
   import Button from '../../../ui/Button.svelte';

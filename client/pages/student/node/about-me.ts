@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { linkedTo } from '../../../session/student/arrival.ts';
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { shortNameList } from '../../../views/words/sentences.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
-  import type { Counts } from '#src/services/notes/notes.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { Counts } from '#src/protocols/notes/notes.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import { shownWords } from '#src/room/hidden.ts';
   import Button from '../../../ui/Button.svelte';
   import { NOTES } from '../../../session/things-to-say.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MAX_SHORT_TEXT_LENGTH } from '#src/room/choices.ts';
-  import { shortened } from '#src/trace/shortened.ts';
+  import { shortened } from '#src/node/trace/shortened.ts';
   import { shownWords } from '#src/room/hidden.ts';
   import Button from '../../../ui/Button.svelte';
   import { listOf } from '../../../ui/list.ts';

@@ -2,7 +2,7 @@
   import { masked } from '#src/room/hidden-text.ts';
   import type { Hidden } from '#src/room/hidden.ts';
   import { showAuthor, showName, showWords } from '#src/room/hiding.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
 

@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import type { Hidden } from '#src/room/hidden.ts';
   import { hideAuthor, hideName, hideWords, showAuthor, showName, showWords, type Hiding } from '#src/room/hiding.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import { shortcut } from '../../../ui/dom/shortcut.ts';

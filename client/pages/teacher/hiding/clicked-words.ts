@@ -1,5 +1,5 @@
 import { PLACEHOLDER, type Hidden, type Phrase } from '#src/room/hidden.ts';
-import { parseNodeId, type NodeId } from '#src/vocabulary.ts';
+import { parseNodeId, type NodeId } from '#src/node/vocabulary.ts';
 import { phrasesIn } from '../../../views/hidden-words.ts';
 
 /** Matches the elements that have `WordsAttributes`. */

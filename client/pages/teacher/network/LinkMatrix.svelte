@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { Scene } from '../../../session/observing/scene.ts';
   import Grid from '../../../ui/Grid.svelte';
   import { lookOfDirection } from '../../../views/marks/link-look.ts';

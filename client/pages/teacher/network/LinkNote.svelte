@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LinkState } from '#src/wire/link-messages.ts';
+  import type { LinkState } from '#src/node/wire/link-messages.ts';
   import type { ObservedLink } from '../../../session/observing/observed.ts';
   import { duration } from '../../../views/words/time-words.ts';
   import { PATH_WORDS } from '../../../views/words/peer-words.ts';

@@ -3,7 +3,7 @@
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import NumberField from '../../../ui/NumberField.svelte';
-  import type { Rule } from '#src/network/link-rule.ts';
+  import type { Rule } from '#src/node/network/link-rule.ts';
   import { ruleWords } from '../../../views/words/rule-words.ts';
   import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';

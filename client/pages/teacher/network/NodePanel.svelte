@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { NodeOrder } from '#src/network/node-condition.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeOrder } from '#src/node/network/node-condition.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { SceneNode } from '../../../session/observing/scene.ts';
   import Button from '../../../ui/Button.svelte';
   import NumberField from '../../../ui/NumberField.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import Code from '../../../views/code/Code.svelte';
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';

@@ -1,7 +1,7 @@
-import type { Rule } from '#src/network/link-rule.ts';
+import type { Rule } from '#src/node/network/link-rule.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
-import type { NodeOrder } from '#src/network/node-condition.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeOrder } from '#src/node/network/node-condition.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
 import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
 

@@ -1,7 +1,7 @@
 // The teacher's tools for breaking the network: turns clicks and strokes in the picture into changes for the server.
 
-import type { NodeId } from '#src/vocabulary.ts';
-import type { VersionedRules } from '#src/network/link-rule.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { VersionedRules } from '#src/node/network/link-rule.ts';
 import { rulesOf } from '../../../session/observing/scene.ts';
 import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
 import { groupsOf } from '../../../views/mesh/drawn-mesh.ts';

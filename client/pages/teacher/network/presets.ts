@@ -1,5 +1,5 @@
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { Rule } from '#src/network/link-rule.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { Rule } from '#src/node/network/link-rule.ts';
 import { halves } from '../../../session/teacher/halves.ts';
 import { bothDirections, applyRule, directionsOf, type RuleOf, type NetworkStep } from './network-steps.ts';
 import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';

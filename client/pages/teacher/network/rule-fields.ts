@@ -5,9 +5,9 @@ import {
   MAX_QUEUE_BYTES,
   MIN_BYTES_PER_SECOND,
   type Rule,
-} from '#src/network/link-rule.ts';
-import { MAX_DRIFT_PPM, MAX_SLOW_MS, MAX_WALL_OFFSET_MS } from '#src/network/node-condition.ts';
-import { MAX_PAUSE_MS } from '#src/wire/signaling-limits.ts';
+} from '#src/node/network/link-rule.ts';
+import { MAX_DRIFT_PPM, MAX_SLOW_MS, MAX_WALL_OFFSET_MS } from '#src/node/network/node-condition.ts';
+import { MAX_PAUSE_MS } from '#src/node/wire/signaling-limits.ts';
 import type { NumberFieldSpec } from '../../../ui/field.ts';
 import type { Condition } from '../../../views/words/rule-words.ts';
 

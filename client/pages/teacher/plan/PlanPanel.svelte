@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { KIND_TITLES, kindOf, type Plan, titleOf } from '#src/plans/plan.ts';
+  import { KIND_TITLES, kindOf, type Plan, titleOf } from '#src/lesson/plan/plan.ts';
   import { Draft } from '../../../views/plan-editor/draft.svelte.ts';
   import PlanChooser from '../../../views/plan-editor/PlanChooser.svelte';
   import PlanEditor from '../../../views/plan-editor/PlanEditor.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { titleOf } from '#src/plans/plan.ts';
+  import { titleOf } from '#src/lesson/plan/plan.ts';
   import type { PlanView } from '../../../session/teacher/plan/plan-view.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Fitted from '../../../ui/Fitted.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { titleOf } from '#src/plans/plan.ts';
+  import { titleOf } from '#src/lesson/plan/plan.ts';
   import { currentStepOf } from '../../../session/teacher/plan/taught-plans.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';

@@ -1,5 +1,5 @@
 import { shownScene } from '#src/room/shown-scene.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { type Direction, type Move, moves } from '../../../session/teacher/moves.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 import { LessonRequest } from '../lesson-request.svelte.ts';

@@ -1,5 +1,5 @@
 import { clickerKey } from '../../../ui/dom/clicker.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** The tools go this long after the pointer last moved: enough to read a panel, and short enough for a clicker. */
 const TOOLS_STAY_MS: Milliseconds = 5_000;

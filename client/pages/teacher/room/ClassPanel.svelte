@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+  import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { lookOfObserved } from '../../../views/marks/node-look.ts';

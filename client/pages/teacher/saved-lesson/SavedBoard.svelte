@@ -14,9 +14,9 @@
 </script>
 
 <script lang="ts">
-  import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
-  import { replayFor } from '#src/merge/comparison/aligned-replay.ts';
-  import { replay } from '#src/merge/comparison/replay.ts';
+  import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
+  import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
+  import { replay } from '#src/protocols/merge/comparison/replay.ts';
   import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
   import { classAuthors } from '../../../views/board/authors.ts';
   import { boardsOf } from '../../../session/observing/class-boards.ts';

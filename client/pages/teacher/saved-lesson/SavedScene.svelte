@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { resultPictureOf } from '#src/board-scene/picture.ts';
-  import { STEPS } from '#src/board-scene/steps.ts';
+  import { resultPictureOf } from '#src/lesson/board-scene/picture.ts';
+  import { STEPS } from '#src/lesson/board-scene/steps.ts';
   import type { BoardScene } from '#src/room/board-scene.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import SceneView from '../../../views/board/scene/SceneView.svelte';
   import { wordingOf } from '../../../views/board/scene/wording.ts';
   import { getHidden } from '../../../views/hidden-words.ts';

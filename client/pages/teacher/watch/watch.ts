@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+  import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
   import { site } from '../../../route.ts';
   import Button from '../../../ui/Button.svelte';
   import { crdtHelp } from '../editor/contracts.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { writerId } from '#src/merge/comparison/scene.ts';
-  import type { CrdtType } from '#src/projects/build-crdt/contract.ts';
-  import type { CrdtFinding } from '#src/projects/build-crdt/finding.ts';
-  import { NODE_NAMES } from '#src/projects/build-crdt/meanings.ts';
-  import { KIND_OF_TYPE } from '#src/projects/build-crdt/result.ts';
-  import { LAWS } from '#src/projects/build-crdt/steps.ts';
+  import { writerId } from '#src/protocols/merge/comparison/scene.ts';
+  import type { CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
+  import type { CrdtFinding } from '#src/workshop/projects/build-crdt/finding.ts';
+  import { NODE_NAMES } from '#src/workshop/projects/build-crdt/meanings.ts';
+  import { KIND_OF_TYPE } from '#src/workshop/projects/build-crdt/result.ts';
+  import { LAWS } from '#src/workshop/projects/build-crdt/steps.ts';
   import { type AuthorOf, nthAuthor } from '../../../views/board/authors.ts';
   import { crdtRow, type ResultRow } from '../../../views/board/comparison/result-row.ts';
   import Results from '../../../views/board/comparison/Results.svelte';

@@ -1,6 +1,6 @@
-import { CRDT_FILE, CRDT_PROJECT } from '#src/projects/build-crdt/contract.ts';
-import type { CheckedStep } from '#src/projects/build-crdt/search.ts';
-import { CRDT_STEPS } from '#src/projects/build-crdt/steps.ts';
+import { CRDT_FILE, CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
+import type { CheckedStep } from '#src/workshop/projects/build-crdt/search.ts';
+import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { type CrdtReport, crdtReportSchema, type TryCrdtRequest } from '../../../sandbox/crdt-requests.ts';
 import starter from './download/crdt.ts?raw';
 import { ProjectWorkbench } from '../project-workbench.svelte.ts';

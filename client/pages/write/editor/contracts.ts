@@ -1,8 +1,8 @@
-import labText from '#src/lab-kit/lab.ts?raw';
-import treeText from '#src/lab-kit/round-tree.ts?raw';
-import servicesText from '#src/lab-kit/services.ts?raw';
-import modelsText from '#src/lab-kit/system-models.ts?raw';
-import boardText from '#src/services/board/board.ts?raw';
+import labText from '#src/lesson/lab-kit/lab.ts?raw';
+import treeText from '#src/lesson/lab-kit/round-tree.ts?raw';
+import servicesText from '#src/lesson/lab-kit/services.ts?raw';
+import modelsText from '#src/lesson/lab-kit/system-models.ts?raw';
+import boardText from '#src/protocols/board/board.ts?raw';
 import { Contract, type Declared, type Member } from './contract.ts';
 import crdtText from '../crdt/download/netsplit.d.ts?raw';
 import raftText from '../raft/download/netsplit.d.ts?raw';

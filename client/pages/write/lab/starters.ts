@@ -1,8 +1,8 @@
-import type { Starters } from '#src/lab-kit/starters.ts';
+import type { Starters } from '#src/lesson/lab-kit/starters.ts';
 import { bodiesOf } from '../../../sandbox/loop-guard.ts';
 import type { ProtocolCode } from '../../../sandbox/protocol-code.ts';
 
-const STARTERS = import.meta.glob<Starters>('../../../../src/labs/*/starters.ts', {
+const STARTERS = import.meta.glob<Starters>('../../../../src/course/labs/*/starters.ts', {
   import: 'default',
 });
 
@@ -11,7 +11,7 @@ export type Starter = 'built-in' | 'bug' | 'empty';
 /** The code that a student starts from: the built-in protocol as it is, with a planted bug, or with empty functions. */
 export async function startWith(lab: string, builtIn: ProtocolCode, starter: Starter): Promise<ProtocolCode> {
   if (starter === 'built-in') return builtIn;
-  const { bug, empty } = await STARTERS[`../../../../src/labs/${lab}/starters.ts`]!();
+  const { bug, empty } = await STARTERS[`../../../../src/course/labs/${lab}/starters.ts`]!();
   if (starter === 'bug') {
     const parts = textOf(builtIn, bug.file).split(bug.was);
     if (parts.length !== 2) throw new Error(`${lab}: ${bug.file} has ${parts.length - 1} places for its bug`);

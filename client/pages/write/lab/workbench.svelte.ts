@@ -1,5 +1,5 @@
 import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '../../../sandbox/sources.ts';
 import { type Starter, startWith } from './starters.ts';

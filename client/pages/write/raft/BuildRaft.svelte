@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { STEPS } from '#src/projects/build-raft/steps.ts';
+  import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
   import StoryPicture from '../../../views/story/StoryPicture.svelte';
   import WhatIf from '../../../views/what-if/WhatIf.svelte';
 

@@ -1,5 +1,5 @@
-import type { Finding } from '#src/projects/build-raft/search.ts';
-import { STEPS } from '#src/projects/build-raft/steps.ts';
+import type { Finding } from '#src/workshop/projects/build-raft/search.ts';
+import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import starter from './download/raft.ts?raw';
 import {
   RAFT_FILE,

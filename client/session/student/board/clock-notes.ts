@@ -1,8 +1,8 @@
-import type { Board } from '#src/services/board/board.ts';
-import { idOf, type Edit, type EditId } from '#src/merge/edit.ts';
-import type { EditRecord } from '#src/merge/comparison/ledger.ts';
-import type { TimeSync } from '#src/services/timesync/time-sync.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Board } from '#src/protocols/board/board.ts';
+import { idOf, type Edit, type EditId } from '#src/protocols/merge/edit.ts';
+import type { EditRecord } from '#src/protocols/merge/comparison/ledger.ts';
+import type { TimeSync } from '#src/protocols/timesync/time-sync.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 
 /** A median needs three clocks: if only two differ, nobody can say which one is wrong. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
  * The CRDT that a student has offered to the teacher. It's kept for this tab and this node alone, so it survives a

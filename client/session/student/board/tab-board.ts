@@ -1,13 +1,13 @@
 // Everything that a tab needs for the shared board. It's a module of its own, so that it loads only on first use.
 
-import type { Node } from '#src/runtime/node.ts';
-import { type Board, boardOf } from '#src/services/board/board.ts';
-import type { NodeProtocols } from '#src/services/node-protocols.ts';
-import type { BoardEngineName } from '#src/merge/engine.ts';
-import { EditRefused } from '#src/merge/edit.ts';
-import { ENGINE_WORDS } from '#src/merge/words.ts';
+import type { Node } from '#src/node/runtime/node.ts';
+import { type Board, boardOf } from '#src/protocols/board/board.ts';
+import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
+import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
+import { EditRefused } from '#src/protocols/merge/edit.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import type { BoardCrdt, RoomChoices } from '#src/room/choices.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
 import type { RoomConnection } from '../../room-connection.ts';

@@ -1,6 +1,6 @@
-import type { BoardEngineName } from '#src/merge/engine.ts';
-import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/merge/engines.ts';
-import { ENGINE_WORDS } from '#src/merge/words.ts';
+import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
+import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
 import { CannotRunHere } from '../../../platform/wasm/load-once.ts';
 import { loadEngine, reasonOf } from '../../load-engine.ts';

@@ -1,9 +1,9 @@
-import type { ConsensusProtocols } from '#src/services/consensus.ts';
-import type { KvOutcome } from '#src/services/store/commands.ts';
-import type { ElectionState } from '#src/services/raft/notes.ts';
-import type { AcquireOptions, AcquireOutcome, ReleaseOutcome, WriteOutcome } from '#src/services/store/lock.ts';
-import type { CreateOptions } from '#src/services/store/client.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
+import type { KvOutcome } from '#src/protocols/store/commands.ts';
+import type { ElectionState } from '#src/protocols/raft/notes.ts';
+import type { AcquireOptions, AcquireOutcome, ReleaseOutcome, WriteOutcome } from '#src/protocols/store/lock.ts';
+import type { CreateOptions } from '#src/protocols/store/client.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { BoardConsole } from '../board/board-console.ts';
 import type { BoardCalls, StudentNode } from '../student-node.ts';
 

@@ -1,8 +1,8 @@
 // Tells the teacher's page what kind of device this is and what has gone wrong on it, for ‘Save a report’. It's all
 // words from fixed lists and numbers, so nothing personal can get into it.
 
-import type { Milliseconds } from '#src/vocabulary.ts';
-import { type DeviceReport, PROBLEM_KINDS } from '#src/wire/link-messages.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { type DeviceReport, PROBLEM_KINDS } from '#src/node/wire/link-messages.ts';
 import type { RoomConnection } from '../../room-connection.ts';
 
 /** So a teacher's page that was opened later, or reloaded, soon has it too. */

@@ -1,5 +1,5 @@
-import type { Cancel } from '#src/runtime/host.ts';
-import { HEARTBEAT_EVERY_MS, type Heartbeat } from '#src/wire/link-messages.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import { HEARTBEAT_EVERY_MS, type Heartbeat } from '#src/node/wire/link-messages.ts';
 import type { Device } from '../../device.ts';
 
 /**

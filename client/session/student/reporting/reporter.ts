@@ -1,10 +1,10 @@
 // Sends observers the node's current state: its links, and its verdicts on the others. Events go through
 // `telemetry.ts`.
 
-import type { RuledTransport } from '#src/network/ruled-transport.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
-import type { NodeState, Report } from '#src/wire/link-messages.ts';
+import type { RuledTransport } from '#src/node/network/ruled-transport.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { NodeState, Report } from '#src/node/wire/link-messages.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
 import type { PeerView } from '../snapshot/peer-view.ts';
 

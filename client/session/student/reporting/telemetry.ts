@@ -1,26 +1,26 @@
 // Sends a node's events to the observers that have subscribed, in batches. Above an observer's budget, messages are
 // sampled by hash, so that sender and receiver report the same ones. See TELL-1 to TELL-11 in ../README.md.
 
-import { tickOf } from '#src/trace/timeline.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { Recorder } from '#src/trace/recorder.ts';
-import type { NoteEvent } from '#src/trace/trace-index.ts';
+import { tickOf } from '#src/node/trace/timeline.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Recorder } from '#src/node/trace/recorder.ts';
+import type { NoteEvent } from '#src/node/trace/trace-index.ts';
 import {
   isRoutine,
   isMessageEvent,
   levelOfEvent,
   MAX_SAMPLING_LEVEL,
   type MessageEvent,
-} from '#src/trace/batch-summary.ts';
-import type { LeftOut } from '#src/trace/metrics.ts';
+} from '#src/node/trace/batch-summary.ts';
+import type { LeftOut } from '#src/node/trace/metrics.ts';
 import { LABS } from '#src/course/contents.ts';
 import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
 import { DEFAULT_CHOICES, slowdownOf } from '#src/room/choices.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { encodeEventBatch } from '#src/wire/event-batch.ts';
-import type { WatchRequest } from '#src/wire/link-messages.ts';
-import { type Rate, TokenBucket } from '#src/network/token-bucket.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
+import type { WatchRequest } from '#src/node/wire/link-messages.ts';
+import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import type { RoomConnection } from '../../room-connection.ts';

@@ -1,5 +1,5 @@
-import type { Role } from '#src/lab-kit/lab.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Role } from '#src/lesson/lab-kit/lab.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherLessonView } from '../../teacher/lesson/lesson-view.ts';
 
 /** The open lab, as one student's page shows it. */

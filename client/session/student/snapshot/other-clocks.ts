@@ -1,7 +1,7 @@
-import { ASSUMED_DRIFT_PPM } from '#src/clocks/clock-sync.ts';
-import type { ClockView, TimeSync } from '#src/services/timesync/time-sync.ts';
+import { ASSUMED_DRIFT_PPM } from '#src/node/clocks/clock-sync.ts';
+import type { ClockView, TimeSync } from '#src/protocols/timesync/time-sync.ts';
 import type { PeerView } from './peer-view.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 export interface OtherClockView {
   readonly id: NodeId;

@@ -1,11 +1,11 @@
-import type { MemberView, Verdict } from '#src/services/membership/peer.ts';
-import type { LinkState, Path, ConnectionStage } from '#src/wire/link-messages.ts';
-import type { Member } from '#src/wire/signaling-messages.ts';
-import type { NodeId, Milliseconds } from '#src/vocabulary.ts';
+import type { MemberView, Verdict } from '#src/protocols/membership/peer.ts';
+import type { LinkState, Path, ConnectionStage } from '#src/node/wire/link-messages.ts';
+import type { Member } from '#src/node/wire/signaling-messages.ts';
+import type { NodeId, Milliseconds } from '#src/node/vocabulary.ts';
 import type { Link } from '../../../platform/webrtc/link.ts';
 import type { CutBy } from '../../../platform/webrtc/mesh.ts';
 import { linkProblemOf } from '../../../platform/webrtc/link-problem.ts';
-import type { MemberState } from '#src/services/membership/messages.ts';
+import type { MemberState } from '#src/protocols/membership/messages.ts';
 
 export interface PeerView {
   readonly id: NodeId;

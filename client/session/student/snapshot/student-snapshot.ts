@@ -1,12 +1,12 @@
 import type { BoardScene } from '#src/room/board-scene.ts';
 import type { Exercise, Watch } from '#src/room/choices.ts';
 import type { Hidden } from '#src/room/hidden.ts';
-import type { KnownRumour } from '#src/services/epidemic/epidemic.ts';
-import type { Note } from '#src/services/notes/notes.ts';
-import type { ElectionPicture } from '#src/services/raft/notes.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
-import type { NodeState } from '#src/wire/link-messages.ts';
-import type { RoomInfo } from '#src/wire/signaling-messages.ts';
+import type { KnownRumour } from '#src/protocols/epidemic/epidemic.ts';
+import type { Note } from '#src/protocols/notes/notes.ts';
+import type { ElectionPicture } from '#src/protocols/raft/notes.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { NodeState } from '#src/node/wire/link-messages.ts';
+import type { RoomInfo } from '#src/node/wire/signaling-messages.ts';
 import type { DiskProblem } from '../../../platform/storage/disk-problem.ts';
 import type { RelayPlace } from '../../relay-place.ts';
 import type { ServerView, JoinPhase } from '../../room-connection.ts';

@@ -1,13 +1,13 @@
 // What a student's page reads and calls: turns a `StudentNode` into snapshots, and passes the student's actions on to
 // it.
 
-import type { Cancel } from '#src/runtime/host.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
 import { shownName } from '#src/room/hidden.ts';
 import { cleanName, problemWithName } from '#src/room/identity/names.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/wire/refusal-texts.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { randomUnit } from '../../../platform/random.ts';
 import { byName } from '../../by-name.ts';
 import { otherClocks, type OtherClockView } from './other-clocks.ts';

@@ -1,4 +1,4 @@
-import type { Dot } from '#src/lab-kit/lab.ts';
+import type { Dot } from '#src/lesson/lab-kit/lab.ts';
 import type { Lesson, Measurement } from '#src/room/lesson/lesson.ts';
 
 /** A lab's measurements as plain data, for the three ways to draw them. */

@@ -1,4 +1,4 @@
-import type { Availability, Presence } from '#src/lesson/presence.ts';
+import type { Availability, Presence } from '#src/lesson/lead/presence.ts';
 import { MAX_CLASSMATES } from '../../classmates/settings.ts';
 import type { ObservedNode } from '../../observing/observed.ts';
 import type { SleepDepth } from '../../observing/sleepers.ts';

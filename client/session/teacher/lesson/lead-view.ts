@@ -7,17 +7,17 @@ import {
   type Group,
   type Groups,
   type PlayerView,
-} from '#src/lab-kit/lab.ts';
-import { hasFinished, scriptOf } from '#src/lab-kit/director.ts';
-import { brokenProperties } from '#src/lab-kit/property.ts';
-import { measured } from '#src/lab-kit/measure.ts';
-import type { RoundState } from '#src/lab-kit/round.ts';
-import { answersOf, countsOf, type Settings, valueText, variantOf } from '#src/lesson/question.ts';
+} from '#src/lesson/lab-kit/lab.ts';
+import { hasFinished, scriptOf } from '#src/lesson/lab-kit/director.ts';
+import { brokenProperties } from '#src/lesson/lab-kit/property.ts';
+import { measured } from '#src/lesson/lab-kit/measure.ts';
+import type { RoundState } from '#src/lesson/lab-kit/round.ts';
+import { answersOf, countsOf, type Settings, valueText, variantOf } from '#src/lesson/lead/question.ts';
 import type { Lesson, Measurement } from '#src/room/lesson/lesson.ts';
 import { MAX_LESSON_TEXT } from '#src/room/lesson/lesson-schema.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
-import { shortened } from '#src/trace/shortened.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { shortened } from '#src/node/trace/shortened.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Cell, Dots, Plot, Table } from './charts.ts';
 import type { Fact, TeacherLessonView } from './lesson-view.ts';
 import type { ObservedNode } from '../../observing/observed.ts';

@@ -1,17 +1,17 @@
-import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
-import { RoundState } from '#src/lab-kit/round.ts';
-import type { AppliedRules } from '#src/lab-kit/story.ts';
-import type { Assumptions } from '#src/lab-kit/system-models.ts';
-import { step } from '#src/lesson/lead.ts';
-import { type Command, type Effect, type LeadEvent, type LeadState, newLead } from '#src/lesson/state.ts';
-import type { RequestId, RoundOutcome } from '#src/lesson/state.ts';
-import { ownQuestion } from '#src/plans/own-question.ts';
-import type { QuestionStep } from '#src/plans/plan.ts';
+import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { RoundState } from '#src/lesson/lab-kit/round.ts';
+import type { AppliedRules } from '#src/lesson/lab-kit/story.ts';
+import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
+import { step } from '#src/lesson/lead/lead.ts';
+import { type Command, type Effect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
+import type { RequestId, RoundOutcome } from '#src/lesson/lead/state.ts';
+import { ownQuestion } from '#src/lesson/plan/own-question.ts';
+import type { QuestionStep } from '#src/lesson/plan/plan.ts';
 import { MAX_RECORDED } from '#src/room/lesson/lesson-schema.ts';
 import { type Lesson, NO_LESSON, type SharedCode } from '#src/room/lesson/lesson.ts';
-import type { Cancel } from '#src/runtime/host.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
 import { type RecordedRound, recordedRound } from '#src/simulator/rounds/recorded-round.ts';
-import type { Json, Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { randomHex } from '../../../platform/random.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { fetchLab } from '../../guarded-lab.ts';
@@ -36,7 +36,7 @@ interface Done {
   readonly simulated: Promise<unknown>;
 }
 
-/** Connects the lead in `src/lesson/` to a real room: gives it events, and carries out its effects. It decides nothing. */
+/** Connects the lead in `src/lesson/lead/` to a real room: gives it events, and carries out its effects. It decides nothing. */
 export class LessonLead {
   readonly #room: TaughtRoom;
   readonly #changed: () => void;

@@ -1,9 +1,9 @@
-import type { Concept, BoardFocus, LiveValue } from '#src/lab-kit/lab.ts';
-import type { ResultStep, ToldRound } from '#src/lesson/unfolding.ts';
+import type { Concept, BoardFocus, LiveValue } from '#src/lesson/lab-kit/lab.ts';
+import type { ResultStep, ToldRound } from '#src/lesson/lead/unfolding.ts';
 import type { Ending, Lesson, Measurement, Phase as LessonPhase } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Table, Plot, Dots } from './charts.ts';
 
 /** The open lab, as the teacher's page shows and steers it. `lead-view.ts` works it out. */

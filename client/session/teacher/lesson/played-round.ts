@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { TeacherLessonView } from './lesson-view.ts';
 
 /** A round that has ended, as recordings and saved lessons keep it. */

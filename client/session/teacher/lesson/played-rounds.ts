@@ -1,4 +1,4 @@
-import type { Milliseconds, RoomCode } from '#src/vocabulary.ts';
+import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import type { PlayedRound } from './played-round.ts';
 
 /** A class's rounds, stored on the teacher's device. They outlive the page and the server. */

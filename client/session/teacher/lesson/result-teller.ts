@@ -1,6 +1,6 @@
-import { missedAnswerOf, ownRoundOf, realRoundToTell, stepsOf, type ToldRound } from '#src/lesson/unfolding.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { missedAnswerOf, ownRoundOf, realRoundToTell, stepsOf, type ToldRound } from '#src/lesson/lead/unfolding.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { RoomRecord } from '../room-record.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import type { TeacherLessonView, Unfolding } from './lesson-view.ts';
@@ -22,7 +22,7 @@ const POSITIONS = new RoomRecord<Position>('netsplit.result-steps');
 /** A server that starts afresh counts its rounds from the beginning, so the number alone isn't enough. */
 const keyOf = ({ round, result }: TeacherLessonView) => `${round} ${result}`;
 
-/** Goes through the steps of a result, which `src/lesson/unfolding.ts` describes. */
+/** Goes through the steps of a result, which `src/lesson/lead/unfolding.ts` describes. */
 export class ResultTeller {
   readonly #room: TaughtRoom;
   readonly #changed: () => void;

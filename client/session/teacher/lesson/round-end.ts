@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import { hasFinished, scriptOf } from '#src/lab-kit/director.ts';
-import type { AnyLabTypes, Group, Groups } from '#src/lab-kit/lab.ts';
-import { type TracedRound, storyOf } from '#src/lab-kit/story.ts';
-import type { RoundOutcome } from '#src/lesson/state.ts';
+import { hasFinished, scriptOf } from '#src/lesson/lab-kit/director.ts';
+import type { AnyLabTypes, Group, Groups } from '#src/lesson/lab-kit/lab.ts';
+import { type TracedRound, storyOf } from '#src/lesson/lab-kit/story.ts';
+import type { RoundOutcome } from '#src/lesson/lead/state.ts';
 import { lessonStorySchema } from '#src/room/lesson/lesson-schema.ts';
 import type { Ending, Lesson } from '#src/room/lesson/lesson.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
-import { examplesFirst, teamsOf } from '#src/lab-kit/endings.ts';
-import { withSummary } from '#src/lab-kit/run-summary.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { examplesFirst, teamsOf } from '#src/lesson/lab-kit/endings.ts';
+import { withSummary } from '#src/lesson/lab-kit/run-summary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { learnerStoryOf } from '../../learner-story.ts';
 import { resultOf } from './lead-view.ts';
 

@@ -1,6 +1,6 @@
-import { DEFAULT_TASK } from '#src/board-scene/steps.ts';
-import { checkedPlan, PlanProblem } from '#src/plans/check.ts';
-import { kindOf, type PlanStep, titleOf } from '#src/plans/plan.ts';
+import { DEFAULT_TASK } from '#src/lesson/board-scene/steps.ts';
+import { checkedPlan, PlanProblem } from '#src/lesson/plan/check.ts';
+import { kindOf, type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
 import type { Exercise, SomeChoices } from '#src/room/choices.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import type { LessonLead } from '../lesson/lesson-lead.ts';

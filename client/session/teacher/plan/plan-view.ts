@@ -1,4 +1,4 @@
-import type { Plan } from '#src/plans/plan.ts';
+import type { Plan } from '#src/lesson/plan/plan.ts';
 
 /** The plan that is being taught, as the teacher's page shows and steers it. */
 

@@ -1,4 +1,4 @@
-import type { Plan, PlanStep } from '#src/plans/plan.ts';
+import type { Plan, PlanStep } from '#src/lesson/plan/plan.ts';
 import { RoomRecord } from '../room-record.ts';
 
 /**

@@ -1,12 +1,12 @@
-import { actToJudge, backward, DEFAULT_TASK, forward, isOver, newScene } from '#src/board-scene/steps.ts';
-import { sideOf, splitInto, stepOf, withLatecomers } from '#src/board-scene/steps.ts';
-import { sidesOf } from '#src/network/parts.ts';
+import { actToJudge, backward, DEFAULT_TASK, forward, isOver, newScene } from '#src/lesson/board-scene/steps.ts';
+import { sideOf, splitInto, stepOf, withLatecomers } from '#src/lesson/board-scene/steps.ts';
+import { sidesOf } from '#src/node/network/parts.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
 import type { SomeChoices } from '#src/room/choices.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { rulesOf } from '../../observing/scene.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import type { SceneWatch } from './scene-watch.ts';
@@ -25,7 +25,7 @@ const MAX_PROMPTED = 3;
 
 /**
  * Takes a class through the board's scene. The scene is all in the room's state, so a reloaded page or a second one goes
- * on with it. `src/board-scene/README.md` has the rules.
+ * on with it. `src/lesson/board-scene/README.md` has the rules.
  */
 export class SceneLead {
   readonly #room: TaughtRoom;

@@ -1,16 +1,16 @@
 // The observer's end of telemetry: subscribes to every linked node, divides one budget of events among them, and puts
 // what arrives on one time axis. Any node may be hostile, so everything is bounded.
 
-import { MAX_VECTOR_ENTRIES, type Tick } from '#src/clocks/vector-clock.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { MAX_RECORDED_EVENTS, ObservedClock, Recorder } from '#src/trace/recorder.ts';
-import { tickOf } from '#src/trace/timeline.ts';
-import type { BatchSummary } from '#src/trace/batch-summary.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { decodeEventBatch } from '#src/wire/event-batch.ts';
-import type { WatchRequest } from '#src/wire/link-messages.ts';
-import { TokenBucket } from '#src/network/token-bucket.ts';
+import { MAX_VECTOR_ENTRIES, type Tick } from '#src/node/clocks/vector-clock.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { MAX_RECORDED_EVENTS, ObservedClock, Recorder } from '#src/node/trace/recorder.ts';
+import { tickOf } from '#src/node/trace/timeline.ts';
+import type { BatchSummary } from '#src/node/trace/batch-summary.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { decodeEventBatch } from '#src/node/wire/event-batch.ts';
+import type { WatchRequest } from '#src/node/wire/link-messages.ts';
+import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import { boundedEvent } from '../../observing/bounded-event.ts';
 
 /** Enough for 24 nodes that send 500 messages a second, plus pings. */

@@ -1,9 +1,9 @@
-import type { Tick } from '#src/clocks/vector-clock.ts';
-import type { Cancel } from '#src/runtime/host.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import type { LeftOut } from '#src/trace/metrics.ts';
-import { tickOf } from '#src/trace/timeline.ts';
-import type { BatchSummary } from '#src/trace/batch-summary.ts';
+import type { Tick } from '#src/node/clocks/vector-clock.ts';
+import type { Cancel } from '#src/node/runtime/host.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { LeftOut } from '#src/node/trace/metrics.ts';
+import { tickOf } from '#src/node/trace/timeline.ts';
+import type { BatchSummary } from '#src/node/trace/batch-summary.ts';
 import {
   endLine,
   eventLine,
@@ -12,8 +12,8 @@ import {
   lessonLine,
   MAX_FILE_EVENTS,
   summaryLine,
-} from '#src/trace/file/trace-file.ts';
-import type { Milliseconds, NodeId, RoomCode } from '#src/vocabulary.ts';
+} from '#src/node/trace/file/trace-file.ts';
+import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { diskProblemOf } from '../../../platform/storage/disk-problem.ts';
 import type { Chunk, RecordingInfo, RecordingStore } from '../../../platform/storage/recording-store.ts';
 import type { Timers } from '../../../platform/time/timers.ts';

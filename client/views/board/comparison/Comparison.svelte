@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { BoardFocus } from '#src/lab-kit/lab.ts';
-  import type { Comparer } from '#src/merge/comparison/comparison.ts';
-  import type { EngineName } from '#src/merge/engine.ts';
-  import { ENGINE_WORDS, failureSentence } from '#src/merge/words.ts';
+  import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
+  import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
+  import type { EngineName } from '#src/protocols/merge/engine.ts';
+  import { ENGINE_WORDS, failureSentence } from '#src/protocols/merge/words.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import type { AuthorOf } from '../authors.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { EngineCosts } from '#src/merge/comparison/comparison.ts';
-  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import type { EngineCosts } from '#src/protocols/merge/comparison/comparison.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 
   /** What each way of merging has cost for the same edits. */
   const { costs }: { costs: readonly EngineCosts[] } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { FocusRow } from '#src/lab-kit/lab.ts';
-  import type { ComparedField, Comparison } from '#src/merge/comparison/comparison.ts';
-  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import type { FocusRow } from '#src/lesson/lab-kit/lab.ts';
+  import type { ComparedField, Comparison } from '#src/protocols/merge/comparison/comparison.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import type { AuthorOf } from '../authors.ts';
   import FieldName from '../FieldName.svelte';
   import Parts from '../Parts.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import type { Comparer } from '#src/merge/comparison/comparison.ts';
+  import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
   import type { AuthorOf } from '../authors.ts';
   import Comparison from './Comparison.svelte';
   import { PageEngines } from './engines.svelte.ts';

@@ -1,7 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { EngineName } from '#src/merge/engine.ts';
-import type { EngineFactory } from '#src/merge/engines.ts';
-import { LIGHT_ENGINES, type WebAssemblyEngine } from '#src/merge/light-engines.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import type { EngineFactory } from '#src/protocols/merge/engines.ts';
+import { LIGHT_ENGINES, type WebAssemblyEngine } from '#src/protocols/merge/light-engines.ts';
 import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
 import { loadEngine, reasonOf } from '../../../session/load-engine.ts';
 

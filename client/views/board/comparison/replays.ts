@@ -1,9 +1,9 @@
-import type { EngineName } from '#src/merge/engine.ts';
-import type { EngineFactory } from '#src/merge/engines.ts';
-import type { Edit } from '#src/merge/edit.ts';
-import { replayFor } from '#src/merge/comparison/aligned-replay.ts';
-import type { Merged, Replay } from '#src/merge/comparison/replay.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import type { EngineFactory } from '#src/protocols/merge/engines.ts';
+import type { Edit } from '#src/protocols/merge/edit.ts';
+import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
+import type { Merged, Replay } from '#src/protocols/merge/comparison/replay.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** How long one redraw may spend on replaying edits. A long board takes several, so the page stays responsive. */
 const SLICE_MS: Milliseconds = 25;

@@ -1,6 +1,6 @@
-import type { ComparedField, ComparedPart, FieldResult, Fold } from '#src/merge/comparison/comparison.ts';
-import type { FieldKind } from '#src/merge/edit.ts';
-import type { CrdtResult } from '#src/projects/build-crdt/result.ts';
+import type { ComparedField, ComparedPart, FieldResult, Fold } from '#src/protocols/merge/comparison/comparison.ts';
+import type { FieldKind } from '#src/protocols/merge/edit.ts';
+import type { CrdtResult } from '#src/workshop/projects/build-crdt/result.ts';
 import type { AuthorOf } from '../authors.ts';
 import { verdictWords, type VerdictWords } from './verdicts.ts';
 

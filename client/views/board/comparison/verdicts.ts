@@ -1,6 +1,6 @@
-import type { FieldResult, MergeVerdict } from '#src/merge/comparison/comparison.ts';
-import type { EngineName } from '#src/merge/engine.ts';
-import type { FieldKind } from '#src/merge/edit.ts';
+import type { FieldResult, MergeVerdict } from '#src/protocols/merge/comparison/comparison.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import type { FieldKind } from '#src/protocols/merge/edit.ts';
 import type { AuthorOf } from '../authors.ts';
 
 /** What a page says about one engine's result for one field. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { CompareOptions } from '#src/merge/comparison/comparison.ts';
-  import type { Edit } from '#src/merge/edit.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { CompareOptions } from '#src/protocols/merge/comparison/comparison.ts';
+  import type { Edit } from '#src/protocols/merge/edit.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import Button from '../../../ui/Button.svelte';
   import type { AuthorOf } from '../authors.ts';
   import type { MoreRows } from '../comparison/result-row.ts';

@@ -1,8 +1,8 @@
-import type { CompareOptions, ComparedField } from '#src/merge/comparison/comparison.ts';
-import { type Edit, fieldId, fieldOf, kindOf } from '#src/merge/edit.ts';
-import { CRDT_TYPES } from '#src/projects/build-crdt/contract.ts';
-import { KIND_OF_TYPE, resultOf } from '#src/projects/build-crdt/result.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { CompareOptions, ComparedField } from '#src/protocols/merge/comparison/comparison.ts';
+import { type Edit, fieldId, fieldOf, kindOf } from '#src/protocols/merge/edit.ts';
+import { CRDT_TYPES } from '#src/workshop/student-code/crdt/contract.ts';
+import { KIND_OF_TYPE, resultOf } from '#src/workshop/projects/build-crdt/result.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import {
   type FieldReport,
   type ReplayCrdtRequest,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { AwayRow } from '#src/board-scene/picture.ts';
+  import type { AwayRow } from '#src/lesson/board-scene/picture.ts';
   import Things from './Things.svelte';
 
   /** A row for each student or side that wrote while cut off: what they wrote, and what became of it. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ScenePicture } from '#src/board-scene/picture.ts';
+  import type { ScenePicture } from '#src/lesson/board-scene/picture.ts';
   import AwayRows from './AwayRows.svelte';
   import Things from './Things.svelte';
 

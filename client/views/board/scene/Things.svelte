@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Chip } from '#src/board-scene/picture.ts';
+  import type { Chip } from '#src/lesson/board-scene/picture.ts';
   import { getHidden, wordsAttributes } from '../../hidden-words.ts';
 
   /** Students' things, each in its side's colour. */

@@ -1,6 +1,6 @@
-import type { Wording } from '#src/board-scene/picture.ts';
+import type { Wording } from '#src/lesson/board-scene/picture.ts';
 import { type Hidden, shownWords } from '#src/room/hidden.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { secondOfDay, timeOfDay } from '../../words/time-words.ts';
 import { legible } from '../drawn-text.ts';
 

@@ -1,5 +1,5 @@
-import type { Flight } from '#src/trace/messages.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Flight } from '#src/node/trace/messages.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { type CanvasColors, clearCanvas } from '../../../ui/dom/canvas.ts';
 import { isBackground, isReply, lookOfProtocol } from '../../marks/protocol-looks.ts';
 import { type Disc, lineBetween, type Point } from '../layout/geometry.ts';

@@ -1,6 +1,6 @@
-import type { Flight } from '#src/trace/messages.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Flight } from '#src/node/trace/messages.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** How many messages are in flight (`all`), and how many of them are drawn. */
 export interface MotionCount {

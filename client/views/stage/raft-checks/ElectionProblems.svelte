@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TraceEvent } from '#src/trace/event.ts';
+  import type { TraceEvent } from '#src/node/trace/event.ts';
   import type { Scene } from '../../../session/observing/scene.ts';
   import Button from '../../../ui/Button.svelte';
   import { secondOfDay } from '../../words/time-words.ts';

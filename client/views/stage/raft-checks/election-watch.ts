@@ -1,10 +1,10 @@
-import { ValueOverTime } from '#src/trace/by-time.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { MAX_COUNTED_NODES } from '#src/trace/metrics.ts';
-import { tickOf } from '#src/trace/timeline.ts';
-import type { NoteEvent, TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
-import { RaftInvariants, raftNoteOf, type RaftViolation } from '#src/services/raft/invariants.ts';
+import { ValueOverTime } from '#src/node/trace/by-time.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { MAX_COUNTED_NODES } from '#src/node/trace/metrics.ts';
+import { tickOf } from '#src/node/trace/timeline.ts';
+import type { NoteEvent, TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { RaftInvariants, raftNoteOf, type RaftViolation } from '#src/protocols/raft/invariants.ts';
 
 /** Once a Raft is broken, every further entry violates a rule, so only the first findings are worth keeping. */
 export const MAX_FINDINGS = 100;

@@ -1,8 +1,8 @@
 import { AppChannels } from '#client/apps/app-channels.ts';
-import { channels } from '#src/services/channels/channels.ts';
-import { partition } from '#src/network/link-rule.ts';
+import { channels } from '#src/protocols/channels/channels.ts';
+import { partition } from '#src/node/network/link-rule.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** Nodes in memory, each with its apps' channels. Time only passes when `pass` is called. */
 export function meshOfApps(nodes: number) {

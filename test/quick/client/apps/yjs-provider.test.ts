@@ -11,7 +11,7 @@ import {
   RESYNC_MS,
   writeMessage,
 } from '#client/apps/yjs-provider.ts';
-import { MAX_MESSAGE_BYTES } from '#src/services/channels/connection.ts';
+import { MAX_MESSAGE_BYTES } from '#src/protocols/channels/connection.ts';
 import { meshOfApps } from './mesh-of-apps.ts';
 
 /** The client id of the first node's document. */

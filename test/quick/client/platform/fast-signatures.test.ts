@@ -5,7 +5,7 @@ import sodium from 'libsodium-wrappers';
 import { expect, test, vi } from 'vitest';
 import { withLibsodium } from '#client/platform/wasm/fast-signatures.ts';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
-import { isSignedWith, portableEd25519 } from '#src/runtime/key-pair.ts';
+import { isSignedWith, portableEd25519 } from '#src/node/runtime/key-pair.ts';
 
 const fast = await withLibsodium(portableEd25519);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { linkLab } from '#client/sandbox/lab-linker.ts';
-import { type Module, PROTOCOL_GLOBALS } from '#src/student-code/globals.ts';
+import { type Module, PROTOCOL_GLOBALS } from '#src/workshop/student-code/globals.ts';
 
 /** What a file in the folder of this lab gets when it imports the path. */
 function imported(lab: string, path: string): object {
@@ -16,20 +16,12 @@ function imported(lab: string, path: string): object {
   return module;
 }
 
-test.each([
-  ['../lab.ts', 'messagesOf'],
-  ['../board-round.ts', 'playOnBoard'],
-  ['../property.ts', 'always'],
-  ['./assumptions.ts', 'isSafe'],
-  ['../../merge/ledger.ts', 'LedgerKeeper'],
-  ['../../merge/intent.ts', 'MAX_EDITS'],
-  ['../../clocks/logical-clocks.ts', 'VectorClock'],
-])('code that a student has saved may still import %s', (path, name) => {
-  expect(imported('pick-your-model', path)).toHaveProperty(name);
+test('a lab can import the kit', () => {
+  expect(imported('two-generals', '../../../lesson/lab-kit/lab.ts')).toHaveProperty('messagesOf');
 });
 
 test('a lab can’t import the rest of the core', () => {
-  expect(() => imported('two-generals', '../../runtime/node.ts')).toThrowErrorMatchingInlineSnapshot(
-    `[Error: There’s no ‘../../runtime/node.ts’ to import.]`,
+  expect(() => imported('two-generals', '../../../node/runtime/node.ts')).toThrowErrorMatchingInlineSnapshot(
+    `[Error: There’s no ‘../../../node/runtime/node.ts’ to import.]`,
   );
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { MAX_IN_ONE_TEXT, teamTextsOf } from '#client/session/board-teams.ts';
 import { simulatedPair } from '#client/session/teacher/simulated-edits.ts';
-import { Random } from '#src/runtime/random.ts';
-import { shuffled } from '#src/runtime/shuffled.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { shuffled } from '#src/node/runtime/shuffled.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 const classOf = (size: number) => Array.from({ length: size }, (_, nth) => testNodeId(nth));

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { learnerStoryOf } from '#client/session/learner-story.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
-import { storyOf } from '#src/lab-kit/story.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { storyOf } from '#src/lesson/lab-kit/story.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
 
 async function played(name: string) {
   const lab = (await labNamed(name))!;

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { liveScene, replayScene } from '#client/session/observing/scene.ts';
 import type { ObservedNode } from '#client/session/observing/observed.ts';
-import { partition } from '#src/network/link-rule.ts';
+import { partition } from '#src/node/network/link-rule.ts';
 import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
-import type { AppliedFaults, Happening } from '#src/trace/event.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { AppliedFaults, Happening } from '#src/node/trace/event.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../support/traces/trace-builder.ts';
 

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import type { LinkRule } from '#src/network/link-rule.ts';
+import type { LinkRule } from '#src/node/network/link-rule.ts';
 import { applyChange } from '#src/room/change.ts';
 import { networkChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
 import { MAX_ROOM_STATE_CHARACTERS, UNTOUCHED, type NetworkChange, type RoomState } from '#src/room/room-state.ts';
-import type { NodeCondition } from '#src/network/node-condition.ts';
+import type { NodeCondition } from '#src/node/network/node-condition.ts';
 import { DEFAULT_CHOICES, type SomeChoices } from '#src/room/choices.ts';
-import { MAX_RULES } from '#src/network/link-rule.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { MAX_RULES } from '#src/node/network/link-rule.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { rule } from '../../../support/relative-error.ts';

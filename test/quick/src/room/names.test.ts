@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { cleanName, freeName, problemWithName } from '#src/room/identity/names.ts';
-import { MAX_NAME_LENGTH } from '#src/wire/signaling-limits.ts';
+import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
 
 test.each(['Ada', 'Zoë', 'Анна', 'سارة', '李', '7', 'Ada 🦊', 'Ann Teacher', 'Thea'])('%s is a name', (name) => {
   expect(problemWithName(name, [])).toBe(null);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { objectionToPull, PULLS_REMEMBERED_MS } from '#src/room/plugs/pull-rules.ts';
 import { type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { tries } from '../../../support/tries.ts';
 

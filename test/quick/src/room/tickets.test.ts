@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
 import { Macs } from '#src/room/identity/macs.ts';
 import { issueTicket, TicketSigner } from '#src/room/identity/tickets.ts';
-import { idOfKey, KeyPair } from '#src/runtime/key-pair.ts';
-import { isNodeId } from '#src/vocabulary.ts';
-import { toBase64 } from '#src/wire/base64.ts';
-import { MAX_PROOF_BYTES } from '#src/wire/schema.ts';
+import { idOfKey, KeyPair } from '#src/node/runtime/key-pair.ts';
+import { isNodeId } from '#src/node/vocabulary.ts';
+import { toBase64 } from '#src/node/wire/base64.ts';
+import { MAX_PROOF_BYTES } from '#src/node/wire/schema.ts';
 
 /** The server signs with Node's Ed25519 and tabs with a library's, so these tests also show that the two agree. */
 const ROOM = new KeyPair(randomBytes(32), nativeEd25519);

@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { MAX_TITLE_LENGTH, networkChangeSchema } from '#src/room/room-schemas.ts';
 import { type NetworkChange, UNTOUCHED } from '#src/room/room-state.ts';
-import { nodeOrderSchema } from '#src/network/node-condition.ts';
+import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { whatIsWrong } from '#src/room/bad-change.ts';
 import { titleOfChange } from '#src/room/titles/titles.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { rule } from '../../../support/relative-error.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { isChoice } from '#src/lab-kit/action.ts';
-import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
-import twoGenerals from '#src/labs/two-generals/lab.ts';
+import { isChoice } from '#src/lesson/lab-kit/action.ts';
+import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
+import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import { Search } from '#src/simulator/search/search.ts';
 import { changed } from '../../../support/student-code/exercises.ts';
 import { ABORT_IS_NOT_FINAL } from '../../../support/student-code/subtle-mistakes.ts';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { campaign, ddmin, type Failure, type Simulation } from '#src/scenarios/campaign.ts';
+import { campaign, ddmin, type Failure, type Simulation } from '#src/simulator/scenarios/campaign.ts';
 import type { TimedFault } from '#src/simulator/fault.ts';
-import type { Scenario, Violation } from '#src/scenarios/scenario.ts';
-import { gossipScenario } from '#src/scenarios/gossip.ts';
-import { storeScenario } from '#src/scenarios/store.ts';
-import { simulate } from '#src/scenarios/simulate.ts';
+import type { Scenario, Violation } from '#src/simulator/scenarios/scenario.ts';
+import { gossipScenario } from '#src/simulator/scenarios/gossip.ts';
+import { storeScenario } from '#src/simulator/scenarios/store.ts';
+import { simulate } from '#src/simulator/scenarios/simulate.ts';
 import { randomExecution } from '../../../support/simulated/random-execution.ts';
 import { tries } from '../../../support/tries.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../support/tries.ts';

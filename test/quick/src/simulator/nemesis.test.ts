@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { membership } from '#src/services/membership/membership.ts';
+import { membership } from '#src/protocols/membership/membership.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { drawFaults, type TimedFault, type FaultKind } from '#src/simulator/fault.ts';
 import { Nemesis } from '#src/simulator/nemesis.ts';
-import { Random } from '#src/runtime/random.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 
 function haunted(...faults: TimedFault[]) {
   const events: TraceEvent[] = [];

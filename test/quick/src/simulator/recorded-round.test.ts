@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
-import didItArrive from '#src/labs/did-it-arrive/lab.ts';
-import inspector from '#src/labs/fool-the-inspector/lab.ts';
-import howLong from '#src/labs/how-long/lab.ts';
-import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
+import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
+import inspector from '#src/course/labs/fool-the-inspector/lab.ts';
+import howLong from '#src/course/labs/how-long/lab.ts';
+import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
 

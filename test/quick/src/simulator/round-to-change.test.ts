@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
-import didItArrive from '#src/labs/did-it-arrive/lab.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
-import twoGenerals from '#src/labs/two-generals/lab.ts';
+import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import twoGenerals from '#src/course/labs/two-generals/lab.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import { type ClassRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import didItArrive from '#src/labs/did-it-arrive/lab.ts';
-import allOrNothing from '#src/labs/all-or-nothing/lab.ts';
-import oneLockForAll from '#src/labs/one-lock-for-all/lab.ts';
-import { type AnyLab, startingSettings } from '#src/lab-kit/lab.ts';
+import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
+import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
+import oneLockForAll from '#src/course/labs/one-lock-for-all/lab.ts';
+import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import type { SentMessage } from '#src/simulator/rounds/steering.ts';
-import type { MessageAction } from '#src/lab-kit/action.ts';
+import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 
 function messagesOf(lab: AnyLab, some: object, faults: readonly MessageAction[], more: Partial<Conditions> = {}) {
   const conditions = { nodes: 4, notesLost: 0, actions: faults, ...more };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MemoryDisk } from '#src/simulator/machine.ts';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 describe('time', () => {

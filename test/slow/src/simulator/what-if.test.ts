@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
-import didItArrive from '#src/labs/did-it-arrive/lab.ts';
-import rumours from '#src/labs/rumours/lab.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
+import rumours from '#src/course/labs/rumours/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { storySchema } from '#src/room/lesson/story.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { actToJudge, sideOf } from '#src/board-scene/steps.ts';
+import { actToJudge, sideOf } from '#src/lesson/board-scene/steps.ts';
 import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
 import { type RoomState, seenBy } from '#src/room/room-state.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { StudentPage } from '../pages/student.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../virtual-class.ts';
 

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { type Student, type TeacherWindow, VirtualClass } from '../virtual-class.ts';
 import {
   disagreementOfWindows,

@@ -1,6 +1,6 @@
-import { LESSONS, TOPICS } from '#src/plans/bundled.ts';
-import { Random } from '#src/runtime/random.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** What the monkey does in one run. It's plain data, so it can be made shorter, printed and played again. */
 

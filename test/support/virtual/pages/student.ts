@@ -5,8 +5,8 @@ import { studentDevice } from '#client/session/device.ts';
 import { consoleOf } from '#client/session/student/console/console.ts';
 import { StudentSession } from '#client/session/student/snapshot/student.svelte.ts';
 import { StudentNode } from '#client/session/student/student-node.ts';
-import { Random } from '#src/runtime/random.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 
 /** How long a student takes over a lab's choice. */
 const CHOOSING_MS = [500, 2_500] as const;

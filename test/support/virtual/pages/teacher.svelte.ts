@@ -1,7 +1,7 @@
 import { TeacherPageState } from '#client/pages/teacher/teacher-page-state.svelte.ts';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
 import { TeacherSession } from '#client/session/teacher/teacher.svelte.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 
 /** What a teacher's page runs below its components. */
 export class TeacherPage {

@@ -1,4 +1,4 @@
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Process } from '../process.ts';
 
 /** Events and messages inside one browser: between a page, its workers and its other tabs. */

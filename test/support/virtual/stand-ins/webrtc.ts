@@ -7,8 +7,8 @@ import type {
   ConnectionListener,
   PeerNetwork,
 } from '#client/platform/webrtc/connection.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
-import type { Path } from '#src/wire/link-messages.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { Path } from '#src/node/wire/link-messages.ts';
 import { latencyFrom, OrderedPath, type Process } from '../process.ts';
 
 /** In place of `data-channels.ts`: two ordered lanes, and datagrams that may overtake each other. */

@@ -1,5 +1,5 @@
 import type { PageTabs } from '#signaling/in-page/tabs.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { OrderedPath, type Process } from '../process.ts';
 import { Listeners } from './ports.ts';
 

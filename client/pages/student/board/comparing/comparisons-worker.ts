@@ -1,4 +1,4 @@
-import type { WebAssemblyEngine } from '#src/merge/light-engines.ts';
+import type { WebAssemblyEngine } from '#src/protocols/merge/light-engines.ts';
 import { callerOf, handleCalls } from '../../../../platform/worker/calls.ts';
 import { site } from '../../../../route.ts';
 import { loadEngine, reasonOf } from '../../../../session/load-engine.ts';

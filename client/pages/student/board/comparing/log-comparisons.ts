@@ -1,11 +1,11 @@
-import { needsAligning, replayFor } from '#src/merge/comparison/aligned-replay.ts';
-import { compare, type Comparison } from '#src/merge/comparison/comparison.ts';
-import { type Merged, mergedOf, READER, type Replay } from '#src/merge/comparison/replay.ts';
-import { fieldOf } from '#src/merge/edit.ts';
-import type { EngineName } from '#src/merge/engine.ts';
-import { BoardEngine, type EngineFactory } from '#src/merge/engines.ts';
-import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
-import type { LoggedEdit } from '#src/services/board/log.ts';
+import { needsAligning, replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
+import { compare, type Comparison } from '#src/protocols/merge/comparison/comparison.ts';
+import { type Merged, mergedOf, READER, type Replay } from '#src/protocols/merge/comparison/replay.ts';
+import { fieldOf } from '#src/protocols/merge/edit.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import { BoardEngine, type EngineFactory } from '#src/protocols/merge/engines.ts';
+import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
+import type { LoggedEdit } from '#src/protocols/board/log.ts';
 import type { ComparisonRequest, LedgerExcerpt, LedgerRequest } from './requests.ts';
 
 /**

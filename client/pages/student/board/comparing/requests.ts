@@ -1,7 +1,7 @@
-import type { CompareOptions, Comparison } from '#src/merge/comparison/comparison.ts';
-import type { Fate, Ledger, LedgerEntry } from '#src/merge/comparison/ledger.ts';
-import type { EngineName } from '#src/merge/engine.ts';
-import type { LoggedEdit } from '#src/services/board/log.ts';
+import type { CompareOptions, Comparison } from '#src/protocols/merge/comparison/comparison.ts';
+import type { Fate, Ledger, LedgerEntry } from '#src/protocols/merge/comparison/ledger.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import type { LoggedEdit } from '#src/protocols/board/log.ts';
 
 /** What a phone's page asks about its board. All of it is plain data, because it's copied to a worker. */
 

@@ -1,7 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { Comparison } from '#src/merge/comparison/comparison.ts';
-import type { EngineName } from '#src/merge/engine.ts';
-import type { LoggedEdit } from '#src/services/board/log.ts';
+import type { Comparison } from '#src/protocols/merge/comparison/comparison.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import type { LoggedEdit } from '#src/protocols/board/log.ts';
 import { download } from '../../../../platform/download.ts';
 import { type Caller, callerOf, handleCalls } from '../../../../platform/worker/calls.ts';
 import { startModuleWorker } from '../../../../platform/worker/module-worker.ts';

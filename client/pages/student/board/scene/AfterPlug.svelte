@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { thingEdits, wordsOf } from '#src/board-scene/edits.ts';
-  import { keptByLastWriteWins } from '#src/board-scene/judge.ts';
-  import { type Naming, quoted } from '#src/board-scene/words.ts';
-  import { type EditId, idOf } from '#src/merge/edit.ts';
+  import { thingEdits, wordsOf } from '#src/lesson/board-scene/edits.ts';
+  import { keptByLastWriteWins } from '#src/lesson/board-scene/judge.ts';
+  import { type Naming, quoted } from '#src/lesson/board-scene/words.ts';
+  import { type EditId, idOf } from '#src/protocols/merge/edit.ts';
   import type { SelfView } from '../../../../session/student/snapshot/student-snapshot.ts';
   import type { OpenBoard } from '../picture.ts';
 

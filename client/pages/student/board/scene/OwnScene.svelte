@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { ANSWERS, disputeOf, guessesOf, offersFor, thingEdits, wordsOf } from '#src/board-scene/edits.ts';
-  import { ownStoryOf } from '#src/board-scene/own-story.ts';
-  import { chipOf, resultPictureOf } from '#src/board-scene/picture.ts';
-  import { CLOCK_AHEAD_MS, isOpen, sideOf, stepOf } from '#src/board-scene/steps.ts';
-  import { questionOf, quoted } from '#src/board-scene/words.ts';
-  import type { BoardAction } from '#src/merge/edit.ts';
+  import { ANSWERS, disputeOf, guessesOf, offersFor, thingEdits, wordsOf } from '#src/lesson/board-scene/edits.ts';
+  import { ownStoryOf } from '#src/lesson/board-scene/own-story.ts';
+  import { chipOf, resultPictureOf } from '#src/lesson/board-scene/picture.ts';
+  import { CLOCK_AHEAD_MS, isOpen, sideOf, stepOf } from '#src/lesson/board-scene/steps.ts';
+  import { questionOf, quoted } from '#src/lesson/board-scene/words.ts';
+  import type { BoardAction } from '#src/protocols/merge/edit.ts';
   import { type BoardScene, MAX_THING_LENGTH } from '#src/room/board-scene.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
-  import { listed } from '#src/wording.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
+  import { listed } from '#src/lesson/lab-kit/wording.ts';
   import type { StudentActions, StudentSnapshot } from '../../../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../../../ui/Button.svelte';
   import SceneView from '../../../../views/board/scene/SceneView.svelte';

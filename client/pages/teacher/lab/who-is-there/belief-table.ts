@@ -1,5 +1,5 @@
-import type { Verdict } from '#src/services/membership/peer.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { Verdict } from '#src/protocols/membership/peer.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { type MajorityVerdict, majorityVerdicts, type ClassBeliefs } from '../../../../session/observing/beliefs.ts';
 import type { ObservedNode } from '../../../../session/observing/observed.ts';
 import { LOOK_WORDS, lookOfObserved, type NodeLook } from '../../../../views/marks/node-look.ts';

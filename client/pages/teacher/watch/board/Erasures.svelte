@@ -1,11 +1,11 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import { idOf, knows, type EditId } from '#src/merge/edit.ts';
-  import { LIGHT_ENGINES } from '#src/merge/light-engines.ts';
-  import { MAX_ORDERED_ACTIONS } from '#src/network/node-condition.ts';
-  import { erasuresOf, mayHaveErasure, type Erasure } from '#src/services/board/erasures.ts';
-  import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+  import { idOf, knows, type EditId } from '#src/protocols/merge/edit.ts';
+  import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
+  import { MAX_ORDERED_ACTIONS } from '#src/node/network/node-condition.ts';
+  import { erasuresOf, mayHaveErasure, type Erasure } from '#src/protocols/board/erasures.ts';
+  import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import { boardsOf } from '../../../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
   import { USUAL_KEYS } from '../../../../session/default-board-fields.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { EXAMPLE_GROUPS } from '#src/merge/comparison/examples.ts';
-  import { ENGINE_WORDS } from '#src/merge/words.ts';
+  import { EXAMPLE_GROUPS } from '#src/protocols/merge/comparison/examples.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import { BOARD_CRDTS, type SomeChoices } from '#src/room/choices.ts';
   import ClassBoard from '../../../../views/board/ClassBoard.svelte';
   import { simulatedEdits, simulatedPair } from '../../../../session/teacher/simulated-edits.ts';

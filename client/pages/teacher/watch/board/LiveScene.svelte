@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { pictureOf } from '#src/board-scene/picture.ts';
+  import { pictureOf } from '#src/lesson/board-scene/picture.ts';
   import { type BoardScene, MAX_TASK_LENGTH } from '#src/room/board-scene.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import { liveClassOf } from '../../../../session/observing/class-boards.ts';
   import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
   import { currentStepOf } from '../../../../session/teacher/plan/taught-plans.ts';

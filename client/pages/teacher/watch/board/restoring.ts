@@ -1,8 +1,8 @@
-import type { BoardAction } from '#src/merge/edit.ts';
+import type { BoardAction } from '#src/protocols/merge/edit.ts';
 import { shownLetters } from '#src/room/hidden-text.ts';
 import type { Hidden } from '#src/room/hidden.ts';
-import type { Erasure } from '#src/services/board/erasures.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { Erasure } from '#src/protocols/board/erasures.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { actionsOf } from '../../../../views/board/text-edits.ts';
 
 /** The teacher's page is no node, so it orders one to type an erased text again. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { historyOf, type WrittenNote } from '#src/services/notes/history.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import { historyOf, type WrittenNote } from '#src/protocols/notes/history.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import { shownWords } from '#src/room/hidden.ts';
   import { classAuthors, nthAuthor, type Author } from '../../../../views/board/authors.ts';
   import Button from '../../../../ui/Button.svelte';

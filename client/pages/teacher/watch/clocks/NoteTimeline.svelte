@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { WrittenNote } from '#src/services/notes/history.ts';
-  import type { Counts } from '#src/services/notes/notes.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { WrittenNote } from '#src/protocols/notes/history.ts';
+  import type { Counts } from '#src/protocols/notes/notes.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import { shownWords } from '#src/room/hidden.ts';
   import type { Author } from '../../../../views/board/authors.ts';
   import { arrowPaths } from '../../../../views/marks/arrow.ts';

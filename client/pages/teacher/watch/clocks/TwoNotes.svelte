@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { causalRelation, type WrittenNote } from '#src/services/notes/history.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import { causalRelation, type WrittenNote } from '#src/protocols/notes/history.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import type { Author } from '../../../../views/board/authors.ts';
   import Words from '../../../../views/Words.svelte';
   import { timeOfDay } from '../../../../views/words/time-words.ts';

@@ -1,8 +1,8 @@
-import { fieldsIn } from '#src/lab-kit/report.ts';
-import { causalRelation, type ClockEvent, type WrittenNote } from '#src/services/notes/history.ts';
-import type { Counts } from '#src/services/notes/notes.ts';
-import type { NoteEvent } from '#src/trace/trace-index.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import { fieldsIn } from '#src/lesson/lab-kit/report.ts';
+import { causalRelation, type ClockEvent, type WrittenNote } from '#src/protocols/notes/history.ts';
+import type { Counts } from '#src/protocols/notes/notes.ts';
+import type { NoteEvent } from '#src/node/trace/trace-index.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 
 /** A space-time diagram of a few notes, and the comparison of two, as plain data. */
 
@@ -198,7 +198,7 @@ export function shortText(text: string): string {
   return letters.length > 14 ? `${letters.slice(0, 13).join('')}…` : text;
 }
 
-/** The reports of a round of 'Which came first?', in the form of the events of `src/services/notes/`. */
+/** The reports of a round of 'Which came first?', in the form of the events of `src/protocols/notes/`. */
 export function eventsInLab(notes: readonly NoteEvent[], round: number, players: ReadonlySet<NodeId>): ClockEvent[] {
   return notes.flatMap((note): ClockEvent[] => {
     const { sent = null, sentTo = null, lamport = null, wall, heardFrom, heardEvent = null } = note.detail;

@@ -2,8 +2,8 @@
   import { untrack } from 'svelte';
   import { MAX_FANOUT, ROUND_MS, type RoomChoices } from '#src/room/choices.ts';
   import { isHidden } from '#src/room/hidden.ts';
-  import { type QueuedRumour, queueOf, spreadOf } from '#src/services/epidemic/spread.ts';
-  import { shortened } from '#src/trace/shortened.ts';
+  import { type QueuedRumour, queueOf, spreadOf } from '#src/protocols/epidemic/spread.ts';
+  import { shortened } from '#src/node/trace/shortened.ts';
   import { classAuthors } from '../../../../views/board/authors.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { NumberFieldSpec } from '../../../../ui/field.ts';

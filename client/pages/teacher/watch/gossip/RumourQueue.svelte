@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { QueuedRumour } from '#src/services/epidemic/spread.ts';
-  import { shortened } from '#src/trace/shortened.ts';
-  import type { NodeId } from '#src/vocabulary.ts';
+  import type { QueuedRumour } from '#src/protocols/epidemic/spread.ts';
+  import { shortened } from '#src/node/trace/shortened.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
   import Button from '../../../../ui/Button.svelte';
   import Words from '../../../../views/Words.svelte';
 

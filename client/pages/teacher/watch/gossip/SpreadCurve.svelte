@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { Milliseconds } from '#src/node/vocabulary.ts';
 
   /** A count that rises in steps, with its present value in large type. */
   interface Props {

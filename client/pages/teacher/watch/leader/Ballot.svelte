@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { Milliseconds } from '#src/node/vocabulary.ts';
   import { shortNameList } from '../../../../views/words/sentences.ts';
   import type { ElectionStory } from './election-story.ts';
 

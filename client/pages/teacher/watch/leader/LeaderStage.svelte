@@ -1,6 +1,6 @@
 <script lang="ts">
   import { LABS } from '#src/course/contents.ts';
-  import type { TraceEvent } from '#src/trace/event.ts';
+  import type { TraceEvent } from '#src/node/trace/event.ts';
   import Choice from '../../../../ui/Choice.svelte';
   import type { MotionCount } from '../../../../views/mesh/flights/flight-source.ts';
   import MeshLegend from '../../../../views/mesh/MeshLegend.svelte';

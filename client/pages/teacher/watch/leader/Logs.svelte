@@ -1,7 +1,7 @@
 <script lang="ts">
   import { innerWidth } from 'svelte/reactivity/window';
-  import type { TraceIndex } from '#src/trace/trace-index.ts';
-  import type { Milliseconds } from '#src/vocabulary.ts';
+  import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+  import type { Milliseconds } from '#src/node/vocabulary.ts';
   import Grid from '../../../../ui/Grid.svelte';
   import { shortNameList } from '../../../../views/words/sentences.ts';
   import { ballotOf, type LogCell, logTable, type NamedNode } from './log-table.ts';

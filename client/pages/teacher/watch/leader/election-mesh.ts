@@ -1,5 +1,5 @@
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { NodeId } from '#src/vocabulary.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Scene } from '../../../../session/observing/scene.ts';
 import type { TeacherLessonView } from '../../../../session/teacher/lesson/lesson-view.ts';
 import { drawnMesh, type DrawnMesh, type MeshLink, type MeshNode } from '../../../../views/mesh/drawn-mesh.ts';

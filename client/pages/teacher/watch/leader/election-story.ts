@@ -1,6 +1,6 @@
-import { majorityOf } from '#src/services/raft/roles.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { majorityOf } from '#src/protocols/raft/roles.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Scene } from '../../../../session/observing/scene.ts';
 import { listOf } from '../../../../ui/list.ts';
 import { shortNameList } from '../../../../views/words/sentences.ts';

@@ -1,9 +1,9 @@
-import { firstIndex, ValueOverTime, type TimedValue } from '#src/trace/by-time.ts';
-import { ROLES, type RaftRole } from '#src/services/raft/roles.ts';
-import type { NoteDetail } from '#src/trace/state-notes.ts';
-import { tickOf } from '#src/trace/timeline.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { firstIndex, ValueOverTime, type TimedValue } from '#src/node/trace/by-time.ts';
+import { ROLES, type RaftRole } from '#src/protocols/raft/roles.ts';
+import type { NoteDetail } from '#src/node/trace/state-notes.ts';
+import { tickOf } from '#src/node/trace/timeline.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** What one node believes. Others may disagree. */
 export interface ElectionBelief {
@@ -104,7 +104,7 @@ const LOOK_BACK_MS: Milliseconds = 20_000;
 /** A message that has arrived is reported by its receiver within this time. */
 const REPORTED_WITHIN_MS: Milliseconds = 700;
 
-/** Each team of the lab elects its own leader. `src/labs/two-kings/member.ts` says what its nodes report. */
+/** Each team of the lab elects its own leader. `src/course/labs/two-kings/member.ts` says what its nodes report. */
 export function labElectorates(
   traceIndex: TraceIndex,
   lab: LabRound,

@@ -1,7 +1,7 @@
-import { majorityOf } from '#src/services/raft/roles.ts';
-import { firstIndex } from '#src/trace/by-time.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { majorityOf } from '#src/protocols/raft/roles.ts';
+import { firstIndex } from '#src/node/trace/by-time.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { latest, type ElectionBelief, type Electorate } from './electorate.ts';
 
 /** The time in which one node believed that it led. It may have lost its majority long before it noticed. */

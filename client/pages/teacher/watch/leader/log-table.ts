@@ -1,9 +1,9 @@
 import { configurationNameOf, epochOf } from '#src/room/versioned-choice.ts';
-import { majorityOf } from '#src/services/raft/roles.ts';
-import type { ElectionNotes, LogImage } from '#src/trace/election-notes.ts';
-import type { NoteDetail } from '#src/trace/state-notes.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import { majorityOf } from '#src/protocols/raft/roles.ts';
+import type { ElectionNotes, LogImage } from '#src/node/trace/election-notes.ts';
+import type { NoteDetail } from '#src/node/trace/state-notes.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** The logs of a class side by side, as their nodes have reported them. */
 export interface LogTable {

@@ -1,7 +1,7 @@
-import { shortened } from '#src/trace/shortened.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
-import type { NoteDetail } from '#src/trace/state-notes.ts';
-import type { Milliseconds } from '#src/vocabulary.ts';
+import { shortened } from '#src/node/trace/shortened.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { NoteDetail } from '#src/node/trace/state-notes.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { LogRow } from './log-table.ts';
 
 /** Each node's copy of the store, by key. */

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { LobbyForm } from '#client/pages/lobby/lobby-form.svelte.ts';
 import { site } from '#client/route.ts';
 import type { FoundRoom } from '#client/session/lobby.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
-import { REFUSALS } from '#src/wire/refusals.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import { REFUSALS } from '#src/node/wire/refusals.ts';
 
 const CODE = 'K7MHTA' as RoomCode;
 const KEY = '0123456789abcdef0123456789abcdef';

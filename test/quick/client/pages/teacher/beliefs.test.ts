@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { beliefsOf } from '#client/session/observing/beliefs.ts';
 import type { ObservedNode } from '#client/session/observing/observed.ts';
 import { beliefTable } from '#client/pages/teacher/lab/who-is-there/belief-table.ts';
-import type { Verdict } from '#src/services/membership/peer.ts';
+import type { Verdict } from '#src/protocols/membership/peer.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const NAMES = ['Crow', 'Heron', 'Ibex', 'Lynx', 'Mole', 'Newt', 'Otter', 'Tern', 'Wren'];

@@ -3,14 +3,14 @@ import { replayScene } from '#client/session/observing/scene.ts';
 import { electionStory } from '#client/pages/teacher/watch/leader/election-story.ts';
 import { classElectorate, labElectorates } from '#client/pages/teacher/watch/leader/electorate.ts';
 import { needsElection } from '#client/pages/teacher/watch/leader/next-election.ts';
-import twoKings from '#src/labs/two-kings/lab.ts';
-import type { LabTypes } from '#src/labs/two-kings/member.ts';
-import { addRaftStore } from '#src/services/store/client.ts';
+import twoKings from '#src/course/labs/two-kings/lab.ts';
+import type { LabTypes } from '#src/course/labs/two-kings/member.ts';
+import { addRaftStore } from '#src/protocols/store/client.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
-import type { Milliseconds, NodeId } from '#src/vocabulary.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 const DELAY_MS = 20;
 

@@ -6,10 +6,10 @@ import { storeTable } from '#client/pages/teacher/watch/leader/store-table.ts';
 import { tickerLines } from '#client/views/stage/raft-checks/election-problems.ts';
 import { MAX_EPOCH } from '#src/room/versioned-choice.ts';
 import { ElectionWatch } from '#client/views/stage/raft-checks/election-watch.ts';
-import { partition } from '#src/network/link-rule.ts';
-import { addRaftStore } from '#src/services/store/client.ts';
+import { partition } from '#src/node/network/link-rule.ts';
+import { addRaftStore } from '#src/protocols/store/client.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
 

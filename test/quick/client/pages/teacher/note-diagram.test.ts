@@ -7,8 +7,8 @@ import {
   noteDiagram,
   pairWorthComparing,
 } from '#client/pages/teacher/watch/clocks/note-diagram.ts';
-import { causalRelation } from '#src/services/notes/history.ts';
-import type { Counts } from '#src/services/notes/notes.ts';
+import { causalRelation } from '#src/protocols/notes/history.ts';
+import type { Counts } from '#src/protocols/notes/notes.ts';
 import { NotePassingClass } from '../../../../support/simulated/note-passing-class.ts';
 import { tries } from '../../../../support/tries.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { carryOut, type NetworkActions, type NetworkStep } from '#client/pages/teacher/network/network-steps.ts';
 import { canApply, type PresetId, PRESETS, type PresetTarget } from '#client/pages/teacher/network/presets.ts';
 import { networkChangeSchema } from '#src/room/room-schemas.ts';
-import { nodeOrderSchema } from '#src/network/node-condition.ts';
+import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { afterEach, expect, test, vi } from 'vitest';
 import { type DiskPart, SharedDisk } from '#client/platform/storage/shared-disk.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
-import type { Json } from '#src/vocabulary.ts';
+import type { Json } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 afterEach(() => {

@@ -3,7 +3,7 @@ import { deleteDB } from 'idb';
 import { afterEach, expect, test, vi } from 'vitest';
 import { TabDisk } from '#client/platform/storage/tab-disk.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
-import type { Json } from '#src/vocabulary.ts';
+import type { Json } from '#src/node/vocabulary.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

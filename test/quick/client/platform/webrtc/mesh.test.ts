@@ -1,11 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
 import { InPageNetwork } from '#client/platform/in-page/in-page-network.ts';
 import { MAX_NAMES_KEPT, Mesh, type MeshOptions } from '#client/platform/webrtc/mesh.ts';
-import { LinkRules } from '#src/network/link-rule.ts';
+import { LinkRules } from '#src/node/network/link-rule.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import type { Member, Relay, Signal } from '#src/wire/signaling-messages.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Member, Relay, Signal } from '#src/node/wire/signaling-messages.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { NO_WEBRTC } from '../../../../support/meshes.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { enliven, enlivenClass, PAUSES, type Person, type Screen } from '#client/session/classmates/behaviour.ts';
 import { type Habit, habitOf } from '#client/session/classmates/habits.ts';
 import { SENTENCES, SILLY_SENTENCES } from '#client/session/classmates/words.ts';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkedSettings, loadClassmates, NO_CLASSMATES, saveClassmates } from '#client/session/classmates/settings.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import { TEST_ROOM } from '../../../../support/node-ids.ts';
 
 test.each([{ count: 0 }, { count: 100, alive: true, habits: true, seed: 'Monday' }, { count: 12, webrtc: true }])(

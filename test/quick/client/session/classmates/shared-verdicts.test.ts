@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { MAX_VERDICTS, withSharedVerdicts } from '#client/session/classmates/shared-verdicts.ts';
-import { portableEd25519 } from '#src/runtime/key-pair.ts';
+import { portableEd25519 } from '#src/node/runtime/key-pair.ts';
 
 const { getPublicKey, sign, verify } = portableEd25519;
 const SECRET_KEY = new Uint8Array(32).fill(1);

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { recordingOfRun } from '#client/session/simulator/simulator.ts';
-import type { Assumptions } from '#src/lab-kit/system-models.ts';
+import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 
 const MODEL: Assumptions = { algorithm: 'Two-phase commit', delays: 'bounded', failures: 'stop' };
 const NO_MODEL = null as never;

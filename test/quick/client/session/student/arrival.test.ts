@@ -4,7 +4,7 @@ import { anotherName, type JoinPhase, type ServerView } from '#client/session/ro
 import type { NodeChange } from '#client/session/student/student-node.ts';
 import type { IdentityHolder } from '#client/platform/identity/identity.ts';
 import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
-import type { Member } from '#src/wire/signaling-messages.ts';
+import type { Member } from '#src/node/wire/signaling-messages.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

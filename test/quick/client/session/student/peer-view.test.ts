@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { viewPeer } from '#client/session/student/snapshot/peer-view.ts';
-import { Peer } from '#src/services/membership/peer.ts';
-import type { MemberState } from '#src/services/membership/messages.ts';
+import { Peer } from '#src/protocols/membership/peer.ts';
+import type { MemberState } from '#src/protocols/membership/messages.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 /** @param state the membership's view of it; null if no node has reported on it */

@@ -3,18 +3,18 @@ import { beforeEach, expect, test } from 'vitest';
 import { Telemetry, SEND_EVERY_MS, type LinkLoad } from '#client/session/student/reporting/telemetry.ts';
 import { TOTAL_EVENTS_PER_SECOND, EventCollector } from '#client/session/teacher/trace/event-collector.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
-import { describeEvent } from '#src/trace/describe-event.ts';
-import type { Happening, TraceEvent } from '#src/trace/event.ts';
-import { eventSchema } from '#src/trace/event-schema.ts';
-import { MAX_RECORDED_EVENTS, Recorder } from '#src/trace/recorder.ts';
-import { isMessageEvent } from '#src/trace/batch-summary.ts';
-import { tickOf } from '#src/trace/timeline.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import { encodeEventBatch } from '#src/wire/event-batch.ts';
+import { describeEvent } from '#src/node/trace/describe-event.ts';
+import type { Happening, TraceEvent } from '#src/node/trace/event.ts';
+import { eventSchema } from '#src/node/trace/event-schema.ts';
+import { MAX_RECORDED_EVENTS, Recorder } from '#src/node/trace/recorder.ts';
+import { isMessageEvent } from '#src/node/trace/batch-summary.ts';
+import { tickOf } from '#src/node/trace/timeline.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
-import { keyOf, MAX_TYPED_LENGTH } from '#src/merge/edit.ts';
-import { editDetail, hasDetail, MAX_OFFER_BYTES, OFFER_NOTE, readBoardNote } from '#src/services/board/notes.ts';
+import { keyOf, MAX_TYPED_LENGTH } from '#src/protocols/merge/edit.ts';
+import { editDetail, hasDetail, MAX_OFFER_BYTES, OFFER_NOTE, readBoardNote } from '#src/protocols/board/notes.ts';
 
 const TEACHER = testNodeId(99);
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { boundedEvent } from '#client/session/observing/bounded-event.ts';
 import { payloadText } from '#client/views/words/sentences.ts';
-import { spreadOf } from '#src/services/epidemic/spread.ts';
-import { historyOf, MAX_NOTES_PER_WRITER } from '#src/services/notes/history.ts';
-import { countsAsText } from '#src/services/notes/notes.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { MAX_ORDERS, type NoteEvent } from '#src/trace/trace-index.ts';
-import type { NodeId } from '#src/vocabulary.ts';
-import { MAX_CAPACITY } from '#src/wire/signaling-limits.ts';
+import { spreadOf } from '#src/protocols/epidemic/spread.ts';
+import { historyOf, MAX_NOTES_PER_WRITER } from '#src/protocols/notes/history.ts';
+import { countsAsText } from '#src/protocols/notes/notes.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { MAX_ORDERS, type NoteEvent } from '#src/node/trace/trace-index.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder, traceIndexOf } from '../../../../support/traces/trace-builder.ts';
 

@@ -1,19 +1,19 @@
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
-import { countsOf } from '#src/lesson/question.ts';
+import { countsOf } from '#src/lesson/lead/question.ts';
 import { resultOf } from '#client/session/teacher/lesson/lead-view.ts';
 import { fetchLab } from '#client/session/guarded-lab.ts';
 import { LABS } from '#src/course/contents.ts';
-import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/lab-kit/lab.ts';
-import { RoundState } from '#src/lab-kit/round.ts';
+import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
 import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
-import { Random } from '#src/runtime/random.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
-import type { ReportedFields } from '#src/lab-kit/report.ts';
+import type { ReportedFields } from '#src/lesson/lab-kit/report.ts';
 
 // Pages log what a lab couldn't handle, and go on.
 vi.stubGlobal('reportError', () => {});

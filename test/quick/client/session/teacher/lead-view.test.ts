@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { leadView, resultOf } from '#client/session/teacher/lesson/lead-view.ts';
-import { startingSettings, textOf } from '#src/lab-kit/lab.ts';
-import { RoundState } from '#src/lab-kit/round.ts';
-import shop from '#src/labs/did-it-arrive/lab.ts';
-import lab from '#src/labs/rumours/lab.ts';
-import traitors from '#src/labs/traitors/lab.ts';
+import { startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { RoundState } from '#src/lesson/lab-kit/round.ts';
+import shop from '#src/course/labs/did-it-arrive/lab.ts';
+import lab from '#src/course/labs/rumours/lab.ts';
+import traitors from '#src/course/labs/traitors/lab.ts';
 import { NO_LESSON, type Lesson } from '#src/room/lesson/lesson.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';

@@ -8,10 +8,10 @@ import {
   SAME_LESSON_MS,
 } from '#client/session/teacher/trace/recording.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
-import { writeTraceFile } from '#src/trace/file/trace-file.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { writeTraceFile } from '#src/node/trace/file/trace-file.ts';
 import { readTraceFile } from '../../../../support/traces/read-trace-file.ts';
-import type { RoomCode } from '#src/vocabulary.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { randomExecution } from '../../../../support/simulated/random-execution.ts';
 import { traceIndexOf, TraceBuilder } from '../../../../support/traces/trace-builder.ts';

@@ -1,8 +1,8 @@
-import { boardOf, type Board } from '#src/services/board/board.ts';
-import { OUR_ENGINES } from '#src/merge/engines.ts';
-import type { BoardAction } from '#src/merge/edit.ts';
+import { boardOf, type Board } from '#src/protocols/board/board.ts';
+import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
+import type { BoardAction } from '#src/protocols/merge/edit.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 
 /** Nodes with a board, in virtual time. Tests link them. */
 export class BoardClass extends Cluster<Board> {

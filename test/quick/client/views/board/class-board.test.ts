@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Scene } from '#client/session/observing/scene.ts';
 import { absencesOf, hasMet, sidesNow } from '#client/views/board/class-board.ts';
-import type { ActiveFaults } from '#src/trace/event.ts';
+import type { ActiveFaults } from '#src/node/trace/event.ts';
 import { plus } from '../../../../support/merge/actions.ts';
 import { NotingClass } from '../../../../support/simulated/noting-class.ts';
 

@@ -1,7 +1,14 @@
 import type { BoardText, TextSelection } from '#client/pages/student/board/draft.ts';
 import { TextEditor, type TextInput } from '#client/pages/student/board/text-editor.svelte.ts';
-import { CrdtEngine } from '#src/merge/crdt/crdt-engine.ts';
-import { checkedAction, fieldId, keyOf, MAX_TYPED_LENGTH, type BoardAction, type Replica } from '#src/merge/edit.ts';
+import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
+import {
+  checkedAction,
+  fieldId,
+  keyOf,
+  MAX_TYPED_LENGTH,
+  type BoardAction,
+  type Replica,
+} from '#src/protocols/merge/edit.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const AUTHOR = { node: testNodeId(0), incarnation: 1 } as Replica;

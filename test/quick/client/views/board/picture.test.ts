@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openBoardOf } from '#client/pages/student/board/open-board.ts';
 import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES, sharingSentence } from '#client/pages/student/board/picture.ts';
 import { verdictWords } from '#client/views/board/comparison/verdicts.ts';
-import type { BoardAction } from '#src/merge/edit.ts';
+import type { BoardAction } from '#src/protocols/merge/edit.ts';
 import { COMPARISONS_IN_THREAD } from '../../../../support/merge/comparisons-in-thread.ts';
 import { until } from '../../../../support/until.ts';
 import { BoardClass } from './board-class.ts';

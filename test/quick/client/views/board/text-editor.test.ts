@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { MAX_UNDISTURBED_MS } from '#client/pages/student/board/text-editor.svelte.ts';
-import { MAX_TAKEN } from '#src/merge/edit.ts';
-import { Random } from '#src/runtime/random.ts';
+import { MAX_TAKEN } from '#src/protocols/merge/edit.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import { typeAtRandom, type TypingStage } from '../../../../support/merge/random-typing.ts';
 import { tries } from '../../../../support/tries.ts';
 import { FakeBoard, FakeTextarea } from './fake-textarea.ts';

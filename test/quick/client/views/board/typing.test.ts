@@ -3,7 +3,7 @@ import { simpleDiffString } from 'lib0/diff';
 import { expect, test } from 'vitest';
 import { actionsOf } from '#client/views/board/text-edits.ts';
 import { BAR_KINDS, ValueEditor } from '#client/pages/student/board/editing.svelte.ts';
-import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/merge/edit.ts';
+import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/protocols/merge/edit.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {
   expect(BAR_KINDS.map(({ value }) => value)).toEqual([...KINDS]);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { codeOf, linesOf } from '#client/views/code/code.ts';
 import { LABS, labNamed } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 test.each(LABS)('$name: the lines that report something can be highlighted', async ({ name }) => {

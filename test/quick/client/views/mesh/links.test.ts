@@ -8,7 +8,7 @@ import {
 } from '#client/views/mesh/flights/flight-course.ts';
 import { addLink, type LinkPaths, type LinkShape, combinedLookOf } from '#client/views/mesh/link-paths.ts';
 import { lookOfProtocol } from '#client/views/marks/protocol-looks.ts';
-import type { Flight, SendEvent } from '#src/trace/messages.ts';
+import type { Flight, SendEvent } from '#src/node/trace/messages.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
 

@@ -3,7 +3,7 @@ import { drawnMesh, groupsOf } from '#client/views/mesh/drawn-mesh.ts';
 import type { Point } from '#client/views/mesh/layout/geometry.ts';
 import type { NodePlace } from '#client/views/mesh/layout/ring.ts';
 import { splitByStroke, splitGroups, wallPath } from '#client/views/mesh/wall.ts';
-import { partition } from '#src/network/link-rule.ts';
+import { partition } from '#src/node/network/link-rule.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const ids = Array.from({ length: 8 }, (_, i) => testNodeId(i));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MAX_DRAWN_MESSAGES, pictureOf, type DiagramInput } from '#client/views/spacetime/picture.ts';
-import type { Happening } from '#src/trace/event.ts';
+import type { Happening } from '#src/node/trace/event.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
 

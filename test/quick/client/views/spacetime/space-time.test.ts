@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clockLabel, ticksOf } from '#client/views/spacetime/clock.ts';
 import { type SpaceTimeProps, SpaceTimeView } from '#client/views/spacetime/space-time.svelte.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { minuteBefore, pathOf, roundedUp, slowestDirection } from '#client/views/spacetime/traffic.ts';
-import { headStartOf } from '#src/trace/batch-summary.ts';
-import type { TraceIndex } from '#src/trace/trace-index.ts';
+import { headStartOf } from '#src/node/trace/batch-summary.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder, traceIndexOf } from '../../../../support/traces/trace-builder.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { ElectionWatch, MAX_FINDINGS } from '#client/views/stage/raft-checks/election-watch.ts';
-import { Random } from '#src/runtime/random.ts';
-import { TraceIndex } from '#src/trace/trace-index.ts';
-import type { TraceEvent } from '#src/trace/event.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { StoreClass } from '../../../../support/simulated/store-class.ts';

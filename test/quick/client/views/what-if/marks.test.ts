@@ -2,10 +2,10 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { type Mark, Marks } from '#client/views/what-if/marks.svelte.ts';
 import { Experiment } from '#client/views/what-if/what-if.svelte.ts';
 import type { ResultWith } from '#client/session/simulator/simulator.ts';
-import { AT_A_NODE, type MessageAction } from '#src/lab-kit/action.ts';
-import { ON_THE_WAY } from '#src/network/fault.ts';
+import { AT_A_NODE, type MessageAction } from '#src/lesson/lab-kit/action.ts';
+import { ON_THE_WAY } from '#src/node/network/fault.ts';
 import { labNamed } from '#src/course/contents.ts';
-import { startingSettings } from '#src/lab-kit/lab.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { resultOf, whatIf } from '#src/simulator/what-if/what-if.ts';
 
 afterEach(() => vi.useRealTimers());

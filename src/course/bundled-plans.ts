@@ -1,0 +1,349 @@
+import { CHAPTERS } from './contents.ts';
+import { PUZZLES } from './puzzles.ts';
+import type { Watch } from '../room/choices.ts';
+import type { Plan, PlanStep } from '../lesson/plan/plan.ts';
+
+/** A lesson plan that ships with Netsplit. These plans say which lab goes with which lecture. */
+
+export interface BundledPlan {
+  /** The plan's name in URLs. */
+  readonly name: string;
+  readonly plan: Plan;
+}
+
+const named = (plans: { readonly [name: string]: Plan }): readonly BundledPlan[] =>
+  Object.entries(plans).map(([name, plan]) => ({ name, plan }));
+
+const FIRST_LESSON: Plan = {
+  title: 'A first lesson',
+  steps: [
+    {
+      watch: 'board',
+      notes:
+        'Wait until most have written before you go on. After each result, ask somebody to read out what their phone says.',
+    },
+    {
+      question: 'You sent a request, and no reply has come. What do you know?',
+      answers: ['The request was lost', 'The other node has crashed', 'The reply was lost', 'It may be any of these'],
+      right: ['It may be any of these'],
+      why: 'Silence looks the same whatever its cause, and the reply may even still be on its way. So you can’t know whether your request was carried out.',
+    },
+    { lab: 'did-it-arrive', notes: 'They see that if you try again, you may buy twice.' },
+    { lab: 'did-it-arrive', settings: { remembers: true }, notes: 'Ask first what the shop would have to remember.' },
+    { lab: 'how-long', notes: 'Nobody can be both quick and right.' },
+    { lab: 'traitors', notes: 'One liar can split three, but not four.' },
+    { lab: 'two-cash-machines', notes: 'If you can’t ask, you lose money or customers.' },
+    {
+      lab: 'two-cash-machines',
+      settings: { limit: 0 },
+      notes: 'Now no money is lost. End with ‘Save the lesson’, and hand the page out.',
+    },
+  ],
+};
+
+const MERGING: Plan = {
+  title: 'Merging in 45 minutes',
+  steps: [
+    {
+      watch: 'board',
+      notes:
+        'Last write wins throws one side’s things away. A CRDT keeps them, but has to decide if the sides disagree.',
+    },
+    { lab: 'count-the-goals', notes: 'A CRDT is a small idea: everybody has an entry of their own.' },
+    { lab: 'count-the-goals', settings: { messages: 'come twice' }, notes: '‘Add 1’ isn’t idempotent. Merging is.' },
+    { lab: 'mend-the-typo', notes: 'Keeping every edit can be wrong.' },
+    { lab: 'the-playlist', notes: 'Real libraries disagree: Yjs doubles the song, and Loro moves it.' },
+    { example: 'shopping-cart', notes: 'Amazon’s Dynamo paper reports this one.' },
+    {
+      lab: 'the-last-seat',
+      notes:
+        'Some rules need agreement before the answer. Play it with the whole class if you can: teams may still reach Raft’s leader.',
+    },
+    {
+      question: 'A CRDT’s copies merge by themselves. Which of these can it do without waiting for anybody?',
+      answers: ['Count likes', 'Hand out unique user names', 'Keep an account from being overdrawn'],
+      right: ['Count likes'],
+      why: 'Likes add up in any order. The other two are rules about everybody’s edits together, so two edits that are each fine can break them when they’re merged.',
+      notes:
+        'Homework: in ‘Build a CRDT’, get the counter and the set to pass, and hand in the file. Add three sentences: which story broke your first attempt, which law it named, and what you changed. Then find two edits in the playground that one library merges well and another badly, and hand in the link.',
+    },
+  ],
+};
+
+/** The notes name the sections of the first edition. */
+const CHAPTER_8: Plan = {
+  title: 'Designing Data-Intensive Applications, chapter 8 (9 in the second edition)',
+  steps: [
+    {
+      watch: 'leader',
+      notes:
+        'Faults and Partial Failures. Ask the leader to pull the plug: a part fails, and the rest goes on. The chapter takes two lectures: stop before the clocks.',
+    },
+    {
+      lab: 'did-it-arrive',
+      notes: 'Unreliable Networks. A lost request, a dead node and a lost reply look the same to the sender.',
+    },
+    {
+      lab: 'eight-fallacies',
+      notes: 'Network Faults in Practice. Each thing that programmers take for granted has its price.',
+    },
+    { lab: 'how-long', notes: 'Detecting Faults. A short timeout declares living nodes dead, and a long one is slow.' },
+    {
+      lab: 'slow-server',
+      notes: 'Timeouts and Unbounded Delays: network congestion and queueing. Near full load, waiting times explode.',
+    },
+    {
+      question: 'Why does a telephone line have a bounded delay, and the internet none?',
+      answers: ['Its cables are faster', 'It reserves bandwidth for each call', 'It retries lost packets'],
+      right: ['It reserves bandwidth for each call'],
+      why: 'A circuit has its share of the line to itself, so nothing ever queues. Packets share the line, which makes better use of it, but they may wait for any length of time.',
+      notes: 'Synchronous Versus Asynchronous Networks.',
+    },
+    {
+      lab: 'whose-clock',
+      settings: { measures: 'how long it takes' },
+      notes: 'Unreliable Clocks: Monotonic Versus Time-of-Day Clocks. Only one of them can measure a duration.',
+    },
+    { lab: 'whose-clock', notes: 'Clock Synchronization and Accuracy. The round trip limits what you can know.' },
+    {
+      example: 'slow-clock',
+      notes: 'Relying on Synchronized Clocks: timestamps for ordering events. The later write is the one that’s lost.',
+    },
+    {
+      lab: 'wait-out-the-doubt',
+      notes: 'Clock readings have a confidence interval. Spanner waits until it has passed.',
+    },
+    {
+      lab: 'sleeping-holder',
+      notes: 'Process Pauses, and fencing tokens. A paused node doesn’t notice that its lease has run out.',
+    },
+    {
+      lab: 'who-is-there',
+      notes: 'Knowledge, Truth, and Lies: The Truth Is Defined by the Majority. A node can’t trust its own view.',
+    },
+    { lab: 'traitors', notes: 'Byzantine Faults. Without signatures, f liars take 3f + 1 nodes.' },
+    { lab: 'pick-your-model', notes: 'System Model and Reality. An algorithm is only correct under its assumptions.' },
+    {
+      question: 'Which of these is a liveness property?',
+      answers: ['No two nodes get the same token', 'Tokens only ever rise', 'A node that asks gets a token in the end'],
+      right: ['A node that asks gets a token in the end'],
+      why: 'Safety says that nothing bad happens, and once it’s broken, it stays broken. Liveness says that something good happens eventually, so there’s always hope.',
+      notes: 'Safety and liveness.',
+    },
+  ],
+};
+
+export const LESSONS = named({ 'first-lesson': FIRST_LESSON, merging: MERGING, 'ddia-8': CHAPTER_8 });
+
+export const TOPICS = named({
+  retries: {
+    title: 'Remote calls, retries and idempotence',
+    steps: [
+      { lab: 'did-it-arrive', notes: 'If you try again, you may buy twice.' },
+      { lab: 'did-it-arrive', settings: { remembers: true }, notes: 'An idempotent shop makes retries harmless.' },
+      { lab: 'slow-server', notes: 'Queues grow long before a server is full.' },
+      {
+        lab: 'slow-server',
+        settings: { load: 0.5, callers: 'ask again at once' },
+        notes: 'Retries add load just when there’s too much of it.',
+      },
+      { lab: 'eight-fallacies' },
+      { puzzle: 'did-it-arrive' },
+    ],
+  },
+  'circuit-breakers': {
+    title: 'Bulkheads and circuit breakers',
+    steps: [
+      { lab: 'cash-only', notes: 'One silent service blocks customers who don’t even need it.' },
+      { lab: 'cash-only', settings: { guard: 'a till for cards' }, notes: 'That’s a bulkhead.' },
+      { lab: 'cash-only', settings: { guard: 'a sign' }, notes: 'That’s a circuit breaker.' },
+      { puzzle: 'cash-only' },
+    ],
+  },
+  'tail-latency': {
+    title: 'Tail latency, stragglers and MapReduce',
+    steps: [
+      { lab: 'one-slow-in-twenty', notes: 'If you wait for many, the rare slow reply becomes the usual case.' },
+      { lab: 'one-slow-in-twenty', settings: { copies: 2 }, notes: 'Hedged requests trade load for time.' },
+      { lab: 'many-hands', notes: 'The slowest worker decides when the job ends.' },
+      { lab: 'many-hands', settings: { gives: 'the last ones twice' }, notes: 'MapReduce calls these backup tasks.' },
+      { puzzle: 'one-slow-in-twenty' },
+    ],
+  },
+  'failure-detectors': {
+    title: 'Timeouts, failure detectors and membership',
+    steps: [
+      { lab: 'how-long', notes: 'Nobody can be both quick and right.' },
+      { lab: 'how-long', settings: { link: 'congested' }, notes: 'Ask who would change their timeout now.' },
+      { lab: 'who-is-there', notes: 'Press B for the table of who believes whom.' },
+      { puzzle: 'how-long' },
+    ],
+  },
+  gossip: {
+    title: 'Gossip',
+    steps: [
+      {
+        watch: 'gossip',
+        notes:
+          'Ask first whether everybody will hear it. Switch off ‘Nodes ask for news’, and let each tell 1, 2 and 4.',
+      },
+      { lab: 'rumours' },
+      { lab: 'rumours', settings: { loss: 0.5 }, notes: 'Loss only slows gossip down.' },
+      { lab: 'rumours', settings: { way: 'tree', loss: 0.5 }, notes: 'A tree needs fewer messages, and each of them.' },
+      { puzzle: 'rumours' },
+    ],
+  },
+  'physical-clocks': {
+    title: 'Physical clocks',
+    steps: [
+      { lab: 'whose-clock', notes: 'The round trip limits what you can know about another clock.' },
+      { lab: 'whose-clock', settings: { measures: 'how long it takes' }, notes: 'Measure with a monotonic clock.' },
+      { example: 'slow-clock' },
+      { lab: 'wait-out-the-doubt', notes: 'This is Spanner’s commit wait.' },
+      { puzzle: 'wait-out-the-doubt' },
+    ],
+  },
+  'logical-clocks': {
+    title: 'Vector clocks and the order of messages',
+    steps: [
+      { lab: 'what-came-first', notes: 'Wall clocks can put an answer before its question.' },
+      { watch: 'clocks', notes: 'Ask for the vector of somebody’s next note before they send it.' },
+      { lab: 'who-wants-cake' },
+      { lab: 'who-wants-cake', settings: { order: 'causes first' }, notes: 'That’s causal broadcast.' },
+      { puzzle: 'who-wants-cake' },
+    ],
+  },
+  snapshots: {
+    title: 'Snapshots',
+    steps: [
+      { lab: 'fool-the-inspector', notes: 'Everybody is honest, and the sum can still be wrong.' },
+      { lab: 'fool-the-inspector', settings: { count: 'with marks' }, notes: 'That’s Chandy and Lamport’s algorithm.' },
+      { puzzle: 'fool-the-inspector' },
+    ],
+  },
+  raft: {
+    title: 'Split brain, leader election and Raft',
+    steps: [
+      { lab: 'two-kings', notes: 'A split class gets two leaders.' },
+      { lab: 'two-kings', settings: { by: 'a majority' }, notes: 'Only one side can have a majority.' },
+      {
+        lab: 'two-kings',
+        settings: { by: 'a majority', asks: 'what’s in the log' },
+        notes: 'This is the time to hand out ‘Build Raft’.',
+      },
+      { watch: 'leader', notes: 'Ask the leader to pull the plug. ‘Slowed down’ lets everybody follow the votes.' },
+      { puzzle: 'two-kings' },
+    ],
+  },
+  consensus: {
+    title: 'Consensus, Paxos, and what is impossible',
+    steps: [
+      { lab: 'two-generals', notes: 'The sender of the last message can’t know whether it arrived.' },
+      { puzzle: 'two-generals' },
+      { lab: 'the-duel', notes: 'Paxos is always safe, but it need not end.' },
+      { lab: 'the-duel', settings: { retry: 'after a while' }, notes: 'Randomness gets around FLP in practice.' },
+      { lab: 'pick-your-model' },
+    ],
+  },
+  'byzantine-faults': {
+    title: 'Byzantine faults',
+    steps: [
+      { lab: 'traitors', notes: 'One liar can split three, but not four.' },
+      { lab: 'traitors', settings: { signed: true }, notes: 'With signatures, nobody can lie about what others said.' },
+      { lab: 'the-lying-leader', notes: 'That’s PBFT. Count the messages.' },
+    ],
+  },
+  commits: {
+    title: 'Two-phase commit and sagas',
+    steps: [
+      { lab: 'all-or-nothing', notes: 'After voting yes, a node may not decide alone.' },
+      { puzzle: 'all-or-nothing' },
+      { lab: 'undo-the-coffee', notes: 'A saga holds no locks, so others see its half-done work.' },
+      { lab: 'undo-the-coffee', settings: { conductor: true }, notes: 'Orchestration, instead of choreography.' },
+    ],
+  },
+  replication: {
+    title: 'Replication, quorums and stale reads',
+    steps: [
+      { lab: 'where-is-my-post', notes: 'Each replica is behind by its own amount.' },
+      { lab: 'where-is-my-post', settings: { reloads: 'ask the same' }, notes: 'That gives monotonic reads.' },
+      { lab: 'the-vanished-write', notes: 'Last write wins drops a write that it has acknowledged.' },
+      { lab: 'the-vanished-write', settings: { merge: 'keep both' }, notes: 'Dynamo calls them siblings.' },
+      { puzzle: 'the-vanished-write' },
+    ],
+  },
+  crdts: {
+    title: 'CRDTs',
+    steps: [
+      { lab: 'the-shared-board' },
+      { lab: 'count-the-goals', notes: 'Everybody has an entry of their own.' },
+      {
+        lab: 'one-story',
+        notes:
+          'Words vanish without any split. A class that really types loses more than simulated students, who add a few words every twelve seconds. Two real authors lose 43% of their letters with the whole text, and 0.7% with paragraphs (the trace ‘clownschool’ of Joseph Gentle’s editing-traces).',
+      },
+      { example: 'two-paragraphs', notes: 'Small values are why real products get away with last write wins.' },
+    ],
+  },
+  'limits-of-merging': {
+    title: 'What merging can’t do',
+    steps: [
+      { lab: 'mend-the-typo', notes: 'Keeping every edit can be wrong.' },
+      { example: 'typed-backwards' },
+      { lab: 'the-playlist', notes: 'Real libraries disagree.' },
+      { lab: 'the-playlist', settings: { moved: 'folders' } },
+      { lab: 'the-last-seat', notes: 'Some rules need agreement before the answer.' },
+    ],
+  },
+  cap: {
+    title: 'The CAP theorem',
+    steps: [
+      { lab: 'two-cash-machines', notes: 'These machines choose availability.' },
+      { lab: 'two-cash-machines', settings: { limit: 0 }, notes: 'These choose consistency.' },
+      { lab: 'answer-or-refuse' },
+      { puzzle: 'two-cash-machines' },
+    ],
+  },
+  locks: {
+    title: 'Locks, leases and fencing tokens',
+    steps: [
+      { lab: 'one-lock-for-all', notes: 'That’s the thundering herd.' },
+      { lab: 'one-lock-for-all', settings: { watches: 'the one before' }, notes: 'That’s ZooKeeper’s recipe.' },
+      { lab: 'sleeping-holder', notes: 'Only the storage can reject an old token.' },
+      { puzzle: 'sleeping-holder' },
+    ],
+  },
+  partitioning: {
+    title: 'Partitioning and consistent hashing',
+    steps: [
+      { lab: 'the-cloakroom', notes: 'With a remainder, most keys move when one node leaves.' },
+      { lab: 'the-cloakroom', settings: { rule: 'clock' }, notes: 'Only that node’s keys move, all to one neighbour.' },
+      { lab: 'the-cloakroom', settings: { rule: 'clock, 20 places each' }, notes: 'Virtual nodes spread them out.' },
+      { puzzle: 'the-cloakroom' },
+    ],
+  },
+});
+
+/** The title of each lab's topic, by the lab's name. */
+export const TOPIC_OF: ReadonlyMap<string, string> = new Map(
+  TOPICS.flatMap(({ plan }) => plan.steps.flatMap((step) => ('lab' in step ? [[step.lab, plan.title] as const] : []))),
+);
+
+/** The free play that goes before a lab, so that a learner has tried the thing before predicting it. */
+const WATCH_BEFORE = new Map<string, Watch>([
+  ['rumours', 'gossip'],
+  ['the-shared-board', 'board'],
+]);
+
+function stepsOf(lab: string): readonly PlanStep[] {
+  const watch = WATCH_BEFORE.get(lab);
+  return [...(watch ? [{ watch }] : []), { lab }, ...(PUZZLES.has(lab) ? [{ puzzle: lab }] : [])];
+}
+
+/** Every lab, in the order of the table of contents, each followed by its first puzzle. */
+export const COURSE: Plan = {
+  title: 'The whole course',
+  steps: CHAPTERS.flatMap(({ labs }) => labs.flatMap(({ name }) => stepsOf(name))),
+};
+
+export const BUNDLED_PLANS = [...LESSONS, ...TOPICS, ...named({ course: COURSE })];

@@ -1,0 +1,25 @@
+import type { Starters } from '../../../lesson/lab-kit/starters.ts';
+
+export default {
+  // A clerk who refuses to answer still accepts new prices, and the other clerk never hears of them.
+  bug: {
+    file: 'clerk.ts',
+    was: "const alone = () => (persisted.policy === 'refuse' ? answer({ counts: false }) : accept());",
+    is: 'const alone = () => accept();',
+  },
+  empty: {
+    'clerk.ts': {
+      copy: `
+    // The other clerk needs your prices.
+    // 1. Send yours: host.callWithRetry([other], 'copy', { cake: persisted.cake! }, () => …) calls you back when it has
+    //    arrived. Do it again after EVERY_MS: host.after(EVERY_MS, copy).
+    // 2. No reply for TIMEOUT_MS? Then the line is cut. host.callWithRetry returns a function that stops asking.
+    // 3. Now you're alone. Do you answer customers from your own list, or refuse?
+    //    decide('answer') or decide('refuse') says so. One of you should answer, and the other refuse:
+    //    place is 0 for one of you, and 1 for the other.
+    // 4. If settings.alone is 'each decides', ask the student:
+    //    host.choose('policy', ['answer', 'refuse'], decide).
+  `,
+    },
+  },
+} satisfies Starters;

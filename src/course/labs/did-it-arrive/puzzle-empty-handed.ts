@@ -1,0 +1,22 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './ticket-shop.ts';
+import { salesOf, showsTickets } from './puzzle-texts.ts';
+
+export default {
+  goal: 'Make the shop sell a ticket to a buyer who goes home without one.',
+  setup:
+    'This shop recognises repeated requests, so it never sells twice. The buyer asks once a second, and gives up after five attempts.',
+  hint: 'You haven’t got enough moves to lose five replies. What holds up all of them at once, and for long enough?',
+  explanation:
+    'The shop sold the ticket, but no reply reached the buyer before it gave up. Recognising repeats makes it safe to retry, but a timeout still doesn’t mean that a request has failed: its outcome is unknown.',
+  settings: { loss: 0, remembers: true },
+  nodes: 2,
+  seed: 1,
+  isSolved: ([[shop, buyer]]) => shop.reported.sold?.[buyer.place] === 1 && buyer.reported.hasTicket === false,
+  result: salesOf,
+  shows: showsTickets,
+  solution: [
+    { message: 0, do: 'pause', node: 'receiver' },
+    { message: 1, do: 'pause', node: 'receiver' },
+  ],
+} satisfies Puzzle<LabTypes>;

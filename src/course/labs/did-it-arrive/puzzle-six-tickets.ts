@@ -1,0 +1,23 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './ticket-shop.ts';
+import { salesOf, showsTickets } from './puzzle-texts.ts';
+
+export default {
+  goal: 'Sell six tickets to a buyer who asks at most five times.',
+  setup:
+    'The shop sells a ticket for every request that reaches it. The buyer asks once a second until a ticket arrives, and at most five times.',
+  hint: 'A shop that stands still loses nothing: requests pile up in front of it. And the sixth request needn’t come from the buyer.',
+  explanation:
+    'While no ticket arrived, the buyer kept retrying, and the shop took every retry for a new order. Then the network added a copy of its own. A limit on retries doesn’t limit duplicates: only a receiver that deduplicates does.',
+  settings: { loss: 0 },
+  nodes: 2,
+  seed: 1,
+  isSolved: ([[shop, buyer]]) => (shop.reported.sold?.[buyer.place] ?? 0) >= 6,
+  result: salesOf,
+  shows: showsTickets,
+  solution: [
+    { message: 0, do: 'delay' },
+    { message: 1, do: 'pause', node: 'receiver' },
+    { message: 2, do: 'repeat' },
+  ],
+} satisfies Puzzle<LabTypes>;

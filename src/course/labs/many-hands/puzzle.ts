@@ -1,0 +1,23 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './count-votes.ts';
+
+export default {
+  goal: 'Make the slow phone count a second box.',
+  setup:
+    'An office hands out six boxes of votes, one at a time, and repeats each request until it’s answered. One phone counts a box in a second, and the other takes ten.',
+  hint: 'The slow phone only gets another box if one is left after ten seconds. The fast phone needs a long break.',
+  explanation:
+    'While the fast phone slept, boxes were left over. The slow phone took another one, and everybody had to wait for it.',
+  settings: { gives: 'one at a time' },
+  nodes: 3,
+  seed: 2,
+  isSolved: ([all]) => all.some(({ secret, reported }) => secret.isSlow && reported.boxes! > 1),
+  result: ([all]) => {
+    const { boxes } = all.find(({ secret }) => secret.isSlow)!.reported;
+    return `The slow phone counted ${boxes} of the ${all[0].reported.boxes} boxes.`;
+  },
+  solution: [
+    { message: 8, do: 'pause', node: 'receiver' },
+    { message: 10, do: 'pause', node: 'receiver' },
+  ],
+} satisfies Puzzle<LabTypes>;

@@ -1,0 +1,22 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './ask-all.ts';
+
+export default {
+  goal: 'Make the round last more than six seconds, with only one slow request in ten.',
+  setup:
+    'The asker tests a server with ten requests, and counts how many take more than half a second. It sends each when the one before is answered, and repeats it until then.',
+  hint: 'An asker that is waiting sends no new requests. Put all the waiting into the same request.',
+  explanation:
+    'While it waited, the asker made no new requests, so it measured the whole outage only once. Its statistics say that 90% were quick, although it was kept waiting nearly all the time. Real users would have kept coming. This flaw of many benchmarks is called coordinated omission.',
+  settings: { slow: 0.01, copies: 1 },
+  nodes: 2,
+  seed: 1,
+  isSolved: ([[asker]]) => asker.reported.waited === 1 && asker.at.asked! > 6_000,
+  result: ([[{ reported, at }]]) =>
+    `The round lasted ${(at.asked! / 1_000).toFixed(1)} seconds, and ${reported.waited} of ${reported.asked} requests ${reported.waited === 1 ? 'was' : 'were'} slow.`,
+  shows: (_id, { waited }) => (waited ? `${waited} slow` : null),
+  solution: [
+    { message: 0, do: 'pause', node: 'receiver' },
+    { message: 1, do: 'pause', node: 'receiver' },
+  ],
+} satisfies Puzzle<LabTypes>;

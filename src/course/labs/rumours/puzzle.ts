@@ -1,0 +1,16 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './gossip.ts';
+
+export default {
+  goal: 'Make sure that one of them never hears the rumour.',
+  setup:
+    'After ‘begin’, each node counts rounds of one second. The rumour follows a plan: in round 1, Cleo calls Ada. In round 2, Cleo calls Ben, and Ada calls Dan, if it knows the rumour by then.',
+  hint: 'One node has to pass the rumour on, and it has only one chance to do that.',
+  explanation:
+    'The plan has only one caller for each node. If that one hears the rumour too late, nobody else makes the call.',
+  settings: { way: 'tree' },
+  nodes: 4,
+  seed: 1,
+  breaks: 'Everybody hears the rumour',
+  solution: [{ message: 12, do: 'delay' }],
+} satisfies Puzzle<LabTypes>;

@@ -1,0 +1,31 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './fencing.ts';
+
+export default {
+  goal: 'Let the stale write overwrite the newer one, and then bring the newer one back.',
+  setup:
+    'A writer with the expired lock number 1 writes after the one with number 2, into a file that accepts any write. A writer repeats its write until it hears ‘done’. The storage recognises repeats, but only until it restarts.',
+  hint: 'Write 2 must be saved without its writer hearing ‘done’, and a late ‘done’ is lost if its sender restarts. Then keep the next repeat back until write 1 is in.',
+  explanation:
+    'The storage saved write 2, but its writer never heard ‘done’. The restart wiped the storage’s memory of that request, so it took a late repeat for a new write. Here that repaired the file, but it could as well have destroyed newer data. Deduplication only survives a crash if it’s saved with the data.',
+  settings: { sleepS: 14 },
+  nodes: 3,
+  seed: 7,
+  playsOn: true,
+  // The file that checks lock numbers always ends with the newer write.
+  isSolved: ([[{ reported }]]) => reported.uncheckedLate! > 0 && reported.unchecked === reported.checked,
+  result: ([[{ reported }]]) => {
+    if (!reported.uncheckedLate) return 'No write overwrote a newer one.';
+    const isBack = reported.unchecked === reported.checked;
+    return `Write 1 overwrote write 2, ${isBack ? 'and then write 2 came back' : 'and stayed in the file'}.`;
+  },
+  shows: (_id, { holds, unchecked, checked }) => {
+    if (unchecked) return unchecked === checked ? 'newest write' : 'overwritten';
+    return holds ? 'thinks it has the lock' : null;
+  },
+  solution: [
+    { message: 1, do: 'delay' },
+    { message: 2, do: 'crash', node: 'receiver' },
+    { message: 4, do: 'pause', node: 'sender' },
+  ],
+} satisfies Puzzle<LabTypes>;

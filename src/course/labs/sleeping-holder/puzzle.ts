@@ -1,0 +1,16 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './fencing.ts';
+
+export default {
+  goal: 'Let the sleeper write in time, although somebody else already has the lock.',
+  setup:
+    'A writer got lock number 1 and fell asleep. Its lock expired, and the other writer got number 2. Now both write to the storage, which rejects a number that is lower than one it has seen.',
+  hint: 'The storage knows nothing about locks. It only knows the writes that have reached it.',
+  explanation: 'The storage only rejects a lock number if it has already seen a higher one.',
+  settings: { sleepS: 12 },
+  nodes: 3,
+  seed: 7,
+  isSolved: ([[storage, ...workers]]) =>
+    storage.reported.uncheckedLate === 0 && workers.some(({ reported }) => reported.token === 1 && reported.hasWritten),
+  solution: [{ message: 0, do: 'delay' }],
+} satisfies Puzzle<LabTypes>;

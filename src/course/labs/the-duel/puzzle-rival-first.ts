@@ -1,0 +1,23 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './paxos.ts';
+import { showsColour, whatWasChosen } from './puzzle-texts.ts';
+
+export default {
+  goal: 'Make green win, and let Ada, who wants blue, be the first proposer to know.',
+  setup:
+    'In Paxos, a proposer first asks the acceptor to promise its ballot number (‘prepare’), and then to accept its colour. After a promise, the acceptor refuses lower ballots. Here it also crashes once, and keeps its disk.',
+  hint: 'First let the acceptor accept green. Then keep that good news from Cleo, and watch what Ada proposes.',
+  explanation:
+    'The acceptor had accepted green before Cleo heard of it. Ada’s ‘prepare’ found green there, so Ada had to drop blue and finish its rival’s work. In Paxos, a value can be chosen before any proposer knows it. That’s why a proposer must adopt the value that it finds.',
+  settings: { retry: 'after a while' },
+  nodes: 3,
+  seed: 10,
+  only: ['lose', 'delay'],
+  isSolved: ([[green, blue]]) => blue.reported.colour === 'green' && blue.at.colour! < (green.at.colour ?? Infinity),
+  result: whatWasChosen,
+  shows: showsColour,
+  solution: [
+    { message: 2, do: 'lose' },
+    { message: 7, do: 'lose' },
+  ],
+} satisfies Puzzle<LabTypes>;

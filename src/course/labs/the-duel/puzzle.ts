@@ -1,0 +1,19 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './paxos.ts';
+import { showsColour, whatWasChosen } from './puzzle-texts.ts';
+
+export default {
+  goal: 'Make green win instead of blue.',
+  setup:
+    'In Paxos, a proposer first asks the acceptor to promise its ballot number (‘prepare’), and then to accept its colour. After a promise, the acceptor refuses lower ballots. Here it also crashes once, and keeps its disk.',
+  hint: 'Green’s ‘accept’ is refused because a higher ballot got there first. Keep that one away for a moment.',
+  explanation:
+    'Paxos guarantees that only one colour is chosen, but not which one. That depends on whose messages arrive first.',
+  settings: { retry: 'after a while' },
+  nodes: 3,
+  seed: 10,
+  isSolved: ([[proposer]]) => proposer.reported.colour === 'green',
+  result: whatWasChosen,
+  shows: showsColour,
+  solution: [{ message: 2, do: 'lose' }],
+} satisfies Puzzle<LabTypes>;

@@ -1,0 +1,30 @@
+import type { Starters } from '../../../lesson/lab-kit/starters.ts';
+
+export default {
+  // An acceptor accepts a colour even if it has promised somebody a higher ballot.
+  bug: {
+    file: 'paxos.ts',
+    was: 'if (ballot >= state().promised) {',
+    is: 'if (ballot >= (persisted.accepted?.ballot ?? 0)) {',
+  },
+  empty: {
+    'paxos.ts': {
+      acceptor: `
+  return {
+    prepare(_from, { ballot }, answer) {
+      // A proposer asks you to promise that you'll take part in its ballot. For now, you always do.
+      // 1. You may have promised a higher ballot to somebody else. To refuse, answer with that one.
+      // 2. Say what you accepted last: { ballot, colour }, or null. For now, you always say null.
+      answer({ promised: ballot, accepted: null });
+    },
+    accept(_from, { ballot, colour }, answer) {
+      // The proposer asks you to accept a colour. Once a majority has accepted it, it's chosen.
+      // 3. You may have promised a higher ballot since then. For now, you forget about that.
+      // 4. You'll crash. persist({ promised: …, accepted: … }) saves both. They come back in 'persisted'.
+      answer({ promised: ballot, accepted: { ballot, colour } });
+    },
+  };
+`,
+    },
+  },
+} satisfies Starters;

@@ -1,0 +1,19 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './notebook.ts';
+
+export default {
+  goal: 'Make the right clock win against the fast one.',
+  setup:
+    'After ‘begin’, two nodes are cut off from each other, and each writes down a captain a few seconds later. Then they sync, and the write with the later timestamp wins. One clock is five seconds fast.',
+  hint: 'The node with the right clock has to write more than five seconds after the other. It only starts once it has got the answer to its ‘begin’.',
+  explanation:
+    '‘Last’ means the latest timestamp. The fast clock only loses if the other node writes more than five seconds later.',
+  settings: {},
+  nodes: 2,
+  seed: 3,
+  isSolved: ([all]) => all.some(({ secret, reported }) => !secret.isAhead && reported.lost === 0),
+  solution: [
+    { message: 3, do: 'pause', node: 'receiver' },
+    { message: 9, do: 'pause', node: 'sender' },
+  ],
+} satisfies Puzzle<LabTypes>;

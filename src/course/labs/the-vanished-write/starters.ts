@@ -1,0 +1,26 @@
+import type { Starters } from '../../../lesson/lab-kit/starters.ts';
+
+export default {
+  // A write also takes the place of writes in other lines of the notebook.
+  bug: {
+    file: 'merge.ts',
+    was: 'other.line === write.line && replaces(other, write)',
+    is: 'replaces(other, write)',
+  },
+  empty: {
+    'merge.ts': {
+      merge: `
+  // 'mine' is your copy of the notebook, and 'theirs' comes from somebody else. A copy has a list
+  // of writes, and 'seen': for each node, how often it has written, as far as this copy knows.
+  // 1. newTo(mine.seen, theirs) is a list of the writes that you don't have yet. Put them together
+  //    with yours. For now, you throw yours away.
+  const writes = theirs.writes;
+  // 2. If two writes are in the same line of the notebook (one.line === other.line), one may have
+  //    to go. replaces(one, other) is true if the first one takes the place of the other.
+  // 3. For each node, the new copy knows the higher number of the two. For now, it takes theirs.
+  const seen = { ...mine.seen, ...theirs.seen };
+  return { writes, seen };
+`,
+    },
+  },
+} satisfies Starters;

@@ -1,0 +1,185 @@
+import { anyOf, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { haveReported } from '../../../lesson/lab-kit/live.ts';
+import { orders } from './orders.ts';
+import type { LabTypes } from './terms.ts';
+import { shuffled } from '../../../node/runtime/shuffled.ts';
+import { always } from '../../../lesson/lab-kit/property.ts';
+import { concept, heardText, story, labels } from './story.ts';
+
+/** A group of ten tolerates three traitors, but not four: it takes 3f + 1 members to tolerate f of them. */
+const LARGE_GROUP = 10;
+const toleratedIn = (size: number) => Math.floor((size - 1) / 3);
+
+const word = (attack: boolean | undefined) => (attack ? 'attack' : 'stay');
+
+/** Whether the loyal members did different things. */
+const isSplit = (group: Group<LabTypes>) => {
+  const loyal = group.filter(({ secret }) => !secret.isTraitor);
+  return new Set(loyal.map(({ reported }) => reported.attacks)).size > 1;
+};
+
+/**
+ * How often a group of three disagrees. If everyone stays in a tie, a lieutenant can split the group. If
+ * they obey, only a commander can.
+ */
+function splitShare({ signed, ties, lies }: LabTypes['settings']): number {
+  if (signed) return 0;
+  if (ties === 'stay') return { contrary: 1, none: 2 / 3, any: 1 / 3 }[lies];
+  return (1 / 3) * (lies === 'any' ? 1 / 2 : 0);
+}
+
+/** How many groups of three there are: sizes alternate between three and four. */
+const threesOf = (size: number) => Math.floor(size / 7) + (size % 7 >= 3 ? 1 : 0);
+
+export default {
+  name: 'traitors',
+  title: 'Traitors',
+  protocol: orders,
+  settings: {
+    signed: oneOf('Orders are signed', [false, true], false),
+    ties: oneOf('In a tie', ['stay', 'obey'], 'stay'),
+    lies: oneOf('What traitors say', ['any', 'contrary', 'none'], 'contrary'),
+    traitors: oneOf('Traitors in each group', [1, 2, 3, 4], 1),
+  },
+  variants: {
+    'In a tie, obey the commander': { ties: 'obey' },
+    'Traitors say what they like': { lies: 'any' },
+    'Traitors say nothing': { lies: 'none' },
+    'Orders are signed': { signed: true },
+    'Signed, and traitors say what they like': { signed: true, lies: 'any' },
+    'Signed, and traitors say nothing': { signed: true, lies: 'none' },
+    'Ten members, two traitors': { traitors: 2 },
+    'Ten members, three traitors': { traitors: 3 },
+    'Ten members, four traitors': { traitors: 4 },
+  },
+  question: (settings, size) => {
+    const { signed, ties, traitors } = settings;
+    if (traitors > 1) {
+      const [yes, no] = ['Yes', 'No'];
+      return {
+        setup: `Groups of ten have ${traitors} traitors, and the commander is one of them. Everyone passes on what they heard, and then what they heard about that.`,
+        question: 'Do all loyal members agree in the end?',
+        answers: traitors > toleratedIn(LARGE_GROUP) ? [yes, right(no)] : [right(yes), no],
+      };
+    }
+    const allAgree = (1 - splitShare(settings)) ** threesOf(size) > 1 / 2;
+    const truth = allAgree ? 'Both' : 'Groups of four';
+    const believes = signed
+      ? 'only believe what the commander has signed'
+      : `go with the majority. In a tie, they ${ties === 'obey' ? 'obey the commander' : 'stay'}`;
+    return {
+      setup: `A commander orders ‘attack’ or ‘stay’, and everybody passes the order on. One in each group is a traitor, maybe the commander. The others ${believes}.`,
+      question: 'In which groups do all loyal members agree?',
+      answers: ['Groups of three', 'Groups of four', 'Both', 'Neither'].map((answer) =>
+        answer === truth ? right(answer) : answer,
+      ),
+    };
+  },
+  groups: ({ traitors }) => (traitors > 1 ? [LARGE_GROUP] : [3, 4]),
+  secrets: (group, random, { traitors, lies }) => {
+    // With many traitors, the worst case is more interesting: the commander is one of them.
+    const [commander, ...others] = group;
+    const many = [commander!, ...shuffled(others, random)].slice(0, traitors);
+    // A commander who tells everybody the opposite has only given another order.
+    const chosen = traitors > 1 ? many : [anyOf(lies === 'contrary' ? others : group, random)];
+    const loyal = group.filter((id) => !chosen.includes(id));
+    const fooled = loyal.slice(0, loyal.length / 2);
+    return group.map((id) => (chosen.includes(id) ? { isTraitor: true, fooled } : { isTraitor: false }));
+  },
+  reveals: ({ isTraitor }) => (isTraitor ? 'traitor' : null),
+  choices: {
+    order: { label: (attack) => `Order: ${word(attack)}`, classmate: () => true },
+    say: {
+      isSecret: true,
+      label: ({ to, attack }, nameOf) => `Tell ${nameOf(to)}: ${word(attack)}`,
+      classmate: (from, random, { lies }) =>
+        lies === 'none' ? undefined : lies === 'any' ? anyOf(from, random) : from.at(-1),
+    },
+  },
+  script: () => [
+    {
+      label: 'Orders are given and passed on',
+      until: (group) => group.every(({ reported }) => reported.attacks !== undefined),
+    },
+  ],
+  live: (all) => [haveReported(all.slice(1), 'heard'), 'have compared orders'],
+  role: ({ place, group, secret, reported }, _settings, nameOf) => ({
+    title: place === 0 ? 'The commander' : 'A lieutenant',
+    text: [
+      secret.isTraitor ? 'You are a traitor, and nobody else knows.' : 'You are loyal.',
+      place === 0 ? 'You give the order.' : `${nameOf(group[0]!)} gives the order.`,
+      reported.heard === undefined ? '' : `You heard: ${heardText(reported.heard)}. So you ${word(reported.attacks)}.`,
+    ]
+      .filter((sentence) => sentence !== '')
+      .join(' '),
+  }),
+  badge: ({ attacks }) => (attacks ? 'sword' : null),
+  result: (groups, { traitors }) => {
+    if (traitors > 1)
+      return `${traitors} of ten were traitors. The loyal members ${groups.some(isSplit) ? 'disagreed' : 'all did the same'}.`;
+    if (!groups.some(isSplit)) return 'Loyal members agreed in every group.';
+    const wordOf = (size: number) => (size === 3 ? 'three' : 'four');
+    const each = groups.map(
+      (group) => `${isSplit(group) ? 'disagreed' : 'agreed'} in the group of ${wordOf(group.length)}`,
+    );
+    const count = (size: number) => {
+      const of = groups.filter(({ length }) => length === size);
+      return `${of.filter(isSplit).length} of ${of.length} ${of.length === 1 ? 'group' : 'groups'} of ${wordOf(size)}`;
+    };
+    return `Loyal members ${groups.length > 2 ? `disagreed in ${count(3)}, and in ${count(4)}` : each.join(', and ')}.`;
+  },
+  outcome: (groups, { traitors }) => {
+    if (traitors > 1) return groups.some(isSplit) ? 'No' : 'Yes';
+    const agree = [3, 4].map((size) => !groups.some((one) => one.length === size && isSplit(one)));
+    if (agree[0]) return agree[1] ? 'Both' : 'Groups of three';
+    return agree[1] ? 'Groups of four' : 'Neither';
+  },
+  story,
+  leavesOut: (groups) => {
+    const [threes, fours] = [3, 4].map((size) => groups.filter(({ length }) => length === size).length);
+    return threes && fours && groups.length > 2
+      ? `The picture shows one group of each size. In all, ${threes} had three members, and ${fours} had four.`
+      : null;
+  },
+  labels,
+  concept,
+  personalResult: ({ secret, reported }, group) => {
+    const split = isSplit(group);
+    if (secret.isTraitor)
+      return `You were ${group.length === LARGE_GROUP ? 'a' : 'the'} traitor, and ${split ? 'split your group' : 'couldn’t split your group'}.`;
+    return `You ${reported.attacks ? 'attacked' : 'stayed'}, ${split ? 'but not all loyal members of your group did' : 'like all loyal members of your group'}.`;
+  },
+  properties: ({ signed, traitors }) => {
+    const agreeIn = (size: number) => (group: Group<LabTypes>) => group.length !== size || !isSplit(group);
+    if (traitors > 1)
+      return [
+        always('The loyal members agree', agreeIn(LARGE_GROUP), { isRequired: traitors <= toleratedIn(LARGE_GROUP) }),
+      ];
+    return [
+      always('In groups of three, the loyal members agree', agreeIn(3), { isRequired: signed }),
+      always('In groups of four, the loyal members agree', agreeIn(4)),
+    ];
+  },
+  measures: {
+    threes: {
+      label: 'Groups of three that disagreed',
+      theory: splitShare,
+      limits: () => ({}),
+      share: (group) => (group.length === 3 ? isSplit(group) : undefined),
+    },
+    fours: {
+      label: 'Groups of four that disagreed',
+      theory: () => 0,
+
+      share: (group) => (group.length === 4 ? isSplit(group) : undefined),
+    },
+    tens: {
+      label: 'Groups of ten that disagreed',
+      theory: ({ traitors }) => (traitors > toleratedIn(LARGE_GROUP) ? 1 : 0),
+      limits: () => ({}),
+      share: (group) => (group.length === LARGE_GROUP ? isSplit(group) : undefined),
+    },
+  },
+  explanation:
+    'Among three, you hear two stories and can’t tell who is lying. A fourth member gives you a majority. To stand f traitors, a group needs 3f + 1 members: 4 for one, 7 for two, 10 for three. Signatures help, too: nobody can fake another’s.',
+} satisfies Lab<LabTypes>;

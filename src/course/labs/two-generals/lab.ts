@@ -1,0 +1,110 @@
+import { between, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { always } from '../../../lesson/lab-kit/property.ts';
+import { generals, RIDE_MS, type LabTypes } from './generals.ts';
+import { concept, story, labels } from './story.ts';
+
+const attacking = (pair: Group<LabTypes>) => pair.filter(({ reported }) => reported.attacks).length;
+
+const NONE = 'No number is enough';
+
+const together = (pairs: readonly Group<LabTypes>[]) =>
+  `${pairs.filter((pair) => attacking(pair) === 2).length} of ${pairs.length} pairs attacked together`;
+
+const alone = (pairs: readonly Group<LabTypes>[]) => {
+  const count = pairs.filter((pair) => attacking(pair) === 1).length;
+  return count === 0 ? 'nobody' : count === 1 ? '1 general' : `${count} generals`;
+};
+
+export default {
+  name: 'two-generals',
+  title: 'Two generals',
+  protocol: generals,
+  settings: {
+    messages: oneOf('Messages in the plan', [1, 2, 4, 8], 4),
+    loss: oneOf('Messengers caught', [0, 0.1, 0.3, 0.5], 0.3),
+    isLate: oneOf('The last messenger is late', [false, true], false),
+  },
+  variants: {
+    'Two messages': { messages: 2 },
+    'Eight messages': { messages: 8 },
+    'No messenger is caught': { loss: 0 },
+    'None is caught, but the last one is late': { loss: 0, isLate: true },
+  },
+  question: ({ loss, isLate }) => {
+    const isSafe = loss === 0 && !isLate;
+    return {
+      setup: `You win only if you and your partner both attack. You confirm the plan back and forth by messenger. ${loss === 0 ? 'No messenger is' : `${100 * loss}% of messengers are`} caught${isLate ? ', but one may be late' : ''}.`,
+      question: 'How many messages must arrive before it is safe to attack?',
+      answers: [isSafe ? right('1') : '1', '2', '4', '8', isSafe ? NONE : right(NONE)],
+    };
+  },
+  groups: () => [2],
+  links: ([a, b], { loss }) => between(a.id, b.id, { latencyMs: RIDE_MS, loss }),
+  choices: { attack: { label: (attacks) => (attacks ? 'Attack' : 'Stay at home') } },
+  script: ({ messages }) => [
+    {
+      label: `Each pair exchanges up to ${messages} messages`,
+      until: ([a]) => a.reported.sent !== undefined,
+    },
+    {
+      label: 'Dawn: attack, or stay at home?',
+      until: (pair) => pair.every(({ reported }) => reported.attacks !== undefined),
+    },
+  ],
+  live: (pair) => [`${pair.filter(({ reported }) => reported.attacks !== undefined).length} of 2`, 'have decided'],
+  role: ({ id, group, place, reported }, { messages }, nameOf) => {
+    const partner = nameOf(group.find((other) => other !== id)!);
+    const { sent = 0, came = 0 } = reported;
+    const newest =
+      came > sent
+        ? `You got message ${came}`
+        : sent > 0
+          ? `You sent message ${sent}`
+          : 'No message has reached you yet';
+    return {
+      title: place === 0 ? 'General A' : 'General B',
+      text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${newest}. Unless you press a button, you follow the plan.`,
+    };
+  },
+  badge: ({ attacks }) => (attacks ? 'sword' : null),
+  result: (pairs, { loss }) =>
+    loss > 0 && alone(pairs) === 'nobody'
+      ? `${together(pairs)}. One lost message could have left a general to attack alone.`
+      : `${together(pairs)}, and ${alone(pairs)} attacked alone.`,
+  /** If every pair attacked together, the round shows nothing that speaks against the plan. */
+  outcome: (pairs, { messages, loss }) =>
+    pairs.some((pair) => attacking(pair) < 2) ? NONE : loss === 0 ? '1' : `${messages}`,
+  story,
+  leavesOut: (pairs) =>
+    pairs.length > 1
+      ? `The picture shows one pair. In all, ${together(pairs)}${alone(pairs) === 'nobody' ? '' : `, and ${alone(pairs)} alone`}.`
+      : null,
+  labels,
+  concept,
+  personalResult: ({ reported }, pair) => {
+    if (attacking(pair) === 2) return 'You and your partner both attacked, and won.';
+    if (reported.attacks) return 'You attacked alone, and lost.';
+    return attacking(pair) === 1
+      ? 'You stayed at home, and your partner attacked alone.'
+      : 'You and your partner both stayed at home.';
+  },
+  properties: () => [
+    // No protocol can promise this and still attack: that is the Two Generals’ Problem.
+    always('No general attacks alone', (pair) => attacking(pair) !== 1, { isRequired: false }),
+  ],
+  measures: {
+    together: {
+      label: 'Pairs that attacked together',
+      theory: ({ messages, loss, isLate }) => (isLate ? 0 : (1 - loss) ** messages),
+      limits: ({ loss, isLate }) => (loss > 0 || isLate ? {} : { minMean: 1 }),
+      share: (pair) => attacking(pair) === 2,
+    },
+    alone: {
+      label: 'Pairs with one general alone',
+      theory: ({ messages, loss, isLate }) => (isLate ? 1 : loss) * (1 - loss) ** (messages - 1),
+      share: (pair) => attacking(pair) === 1,
+    },
+  },
+  explanation:
+    'If messages can get lost, the last sender never knows whether theirs arrived. One more message only creates a new last one.',
+} satisfies Lab<LabTypes>;

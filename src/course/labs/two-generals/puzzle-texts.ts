@@ -1,0 +1,13 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './generals.ts';
+
+/** How this lab's puzzles describe a round. */
+
+export const whoAttacked: Required<Puzzle<LabTypes>>['result'] = ([pair], nameOf) => {
+  const [first, second] = pair.filter(({ reported }) => reported.attacks);
+  if (first === undefined) return 'Both generals stayed at home.';
+  return second ? 'Both generals attacked.' : `${nameOf(first.id)} attacked alone.`;
+};
+
+export const showsDecision: Required<Puzzle<LabTypes>>['shows'] = (_id, { attacks }) =>
+  attacks === undefined ? null : attacks ? 'attacks' : 'stays home';

@@ -1,0 +1,24 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './generals.ts';
+import { showsDecision, whoAttacked } from './puzzle-texts.ts';
+
+export default {
+  goal: 'Make Ada attack alone, although it’s Ben who sends the last message.',
+  setup:
+    'Two generals send four messages back and forth, each in reply to the one before, even after dawn. At dawn, after six seconds, a general attacks if it has sent or received message 4.',
+  hint: 'Message 3 has to reach Ben just after dawn. Then Ben’s reply is too late for Ada, unless Ada doesn’t notice the dawn.',
+  explanation:
+    'Message 3 came after dawn, so Ben stayed at home, but it still replied. Ada was paused at dawn. When it woke up, it read message 4 before it looked at its clock, and attacked. A deadline only holds if a node is running when it passes: that is the danger of a process pause.',
+  settings: { loss: 0 },
+  nodes: 2,
+  seed: 1,
+  only: ['delay', 'pause'],
+  isSolved: ([[first, second]]) => first.reported.attacks === true && second.reported.attacks === false,
+  result: whoAttacked,
+  shows: showsDecision,
+  solution: [
+    { message: 0, do: 'delay' },
+    { message: 1, do: 'pause', node: 'receiver' },
+    { message: 2, do: 'pause', node: 'sender' },
+  ],
+} satisfies Puzzle<LabTypes>;

@@ -1,0 +1,17 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './generals.ts';
+import { whoAttacked } from './puzzle-texts.ts';
+
+export default {
+  goal: 'Make one general attack alone.',
+  setup:
+    'Two generals send four messages back and forth, each in reply to the one before. At dawn, a general attacks if it has sent or received message 4.',
+  hint: 'One message makes its sender attack, whether or not it arrives.',
+  explanation: 'The general who sends the last message never knows whether it arrived.',
+  settings: { loss: 0 },
+  nodes: 2,
+  seed: 1,
+  breaks: 'No general attacks alone',
+  result: whoAttacked,
+  solution: [{ message: 3, do: 'lose' }],
+} satisfies Puzzle<LabTypes>;

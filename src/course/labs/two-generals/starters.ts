@@ -1,0 +1,35 @@
+import type { Starters } from '../../../lesson/lab-kit/starters.ts';
+
+export default {
+  // The generals send one message too many, so the plan's last message isn't the last.
+  bug: {
+    file: 'generals.ts',
+    was: 'if (number < settings.messages) send(number + 1);',
+    is: 'if (number <= settings.messages) send(number + 1);',
+  },
+  empty: {
+    'generals.ts': {
+      create: `
+    const { self, group, others, settings } = host;
+    const send = (number: number) => {
+      host.report({ sent: number });
+      const isLate = settings.isLate && number === settings.messages;
+      host.after(isLate ? LATE_MS : 0, () => host.send(others[0]!, 'plan', { number }));
+    };
+    return {
+      start() {
+        if (self === group[0]) send(1);
+        const dawnMs = (settings.messages + 1) * RIDE_MS + SPARE_MS;
+        // 1. It's dawn. Do you attack? You win only if your partner attacks, too.
+        host.after(dawnMs, () => host.report({ attacks: false }));
+      },
+      plan(_from, { number }) {
+        host.report({ came: number });
+        // 2. Your partner's message has arrived. Do you reply? send(2) sends message 2.
+        //    You've agreed on settings.messages messages.
+      },
+    };
+  `,
+    },
+  },
+} satisfies Starters;

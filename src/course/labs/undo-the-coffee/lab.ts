@@ -1,0 +1,132 @@
+import { oneOf, right, type Choice, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
+import { totalReported } from '../../../lesson/lab-kit/live.ts';
+import { always } from '../../../lesson/lab-kit/property.ts';
+import { saga, type LabTypes } from './saga.ts';
+import { concept, story, labels } from './story.ts';
+
+/** How long the barista is down. */
+const DOWN_MS = 5_000;
+
+const stepChoice = (done: string, refused: string): Choice<LabTypes, 'done' | 'refused'> => ({
+  label: (state) => (state === 'done' ? done : refused),
+  classmate: () => 'done',
+});
+
+const count = (team: Group<LabTypes>, state: string) => team.filter(({ reported }) => reported.state === state).length;
+const STATES = {
+  open: 'You haven’t done your step yet.',
+  done: 'You’ve done your step.',
+  refused: 'You couldn’t do your step, so the earlier ones are undone.',
+  undone: 'You’ve undone your step, because a later one failed.',
+};
+const isHalfDone = (team: Group<LabTypes>) => count(team, 'done') % team.length > 0;
+
+export default {
+  name: 'undo-the-coffee',
+  title: 'Undo the coffee',
+  protocol: saga,
+  settings: {
+    conductor: oneOf('One node knows the whole order', [false, true], false),
+    refused: oneOf('The card is refused', [true, false], true),
+    undoing: oneOf('Undoing a step', ['works', 'comes twice', 'fails at first'], 'works'),
+  },
+  variants: {
+    'One node conducts the order': { conductor: true },
+    'Each step is undone twice': { undoing: 'comes twice' },
+    'Undoing fails at first': { undoing: 'fails at first' },
+    'One node conducts, and undoing fails at first': { conductor: true, undoing: 'fails at first' },
+    'The card is accepted': { refused: false },
+  },
+  question: ({ refused }) => ({
+    setup: `In a café, four nodes do one step each: take the order, make the coffee, charge the card, deliver. The card is ${refused ? 'refused' : 'accepted'}.`,
+    question: 'What can a customer see halfway through?',
+    answers: ['Nothing until it’s over', 'The whole order', right('Half an order')],
+  }),
+  groups: () => [4],
+  choices: {
+    order: stepChoice('Take the order', 'Refuse the order'),
+    make: stepChoice('Make the coffee', 'We’re out of beans'),
+    charge: { ...stepChoice('Charge the card', 'The card is refused'), classmate: () => undefined },
+    deliver: stepChoice('Deliver the coffee', 'Nobody opens the door'),
+    where: { label: () => 'Where is my order?' },
+  },
+  script: ({ refused }) => [
+    { label: 'The coffee is made', until: ([, barista]) => barista.reported.state !== undefined },
+    {
+      label: 'The customer asks where the order is',
+      does: (room, [desk]) => room.choose(desk.id, 'where', true),
+      until: ([desk]) => desk.reported.asked !== undefined,
+    },
+    {
+      label: refused
+        ? 'The card is refused, and the barista crashes'
+        : 'The card is charged, and the coffee is delivered',
+      does: (room, [, barista, till]) => {
+        room.choose(till!.id, 'charge', refused ? 'refused' : 'done');
+        if (refused) room.crash(barista.id, DOWN_MS, { keepDisk: true });
+      },
+      until: (team) => team[0].reported.state === 'undone' || count(team, 'done') === team.length,
+    },
+  ],
+  live: (team) => [totalReported(team, 'undid'), 'steps undone'],
+  role: ({ place, reported }) => ({
+    title: ['The front desk', 'The barista', 'The till', 'The courier'][place]!,
+    text: STATES[reported.state ?? 'open'],
+  }),
+  badge: ({ state }) => (state === 'done' ? 'cup' : null),
+  result: (teams) => {
+    const half = teams.filter(isHalfDone).length;
+    if (half > 0) return `${half} of ${teams.length} orders ended half done.`;
+    const completed = teams.filter((team) => count(team, 'done') > 0).length;
+    const orders = teams.length === 1 ? 'The order was' : 'Each order was';
+    const ends =
+      completed === 0 || completed === teams.length
+        ? `${orders} ${completed > 0 ? 'completed' : 'undone'}`
+        : `${completed} of ${teams.length} orders ${completed === 1 ? 'was' : 'were'} completed, and the others undone`;
+    return `For a while, customers could see half an order. Then ${ends[0]!.toLowerCase()}${ends.slice(1)}.`;
+  },
+  /** Everyone can see half an order as soon as one step is done and the next one isn’t. */
+  outcome: () => 'Half an order',
+  story,
+  leavesOut: (teams) => {
+    const completed = teams.filter((team) => count(team, 'done') === team.length).length;
+    return teams.length > 1
+      ? `The picture shows 1 of the ${teams.length} orders. The customers got ${completed || 'none'} of them.`
+      : null;
+  },
+  labels,
+  concept,
+  personalResult: ({ reported: { state } }, team) => {
+    if (isHalfDone(team)) return 'Your order ended half done.';
+    if (state === 'done') return 'You did your step, and the order was completed.';
+    if (state === 'undone') return 'You did your step, then undid it because a later one failed.';
+    return state
+      ? 'You couldn’t do your step, so the earlier ones were undone.'
+      : 'An earlier step failed, so your turn never came.';
+  },
+  properties: () => [
+    always('No order ends half done', (team) => !isHalfDone(team)),
+    always('No step is undone twice', (team) => team.every(({ reported: { undid = 0 } }) => undid <= 1)),
+  ],
+  measures: {
+    asked: {
+      label: 'Nodes it took to answer ‘Where’s my order?’',
+      theory: ({ conductor }) => (conductor ? 1 : 3),
+      mean: ([desk]) => desk.reported.asked,
+    },
+    undone: {
+      label: 'Steps undone per order',
+      theory: ({ refused }) => (refused ? 2 : 0),
+      limits: () => ({ mayBeLower: true }),
+      mean: (team) => team.reduce((sum, { reported }) => sum + (reported.undid ?? 0), 0),
+    },
+    half: {
+      label: 'Orders that ended half done',
+      theory: () => 0,
+
+      share: isHalfDone,
+    },
+  },
+  explanation:
+    'Nothing is locked, so everyone can see an order that’s half done, even if nobody crashes. If a step fails, the earlier ones are undone in reverse order. With one node in charge, that’s called orchestration, and otherwise choreography.',
+} satisfies Lab<LabTypes>;

@@ -1,0 +1,20 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './commit-wait.ts';
+
+export default {
+  goal: 'Give every write a later time than the one before.',
+  setup:
+    'Four nodes write in turn. Each stamps its write with its own clock, and then tells the next one: ‘I wrote at …’. Their clocks disagree, so a later write can get an earlier time.',
+  hint: 'Read the times in the messages. Where time seems to run backwards, give the next node’s clock a chance to catch up.',
+  explanation:
+    'If the chalk takes longer than two clocks are apart, the next write gets a later time. Waiting after each write does the same.',
+  settings: {},
+  nodes: 4,
+  seed: 58,
+  isSolved: ([all]) => all.every(({ reported }) => reported.isLater !== false),
+  shows: (_id, { isLater }) => (isLater === undefined ? null : isLater ? 'later time' : 'not later'),
+  solution: [
+    { message: 13, do: 'delay' },
+    { message: 20, do: 'delay' },
+  ],
+} satisfies Puzzle<LabTypes>;

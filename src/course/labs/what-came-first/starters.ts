@@ -1,0 +1,28 @@
+import type { Starters } from '../../../lesson/lab-kit/starters.ts';
+
+export default {
+  // It forgets what it knew of other nodes whenever the sender of a message knows less.
+  bug: {
+    file: 'vector.ts',
+    was: 'Math.max(count, own[node] ?? 0)',
+    is: 'count',
+  },
+  empty: {
+    'vector.ts': {
+      tick: `
+  // 1. This node counts its own events. 'self' is its name in the vector.
+  return vector;
+`,
+      merge: `
+  // 2. A message brought what its sender knew: { Ada: 3, Ben: 1 }, say. After that, this node knows
+  //    what both knew. For each node, that's the higher of two counts.
+  return own;
+`,
+      compare: `
+  // 3. Event a came before event b if b's node knew of everything that a's node knew. It can be the other
+  //    way round: 'after'. If neither is true, the events are concurrent.
+  return 'nobody can say';
+`,
+    },
+  },
+} satisfies Starters;

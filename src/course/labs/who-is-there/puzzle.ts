@@ -1,0 +1,24 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './beliefs.ts';
+
+export default {
+  goal: 'Make a healthy leader step down.',
+  setup:
+    'A leader and its follower say ‘I’m here’ every second. After six seconds, the follower decides once: if it has heard nothing for three seconds, it declares the leader dead, and the leader has to step down.',
+  hint: 'Only the last three seconds before the decision count. One move can silence the leader for most of them.',
+  explanation:
+    'Silence looks the same, whether a leader is dead, asleep or hard to hear. If the majority declares it dead, it must obey.',
+  settings: { deaf: 'half' },
+  nodes: 2,
+  seed: 1,
+  isSolved: ([[leader]]) => leader.reported.leads === false,
+  result: ([[leader]]) => (leader.reported.leads ? 'The leader stayed the leader.' : 'The leader had to step down.'),
+  shows: (_id, { leads, isDead }) => {
+    if (leads !== undefined) return leads ? 'leads' : 'steps down';
+    return isDead === undefined ? null : `says: ${isDead ? 'dead' : 'alive'}`;
+  },
+  solution: [
+    { message: 4, do: 'pause', node: 'receiver' },
+    { message: 9, do: 'lose' },
+  ],
+} satisfies Puzzle<LabTypes>;

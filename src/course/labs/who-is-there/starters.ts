@@ -1,0 +1,27 @@
+import type { Starters } from '../../../lesson/lab-kit/starters.ts';
+
+export default {
+  // All votes count against the leader, even those of nodes that said it was alive.
+  bug: { file: 'beliefs.ts', was: '.filter((isDead) => isDead).length', is: '.length' },
+  empty: {
+    'beliefs.ts': {
+      beat: `
+      // You say 'I'm here'. The leader says it to all followers, and they say it to the leader.
+      // For now, you say nothing.
+      // 1. For each id in 'watched', call host.send(id, 'beat', { against: … }).
+      // 2. 'against' is how many followers say that the leader is dead. If most do, it steps down.
+      //    persisted.votes has what each of them said: true is dead, and false is alive.
+      // 3. Do it again and again. host.after(BEAT_MS, beat) calls this function again.
+    `,
+      judge: `
+      // It's time to say who's dead. isSilent(id) is true if you haven't heard a node for 3 s.
+      // 1. The leader counts the followers that it believes dead. For now, it always says 0.
+      if (self === leader) return host.report({ believesDead: 0 });
+      // 2. A follower says whether the leader is silent, and whether it believes the leader dead.
+      host.report({ isSilent: false, isDead: false });
+      // 3. vote(…) tells the other followers: true is dead, and false is alive.
+      vote(false);
+    `,
+    },
+  },
+} satisfies Starters;

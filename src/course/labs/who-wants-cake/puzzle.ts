@@ -1,0 +1,16 @@
+import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
+import type { LabTypes } from './chat.ts';
+
+export default {
+  goal: 'Make everybody agree whose cake it is.',
+  setup:
+    'The host of a chat asks who wants the last piece of cake. A guest calls ‘Me!’ unless it has already seen somebody else call. Each phone gives the cake to the first ‘Me!’ that it shows.',
+  hint: 'Two guests call, and each sees its own call first. Can you keep one of them from calling?',
+  explanation:
+    'If one guest hears of the cake so late that the other’s ‘Me!’ is already there, only one of them calls.',
+  settings: { order: 'causes first' },
+  nodes: 4,
+  seed: 12,
+  isSolved: ([all]) => new Set(all.map(({ reported }) => reported.first)).size === 1,
+  solution: [{ message: 0, do: 'delay' }],
+} satisfies Puzzle<LabTypes>;

@@ -1,0 +1,26 @@
+import type { Starters } from '../../../lesson/lab-kit/starters.ts';
+
+export default {
+  // An asker takes half of the round trip off its result, though that's already in it.
+  bug: { file: 'clocks.ts', was: 'after: offset,', is: 'after: offset - delay / 2,' },
+  empty: {
+    'clocks.ts': {
+      ask: `
+    const asked = host.wallClock();
+    host.callWithRetry([server], 'time', {}, (answers) => {
+      const { received, answered } = answers.get(server) ?? { received: asked, answered: asked };
+      const heard = host.wallClock();
+      // You have four times now. 'asked' and 'heard' are from your clock: when your question left,
+      // and when the answer came. 'received' and 'answered' are from the other clock.
+      // 1. Work out how far the other clock is ahead. For now, you think that answers take no time.
+      const offset = answered - heard;
+      // 2. Work out how long both messages were on their way. Leave out the time between them.
+      const delay = heard - asked;
+      // 3. Say how far your offset can be from the truth. For now, you claim that it's exact.
+      const error = 0;
+      onEnd({ at: heard, offset, delay, error });
+    });
+  `,
+    },
+  },
+} satisfies Starters;

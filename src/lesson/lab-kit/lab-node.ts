@@ -1,0 +1,440 @@
+import * as v from 'valibot';
+import { Asking } from '../../node/runtime/asking.ts';
+import type { Signer } from '../../node/runtime/environment.ts';
+import type { Cancel, Host } from '../../node/runtime/host.ts';
+import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
+import { Random } from '../../node/runtime/random.ts';
+import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { encodedBytes } from '../../node/wire/frame.ts';
+import { CAUSE, type Cause, causeOf } from './cause.ts';
+import type { AnyLab, LabHost, LabTypes, Player } from './lab.ts';
+import { noteOfReport, REPORT_NOTE, type ReportedFields } from './report.ts';
+import type { Assignment } from './round.ts';
+import { type NodeServices, openServices, type RoundServices } from './services.ts';
+import { hasSignedInRound, signInRound } from './signatures.ts';
+import { ANSWER_SUFFIX, BODY, bodyToRecord } from './label.ts';
+
+/**
+ * Runs a lab's protocol in a node, with a new player for each round. A player only ever hears from its own group in its
+ * own round, and nothing calls it back once that round has ended.
+ */
+
+/** Messages can arrive before this node has heard of their round. It keeps up to this many of each sender. */
+const MAX_EARLY = 256;
+
+/** Simulated students take about as long to decide as a quick real one. */
+const THINKS_MS = { min: 500, max: 2_500 };
+
+const VERSION = 1;
+
+interface Envelope {
+  readonly type: string;
+  readonly round: number;
+  /** The question that this message asks or answers. Null if it needs no answer. */
+  readonly id: string | null;
+  readonly body: object;
+}
+
+/** More than any lab sends, and a quarter of what a node can store under one key. */
+const MAX_BODY_BYTES = 256 * 1024;
+
+/** Players calculate with a body and store it. Its numbers must be small enough that sums and products stay finite. */
+function isStorable(body: { [field: string]: unknown }): boolean {
+  const hasModestNumbers = (value: unknown): boolean => {
+    if (typeof value === 'number') return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
+    return typeof value !== 'object' || value === null || Object.values(value).every(hasModestNumbers);
+  };
+  return hasModestNumbers(body) && encodedBytes(body) <= MAX_BODY_BYTES;
+}
+
+const answerTo = (type: string) => `${type}${ANSWER_SUFFIX}`;
+
+/** A question that this node's student can decide at the moment. */
+export interface Asked {
+  readonly question: string;
+  /** The options to choose from. */
+  readonly from: readonly Json[];
+  /** How long until the protocol decides by itself. Null if it waits. */
+  readonly leftMs: Milliseconds | null;
+}
+
+interface OpenQuestion extends Omit<Asked, 'leftMs'> {
+  /** On the monotonic clock. */
+  readonly endsAt: Milliseconds | null;
+  readonly choose: (choice: Json) => void;
+  /**
+   * The protocol's own default, as if nobody had chosen in time. Without one, what a simulated student would choose.
+   */
+  readonly fallback: () => Json;
+}
+
+/** What a tab or the simulator gives a lab's node. Without any of it, a person plays the lab's own protocol. */
+export interface LabEnvironment {
+  /** Whether a simulated student decides here, instead of a person. */
+  readonly isSimulated?: boolean;
+  /** Called when a round begins. By then, the node must have all services that the lab `uses`. */
+  readonly services?: () => NodeServices;
+  /** Creates a player from the student's own code. Null if that code doesn't play in this round. */
+  readonly ownPlayer?: (host: LabHost<LabTypes>, round: number, signer: Signer) => OwnPlayer | null;
+  /** Called when there's something new to see or to decide. */
+  readonly onChange?: () => void;
+  readonly plan?: Plan;
+}
+
+/** Fixes what chance, people and the device would decide: to repeat a recorded round, or to search for a bad one. */
+export interface Plan {
+  /** The seed of the protocol's random numbers. */
+  readonly seed?: string;
+  /** Called whenever the protocol asks its student. Undefined leaves the choice to a simulated student. */
+  readonly decide?: (question: string, from: readonly Json[]) => Decision | undefined;
+  /** How long a timer really takes. */
+  readonly delayOf?: (delay: Milliseconds) => Milliseconds;
+}
+
+export interface Decision {
+  /** Null if the student still hadn't chosen by then. */
+  readonly choice: Json;
+  readonly afterMs: Milliseconds;
+}
+
+export interface OwnPlayer {
+  readonly player: Player<LabTypes>;
+  /** The changed files, as JSON. The teacher can let the whole class play them. */
+  readonly code: string;
+}
+
+export function definitionOf(lab: AnyLab, environment: LabEnvironment = {}): ProtocolDefinition<Envelope, LabNode> {
+  const { lane, messages } = lab.protocol;
+  const envelope = (type: string, body: v.ObjectEntries) =>
+    v.object({
+      type: v.literal(type),
+      round: v.number(),
+      id: v.nullable(v.pipe(v.string(), v.maxLength(20))),
+      body: v.pipe(v.object(body), v.check(isStorable, 'not a body that a player can store')),
+    });
+  const schemas = Object.entries(messages).flatMap(([type, [body, answer]]) => [
+    envelope(type, body),
+    ...(answer ? [envelope(answerTo(type), answer)] : []),
+  ]);
+  return {
+    name: lab.name,
+    version: VERSION,
+    lane,
+    schema: v.variant('type', schemas as [(typeof schemas)[0]]),
+    create: (host) => new LabNode(lab, host, environment),
+  };
+}
+
+/**
+ * Everything on the disk belongs to a round. Its reports are under this very key, and the persisted fields under keys
+ * that start with it.
+ */
+const diskKeyOf = (round: number | undefined) => `${round}/`;
+
+export class LabNode implements Protocol<Envelope> {
+  private readonly lab: AnyLab;
+  private readonly host: Host<Envelope>;
+  private readonly environment: LabEnvironment;
+  /** Undefined until the node first hears from the room. */
+  private assignment: Assignment | null | undefined;
+  private round: RunningRound | null = null;
+  /** Messages of rounds that this node hasn't heard of yet. `number` is the sender's own number for the message. */
+  private early: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
+
+  constructor(lab: AnyLab, host: Host<Envelope>, environment: LabEnvironment) {
+    this.lab = lab;
+    this.host = host;
+    this.environment = environment;
+  }
+
+  start(): void {}
+
+  stop(): void {}
+
+  /** Takes this node's assignment from the room's state, whenever there's a new one, and after a restart. */
+  use(assignment: Assignment | null): void {
+    // If the room has given up on this node, it only watches from now on, even if it's still running.
+    const isSame =
+      this.assignment !== undefined &&
+      assignment?.number === this.assignment?.number &&
+      (assignment?.group === null) === (this.assignment?.group === null);
+    this.assignment = assignment;
+    if (isSame) return this.round?.use(assignment!);
+    this.round?.end();
+    this.round = null;
+    const { disk } = this.host;
+    for (const key of disk.keys()) if (!key.startsWith(diskKeyOf(assignment?.number))) disk.delete(key);
+    const early = this.early;
+    this.early = [];
+    if (assignment === null || assignment.group === null) return;
+    this.begin(assignment, assignment.group);
+    for (const { from, message, number } of early) this.receive(from, message, number);
+  }
+
+  private begin(assignment: Assignment, group: readonly NodeId[]): void {
+    const { host, lab, environment } = this;
+    const round = assignment.number;
+    const reportedBefore = host.disk.get(diskKeyOf(round)) as ReportedFields | undefined;
+    const hasRestarted = reportedBefore !== undefined;
+    // Unless its protocol recovers, a restarted node has forgotten what the others count on.
+    if (hasRestarted && !lab.protocol.recovers) return host.record('out', { round });
+    if (!hasRestarted) host.disk.put(diskKeyOf(round), {});
+    // The seed is recorded, so that the round can be repeated.
+    const seed = environment.plan?.seed ?? `${host.random()}`;
+    host.record('ready', { round, isBack: hasRestarted, seed });
+    // The last reports may have been lost with the page, so the node repeats them all.
+    if (hasRestarted) host.record(REPORT_NOTE, { round, ...noteOfReport(reportedBefore) });
+    this.round = new RunningRound(lab, host, environment, assignment, group, new Random(seed).next);
+    this.round.start();
+  }
+
+  /** The student's own code has failed, so the others no longer wait for this node in this round. */
+  giveUp(): void {
+    if (this.assignment) this.host.record('out', { round: this.assignment.number });
+    this.round?.end();
+    this.round = null;
+    this.environment.onChange?.();
+  }
+
+  /** Records the student's answer to the question of a round. It isn't sent to other nodes. */
+  answer(round: number, text: string): void {
+    this.host.record('answered', { round, text });
+  }
+
+  asked(): readonly Asked[] {
+    return this.round?.asked() ?? [];
+  }
+
+  /**
+   * @param choice null if the node should decide by itself, as many times as that question is open now
+   * @returns false if nobody is being asked that
+   */
+  choose(question: string, choice: Json): boolean {
+    return this.round?.choose(question, choice) ?? false;
+  }
+
+  receive(from: NodeId, message: Envelope, number = 0): void {
+    const currentRound = this.assignment?.number ?? 0;
+    const hasRoom = () => this.early.filter((kept) => kept.from === from).length < MAX_EARLY;
+    if (message.round > currentRound && hasRoom()) this.early.push({ from, message, number });
+    if (message.round === currentRound) this.round?.receive(from, message, causeOf(from, number));
+  }
+}
+
+/** One node in one round. */
+class RunningRound {
+  private readonly lab: AnyLab;
+  private readonly host: Host<Envelope>;
+  private readonly environment: LabEnvironment;
+  private readonly services: RoundServices;
+  private assignment: Assignment;
+  private readonly player: Player<LabTypes>;
+  private readonly random: () => number;
+  private readonly openQuestions = new Set<OpenQuestion>();
+  /** Retries this node's calls, and deduplicates the calls that it receives. */
+  private readonly asking: Asking<Pick<Envelope, 'type' | 'body'>, object>;
+  /** The message that has led to what the player is doing now. Timers and choices inherit it. */
+  private cause: Cause = null;
+  private isOver = false;
+
+  constructor(
+    lab: AnyLab,
+    host: Host<Envelope>,
+    environment: LabEnvironment,
+    assignment: Assignment,
+    group: readonly NodeId[],
+    random: () => number,
+  ) {
+    const round = assignment.number;
+    this.lab = lab;
+    this.host = host;
+    this.environment = environment;
+    this.assignment = assignment;
+    this.random = random;
+    this.services = openServices(environment.services?.() ?? {}, `${lab.name}-${round}-${group[0]}`, group);
+    this.asking = new Asking({
+      incarnation: host.incarnation,
+      after: (delay, callback) => this.after(delay, callback),
+      send: (to, id, message) => this.send(to, { ...message, round, id }),
+    });
+    const labHost = this.hostFor(assignment, group);
+    const own = environment.ownPlayer?.(labHost, round, host) ?? null;
+    if (own) host.record('own code', { round, code: own.code });
+    this.player = own?.player ?? lab.protocol.create(labHost);
+  }
+
+  start(): void {
+    this.player.start?.();
+  }
+
+  /** From now on, its timers do nothing. */
+  end(): void {
+    this.isOver = true;
+    this.services.end();
+  }
+
+  /** If somebody has left, open calls may have enough answers now. */
+  use(assignment: Assignment): void {
+    this.assignment = assignment;
+    this.asking.review();
+  }
+
+  asked(): readonly Asked[] {
+    return [...this.openQuestions].map(({ question, from, endsAt }) => ({
+      question,
+      from,
+      leftMs: endsAt === null ? null : endsAt - this.host.monotonic(),
+    }));
+  }
+
+  choose(question: string, choice: Json): boolean {
+    const asked = [...this.openQuestions].filter((open) => open.question === question);
+    const answered = choice === null ? asked : asked.filter(({ from }) => isAmong(from, choice)).slice(0, 1);
+    for (const open of answered) open.choose(choice ?? open.fallback());
+    return answered.length > 0;
+  }
+
+  receive(from: NodeId, message: Envelope, cause: Cause): void {
+    // Other teams and those who watch play no part here.
+    if (this.assignment.group?.includes(from)) this.withCause(cause, () => this.handle(from, message));
+  }
+
+  private handle(from: NodeId, { type, id, body }: Envelope): void {
+    const { asking, player, cause: question } = this;
+    if (!(type in this.lab.protocol.messages)) {
+      if (id !== null) asking.answered(from, id, type.slice(0, -ANSWER_SUFFIX.length), body);
+      return;
+    }
+    if (id === null) return player[type]?.(from, body, () => {});
+    asking.asked(from, id, (reply) =>
+      player[type]?.(from, body, (answer) =>
+        this.withCause(question, () => reply({ type: answerTo(type), body: answer })),
+      ),
+    );
+  }
+
+  private withCause(cause: Cause, act: () => void): void {
+    const outer = this.cause;
+    this.cause = cause;
+    try {
+      act();
+    } finally {
+      this.cause = outer;
+    }
+  }
+
+  private send(to: NodeId, envelope: Envelope): void {
+    const body = bodyToRecord(this.lab, envelope.type, envelope.body);
+    this.host.send(to, envelope, { [CAUSE]: this.cause, ...(body !== null && { [BODY]: body }) });
+  }
+
+  private hostFor({ number: round, settings, secret }: Assignment, group: readonly NodeId[]): LabHost<LabTypes> {
+    const { host } = this;
+    const { self, disk } = host;
+    const prefix = diskKeyOf(round);
+    const persisted: { [field: string]: Json } = {};
+    for (const key of disk.keys())
+      if (key.startsWith(prefix) && key !== prefix) persisted[key.slice(prefix.length)] = disk.get(key)!;
+    const store = (key: string, value: Json): void => {
+      this.services.beforeStoring();
+      disk.put(key, value);
+    };
+    return {
+      ...this.services.forHost,
+      self,
+      settings,
+      secret: secret as object,
+      group,
+      persisted,
+      others: group.filter((id) => id !== self),
+      random: this.random,
+      monotonic: () => host.monotonic(),
+      wallClock: () => host.wallClock(),
+      after: (delay, callback) => this.after(delay, callback),
+      persist: (fields) => {
+        for (const [field, value] of Object.entries(fields as { [field: string]: Json })) {
+          persisted[field] = value;
+          store(prefix + field, value);
+        }
+      },
+      send: (to, type, body) => this.send(to, { type, round, id: null, body }),
+      callWithRetry: (to, type, body, onEnd) => {
+        const haveAllAnswered = (answers: ReadonlyMap<NodeId, object>) =>
+          to.every((id) => answers.has(id) || this.assignment.gone.includes(id));
+        return this.asking.askUntil(haveAllAnswered, to, { type, body }, onEnd as never);
+      },
+      callUntil: (isEnough, to, type, body, onEnd) =>
+        this.asking.askUntil(isEnough as never, to, { type, body }, onEnd as never),
+      choose: (question, from, onChoice, until) =>
+        this.askStudent(question, from, onChoice as (choice: Json) => void, until),
+      sign: (text) => signInRound(host, round, text),
+      hasSigned: (id, text, signature) => hasSignedInRound(host, round, id, text, signature),
+      report: (fields) => {
+        store(prefix, { ...(disk.get(prefix) as object), ...(fields as object) });
+        host.record(REPORT_NOTE, { round, ...noteOfReport(fields), [CAUSE]: this.cause });
+        this.environment.onChange?.();
+      },
+    };
+  }
+
+  private after(delay: Milliseconds, callback: () => void): Cancel {
+    const { cause } = this;
+    return this.host.after(this.environment.plan?.delayOf?.(delay) ?? delay, () => {
+      if (!this.isOver) this.withCause(cause, callback);
+    });
+  }
+
+  private askStudent(
+    question: string,
+    from: readonly Json[],
+    onChoice: (choice: Json) => void,
+    until?: { readonly withinMs: Milliseconds; readonly otherwise: () => Json },
+  ): Cancel {
+    const { host, lab, openQuestions, environment, cause } = this;
+    const { number: round, settings } = this.assignment;
+    const askedAt = host.monotonic();
+    const classmate = lab.choices?.[question]?.classmate;
+    const simulatedChoice = () => classmate?.(from, () => host.random(), settings) as Json | undefined;
+    /** @returns false if the question was closed already */
+    const close = (choice: string | null): boolean => {
+      if (!openQuestions.delete(open)) return false;
+      this.recordWhetherOpen(question);
+      host.record('chose', { round, question, choice, afterMs: host.monotonic() - askedAt });
+      return true;
+    };
+    const choose = (choice: Json): void => {
+      if (close(JSON.stringify(choice))) this.withCause(cause, () => onChoice(choice));
+    };
+    const fallback = until?.otherwise ?? (() => simulatedChoice() ?? from[0]!);
+    const open: OpenQuestion = { question, from, choose, fallback, endsAt: until ? askedAt + until.withinMs : null };
+    openQuestions.add(open);
+    this.recordWhetherOpen(question);
+    environment.onChange?.();
+    if (until) this.after(until.withinMs, () => choose(until.otherwise()));
+
+    const simulateStudent = () => {
+      if (!environment.isSimulated || !classmate) return;
+      this.after(THINKS_MS.min + (THINKS_MS.max - THINKS_MS.min) * host.random(), () => {
+        const choice = simulatedChoice();
+        if (choice !== undefined) choose(choice);
+      });
+    };
+    const planned = environment.plan?.decide?.(question, from);
+    if (planned === undefined) simulateStudent();
+    else
+      this.after(planned.afterMs, () =>
+        planned.choice === null ? simulateStudent() : this.choose(question, planned.choice),
+      );
+    return () => void close(null);
+  }
+
+  /** Lets the teacher see who the class is waiting for. Simulated students never keep it waiting. */
+  private recordWhetherOpen(question: string): void {
+    if (this.environment.isSimulated) return;
+    const isOpen = [...this.openQuestions].some((open) => open.question === question);
+    this.host.record('asked', { round: this.assignment.number, question, isOpen });
+  }
+}
+
+export const isAmong = (options: readonly Json[], choice: Json): boolean =>
+  options.some((option) => JSON.stringify(option) === JSON.stringify(choice));

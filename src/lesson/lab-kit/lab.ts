@@ -1,0 +1,560 @@
+import type { GenericSchema, InferOutput, ObjectEntries, ObjectSchema } from 'valibot';
+import type { MergeVerdict } from '../../protocols/merge/comparison/comparison.ts';
+import type { BoardEngineName, EngineName } from '../../protocols/merge/engine.ts';
+import type { LinkRule } from '../../node/network/link-rule.ts';
+import type { Diagram } from '../../room/lesson/diagram.ts';
+import type { Cancel } from '../../node/runtime/host.ts';
+import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Lane } from '../../node/wire/lane.ts';
+
+/**
+ * What a lab consists of. Each has its own folder: a protocol, which reads like the pseudocode in a
+ * paper, and `lab.ts`, which describes the lab as data: its question, its steps, what is measured, and
+ * what theory predicts. Pages, the console, simulated students and the tests work for every lab,
+ * because they use nothing else.
+ */
+
+/**
+ * For each type of message, the fields of its body. If it's a question, the fields of the reply come second.
+ * Messages are checked when they arrive.
+ */
+export type Schemas = { readonly [type: string]: readonly [ObjectEntries, ObjectEntries?] };
+
+export const messagesOf = <const S extends Schemas>(schemas: S): S => schemas;
+
+export type Messages<S extends Schemas> = {
+  readonly [type in keyof S]: {
+    readonly body: InferOutput<ObjectSchema<S[type][0], undefined>>;
+    readonly answer: S[type][1] extends ObjectEntries ? InferOutput<ObjectSchema<S[type][1], undefined>> : never;
+  };
+};
+
+export type Reported<S extends ObjectEntries> = { [field in keyof S]: InferOutput<S[field]> };
+
+/**
+ * The types of one lab, declared next to its protocol. Everything else in the lab is checked against them, so
+ * a misspelt setting doesn't compile. All values are JSON.
+ */
+export interface LabTypes {
+  /** The teacher's settings. They don't change during a round. */
+  readonly settings: object;
+  /** A secret for each node. No other node is told. */
+  readonly secret?: object;
+  /** The questions that people decide: for each one, the type of its options. */
+  readonly choices?: object;
+  /** Data that a node saves to disk, so that it survives a crash or a reload of the page. */
+  readonly persisted?: object;
+  /** What the host has besides its usual members, if the lab `uses` a service: see `services.ts`. */
+  readonly services?: object;
+  /** Values that a node reports for people to see. The newest of each field counts. */
+  readonly reported: {
+    readonly [field: string]: Json | undefined;
+    /** This name is taken: every report carries the number of its round. */
+    readonly round?: never;
+  };
+  readonly messages: {
+    readonly [type: string]: { readonly body: object; readonly answer: object };
+  };
+}
+
+type Type<T extends LabTypes> = keyof T['messages'] & string;
+type Body<T extends LabTypes, M extends Type<T>> = T['messages'][M]['body'];
+type Answer<T extends LabTypes, M extends Type<T>> = T['messages'][M]['answer'];
+export type Answers<T extends LabTypes, M extends Type<T>> = ReadonlyMap<NodeId, Answer<T, M>>;
+
+/**
+ * Everything that a protocol can use. It has no other way to reach a clock, chance or the network, so the
+ * same code runs in a browser tab and in the simulator.
+ */
+export type LabHost<T extends LabTypes> = BasicHost<T> & (T extends { services: infer Services } ? Services : unknown);
+
+interface BasicHost<T extends LabTypes> {
+  /** This node. */
+  readonly self: NodeId;
+  /** The teacher's settings. They don't change during a round. */
+  readonly settings: T['settings'];
+  /** Everyone who plays together, this node included, in the same order for all. Special roles come first. */
+  readonly group: readonly NodeId[];
+  /** The group without this node. */
+  readonly others: readonly NodeId[];
+  /** No other node is told this. */
+  readonly secret: T['secret'];
+  /** Uniform in [0, 1). */
+  random(): number;
+  /** For measuring how long something takes. It never goes back, whatever happens to the time of day. */
+  monotonic(): Milliseconds;
+  /** The time of day on this device. It may be wrong, and it jumps if somebody sets the clock. */
+  wallClock(): Milliseconds;
+  /** Calls back once, after this long. It returns a function that cancels the timer. */
+  after(delay: Milliseconds, callback: () => void): Cancel;
+
+  /** Everything this node has saved in this round, even before a crash. */
+  readonly persisted: Partial<T['persisted']>;
+  /**
+   * Saves these fields to disk. Messages that you send afterwards wait until they're saved, so nobody ever
+   * hears of something that this node could forget.
+   */
+  persist(some: Partial<T['persisted']>): void;
+
+  /** Sends a message once. It may get lost, so use `callWithRetry` if you need a reply. */
+  send<M extends Type<T>>(to: NodeId, type: M, body: Body<T, M>): void;
+  /**
+   * Sends a question to each of these nodes, and retries every half second until it replies. Calls back once
+   * all have replied, except those that have left the round for good.
+   */
+  callWithRetry<M extends Type<T>>(
+    to: readonly NodeId[],
+    type: M,
+    body: Body<T, M>,
+    onEnd: (answers: Answers<T, M>) => void,
+  ): Cancel;
+  /** Like `callWithRetry`, but calls back as soon as `enough` returns true. That may never happen. */
+  callUntil<M extends Type<T>>(
+    enough: (answers: Answers<T, M>) => boolean,
+    to: readonly NodeId[],
+    type: M,
+    body: Body<T, M>,
+    onEnd: (answers: Answers<T, M>) => void,
+  ): Cancel;
+
+  /** Lets this node's student choose. If that takes longer than `withinMs`, `otherwise()` decides. */
+  choose<Q extends keyof T['choices']>(
+    question: Q,
+    from: readonly T['choices'][Q][],
+    onChoice: (choice: T['choices'][Q]) => void,
+    until?: { readonly withinMs: Milliseconds; readonly otherwise: () => T['choices'][Q] },
+  ): Cancel;
+
+  /** A signature that no other node can forge. It only counts in this round. */
+  sign(text: string): string;
+  /** Whether this is that node's signature of the text. */
+  hasSigned(id: NodeId, text: string, signature: string): boolean;
+
+  /** Shows these values to people. Protocols can't read them, so no decision can depend on them. */
+  report(some: Partial<T['reported']>): void;
+}
+
+/**
+ * What one node does in one round: at the start, and when a message arrives. There's a new player for each
+ * round, and after a restart. You can answer a question later, but only once. If the question is retried, you
+ * don't get it again, unless your node has restarted.
+ */
+export type Player<T extends LabTypes> = { start?(): void } & {
+  [M in Type<T>]?: (from: NodeId, body: Body<T, M>, answer: (body: Answer<T, M>) => void) => void;
+};
+
+export interface LabProtocol<T extends LabTypes> {
+  /** Messages on a `datagram` lane can get lost. A `stream` loses none while the link is open. */
+  readonly lane: Lane;
+  readonly messages: Schemas;
+  /** The type of everything that a node may report. A node that reports anything else is left out of the round. */
+  readonly reports: { readonly [field in keyof T['reported']]-?: GenericSchema<T['reported'][field]> };
+  /** After a restart, a node continues from what it saved. Without this, it watches until the next round. */
+  readonly recovers?: true;
+  create(this: void, host: LabHost<T>): Player<T>;
+}
+
+/** A setting with a few fixed values. Pages list them, and the console rejects any other. */
+export interface Setting<Value> {
+  readonly label: string;
+  /** The allowed values. `start` is the default. */
+  readonly of: readonly Value[];
+  readonly start: Value;
+}
+
+/** Whether all members of a group are still here. */
+export const isComplete = (all: Group<AnyLabTypes>): boolean => all.length === all[0].group.length;
+
+export const sumOf = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0);
+export const meanOf = (all: readonly number[]): number => sumOf(all) / all.length;
+
+/**
+ * The most values that `outOf` returns. It needs a limit, because its counts come from nodes, which may report
+ * anything.
+ */
+const MAX_EVENTS = 10_000;
+
+/** For a measure of a share: one value for each of `all` events, true for `count` of them. */
+export const outOf = (count: number, all: number): boolean[] =>
+  Array.from({ length: Math.min(all, MAX_EVENTS) }, (_event, i) => i < count);
+
+export const oneOf = <const Value>(label: string, of: readonly Value[], start: NoInfer<Value>): Setting<Value> => ({
+  label,
+  of,
+  start,
+});
+
+/** A question for a student, with a button for each option. The console and the script can answer it, too. */
+export interface Choice<T extends LabTypes, Value> {
+  readonly label: (value: Value, nameOf: (id: NodeId) => string) => string;
+  /** The button lets a student break the protocol's rules, to see what happens. The search never presses it. */
+  readonly breaksRules?: true;
+  /** Only a player with a secret is asked this, so the projector doesn't say whom it's waiting for. */
+  readonly isSecret?: true;
+  /** A simulated student's choice; undefined for none. Without this, the script or a timeout decides. */
+  readonly classmate?: (from: readonly Value[], random: () => number, settings: T['settings']) => Value | undefined;
+}
+
+export const anyOf = <Value>(from: readonly Value[], random: () => number): Value =>
+  from[Math.floor(from.length * random())]!;
+
+/** One node, as the teacher's page knows it. A student's page only knows its own node this way. */
+export interface PlayerView<T extends LabTypes> {
+  readonly id: NodeId;
+  readonly group: readonly NodeId[];
+  /** Its position in the group, from 0. This doesn't change when others leave. */
+  readonly place: number;
+  readonly secret: T['secret'];
+  readonly reported: Partial<T['reported']>;
+  /** When it last reported each field. */
+  readonly at: { readonly [field in keyof T['reported']]?: Milliseconds };
+  /** The student's own code, if it plays instead of the lab's protocol: the changed files, as JSON. */
+  readonly ownCode: string | null;
+  readonly isUp: boolean;
+  /** When it last crashed or paused in this round, and last came back. Both are equal if nobody saw it go. */
+  readonly downAt: Milliseconds | null;
+  readonly upAt: Milliseconds | null;
+}
+
+/**
+ * The nodes that play together, in order. If the lab sets group sizes, the group is complete: if somebody
+ * leaves for good, the whole group no longer counts. Otherwise, it's everyone who is still here.
+ */
+export type Group<T extends LabTypes> = readonly [PlayerView<T>, PlayerView<T>, ...PlayerView<T>[]];
+
+/** At least one: without a complete group, a round has no result. */
+export type Groups<T extends LabTypes> = readonly [Group<T>, ...Group<T>[]];
+
+/** The actions on nodes that a step of the script can use. */
+export interface Room<T extends LabTypes> {
+  choose<Q extends keyof T['choices']>(id: NodeId, question: Q, choice: T['choices'][Q]): void;
+  /** Crashes a node at once, or a second after it has answered a question of this type. */
+  crash(id: NodeId, forMs: Milliseconds, how: { readonly keepDisk: boolean; readonly onceAnswered?: Type<T> }): void;
+  /** Stops a node for a while. It doesn't notice. */
+  pause(id: NodeId, forMs: Milliseconds): void;
+}
+
+/** All groups begin a step together. */
+export interface Step<T extends LabTypes> {
+  readonly label: string;
+  readonly does?: (room: Room<T>, group: Group<T>) => void;
+  /** Must stay true once it is: it may be checked late, or again after the teacher's page was reloaded. */
+  readonly until: (group: Group<T>) => boolean;
+  /** Progress, from 0 to 1. Leave it out if it isn't known. */
+  readonly howFar?: (group: Group<T>) => number;
+}
+
+/**
+ * What must hold in a lab, by name. Results, puzzles, ‘Try it’ and the grader all use the same list, and name the
+ * property that broke. A property is checked on what a group has reported when its round is over.
+ * `property.ts` explains the three kinds.
+ */
+export interface Property<T extends LabTypes> {
+  readonly kind: 'always' | 'eventually' | 'sometimes';
+  /** A sentence without its full stop, such as 'Nobody buys twice'. */
+  readonly name: string;
+  readonly holds: (group: Group<T>) => boolean;
+  /**
+   * False if the lab breaks it on purpose with these settings, and no protocol is expected to do better. Results and
+   * puzzles still name it, but it isn't held against a student's code.
+   */
+  readonly isRequired: boolean;
+}
+
+/** What the mean of a measure may be with a student's protocol. What must never happen is a property instead. */
+export interface Limits {
+  readonly minMean?: number;
+  readonly maxMean?: number;
+  /** The mean may be lower than theory says, but not higher. */
+  readonly mayBeLower?: true;
+}
+
+/** One value for each group, or one for each event in it. Undefined if the measure doesn't apply. */
+type Values<T extends LabTypes, Value> = (
+  group: Group<T>,
+  settings: T['settings'],
+) => Value | undefined | readonly Value[];
+
+export type Measure<T extends LabTypes> = {
+  readonly label: string;
+  /** The expected value for a group of this size. Null, or left out, if nobody has worked it out. */
+  readonly theory?: (settings: T['settings'], size: number) => number | null;
+  /** Whether theory covers this group: perhaps only if nobody has left. Pages count the group anyway. */
+  readonly covers?: (group: Group<T>, settings: T['settings']) => boolean;
+  /** The goal for students' own protocols. Without limits, they have to match `theory`. */
+  readonly limits?: (settings: T['settings']) => Limits;
+} & ({ readonly share: Values<T, boolean> } | { readonly mean: Values<T, number> });
+
+export interface Message<T extends LabTypes> {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly type: Type<T> | `${Type<T>}-answer`;
+  readonly sentAt: Milliseconds;
+  /** Null if it was lost. */
+  readonly arrivesAt: Milliseconds | null;
+  /**
+   * For a reply, its question. Otherwise the message that its sender was handling, perhaps before a timer or a person's
+   * choice. Null if the sender acted of its own accord, or if that message wasn't recorded.
+   */
+  readonly cause?: Message<T> | null;
+  /** Only in a simulated round: the number by which an `Action` refers to this message. */
+  readonly number?: number;
+  /** What it carried, if its label needs that. Read it with `bodyOf`. */
+  readonly body?: object;
+}
+
+/** The body of each type of message, replies included. */
+type Bodies<T extends LabTypes> = { [M in Type<T>]: Body<T, M> } & {
+  [M in Type<T> as `${M}-answer`]: Answer<T, M>;
+};
+
+/** Undefined if the message has another type, or if its body wasn't recorded. */
+export const bodyOf = <T extends LabTypes, M extends keyof Bodies<T>>(
+  message: Message<T> | null | undefined,
+  type: M,
+): Bodies<T>[M] | undefined => ((message?.type as string) === type ? (message?.body as Bodies<T>[M]) : undefined);
+
+/**
+ * What arrows say, for each type of message. Without a label, they say their type. Only messages whose label is
+ * a function are recorded with their bodies.
+ */
+export type Labels<T extends LabTypes> = {
+  readonly [M in keyof Bodies<T>]?: string | ((body: Bodies<T>[M], message: Message<T>) => string);
+};
+
+/** Everything that a node had reported by that time. */
+export interface Report<T extends LabTypes> {
+  readonly id: NodeId;
+  readonly at: Milliseconds;
+  readonly reported: Partial<T['reported']>;
+  /** The message that led to this report, as for `Message.cause`. */
+  readonly cause?: Message<T> | null;
+}
+
+/** The history of a group, earliest first. */
+export interface Past<T extends LabTypes> {
+  readonly messages: readonly Message<T>[];
+  readonly reports: readonly Report<T>[];
+  readonly nameOf: (id: NodeId) => string;
+}
+
+/** Why a round ended as it did: the nodes and messages that matter, and one to three decisive moments. */
+export interface Story<T extends LabTypes> {
+  /** The rows of the picture, from top to bottom. A row can say what a node is, such as 'the ticket shop'. */
+  readonly who: readonly (NodeId | readonly [id: NodeId, part: string])[];
+  readonly messages: readonly Message<T>[];
+  readonly moments: readonly (readonly [who: NodeId, at: Milliseconds, says: string])[];
+  /**
+   * What a node believed or had, in a word or two. If left out, it's the badge. States that end with the same
+   * word have the same colour, such as 'leads: Ada' and 'follows Ada'. Those that begin with 'no' are grey.
+   *
+   * @param rows who is in the picture. If somebody asks ‘What if?’, that can be others than in `who`
+   */
+  readonly shows?: (id: NodeId, reported: Partial<T['reported']>, rows: readonly NodeId[]) => string | null;
+  /** The time that the picture covers. If left out, that's a little more than its moments. */
+  readonly span?: { readonly from: Milliseconds; readonly to: Milliseconds };
+  /** Messages that decided the round. Those that leave or arrive at a moment are drawn bold anyway. */
+  readonly keyMessages?: readonly Message<T>[];
+  /** Lies, and other messages that did the harm. */
+  readonly wrongMessages?: readonly Message<T>[];
+  /** A line through the rows, for somebody who looks at each node once. */
+  readonly cut?: { readonly says: string; readonly at: readonly (readonly [who: NodeId, at: Milliseconds])[] };
+  /** The picture that books use for this idea, if that isn't a timeline. */
+  readonly diagram?: Diagram | undefined;
+}
+
+export type StoryBuilder<T extends LabTypes> = (
+  group: Group<T>,
+  past: Past<T>,
+  settings: T['settings'],
+) => Story<T> | string;
+
+/** The field's name for an idea, and where to read about it. */
+export interface Concept {
+  /** For example 'at-least-once delivery'. */
+  readonly name: string;
+  /** The rest of the sentence, for example 'it does no harm if …'. Say what a new word does. */
+  readonly more?: string;
+  /** The title of what `href` opens, which anyone can read. */
+  readonly read: string;
+  readonly href: string;
+  /** A book or a paper that has no such link. */
+  readonly source?: string;
+}
+
+/** The one number that a team's card shows while it plays, such as ‘3 of 7’ and ‘know the rumour’. */
+export type LiveValue = readonly [value: number | string, label: string];
+
+export interface Dot {
+  readonly x: number;
+  readonly y: number;
+  /** The dot's meaning, in a word. Dots with the same word have the same colour. */
+  readonly says: string;
+}
+
+/** A student's role, as shown on their page. */
+export interface Role {
+  /** For example 'The coordinator'. The whole class sees it on the teacher's screen, so keep secrets in `text`. */
+  readonly title: string;
+  /** The student's task, and what the node knows right now. */
+  readonly text: string;
+  /** In a lab with a `focus`: the key of the board's text that the student may type in right now. */
+  readonly typesIn?: string | undefined;
+}
+
+export interface Question {
+  readonly setup: string;
+  readonly question: string;
+  /** Mark the right ones with `right()`. */
+  readonly answers: readonly (string | { readonly right: string })[];
+}
+
+export const right = (text: string) => ({ right: text });
+
+export const textOf = (answer: Question['answers'][number]): string =>
+  typeof answer === 'string' ? answer : answer.right;
+
+/** The services that a lab's nodes need. `services.ts` describes them. */
+export interface UsedServices<T extends LabTypes> {
+  readonly tree?: true;
+  readonly board?: true;
+  readonly simulator?: {
+    /** The simulated class whose story is told instead of the round's. Null if none is worth watching. */
+    readonly runToShow: (group: Group<T>) => { readonly label: string; readonly number: number } | null;
+    /** A diagram of what all runs together have shown. Pages show it beside that of the story. */
+    readonly summary: (group: Group<T>, settings: T['settings']) => Diagram;
+  };
+}
+
+/** The part of the board's comparison that a lab is about. It only has the `RoundFields` of one team. */
+export interface BoardFocus {
+  readonly rows: readonly FocusRow[];
+  /** How many edits open a round. Their content is drawn without an author. */
+  readonly openingEdits: number;
+  /** The story has a diagram, so the comparison is smaller, and only has a text's beginning until somebody asks for more. */
+  readonly isBelowDiagram?: true;
+}
+
+export interface FocusRow {
+  readonly engine: EngineName;
+  /** What the lab's question calls it. */
+  readonly name?: string;
+  /** The lab's own explanation, for the verdict that it expects. Other verdicts get the usual one. */
+  readonly explains?: { readonly [verdict in MergeVerdict]?: string };
+  /** The lab's own word for a verdict, if the usual one would mislead: ‘All kept’ sounds like ‘right’. */
+  readonly calls?: { readonly [verdict in MergeVerdict]?: string };
+}
+
+/** How the measures are drawn. Without a chart, they're plotted over a setting. */
+export type Chart<T extends LabTypes> =
+  /** Measures side by side, with short names. */
+  | { readonly kind: 'bars'; readonly label: string; readonly of: { readonly [measure: string]: string } }
+  /** A trade-off, with a dot for each node. */
+  | {
+      readonly kind: 'dots';
+      readonly x: string;
+      readonly y: string;
+      readonly of: (self: PlayerView<T>, group: Group<T>) => Dot | null;
+    }
+  /** The values of these settings are its rows and columns. Each round fills in one cell. */
+  | {
+      readonly kind: 'table';
+      readonly rows: keyof T['settings'];
+      readonly columns: readonly [keyof T['settings'], keyof T['settings']];
+    };
+
+export interface Lab<T extends LabTypes> {
+  /** The name of its folder. */
+  readonly name: string;
+  readonly title: string;
+  readonly protocol: LabProtocol<T>;
+  readonly uses?: UsedServices<T>;
+  /**
+   * For a lab that uses the board: the engines that its protocol reads, beside last write wins and our CRDTs. Every phone
+   * has to download and run them. Without this, it's all that a board can run.
+   */
+  readonly moreEngines?: readonly BoardEngineName[];
+  /** For a lab that uses the board. Without it, phones show the whole board, and the result compares all its fields. */
+  readonly focus?: (settings: T['settings']) => BoardFocus;
+  readonly settings: { readonly [K in keyof T['settings']]: Setting<T['settings'][K]> };
+  /** Variants to play next: a text for the class, and the settings that change. The tests play them all. */
+  readonly variants: { readonly [says: string]: Partial<T['settings']> };
+  /** If a round is long: settings that shorten it, for playing hundreds of simulated classes while somebody waits. */
+  readonly briefly?: Partial<T['settings']>;
+  readonly question: (settings: T['settings'], size: number) => Question;
+  /** Group sizes, used in rotation. Leftover nodes watch. Without this, the whole class is one group. */
+  readonly groups?: (settings: T['settings']) => readonly number[];
+  /**
+   * If the whole class is one group: how many nodes, from the first on, have special roles. If one of them
+   * leaves, the round has no result. The default is 1. Use 0 if all are equal.
+   */
+  readonly reservedRoles?: number;
+  /**
+   * If the whole class is one group: a round that has lost any player would teach something else, so it starts over.
+   * The lab must still have a result without them, because a round doesn't start over for ever.
+   */
+  readonly needsEverybody?: true;
+  /** With `needsEverybody`: a node that is still here, but has lost its part in the round, such as its place in a queue. */
+  readonly hasDroppedOut?: (self: PlayerView<T>) => boolean;
+  /** One secret for each node of the group. It must depend on `random`, or anyone could work it out. */
+  readonly secrets?: (
+    group: readonly NodeId[],
+    random: () => number,
+    settings: T['settings'],
+  ) => readonly T['secret'][];
+  /** The text that the class sees next to the node's name when the round is over. */
+  readonly reveals?: (secret: T['secret']) => string | null;
+  /** Faults on the links during a round. They can depend on what nodes report, so students can cause them. */
+  readonly links?: (group: Group<T>, settings: T['settings']) => readonly LinkRule[];
+  readonly choices?: { readonly [Q in keyof T['choices']]: Choice<T, T['choices'][Q]> };
+  readonly script: (settings: T['settings']) => readonly Step<T>[];
+  /** What a team's card on the projector shows during the round. It mustn't give a secret away. */
+  readonly live?: (group: Group<T>, settings: T['settings']) => LiveValue | null;
+  readonly role: (self: PlayerView<T>, settings: T['settings'], nameOf: (id: NodeId) => string) => Role;
+  /** The whole class sees it on the teacher's screen, so it doesn't get the secret. */
+  readonly badge?: (reported: Partial<T['reported']>) => string | null;
+  /**
+   * The teacher can end a round at any moment. A group that hasn't finished the script then has no result, unless this
+   * says that enough has happened for `result`, `personalResult`, `story` and `measures` to be true.
+   */
+  readonly hasResult?: (group: Group<T>, settings: T['settings']) => boolean;
+  readonly result: (groups: Groups<T>, settings: T['settings']) => string;
+  /** Which answer this round has shown. Tests check that most rounds show the one that's marked as right. */
+  readonly outcome: (groups: Groups<T>, settings: T['settings']) => string;
+  /** Why the round ended as it did, or a sentence that says why this one can't show it. */
+  readonly story: StoryBuilder<T>;
+  /**
+   * If `result` has numbers that the story's picture doesn't show: a sentence that says how much of them it does.
+   * @param shown the nodes of the story that are still here
+   */
+  readonly leavesOut?: (groups: Groups<T>, shown: readonly PlayerView<T>[], settings: T['settings']) => string | null;
+  readonly labels?: Labels<T>;
+  /** The idea that the lab teaches. Only a question that the teacher has written has none. */
+  readonly concept?: (settings: T['settings']) => Concept;
+  /** The result for one student. Null if there's nothing to add to what the class sees. */
+  readonly personalResult?: (self: PlayerView<T>, group: Group<T>) => string | null;
+  /** What must hold with these settings. */
+  readonly properties?: (settings: T['settings']) => readonly Property<T>[];
+  readonly measures: { readonly [name: string]: Measure<T> };
+  readonly chart?: Chart<T>;
+  /** The lab's lesson, in a few sentences that go from cause to effect. */
+  readonly explanation: string;
+}
+
+/** For code that works with any lab: pages, the console and the tests. */
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- reason: code that works with any lab can't know its types
+export type AnyLabTypes = any;
+export type AnyLab = Lab<AnyLabTypes>;
+
+/** The same faults in both directions between two nodes. */
+export function between(a: NodeId, b: NodeId, rule: Omit<LinkRule, 'from' | 'to'>): LinkRule[] {
+  return [
+    { from: a, to: b, ...rule },
+    { from: b, to: a, ...rule },
+  ];
+}
+
+export function startingSettings(lab: AnyLab): { readonly [name: string]: Json } {
+  const settings = Object.entries(lab.settings) as [string, Setting<Json>][];
+  return Object.fromEntries(settings.map(([name, { start }]) => [name, start]));
+}

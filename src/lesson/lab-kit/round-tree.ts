@@ -1,0 +1,85 @@
+import type { KvOutcome } from '../../protocols/store/commands.ts';
+import type { TreeClient } from '../../protocols/store/client.ts';
+import type { EntryView } from '../../protocols/store/tree.ts';
+
+interface Naming {
+  /** Adds a number to the name, higher than any before. */
+  readonly numbered: boolean;
+  /** The name stays until the round ends, whatever happens to its node. */
+  readonly lasting?: boolean | undefined;
+}
+
+/**
+ * A list of names that all nodes share, as in ZooKeeper: see `src/protocols/store/README.md`. A name is
+ * removed when the node that created it restarts, or has been silent for 3 seconds.
+ */
+export interface LabTree {
+  /** Calls back with the name, or null if it's taken. */
+  create(name: string, how: Naming, onEnd: (name: string | null) => void): void;
+  remove(name: string): void;
+  /**
+   * Calls back with all names, sorted, and the version of this one. It's 0 if the name doesn't exist. With an
+   * empty name, you get the version of the whole list.
+   */
+  look(name: string, onEnd: (names: readonly string[], version: number) => void): void;
+  /** Calls back once, as soon as the version is a different one. So you can't miss a change after `look`. */
+  watch(name: string, version: number, onChange: () => void): void;
+}
+
+/** One round's own branch of the tree that the class shares. It's removed when the round ends. */
+export class RoundTree implements LabTree {
+  private readonly tree: TreeClient;
+  private readonly root: string;
+  private isOver = false;
+
+  constructor(tree: TreeClient, root: string) {
+    this.tree = tree;
+    this.root = root;
+  }
+
+  create(name: string, how: Naming, onEnd: (name: string | null) => void): void {
+    this.tree.create(`${this.root}/${name}`, null, { numbered: how.numbered, ephemeral: !how.lasting }, (outcome) => {
+      if (this.isOver) return;
+      if (isRefused(outcome, 'no-place')) return this.createRoot(() => this.create(name, how, onEnd));
+      const path = 'ok' in outcome && outcome.ok ? (outcome.value as string) : null;
+      onEnd(path?.slice(this.root.length + 1) ?? null);
+    });
+  }
+
+  remove(name: string): void {
+    this.tree.remove(`${this.root}/${name}`, false, () => {});
+  }
+
+  look(name: string, onEnd: (names: readonly string[], version: number) => void): void {
+    this.tree.look(this.root, (outcome) => {
+      if (this.isOver) return;
+      const list = lookOf(outcome);
+      if (name === '') return onEnd(list?.children ?? [], list?.version ?? 0);
+      this.tree.look(`${this.root}/${name}`, (found) => {
+        if (!this.isOver) onEnd(list?.children ?? [], lookOf(found)?.version ?? 0);
+      });
+    });
+  }
+
+  watch(name: string, version: number, onChange: () => void): void {
+    this.tree.watch(name === '' ? this.root : `${this.root}/${name}`, version, () => {
+      if (!this.isOver) onChange();
+    });
+  }
+
+  end(): void {
+    this.isOver = true;
+    this.tree.remove(this.root, true, () => {});
+  }
+
+  /** Creates the round's branch. For all but the first node, this fails because it already exists, and that's fine. */
+  private createRoot(then: () => void): void {
+    this.tree.create(this.root, null, {}, () => {
+      if (!this.isOver) then();
+    });
+  }
+}
+
+const isRefused = (outcome: KvOutcome, reason: string) => 'ok' in outcome && !outcome.ok && outcome.reason === reason;
+
+const lookOf = (outcome: KvOutcome) => ('ok' in outcome && outcome.ok ? (outcome.value as EntryView | null) : null);

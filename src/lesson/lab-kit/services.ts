@@ -1,0 +1,74 @@
+import { type BoardEngineName, ENGINES } from '../../protocols/merge/engine.ts';
+import type { Board } from '../../protocols/board/board.ts';
+import type { TreeClient } from '../../protocols/store/client.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
+import { type LabTree, RoundTree } from './round-tree.ts';
+
+/**
+ * Services of the node that a lab can use besides its own messages. A lab names them in `uses`, and its protocol finds
+ * them in its host. For their types, it adds `services: WithTree` or the like to its `LabTypes`.
+ */
+
+/** What a tab or the simulator provides. Each service is only needed by the labs that use it. */
+export interface NodeServices {
+  /** Names that all nodes share. They need a Raft leader, so the class elects one if it has none. */
+  readonly tree?: TreeClient;
+  /** The class's board. It's still there when the lab is closed. */
+  readonly board?: Board;
+  /** Simulates a class under a system model in the background, so that the page stays responsive. */
+  readonly simulator?: (model: never, run: number, onEnd: (ending: object) => void) => void;
+}
+
+export interface WithTree {
+  /** Empty at the start of each round. */
+  readonly tree: LabTree;
+}
+
+export interface WithBoard {
+  readonly board: Board;
+}
+
+/** The engines that a lab's board runs beside last write wins and our CRDTs. Null if the lab has no board. */
+export function boardEnginesOf(lab: {
+  readonly uses?: { readonly board?: true };
+  readonly moreEngines?: readonly BoardEngineName[];
+}): readonly BoardEngineName[] | null {
+  return lab.uses?.board ? (lab.moreEngines ?? ENGINES) : null;
+}
+
+export interface WithSimulator<Model, Ending> {
+  simulate(model: Model, run: number, onEnd: (ending: Ending) => void): void;
+}
+
+/** For code that passes on the calls of any lab's protocol. */
+export type AllServices = WithTree & WithBoard & WithSimulator<object, object>;
+
+export interface RoundServices {
+  /** The protocol's host gets these members. */
+  readonly forHost: Partial<AllServices>;
+  /** Call it before the round stores anything. Otherwise a restarted node could remember an edit that its board lacks. */
+  beforeStoring(): void;
+  /** After this, no service calls the protocol back. */
+  end(): void;
+}
+
+/** @param roundName unique among the rounds and teams of the room */
+export function openServices(services: NodeServices, roundName: string, group: readonly NodeId[]): RoundServices {
+  const { board, simulator } = services;
+  const tree = services.tree && new RoundTree(services.tree, `/${roundName}`);
+  let isOver = false;
+  if (board) board.team = group;
+  const simulate: AllServices['simulate'] = (model, run, onEnd) =>
+    simulator?.(model as never, run, (ending) => {
+      if (!isOver) onEnd(ending);
+    });
+  return {
+    forHost: { ...(tree && { tree }), ...(board && { board }), ...(simulator && { simulate }) },
+    beforeStoring: () => board?.storeNow(),
+    end() {
+      isOver = true;
+      if (board) board.team = null;
+      tree?.end();
+    },
+  };
+}

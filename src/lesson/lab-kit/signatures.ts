@@ -1,0 +1,57 @@
+import type { Signer } from '../../node/runtime/environment.ts';
+import { isSignedWith, KeyPair } from '../../node/runtime/key-pair.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
+import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
+
+/**
+ * Labs sign with the node's own key, and a signature only counts in its round.
+ *
+ * A student's code must never get that key: the teacher can let it run in everybody's tab. So for such code, the node
+ * signs a certificate for a key that only counts in this round of this lab, and the code signs with that.
+ */
+
+/** Between the parts of a delegated signature. It isn't a character of base64. */
+const SEPARATOR = '.';
+
+const inRound = (round: number, text: string) => `round ${round} says ${text}`;
+const delegationTo = (round: number, publicKey: string) => `round ${round} delegates to ${publicKey}`;
+
+export function signInRound(node: Pick<Signer, 'sign'>, round: number, text: string): string {
+  return toBase64(node.sign(inRound(round, text)));
+}
+
+/** Never throws, whatever the signature is. */
+export function hasSignedInRound(
+  node: Pick<Signer, 'hasSigned'>,
+  round: number,
+  id: NodeId,
+  text: string,
+  signature: string,
+): boolean {
+  const [ofNode = '', publicKey, ofDelegate = ''] = signature.split(SEPARATOR);
+  const bytesOf = (part: string) => fromBase64(part) ?? new Uint8Array();
+  if (publicKey === undefined) return node.hasSigned(id, inRound(round, text), bytesOf(ofNode));
+  return (
+    node.hasSigned(id, delegationTo(round, publicKey), bytesOf(ofNode)) &&
+    isSignedWith(bytesOf(publicKey), inRound(round, text), bytesOf(ofDelegate))
+  );
+}
+
+/** All that a student's code needs to sign for its node in one round. */
+export interface Delegation {
+  readonly round: number;
+  readonly secretKey: Uint8Array;
+  /** The node's signature of the public key. */
+  readonly certificate: string;
+}
+
+/** @param secretKey random bytes, drawn for this round */
+export function delegate(node: Pick<Signer, 'sign'>, round: number, secretKey: Uint8Array): Delegation {
+  const publicKey = toBase64(new KeyPair(secretKey).publicKey);
+  return { round, secretKey, certificate: toBase64(node.sign(delegationTo(round, publicKey))) };
+}
+
+export function signAsDelegate({ round, secretKey, certificate }: Delegation, text: string): string {
+  const keys = new KeyPair(secretKey);
+  return [certificate, toBase64(keys.publicKey), toBase64(keys.sign(inRound(round, text)))].join(SEPARATOR);
+}

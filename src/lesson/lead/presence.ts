@@ -1,0 +1,113 @@
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+
+/** Who is there, as the teacher's page sees it from above. The nodes themselves never learn this. */
+
+export type Availability =
+  /** It can play. */
+  | 'ready'
+  /** Its page runs, but its node is unplugged, paused, crashed or cut off. That's part of the lesson. */
+  | 'stopped'
+  /** It's in the room, but not yet linked. */
+  | 'arriving'
+  /** Its student isn't looking, but its node still runs. */
+  | 'hidden'
+  /** Its phone is asleep, and runs nothing. */
+  | 'suspended'
+  /** It has left, or nobody has a connection to it. */
+  | 'gone';
+
+export interface Attendee {
+  readonly id: NodeId;
+  readonly isSimulated: boolean;
+  readonly availability: Availability;
+}
+
+export interface Presence {
+  readonly nodes: readonly Attendee[];
+  /** The simulated students of this page. */
+  readonly simulated: {
+    readonly count: number;
+    /** How many of them are on their way, and not among `nodes` yet. */
+    readonly missing: number;
+    /** How many more could join now. */
+    readonly spare: number;
+  };
+  /** Whether all links within each of these teams are open. */
+  readonly areLinked: (teams: readonly (readonly NodeId[])[]) => boolean;
+}
+
+/** The latest presence, and what is remembered of earlier ones. */
+export interface Attendance extends Presence {
+  /** For each node that is neither ready nor stopped, when it last was. */
+  readonly absentSince: ReadonlyMap<NodeId, Milliseconds>;
+  /** When simulated students last set out to join. */
+  readonly simulatedSince: Milliseconds;
+}
+
+export const NOBODY: Attendance = {
+  nodes: [],
+  simulated: { count: 0, missing: 0, spare: 0 },
+  areLinked: () => false,
+  absentSince: new Map(),
+  simulatedSince: 0,
+};
+
+/** How long a round waits for a sleeper or a closed page. With the time that going on takes, that's ten seconds. */
+export const PATIENCE_MS: Milliseconds = 9_000;
+
+/** A page that is back in the room gets longer: after a reload of the teacher's page, a lecture is slow to link. */
+export const MAX_ARRIVING_MS: Milliseconds = 20_000;
+
+/** Simulated students are linked after a few seconds, but take much longer on a busy machine. */
+export const MAX_SIMULATED_ARRIVING_MS: Milliseconds = 30_000;
+
+/** @param players they're kept track of even after they've left the room */
+export function withPresence(
+  before: Attendance,
+  presence: Presence,
+  players: readonly NodeId[],
+  now: Milliseconds,
+): Attendance {
+  const here = new Set(presence.nodes.filter(isAttending).map(({ id }) => id));
+  const absent = [...presence.nodes.map(({ id }) => id), ...players].filter((id) => !here.has(id));
+  return {
+    ...presence,
+    absentSince: new Map(absent.map((id) => [id, before.absentSince.get(id) ?? now])),
+    simulatedSince: simulatedOnTheirWay(presence) > simulatedOnTheirWay(before) ? now : before.simulatedSince,
+  };
+}
+
+const isAttending = ({ availability }: Attendee) => availability === 'ready' || availability === 'stopped';
+
+export const isAsleep = ({ availability }: Attendee): boolean =>
+  availability === 'hidden' || availability === 'suspended';
+
+export const readyNodes = ({ nodes }: Presence): readonly Attendee[] =>
+  nodes.filter(({ availability }) => availability === 'ready');
+
+export const availabilityOf = ({ nodes }: Presence, id: NodeId): Availability =>
+  nodes.find((node) => node.id === id)?.availability ?? 'gone';
+
+/** Whether the class has waited for this node for long enough. */
+export function isOverdue(attendance: Attendance, id: NodeId, now: Milliseconds): boolean {
+  const since = attendance.absentSince.get(id);
+  if (since === undefined) return false;
+  return now - since >= (availabilityOf(attendance, id) === 'arriving' ? MAX_ARRIVING_MS : PATIENCE_MS);
+}
+
+/** The nodes that count for the class's size. Sleepers do, because they may wake up at any moment. */
+export function classMembers(attendance: Attendance, now: Milliseconds): readonly Attendee[] {
+  return attendance.nodes.filter(({ id, isSimulated, availability }) =>
+    availability === 'arriving' ? isSimulated || !isOverdue(attendance, id, now) : availability !== 'gone',
+  );
+}
+
+function simulatedOnTheirWay({ nodes, simulated }: Presence): number {
+  return simulated.missing + nodes.filter((node) => node.isSimulated && node.availability === 'arriving').length;
+}
+
+export const areSimulatedArriving = (attendance: Attendance, now: Milliseconds): boolean =>
+  simulatedOnTheirWay(attendance) > 0 && now - attendance.simulatedSince < MAX_SIMULATED_ARRIVING_MS;
+
+export const arePeopleArriving = (attendance: Attendance, now: Milliseconds): boolean =>
+  classMembers(attendance, now).some(({ isSimulated, availability }) => !isSimulated && availability === 'arriving');

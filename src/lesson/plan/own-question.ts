@@ -1,0 +1,50 @@
+import { type Lab, right } from '../lab-kit/lab.ts';
+import { OWN_QUESTION, type Solution } from '../../room/lesson/lesson.ts';
+
+/**
+ * A question of the teacher's own is a lab without a round. So it's asked, answered, counted, recorded and saved by the
+ * same code as any prediction. Everybody gets a lab's settings, so the solution only joins them once it's shown.
+ */
+
+export interface QuestionSettings extends Partial<Solution> {
+  readonly question: string;
+  readonly answers: readonly string[];
+}
+
+interface Types {
+  readonly settings: QuestionSettings;
+  readonly reported: Record<never, never>;
+  readonly messages: Record<never, never>;
+}
+
+export const ownQuestion: Lab<Types> = {
+  name: OWN_QUESTION,
+  title: 'Question',
+  question: ({ question, answers, right: rightAnswers = [] }) => ({
+    setup: '',
+    question,
+    answers: answers.map((answer) => (rightAnswers.includes(answer) ? right(answer) : answer)),
+  }),
+  // The teacher writes the settings, so there are none to choose from.
+  settings: {} as Lab<Types>['settings'],
+  variants: {},
+  // Nothing is played: its protocol only records the answer.
+  protocol: { lane: 'stream', messages: {}, reports: {}, create: () => ({}) },
+  script: () => [],
+  role: () => ({ title: '', text: '' }),
+  result: () => '',
+  outcome: () => '',
+  story: () => '',
+  measures: {},
+  explanation: '',
+};
+
+/** The sentence that ends a question. A poll has no right answer, so it says what most people chose. */
+export function verdictOf({ right: rightAnswers }: Solution, counts: { readonly [answer: string]: number }): string {
+  if (rightAnswers.length === 1) return `The answer is ‘${rightAnswers[0]}’.`;
+  if (rightAnswers.length > 1) return `${rightAnswers.length} of the answers are right.`;
+  const most = Math.max(0, ...Object.values(counts));
+  const favourites = Object.keys(counts).filter((answer) => counts[answer] === most);
+  if (most === 0) return 'Nobody answered.';
+  return favourites.length === 1 ? `‘${favourites[0]}’ got the most votes.` : 'The vote is tied.';
+}

@@ -1,0 +1,128 @@
+import * as v from 'valibot';
+import { MAX_INCARNATION } from '../../node/clocks/vector-clock.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
+import { bytesUpTo, MAX_PROOF_BYTES } from '../../node/wire/schema.ts';
+import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
+
+/**
+ * Nodes exchange claims: a node is in this state, in this incarnation, after this many refutations. Claims are ordered,
+ * so everyone who has heard the same ones believes the same.
+ *
+ * SWIM's incarnation number is two fields here: `incarnation` rises with each restart, and `refutations` with each refuted
+ * suspicion.
+ */
+
+/** How many accusers a claim names: the first one, and those whose confirmations can shorten the suspicion. */
+export const MAX_ACCUSERS = 4;
+
+/** A node only ever adds 1 to its own count, so nobody can accuse it often enough to get here. */
+export const MAX_REFUTATIONS = Number.MAX_SAFE_INTEGER;
+
+/** A day. Beyond that, the exact age doesn't matter. */
+export const MAX_HEARD_MS = 86_400_000;
+
+/** `left` means that the node said goodbye. */
+const STATES = ['alive', 'suspect', 'dead', 'left'] as const;
+export type MemberState = (typeof STATES)[number];
+
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+/** Zero until anybody has heard a message from the node. */
+const incarnationSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_INCARNATION));
+const refutationsSchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_REFUTATIONS));
+
+/** The node's own signature of its incarnation and refutations. Empty as long as nobody has lied about these. */
+const proofSchema = bytesUpTo(MAX_PROOF_BYTES);
+export const UNSIGNED: Uint8Array = new Uint8Array();
+
+const claimSchema = v.object({
+  id: nodeIdSchema,
+  state: v.picklist(STATES),
+  incarnation: incarnationSchema,
+  refutations: refutationsSchema,
+  proof: proofSchema,
+  /** Those that suspect it or declared it dead, not those that pass the claim on. */
+  by: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ACCUSERS)),
+  /** How long ago anybody last heard the node itself. */
+  heardMs: v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_HEARD_MS)),
+});
+export type Claim = v.InferOutput<typeof claimSchema>;
+
+/** The fields that decide between two claims about one node. */
+export type MemberStatus = Pick<Claim, 'incarnation' | 'refutations' | 'proof' | 'state'>;
+
+export function isSigned({ proof }: Pick<MemberStatus, 'proof'>): boolean {
+  return proof.length > 0;
+}
+
+/** The state isn't signed, because others may suspect the node. It can refute that. */
+export function signedTextOf(
+  id: NodeId,
+  { incarnation, refutations }: Pick<MemberStatus, 'incarnation' | 'refutations'>,
+): string {
+  return `${id} is in incarnation ${incarnation} after ${refutations} refutations`;
+}
+
+/**
+ * A later incarnation wins, then more refutations: only the node itself may raise them. Otherwise bad news beats
+ * good news, and a node's own goodbye beats everything.
+ *
+ * Anybody could invent the highest numbers. So a signed claim wins against all unsigned ones, whatever their numbers.
+ */
+export function outranks(a: MemberStatus, b: MemberStatus): boolean {
+  if (isSigned(a) !== isSigned(b)) return isSigned(a);
+  if (a.incarnation !== b.incarnation) return a.incarnation > b.incarnation;
+  if (a.refutations !== b.refutations) return a.refutations > b.refutations;
+  return STATES.indexOf(a.state) > STATES.indexOf(b.state);
+}
+
+/** The most claims in one message. They take 5 KiB at most, so that the message and its vector clock fit a datagram. */
+export const MAX_CLAIMS = 16;
+
+/** Rows of a roster in one message. With all fields at their longest they still fit a datagram. */
+export const MAX_ROWS = 39;
+
+/** Far beyond any delay that a teacher can set. */
+const MAX_ROUND_TRIP_MS = 3_600_000;
+
+/** The number of a probe, which matches a reply to its request. The node that asks chooses it. */
+const number = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+
+const claims = v.pipe(v.array(claimSchema), v.maxLength(MAX_CLAIMS));
+
+/** Every message says this about its sender. */
+const senderFields = { incarnation: incarnationSchema, refutations: refutationsSchema, proof: proofSchema };
+
+export const membershipSchema = v.variant('type', [
+  /** Are you alive? */
+  v.object({
+    type: v.literal('ping'),
+    number,
+    /** The last round trip that the sender has measured to the receiver, which the receiver can use too. */
+    rttMs: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_ROUND_TRIP_MS))),
+    ...senderFields,
+    claims,
+  }),
+  /** The reply to a `ping`: I'm alive. Or the reply to an `ask`: the target is alive. */
+  v.object({ type: v.literal('ack'), number, ...senderFields, claims }),
+  /** I get no answer from `target`. Do you? */
+  v.object({ type: v.literal('ask'), number, target: nodeIdSchema, ...senderFields, claims }),
+  /** The reply to an `ask`: the target hasn't answered me yet, but I'm alive. */
+  v.object({ type: v.literal('nack'), number, ...senderFields, claims }),
+  v.object({ type: v.literal('updates'), ...senderFields, claims }),
+  /** Part of the sender's whole view. `answer` asks for the receiver's. */
+  v.object({
+    type: v.literal('roster'),
+    answer: v.boolean(),
+    ...senderFields,
+    claims: v.pipe(v.array(claimSchema), v.maxLength(MAX_ROWS)),
+  }),
+  v.object({ type: v.literal('leave'), ...senderFields, claims }),
+]);
+export type MembershipMessage = v.InferOutput<typeof membershipSchema>;
+
+/** A message without the fields that `Sender` adds to each. */
+export type BareMessage = WithoutSenderFields<MembershipMessage>;
+type WithoutSenderFields<Message> = Message extends unknown
+  ? Omit<Message, 'claims' | keyof typeof senderFields>
+  : never;

@@ -1,0 +1,99 @@
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { type RaftContext, FOUNDERS_TURN_MS } from './context.ts';
+
+/** How long a node waits for all neighbours to answer. After that, half of them are enough. */
+const ALL_ANSWERS_MS: Milliseconds = 1_000;
+
+/** After this long, a node of a small class founds a configuration, whoever has answered. */
+const MAX_SEEK_MS: Milliseconds = 4_000;
+
+/** How long the founders of a large class wait until all of them are linked. */
+const GATHER_MS: Milliseconds = 15_000;
+
+/** How many calls may wait for a configuration. It stops a loop that somebody has typed into the console. */
+const MAX_WAITING_CALLS = 256;
+
+interface Seeking {
+  readonly name: 'seeking';
+  readonly since: Milliseconds;
+  readonly waitingCalls: (() => void)[];
+}
+
+/**
+ * Gets a node its first configuration (CONFIG-6). A class has none until somebody needs one.
+ *
+ *     idle ── a call needs a configuration ──► seeking ── a neighbour has one, or this node founds it ──► idle
+ *
+ * Invariant: in a large class, a node only founds one after it has heard from a majority of the founders.
+ */
+export class Bootstrap {
+  private readonly context: RaftContext;
+  private state: { readonly name: 'idle' } | Seeking = { name: 'idle' };
+
+  constructor(context: RaftContext) {
+    this.context = context;
+  }
+
+  get isSeeking(): boolean {
+    return this.state.name === 'seeking';
+  }
+
+  /** @returns false if too many calls are waiting already */
+  whenKnown(call: () => void): boolean {
+    const { context, state } = this;
+    if (context.configuration !== null) call();
+    else if (state.name === 'idle') {
+      this.state = { name: 'seeking', since: context.host.monotonic(), waitingCalls: [call] };
+      context.askAround();
+    } else if (state.waitingCalls.length < MAX_WAITING_CALLS) state.waitingCalls.push(call);
+    else return false;
+    return true;
+  }
+
+  /** Starts seeking a configuration, even if no call of this node is waiting for one. */
+  start(): void {
+    if (!this.isSeeking) this.whenKnown(() => {});
+  }
+
+  /** Runs the waiting calls, because the node has a configuration now. */
+  finish(): void {
+    const { state } = this;
+    this.state = { name: 'idle' };
+    if (state.name === 'seeking') for (const call of state.waitingCalls) call();
+  }
+
+  /** Founds the first configuration, once enough others have said that they know of none. */
+  foundIfDue(): void {
+    const { context, state } = this;
+    if (context.configuration !== null || state.name !== 'seeking') return;
+    const waitedMs = (context.host.monotonic() - state.since) / context.slowness;
+    const founders = context.founders();
+    if (founders === null) this.foundInSmallClass(waitedMs);
+    else this.foundInLargeClass(founders, waitedMs);
+  }
+
+  private foundInSmallClass(waitedMs: Milliseconds): void {
+    const neighbours = this.context.host.neighbours();
+    const needed = waitedMs < ALL_ANSWERS_MS ? Math.max(1, neighbours.length) : neighbours.length / 2;
+    if (this.knowOfNone(neighbours, needed) || waitedMs >= MAX_SEEK_MS) this.context.found();
+  }
+
+  /**
+   * Founders take turns, and never act without a majority of the founders. Otherwise there could be two configurations,
+   * and both would confirm writes.
+   */
+  private foundInLargeClass(founders: readonly NodeId[], waitedMs: Milliseconds): void {
+    const { self } = this.context.host;
+    if (!founders.includes(self)) return;
+    const turnAfterMs = founders.indexOf(self) * FOUNDERS_TURN_MS;
+    const others = founders.filter((id) => id !== self);
+    const needed = waitedMs < GATHER_MS + turnAfterMs ? others.length : founders.length / 2;
+    if (waitedMs >= turnAfterMs && this.knowOfNone(others, needed)) this.context.found(MAX_SEEK_MS);
+  }
+
+  /** Whether at least `needed` of these nodes have answered, and none of them is in a configuration. */
+  private knowOfNone(ids: readonly NodeId[], needed: number): boolean {
+    const answers = ids.flatMap((id) => this.context.questions.statusOf(id) ?? []);
+    return answers.length >= needed && answers.every(({ configuration }) => configuration === null);
+  }
+}

@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+import lab from '#src/course/labs/all-or-nothing/lab.ts';
+import { definitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { assignmentOf, newRound, type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import type { Json } from '#src/node/vocabulary.ts';
+
+const [COORDINATOR, ADA, BEN] = [0, 1, 2];
+
+/** Long enough for a question, its retry and its reply, but shorter than the coordinator's pause between two outcomes. */
+const EXCHANGE_MS = 1_000;
+const EVERYBODY_TOLD_MS = 10_000;
+
+/** A coordinator and two participants, whose students decide when the test says so. */
+class Transaction {
+  readonly #round: Round;
+  readonly #notes: RoundState;
+  readonly #cluster: Cluster<LabNode>;
+
+  constructor() {
+    this.#cluster = new Cluster<LabNode>({
+      nodes: 3,
+      seed: 1,
+      maxWriteMs: 20,
+      protocols: (node) => node.add(definitionOf(lab)),
+      trace: (event) => this.#notes?.add(event),
+    });
+    const ids = this.#cluster.members.map(({ id }) => id);
+    this.#round = newRound(lab, 1, { ...startingSettings(lab), mayVoteNo: true }, [ids], () => 0);
+    this.#notes = new RoundState(lab, this.#round);
+    this.#cluster.linkAll();
+    this.#announce();
+  }
+
+  /** Presses a button, if that student's page offers it. */
+  press(index: number, question: string, choice: Json): void {
+    const { node, protocols } = this.#cluster.members[index]!;
+    node.dispatch(() => protocols.choose(question, choice));
+    this.#cluster.time.runFor(EXCHANGE_MS);
+  }
+
+  reload(index: number): void {
+    this.#cluster.members[index]!.crash();
+    this.#cluster.restart(index, true);
+    this.#announce();
+  }
+
+  buttonsOf(index: number): string[] {
+    return this.#cluster.members[index]!.protocols.asked().map(({ question }) => question);
+  }
+
+  timeLeftOf(index: number): (number | null)[] {
+    return this.#cluster.members[index]!.protocols.asked().map(({ leftMs }) => leftMs);
+  }
+
+  whoPays(): { ada: unknown; ben: unknown } {
+    this.#cluster.time.runFor(EVERYBODY_TOLD_MS);
+    const pays = (index: number) => this.#notes.of(this.#cluster.members[index]!.id)!.reported['commits'];
+    return { ada: pays(ADA), ben: pays(BEN) };
+  }
+
+  #announce(): void {
+    for (const { id, node, protocols } of this.#cluster.members)
+      node.dispatch(() => protocols.use(assignmentOf(this.#round, id)));
+    this.#cluster.time.runFor(EXCHANGE_MS);
+  }
+}
+
+test.each([1, 2])('a coordinator that has answered ‘abort’ never commits, after %i reloads', (reloads) => {
+  const transaction = new Transaction();
+  transaction.press(COORDINATOR, 'begin', true);
+  transaction.press(ADA, 'vote', true);
+  for (let reload = 0; reload < reloads; reload++) transaction.reload(COORDINATOR);
+  const offered = transaction.buttonsOf(COORDINATOR);
+  transaction.press(COORDINATOR, 'begin', true);
+  while (transaction.buttonsOf(BEN).includes('vote')) transaction.press(BEN, 'vote', true);
+  expect(transaction.whoPays()).toEqual({ ada: false, ben: false });
+  expect(offered).toEqual([]);
+});
+
+test('a coordinator that has committed doesn’t offer a second vote after a reload', () => {
+  const transaction = new Transaction();
+  transaction.press(COORDINATOR, 'begin', true);
+  transaction.press(ADA, 'vote', true);
+  transaction.press(BEN, 'vote', true);
+  transaction.reload(COORDINATOR);
+  expect(transaction.buttonsOf(COORDINATOR)).toEqual([]);
+  expect(transaction.whoPays()).toEqual({ ada: true, ben: true });
+});
+
+test('a coordinator that reloads before anybody has voted can ask again, and everybody pays', () => {
+  const transaction = new Transaction();
+  transaction.press(COORDINATOR, 'begin', true);
+  transaction.reload(COORDINATOR);
+  transaction.press(COORDINATOR, 'begin', true);
+  for (const participant of [ADA, BEN]) transaction.press(participant, 'vote', true);
+  expect(transaction.whoPays()).toEqual({ ada: true, ben: true });
+});
+
+test('a participant that is asked again while it thinks has only one vote', () => {
+  const transaction = new Transaction();
+  transaction.press(COORDINATOR, 'begin', true);
+  transaction.reload(COORDINATOR);
+  transaction.press(COORDINATOR, 'begin', true);
+  const offered = transaction.buttonsOf(ADA);
+  transaction.press(ADA, 'vote', false);
+  transaction.press(ADA, 'vote', true);
+  transaction.press(BEN, 'vote', true);
+  expect(transaction.whoPays()).toEqual({ ada: false, ben: false });
+  expect(offered).toEqual(['vote']);
+});
+
+test('a choice with a time limit says how much of it is left, and one without says nothing', () => {
+  const transaction = new Transaction();
+  expect(transaction.timeLeftOf(COORDINATOR)).toEqual([null]);
+  transaction.press(COORDINATOR, 'begin', true);
+  const [before] = transaction.timeLeftOf(BEN);
+  transaction.press(ADA, 'vote', true);
+  expect(before! - transaction.timeLeftOf(BEN)[0]!).toBeCloseTo(EXCHANGE_MS);
+});

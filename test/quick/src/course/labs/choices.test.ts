@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { LABS } from '#src/course/contents.ts';
+import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { tries } from '../../../../support/tries.ts';
+
+const CLASS = { nodes: 8, notesLost: 0, isBrief: true };
+
+const first = (from: readonly unknown[]) => from[0];
+const last = (from: readonly unknown[]) => from.at(-1);
+
+const LEAVES = [{ do: 'leave', place: -1 }] as const;
+
+/** What all students choose, and whether somebody leaves. */
+const CLASSES = [
+  [first, []],
+  [last, LEAVES],
+  [first, LEAVES],
+  [last, []],
+] as const;
+
+test.each(LABS)('LAB-1 $name ends, whatever the class chooses, and even if somebody leaves', async ({ load }) => {
+  const lab = (await load()).default;
+  for (const [classmate, actions] of CLASSES.slice(0, tries(2, 4))) {
+    const choices = Object.entries(lab.choices ?? {}).map(([question, choice]) => [question, { ...choice, classmate }]);
+    const played: AnyLab = { ...lab, choices: Object.fromEntries(choices) };
+    const { stuckAt } = playRound(played, startingSettings(lab), 1, { ...CLASS, actions });
+    expect(stuckAt).toBeNull();
+  }
+});

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { LABS } from '#src/course/contents.ts';
+import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { ddiaChapter } from '#src/lesson/lab-kit/sources.ts';
+
+const WIKIPEDIA = 'https://en.wikipedia.org/wiki/';
+
+/** These aren't on the web for everybody to read, so no link can open them. */
+const BOOKS = /Designing Data-Intensive Applications|Release It!/;
+
+const CHAPTERS = ([5, 8, 9] as const).map(ddiaChapter);
+
+test('a chapter is cited with its number in both editions', () => {
+  expect(ddiaChapter(5)).toMatchInlineSnapshot(
+    `"Kleppmann, Designing Data-Intensive Applications, chapter 5 of the first edition, 6 of the second"`,
+  );
+});
+
+test.each(LABS)('the links of $name are named after what they open', async ({ load }) => {
+  const lab: AnyLab = (await load()).default;
+  for (const variant of [{}, ...Object.values(lab.variants)]) {
+    const { read, href, source = '' } = lab.concept!({ ...startingSettings(lab), ...variant });
+    expect(read).not.toMatch(BOOKS);
+    if (source.includes('Data-Intensive'))
+      expect(CHAPTERS.filter((chapter) => source.includes(chapter))).not.toEqual([]);
+    if (!href.startsWith(WIKIPEDIA)) continue;
+    const article = decodeURIComponent(href.slice(WIKIPEDIA.length)).replaceAll('_', ' ').replaceAll("'", '’');
+    expect(read).toBe(article);
+  }
+});

@@ -1,0 +1,186 @@
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { listKey, MAX_EDITS_PER_AUTHOR } from '#src/lesson/board-scene/edits.ts';
+import {
+  backward,
+  CLOCK_AHEAD_MS,
+  forward,
+  isOpen,
+  newScene,
+  nextLabel,
+  stepOf,
+  STEPS,
+} from '#src/lesson/board-scene/steps.ts';
+import { withLatecomers } from '#src/lesson/board-scene/steps.ts';
+import { MAX_POSITION } from '#src/protocols/merge/edit.ts';
+import { boardSceneSchema, SCENE_STEPS } from '#src/room/board-scene-schema.ts';
+import { type BoardScene, MAX_THING_LENGTH } from '#src/room/board-scene.ts';
+import { withSceneFaults } from '#src/room/shown-scene.ts';
+import { applyChange } from '#src/room/change.ts';
+import { DEFAULT_CHOICES, type SomeChoices, withChoices } from '#src/room/choices.ts';
+import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { UNTOUCHED } from '#src/room/room-state.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import { SceneClass } from '../../../../support/merge/scene-class.ts';
+
+const [a, b, c, d, e] = [1, 2, 3, 4, 5].map(testNodeId) as [NodeId, NodeId, NodeId, NodeId, NodeId];
+const BEGUN: BoardScene = { ...newScene(0, 'Add one.'), turn: 1 };
+const SPLIT = forward(BEGUN, { nodes: [a, b, c], disputable: null });
+
+const stateWith = (boardScene: BoardScene, changes: SomeChoices = {}) => ({
+  ...UNTOUCHED,
+  choices: withChoices(DEFAULT_CHOICES, { watching: 'board', boardScene, ...changes }),
+});
+const cutsOf = (self: NodeId, state = stateWith(SPLIT)) =>
+  withSceneFaults(state, self).rules.flatMap(({ from, to }) => (from === self ? to : []));
+
+/** A class of four in which everybody has added a thing in the first two steps. */
+function splitClass(): SceneClass {
+  const mesh = new SceneClass(4);
+  for (const step of ['before', 'apart']) {
+    if (step === 'apart') mesh.next();
+    for (const rank of mesh.ranks) {
+      mesh.write(rank, mesh.offers(rank).add!(`${step} ${rank}`));
+      mesh.runFor(2_000);
+    }
+  }
+  return mesh;
+}
+
+test('the server allows exactly the steps that there are', () => expect(STEPS).toHaveLength(SCENE_STEPS));
+
+describe('SCENE-1 the wall', () => {
+  test('keeps each side from the other, and a latecomer from both until it has a side', () => {
+    expect([a, b, c, d].map((id) => cutsOf(id))).toEqual([[b], [a, c], [b], [a, c, b]]);
+    const seated = withLatecomers(SPLIT, [a, b, c, d, e]);
+    expect(seated.sides).toEqual({ blue: [a, c, e], pink: [b, d] });
+    expect(withLatecomers(seated, [a, d])).toBe(seated);
+  });
+
+  test.each<SomeChoices>([
+    { watching: 'gossip' },
+    { boardEdition: 1 },
+    { boardScene: { ...SPLIT, isShown: false } },
+    { lesson: { ...NO_LESSON, lab: 'rumours' } },
+    { exercise: { kind: 'puzzle', name: 'any' } },
+  ])('is gone as soon as the class does something else (%#)', (changes) => {
+    expect(cutsOf(a, stateWith(SPLIT, changes))).toEqual([]);
+  });
+
+  test('sets only the blue side’s clocks ahead, and keeps a node’s other faults', () => {
+    const scene = { ...SPLIT, wall: { blueAheadMs: CLOCK_AHEAD_MS } };
+    const state = { ...stateWith(scene), conditions: [{ id: a, slowMs: 5 }] };
+    expect([a, b].map((id) => withSceneFaults(state, id).conditions)).toEqual([
+      [{ id: a, slowMs: 5, wallOffsetMs: CLOCK_AHEAD_MS }],
+      [{ id: b }],
+    ]);
+  });
+
+  test('parts the class anew if one side has left', () => {
+    const healed = { ...SPLIT, step: 0, reached: 0, wall: null };
+    expect(forward(healed, { nodes: [a, c], disputable: null }).sides).toEqual({ blue: [a], pink: [c] });
+  });
+});
+
+describe('SCENE-2 ‘Back’', () => {
+  test('takes a split back in which nobody has written', () => {
+    expect(backward(SPLIT, false)).toMatchObject({ step: 0, reached: 0, wall: null });
+    expect(backward(SPLIT, true)).toMatchObject({ step: 0, reached: 1, wall: SPLIT.wall });
+  });
+
+  test('shows a healed act as it was, without a wall, and whatever is written later', () => {
+    const mesh = splitClass();
+    const apart = mesh.picture().lists.map(({ chips }) => chips);
+    for (const _step of ['predict', 'heal']) mesh.next();
+    const result = mesh.picture();
+    mesh.write(0, [{ do: 'insert', key: listKey('split'), position: MAX_POSITION, item: 'late' }]);
+    expect(mesh.story(0)).toMatchInlineSnapshot(
+      `"Your ‘apart 0’ is gone. Student3 saved the pink list 6 seconds later, and it lacked yours because you had been cut off from each other. The rule ‘last write wins’ kept only that list. Your ‘late’ came too late to be counted."`,
+    );
+
+    mesh.scene = backward(backward(mesh.scene, true), true);
+    expect([stepOf(mesh.scene).name, mesh.scene.wall, isOpen(mesh.scene)]).toEqual(['split', null, false]);
+    expect(nextLabel(mesh.scene)).toMatchInlineSnapshot(`"Go on"`);
+    expect([mesh.picture().lists.map(({ chips }) => chips), mesh.offers(1).add]).toEqual([apart, null]);
+    for (const _step of ['predict', 'heal']) mesh.next();
+    expect(mesh.picture()).toEqual(result);
+  });
+});
+
+test('SCENE-3 of two changes from the same scene, the room only takes the first', () => {
+  const change = { do: 'choose', choices: { boardScene: { ...SPLIT, turn: 2 } } } as const;
+  const first = applyChange(stateWith(BEGUN), change, new Map(), 0);
+  expect(first).toMatchObject({ ok: true, roomState: { editedIn: 0 } });
+  expect(first.ok && applyChange(first.roomState, change, new Map(), 0)).toMatchObject({ code: 'changed-meanwhile' });
+});
+
+test('SCENE-4 a page offers a few things, and one more to a student who is unplugged', () => {
+  const mesh = new SceneClass(9);
+  mesh.write(0, mesh.offers(0).add!('tent'));
+  expect(mesh.offers(0).add).toBeNull();
+  mesh.setPlug(0, false);
+  mesh.write(0, mesh.offers(0).add!('map'));
+  expect(mesh.offers(0).add).toBeNull();
+});
+
+test('SCENE-5 a console can’t flood the picture, nor make an outcome that the server refuses', () => {
+  const mesh = splitClass();
+  for (let nth = 0; nth < 50; nth++)
+    mesh.write(0, [{ do: 'insert', key: listKey('split'), position: 0, item: 'x'.repeat(1_000) }]);
+  mesh.write(0, [{ do: 'drop', key: listKey('split'), position: 0 }]);
+  for (const _step of ['predict', 'heal']) mesh.next();
+  const own = mesh.scene.outcomes.split!.things.filter(({ by }) => by === mesh.id(0));
+  expect([own.length, Math.max(...own.map(({ text }) => text.length))]).toEqual([
+    MAX_EDITS_PER_AUTHOR,
+    MAX_THING_LENGTH,
+  ]);
+  expect(v.is(boardSceneSchema, mesh.scene)).toBe(true);
+});
+
+describe('SCENE-9 before the split', () => {
+  test('nothing is compared, even if all write at once', () => {
+    const mesh = new SceneClass(6);
+    for (const rank of mesh.ranks) mesh.write(rank, mesh.offers(rank).add!(`thing ${rank}`));
+    mesh.runFor(2_000);
+    expect(mesh.picture()).toMatchObject({ lists: [{}], away: [], notes: [] });
+    expect(mesh.picture().lists[0]!.status).toMatchInlineSnapshot(`"6 of 6 have written"`);
+  });
+
+  test('each student who wrote while unplugged has a row, with its fate once they’re back', () => {
+    const mesh = new SceneClass(6);
+    for (const rank of [1, 2, 3, 4, 5]) {
+      mesh.setPlug(rank, false);
+      mesh.write(rank, mesh.offers(rank).add!(`thing ${rank}`));
+      mesh.runFor(2_000);
+    }
+    for (const rank of [4, 1, 2, 3]) mesh.setPlug(rank, true);
+    mesh.runFor(3_000);
+    const { away, notes } = mesh.picture();
+    expect(away.map(({ name, chips, fate }) => `${name}, ${chips[0]!.shown}: ${fate}`)).toMatchInlineSnapshot(`
+      [
+        "Student1, thing 1: Last write wins lost it. The CRDT kept it.",
+        "Student2, thing 2: Last write wins lost it. The CRDT kept it.",
+        "Student3, thing 3: Last write wins lost it. The CRDT kept it.",
+        "Student4, thing 4: Last write wins kept it. The CRDT kept it.",
+        "Student5, thing 5: Still unplugged.",
+      ]
+    `);
+    expect(notes).toMatchInlineSnapshot(`
+      [
+        "This is the CRDT’s list. Last write wins only has 1 of its 4 things.",
+      ]
+    `);
+  });
+});
+
+test('a class that has written nothing gets to the end, without anything to disagree about', () => {
+  const mesh = new SceneClass(2);
+  const headlines = [];
+  while (nextLabel(mesh.scene) !== null) {
+    mesh.next();
+    headlines.push(mesh.picture().headline);
+  }
+  expect(headlines).toHaveLength(7);
+  expect(headlines.at(-1)).toMatchInlineSnapshot(`"Nobody wrote while you were split."`);
+});

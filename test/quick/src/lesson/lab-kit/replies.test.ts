@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import lab from '#src/course/labs/all-or-nothing/lab.ts';
+import { definitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
+
+const [COORDINATOR, BEN, CLEO, OUTSIDER] = [0, 1, 2, 3];
+
+test.each([
+  ['nobody lies, and Ben votes yes', null, true, true],
+  ['a node of another team answers for Ben, who votes no', OUTSIDER, false, false],
+  ['a teammate answers for Ben, who votes no', CLEO, false, false],
+])('a reply only counts from the node that was asked: %s', (_what, liar, bensVote, commits) => {
+  const room = new RankedClass<LabNode>({ nodes: 4, protocols: (node) => node.add(definitionOf(lab)) });
+  const team = [COORDINATOR, BEN, CLEO];
+  const group = team.map((rank) => room.id(rank));
+  const part = { number: 1, group, gone: [], secret: {}, settings: { ...startingSettings(lab), mayVoteNo: true } };
+  for (const rank of team) room.step(rank, (node) => node.use(part));
+  room.step(COORDINATOR, (node) => node.choose('begin', true));
+  room.runFor(200);
+  const yes = { type: 'prepare-answer', round: 1, id: '1.1', body: { yes: true } };
+  if (liar !== null) room.step(COORDINATOR, (node) => node.receive(room.id(liar), yes));
+  room.step(BEN, (node) => node.choose('vote', bensVote));
+  room.step(CLEO, (node) => node.choose('vote', true));
+  room.runFor(5_000);
+  expect(room.machine(COORDINATOR).protocols['host'].disk.get('1/commit')).toBe(commits);
+});

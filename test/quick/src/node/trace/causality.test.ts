@@ -1,0 +1,132 @@
+import { describe, expect, test } from 'vitest';
+import { MAX_CLOCK_ENTRIES, type Order } from '#src/node/clocks/vector-clock.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { Causality } from '#src/node/trace/causality.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { compareVectors, vectorFromJson } from '../../../../support/traces/compare-vectors.ts';
+import { flood } from '../../../../support/simulated/flood.ts';
+import { TracedIncarnation, receiptFrom, sendTo } from '../../../../support/traces/incarnation.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import { randomExecution } from '../../../../support/simulated/random-execution.ts';
+import { tries } from '../../../../support/tries.ts';
+import type { TrueOrder } from '../../../../support/traces/true-order.ts';
+
+function indexOf(...events: TraceEvent[]): Causality {
+  const index = new Causality();
+  for (const event of events) index.add(event);
+  return index;
+}
+
+describe('of random executions, with pauses, crashes, lost messages and copies,', () => {
+  const runs = Array.from({ length: tries(20, 300) }, (_, seed) => {
+    const truth = randomExecution(seed);
+    return { truth, index: indexOf(...truth.events), mayMiss: hasLaterIncarnations(truth) };
+  });
+
+  function hasLaterIncarnations({ events }: TrueOrder): boolean {
+    return events.some(({ incarnation }) => incarnation > 1);
+  }
+
+  test('TRACE-4 CLOCK-2 CLOCK-3 the order is true happened-before; bare vectors miss what incarnations have forgotten', () => {
+    for (const [seed, { truth, index, mayMiss }] of runs.entries()) {
+      const vectors = truth.events.map(({ vector }) => vectorFromJson(vector));
+      for (const [b, event] of truth.events.entries()) {
+        const cone = index.cone(event);
+        for (const [a, other] of truth.events.entries()) {
+          const truly = truth.order(a, b);
+          const said = compareVectors(vectors[a]!, vectors[b]!);
+          if (cone.orderOf(other) !== truly || !(said === truly || (mayMiss && said === 'concurrent')))
+            expect.fail(`seed ${seed}: ${a} to ${b} is ${truly}`);
+        }
+      }
+    }
+    expect(new Set(runs.map(({ mayMiss }) => mayMiss)).size).toBe(2);
+  });
+
+  test('TRACE-5 with holes order is missed at most, never invented, and both ends agree', () => {
+    let missed = 0;
+    for (const [seed, { truth, mayMiss }] of runs.entries()) {
+      const random = new Random(`holes ${seed}`);
+      const kept = [...truth.events.entries()].filter(() => random.next() < 0.5);
+      const index = indexOf(...kept.map(([, event]) => event));
+      for (const [b, event] of kept) {
+        const cone = index.cone(event);
+        for (const [a, other] of kept) {
+          const said = index.order(other, event);
+          if (said !== cone.orderOf(other)) expect.fail(`seed ${seed}: ${a} to ${b}`);
+          if (said === truth.order(a, b)) continue;
+          expect([said, mayMiss]).toEqual(['concurrent', true]);
+          missed += 1;
+        }
+      }
+    }
+    expect(missed).toBeGreaterThan(0);
+  });
+
+  test('TRACE-6 every receipt has its true sending, copies and later incarnations included', () => {
+    let copies = 0;
+    for (const { truth, index } of runs)
+      for (const [at, event] of truth.events.entries()) {
+        if (event.type !== 'receive') continue;
+        const send = index.sendOf(event)!;
+        expect(send).toBe(truth.events[truth.causes[at]!.at(-1)!]);
+        const receipts = index.receiptsOf(send);
+        expect(receipts).toContain(event);
+        copies += receipts.length - 1;
+      }
+    expect(copies).toBeGreaterThan(0);
+  });
+});
+
+describe('by hand', () => {
+  const [A, B, C] = [testNodeId(0), testNodeId(1), testNodeId(2)];
+  const local = { type: 'up', peer: testNodeId(9) } as const;
+  const [a, b, c] = [new TracedIncarnation(A), new TracedIncarnation(B), new TracedIncarnation(C)];
+  const [a1, a2] = [a.did(1, local), a.did(2, sendTo(B))];
+  const [b1, b2] = [b.did(1, local), b.did(3, receiptFrom(A), { [A]: 2 })];
+  const c1 = c.did(1, local);
+
+  const standing = (index: Causality, event: TraceEvent, order: Order) =>
+    [...index.rows()].flatMap(([, events]) => events.filter((other) => index.cone(event).orderOf(other) === order));
+  const past = (index: Causality, event: TraceEvent) => standing(index, event, 'before');
+  const future = (index: Causality, event: TraceEvent) => standing(index, event, 'after');
+
+  test('TRACE-3 TRACE-4 every other event is past, future or concurrent, in whatever order they came', () => {
+    const index = indexOf(b2, a2, c1, a1, b1);
+    expect(past(index, b2)).toEqual([b1, a1, a2]);
+    expect(future(index, a1)).toEqual([b2, a2]);
+    expect([a1, a2, c1].map((event) => index.order(event, b1))).toEqual(Array(3).fill('concurrent'));
+    expect([index.add({ ...a1 }), index.size]).toEqual([false, 5]);
+  });
+
+  test('TRACE-8 the newest are kept, and nothing of the others', () => {
+    const index = new Causality(3);
+    for (const event of [a2, c1, c.did(2, local), b2]) index.add(event);
+    expect([...index.rows()].map(([node, { length }]) => [node, length])).toEqual([
+      [C, 2],
+      [B, 1],
+    ]);
+    expect(index.sendOf(b2)).toBeUndefined();
+  });
+});
+
+test('TRACE-7 in a lecture, a chain of messages shows the order although no clock holds all of it', () => {
+  const events: TraceEvent[] = [];
+  const nodes = MAX_CLOCK_ENTRIES + 5;
+  const cluster = new Cluster({
+    nodes,
+    seed: 1,
+    protocols: (node) => node.add(flood),
+    trace: (one) => events.push(one),
+  });
+  for (let i = 1; i < nodes; i++) cluster.link(i - 1, i);
+  cluster.time.runFor(0);
+  const [start, end] = [cluster.members[0]!, cluster.members.at(-1)!];
+  start.node.step(() => start.protocols.broadcast(1));
+  cluster.time.runFor(60_000);
+  const heard = events.find(({ type, node }) => type === 'receive' && node === end.id)!;
+  const sent = events.find(({ type, node }) => type === 'send' && !(node in heard.vector))!;
+  const index = indexOf(...events);
+  expect([index.order(sent, heard), index.cone(sent).orderOf(heard)]).toEqual(['before', 'after']);
+});

@@ -1,0 +1,96 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { type Merged, mergedOf, Replay } from '#src/protocols/merge/comparison/replay.ts';
+import { type BoardAction, idOf, isRemoval } from '#src/protocols/merge/edit.ts';
+import { type BoardEngineName, ENGINES } from '#src/protocols/merge/engine.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { type Board, boardOf } from '#src/protocols/board/board.ts';
+import { add } from '../../../../support/merge/actions.ts';
+import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
+import { anyAction } from '../../../../support/merge/merge-session.ts';
+import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
+import { tries } from '../../../../support/tries.ts';
+
+const NODES = 4;
+const factoriesOf = (names: readonly BoardEngineName[]) => names.map((name) => EVERY_ENGINE[name]);
+
+/** Four boards that run these engines, through a split and a restart, with clocks that are seconds and minutes apart. */
+function lesson(seed: number, names: readonly BoardEngineName[], actions: readonly BoardAction[]): Board[] {
+  const mesh = new RankedClass<Board>({
+    nodes: NODES,
+    seed,
+    protocols: (node) => node.add(boardOf(factoriesOf(names))),
+  });
+  const random = new Random(seed);
+  const setClock = (rank: number) =>
+    mesh.machine(rank).wall.setOffset(1e9 + [0, 5e3, 59e3, 61e3, -7e3][random.below(5)]!);
+  for (const rank of mesh.ranks) setClock(rank);
+  for (const [nth, action] of actions.entries()) {
+    if (nth === 10) mesh.split([0, 1], { cut: true });
+    if (nth === 15) setClock(random.below(NODES));
+    if (nth === 20) mesh.crash(0);
+    if (nth === 20) mesh.restart(0);
+    if (nth === 30) mesh.heal();
+    mesh.step(random.below(NODES), (board) => board.edit(action));
+    mesh.runFor(random.below(3) * 8);
+  }
+  mesh.runFor(5_000);
+  return mesh.ranks.map((rank) => mesh.machine(rank).protocols);
+}
+
+function rowOf({ engine, keeper }: Merged) {
+  const { entries } = keeper.ledger(engine.fields());
+  const fates = entries.map(({ edit, fate, by }) => [idOf(edit), fate, by && idOf(by)]);
+  return { value: engine.value(), conflicts: engine.conflicts(), fates };
+}
+
+function expectReplayToEqual(board: Board, name: BoardEngineName): void {
+  const running = board.engine(name)!;
+  const replay = new Replay(EVERY_ENGINE[name]);
+  for (const { edit, hybrid } of board.records) replay.add(edit, hybrid);
+  expect(rowOf(replay.read())).toEqual(rowOf(mergedOf(running, board.records)));
+  const [{ stateBytes, ...costs }, expected] = [replay.costsAt(board.self), running.costs];
+  expect(expected).toMatchObject(costs);
+  // Automerge saves changes in the order in which it got them, and a message's edits of texts come last.
+  expect(Math.abs(stateBytes / expected.stateBytes - 1)).toBeLessThanOrEqual(name === 'automerge' ? 0.03 : 0);
+  replay.dispose();
+}
+
+const seeds = Array.from({ length: tries(4, 100) }, (_, nth) => nth + 1);
+
+test.each(seeds)(
+  'BOARD-25 a replay of the log is what an engine does at each node, with its costs: seed %i',
+  (seed) => {
+    const names = ENGINES.filter((name) => name !== 'lww-hybrid');
+    const boards = lesson(seed, names, fc.sample(anyAction(), { numRuns: 40, seed }));
+    for (const name of names) expectReplayToEqual(boards[seed % NODES]!, name);
+  },
+);
+
+// A board's hybrid clock also counts an edit that changes nothing, and an engine's own clock doesn't.
+test.each(seeds)('BOARD-25 so is a replay with hybrid clocks, if every edit changes something: seed %i', (seed) => {
+  const effective = anyAction().filter((action) => !isRemoval(action) && action.do !== 'move');
+  const boards = lesson(seed, ['lww-hybrid'], fc.sample(effective, { numRuns: 40, seed }));
+  expectReplayToEqual(boards[seed % NODES]!, 'lww-hybrid');
+});
+
+test('BOARD-26 an engine that a board takes up later has what the others have written in it, and can write', () => {
+  const [few, more] = [factoriesOf(['lww']), factoriesOf(['lww', 'yjs'])];
+  const mesh = new RankedClass<Board>({ nodes: 2, protocols: (node) => node.add(boardOf(more)) });
+  const write = (rank: number, item: string) => {
+    mesh.step(rank, (board) => board.edit(add(item)));
+    mesh.runFor(200);
+  };
+  const late = mesh.machine(1).protocols;
+  write(1, 'a');
+  late.use(few);
+  write(0, 'b');
+  expect(late.engineNames).toEqual(['lww']);
+  late.use(more);
+  write(1, 'c');
+  for (const rank of mesh.ranks) {
+    const board = mesh.machine(rank).protocols;
+    expect(board.engine('yjs')!.engine.value().set.get('k')).toEqual(['a', 'b', 'c']);
+    expect(board.ledger().get('yjs')!.counts.visible).toBe(3);
+  }
+});

@@ -1,0 +1,172 @@
+import { describe, expect, test } from 'vitest';
+import { PERIOD_MS, SLOWEST_PERIOD_MS } from '#src/protocols/gossip/anti-entropy.ts';
+import { MAX_SOURCES, MAX_BATCH_BYTES } from '#src/protocols/gossip/messages.ts';
+import { GIVEN_UP_AFTER_MS, MAX_KEPT } from '#src/protocols/gossip/store.ts';
+import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { encodedBytes } from '#src/node/wire/frame.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import { gossipCluster, HOPS_MS, LONG_MS, STRANGER, tell } from './gossip-cluster.ts';
+
+test('ENTROPY-1 neighbours that have heard the same spend one small message, whatever they heard first', () => {
+  const { at, run, link, arrived } = gossipCluster(3);
+  at(0).broadcast('a');
+  at(2).broadcast('b');
+  link([0, 1], [1, 2]);
+  run(LONG_MS);
+  arrived.length = 0;
+  run(LONG_MS);
+  expect(new Set(arrived.map(({ message }) => message.type))).toEqual(new Set(['summary']));
+  expect(encodedBytes(arrived[0]!.message)).toBeLessThan(32);
+});
+
+describe('ENTROPY-2 neighbours that have not', () => {
+  test('both get what they lack, what the other has said itself or has beyond a gap included', () => {
+    const { at, run, link, payloads, delivered, notes } = gossipCluster(2);
+    at(0).broadcast('a');
+    at(1).broadcast('b');
+    at(1).receive(STRANGER, tell({ payload: 'c' }, { payload: 'd', sequence: 3 }));
+    link([0, 1]);
+    run(PERIOD_MS);
+    expect([payloads(0), payloads(1)]).toEqual([
+      ['a', 'b', 'c', 'd'],
+      ['b', 'c', 'd', 'a'],
+    ]);
+    expect(delivered[0]!.map(({ by }) => by)).toEqual(['origin', 'repair', 'repair', 'repair']);
+    expect(notes('repair').map(({ node, detail }) => [node, detail['broadcasts']])).toEqual([
+      [0, 3],
+      [1, 1],
+    ]);
+  });
+
+  test('ask for gaps and for nothing else', () => {
+    const { at, run, link, swallow, of } = gossipCluster(2);
+    link([0, 1]);
+    for (const isLost of [false, true, false, true, true, false]) {
+      swallow(...(isLost ? [[0, 1] as const] : []));
+      at(0).broadcast('x');
+      run(HOPS_MS);
+    }
+    run(LONG_MS);
+    const wants = of('want').flatMap(({ message }) => message.runs);
+    expect(wants.map(({ first, last }) => [first, last])).toEqual([
+      [2, 2],
+      [4, 5],
+    ]);
+  });
+});
+
+describe('ENTROPY-3 nothing is asked for twice', () => {
+  test('by one who lacks it, however many neighbours have it', () => {
+    const { at, run, link, of, arrived } = gossipCluster(5);
+    link([0, 1], [1, 2], [2, 3]);
+    for (let n = 0; n < 50; n++) at(n % 4).broadcast(n);
+    run(LONG_MS);
+    arrived.length = 0;
+    link([4, 0], [4, 1], [4, 2], [4, 3]);
+    run(LONG_MS);
+    expect(of('repair').flatMap(({ message }) => message.broadcasts)).toHaveLength(50);
+  });
+});
+
+test('ENTROPY-4 an answer carries about 64 KiB, and who wants more asks on', () => {
+  const { at, run, link, of, payloads } = gossipCluster(2);
+  const text = 'x'.repeat(10_000);
+  for (let n = 0; n < 40; n++) at(0).broadcast(text);
+  link([0, 1]);
+  run(PERIOD_MS);
+  expect([payloads(1).length, of('want').length]).toEqual([40, 7]);
+  const answers = of('repair').map(({ message }) => message);
+  expect(answers.map(({ more }) => more)).toEqual([...Array(6).fill(true), false]);
+  for (const answer of answers) expect(encodedBytes(answer)).toBeLessThan(MAX_BATCH_BYTES);
+});
+
+test('ENTROPY-5 neighbours compare when their link opens, and what was repaired goes on at once', () => {
+  const { at, run, link, payloads, of, arrived } = gossipCluster(6);
+  link([0, 1], [1, 2], [2, 3], [3, 4]);
+  run(LONG_MS);
+  at(5).broadcast('from elsewhere');
+  arrived.length = 0;
+  link([5, 0]);
+  run(200);
+  // Only one of the two started the sync.
+  expect(of('summary').filter(({ from, to }) => from + to === 5)).toHaveLength(1);
+  expect(payloads(0)).toEqual(['from elsewhere']);
+  // Otherwise, each hop would wait for its next sync, a second or even four.
+  run(4_000);
+  expect(payloads(4)).toEqual(['from elsewhere']);
+});
+
+test('ENTROPY-5, 6 each silent comparison comes later, up to 4 s, and soon after anything new or a sleep', () => {
+  const { at, cluster, run, of, arrived } = gossipCluster(2);
+  cluster.linkAll();
+  const within = (ms: number) => {
+    arrived.length = 0;
+    run(ms);
+    return of('summary').length;
+  };
+  within(LONG_MS);
+  const slowest = (2 * LONG_MS) / SLOWEST_PERIOD_MS;
+  const summaries = within(LONG_MS);
+  expect(summaries).toBeLessThanOrEqual(slowest);
+  expect(summaries).toBeGreaterThan(0.8 * slowest);
+  at(0).broadcast('a');
+  expect(within(1.2 * PERIOD_MS)).toBeGreaterThanOrEqual(2);
+  within(LONG_MS);
+  while (of('summary').length > 0) within(10);
+  for (const node of [0, 1]) at(node).resumed();
+  expect(within(200)).toBe(2);
+});
+
+test('ENTROPY-7 switched off, a node neither compares nor answers who does', () => {
+  const { at, run, link, arrived, payloads } = gossipCluster(2);
+  at(1).use({ ...DEFAULT_CHOICES, antiEntropy: false });
+  at(0).broadcast('a');
+  link([0, 1]);
+  run(LONG_MS);
+  expect([payloads(1), arrived.filter(({ from }) => from === 1)]).toEqual([[], []]);
+  at(1).use(DEFAULT_CHOICES);
+  run(LONG_MS);
+  expect(payloads(1)).toEqual(['a']);
+});
+
+test('ENTROPY-8 two nodes that remember different incarnations compare them less and less often', () => {
+  const { at, run, link, of, arrived } = gossipCluster(2);
+  for (const node of [0, 1])
+    for (let n = 0; n < MAX_SOURCES; n++) {
+      const origin = testNodeId(1_000 * (node + 1) + n);
+      at(node).receive(origin, tell({ origin }));
+    }
+  link([0, 1]);
+  run(10 * LONG_MS);
+  arrived.length = 0;
+  run(10 * LONG_MS);
+  expect(of('digest').length).toBeLessThan(20);
+  // What is new still arrives.
+  const { id } = at(0).broadcast('new');
+  run(PERIOD_MS);
+  expect(at(1).inspect().delivered).toBe(MAX_SOURCES + 1);
+  expect(id).toBeDefined();
+});
+
+test('GOSSIP-6 nobody can claim that somebody’s next broadcasts are lost', () => {
+  const { at, cluster, id, run, payloads } = gossipCluster(3);
+  cluster.linkAll();
+  at(1).broadcast('first');
+  run(PERIOD_MS);
+  const lost = [{ origin: id(1), incarnation: 1, upTo: 1_000 }];
+  at(0).receive(id(2), { type: 'repair', broadcasts: [], more: false, lost });
+  run(GIVEN_UP_AFTER_MS + 2 * SLOWEST_PERIOD_MS);
+  at(1).broadcast('second');
+  run(PERIOD_MS);
+  expect(payloads(0)).toEqual(['first', 'second']);
+});
+
+test('GOSSIP-6 what nobody keeps any more is told as missed, and the rest arrives', () => {
+  const { at, run, link, payloads, notes } = gossipCluster(2);
+  for (let n = 1; n <= MAX_KEPT + 10; n++) at(0).broadcast(n);
+  link([0, 1]);
+  run(PERIOD_MS);
+  expect([payloads(1).length, notes('missed')]).toEqual([MAX_KEPT, []]);
+  run(GIVEN_UP_AFTER_MS + 2 * SLOWEST_PERIOD_MS);
+  expect(notes('missed')).toMatchObject([{ node: 1, detail: { incarnation: 1, count: 10 } }]);
+});

@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { majorityVerdicts } from '#client/session/observing/beliefs.ts';
+import { selfFencing } from '#src/protocols/membership/self-fencing.ts';
+import type { Verdict } from '#src/protocols/membership/peer.ts';
+import { Cluster } from '#src/simulator/cluster.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import { votingClass } from '../../../../support/simulated/voting-class.ts';
+
+/** A node, and four others that keep reporting what they think of it. */
+function judged() {
+  const cluster = new Cluster({ nodes: 1, seed: 1, protocols: (node) => node.add(selfFencing) });
+  const [one] = cluster.members;
+  const { id, protocols } = one!;
+  const status = { id, incarnation: 1, refutations: 0, proof: new Uint8Array(), by: [], heardMs: 0 };
+  /** Whether it considers itself declared dead, after this many of the four have said so for this long. */
+  const isDead = (accusers: number, forMs: Milliseconds) => {
+    for (let passed = 0; passed < forMs; passed += 100) {
+      for (let by = 0; by < 4; by++)
+        protocols.receiveClaims(testNodeId(by), by < accusers ? [{ ...status, state: 'dead' }] : []);
+      cluster.time.runFor(100);
+    }
+    return protocols.declaredDead;
+  };
+  return { cluster, one: one!, isDead };
+}
+
+test('FENCE-1, 3 what more than half say for two seconds is believed; who hears nobody stays what it was', () => {
+  const { cluster, isDead } = judged();
+  expect([isDead(2, 10_000), isDead(3, 1_500), isDead(3, 1_500)]).toEqual([false, false, true]);
+  cluster.time.runFor(10_000);
+  expect([isDead(3, 500), isDead(2, 500)]).toEqual([true, false]);
+});
+
+test('FENCE-4 what it was accused of while it did not run counts from when it runs again', () => {
+  const { cluster, one, isDead } = judged();
+  isDead(4, 1_500);
+  one.pause();
+  cluster.time.runFor(20_000);
+  one.resume();
+  expect([isDead(4, 1_500), isDead(4, 1_500)]).toEqual([false, true]);
+});
+
+test('FENCE-2 who hears all and is heard by none leads nothing, holds no lock and writes nothing, until it is heard', async () => {
+  const notes: string[] = [];
+  const { cluster, pass } = votingClass(3, (event) => {
+    if (event.type === 'note') notes.push(event.kind);
+  });
+  const [founder] = cluster.members;
+  void founder!.protocols.call((onEnd) => founder!.protocols.kv.put('x', 'first', onEnd));
+  await pass(5_000);
+  const { id, protocols } = cluster.members.find((each) => each.protocols.elections.state().role === 'leader')!;
+  const held = () => protocols.lock.state('door').held;
+  protocols.lock.acquire('door', { leaseMs: 60_000 }, () => {});
+  await pass(1_000);
+  expect(held()).toBe(1);
+
+  cluster.setRules(cluster.members.flatMap(({ id: to }) => (to === id ? [] : [{ from: id, to, blackhole: true }])));
+  await pass(15_000);
+  expect(notes).toContain('declared-dead');
+  expect([protocols.elections.state().role === 'leader', held()]).toEqual([false, null]);
+  const ends: unknown[] = [];
+  const put = () => protocols.kv.put('x', 'late', (end) => ends.push(end));
+  put();
+  await pass(100);
+  cluster.setRules([]);
+  await pass(5_000);
+  put();
+  await pass(5_000);
+  expect(ends).toMatchObject([{ ok: false, reason: 'declared-dead' }, { ok: true }]);
+});
+
+test.each<[string, Verdict[], Verdict | null]>([
+  ['more than half', ['dead', 'dead', 'alive'], 'dead'],
+  ['half', ['dead', 'alive'], null],
+  ['the largest of three parts', ['dead', 'dead', 'alive', 'suspect'], null],
+])('BELIEF-1 the verdict of a class: what %s of those who tell of a node hold', (_share, held, verdict) => {
+  const of = 'the node' as NodeId;
+  const voters = held.map((each, i) => [`voter ${i}` as NodeId, new Map([[of, each]])] as const);
+  const itself = [of, new Map([[of, 'alive' as const]])] as const;
+  const [majority] = majorityVerdicts(new Map([...voters, itself]));
+  expect(majority).toMatchObject({ id: of, verdict, disputed: true });
+  const deadTo = voters.flatMap(([by], i) => (held[i] === 'dead' ? [by] : []));
+  expect(majority!.votes.dead).toEqual(deadTo);
+});

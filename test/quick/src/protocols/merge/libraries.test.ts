@@ -1,0 +1,197 @@
+import * as automerge from '@automerge/automerge';
+import { describe, expect, test } from 'vitest';
+import { AutomergeEngine, MAX_FIELDS_PER_REPLICA } from '#src/protocols/merge/automerge/automerge-engine.ts';
+import { clientOf, YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
+import { MergeClass, newcomer, type MakeEngine, type Member } from '../../../../support/merge/merge-class.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import {
+  add,
+  atoms,
+  drop,
+  erase,
+  plus,
+  insert,
+  move,
+  remove,
+  seen,
+  set,
+  type,
+} from '../../../../support/merge/actions.ts';
+
+const onYjs: MakeEngine = (world) => new YjsEngine(world);
+const onAutomerge: MakeEngine = (world) => new AutomergeEngine(world, automerge);
+const two = (make: MakeEngine) => new MergeClass({ make, replicas: 2 });
+
+describe.each([
+  ['yjs', onYjs],
+  ['automerge', onAutomerge],
+])('%s', (_, make) => {
+  test('YJS-3, AUTOMERGE-3 words that were typed forwards at once at one place do not interleave', () => {
+    const mesh = two(make);
+    for (const [who, word] of ['cat', 'dog'].entries())
+      for (const [position, letter] of [...word].entries()) mesh.at(who).edit(type(position, letter));
+    mesh.meet();
+    const [one, other] = seen(mesh, 'text');
+    expect(['catdog', 'dogcat']).toContain(one);
+    expect(other).toBe(one);
+  });
+
+  test('YJS-4, AUTOMERGE-4 an item of a list that two move at once is there twice, of both moves', () => {
+    const mesh = two(make);
+    for (const item of ['c', 'b', 'a']) mesh.editAndSync(0, insert(0, item));
+    mesh.at(0).edit(move(0, 1));
+    mesh.at(1).edit(move(0, 2));
+    mesh.meet();
+    expect([...(seen(mesh, 'list')[0] as string[])].sort()).toEqual(['a', 'a', 'b', 'c']);
+    expect(atoms(mesh.at(1).engine, 'list')).toEqual(expect.arrayContaining(['0.4#0', '1.1#0']));
+  });
+
+  test('letters are told apart, also those of two units, and erased ones are gone', () => {
+    const mesh = two(make);
+    for (const action of [type(0, 'h😀llo'), erase(0, 1)]) mesh.at(0).edit(action);
+    mesh.meet();
+    expect(seen(mesh, 'text')[1]).toBe('😀llo');
+    expect(atoms(mesh.at(1).engine, 'text')).toEqual([1, 2, 3, 4, 5].map((unit) => `0.1#${unit}`));
+  });
+
+  test('what does nothing is no operation, and touches no field', () => {
+    const [one] = two(make).members;
+    for (const action of [drop(0), move(3, 0), erase(0, 5), remove('milk')])
+      expect(one!.edit(action).operation).toBeNull();
+    expect(one!.engine.fields()).toEqual([]);
+  });
+});
+
+describe('Yjs', () => {
+  /** Two members, ordered by their client numbers. */
+  function pair(make = onYjs) {
+    const mesh = two(make);
+    const client = ({ world }: Member) => clientOf(world.self);
+    const [lower, higher] = mesh.members.toSorted((a, b) => client(a) - client(b));
+    return { mesh, lower: lower!, higher: higher! };
+  }
+
+  test('YJS-1 of two concurrent writes the higher client’s stays, of others the later; nobody is told', () => {
+    const { mesh, lower, higher } = pair();
+    higher.edit(set('red'));
+    lower.edit(set('blue'));
+    mesh.meet();
+    expect(seen(mesh, 'value')).toEqual(['red', 'red']);
+    expect(lower.engine.conflicts()).toEqual([]);
+    lower.edit(set('green'));
+    mesh.meet();
+    expect(seen(mesh, 'value')).toEqual(['green', 'green']);
+  });
+
+  test.each([
+    ['YJS-2 with an entry for each client, a counter adds all increments', 'an entry for each client', 33, 4],
+    ['YJS-6 read and written, it only counts those behind the higher client’s write', 'read and write', 23, 3],
+  ] as const)('%s', (_, counting, total, increments) => {
+    const { mesh, lower, higher } = pair((world) => new YjsEngine(world, counting));
+    for (const by of [1, 2]) lower.edit(plus(by));
+    mesh.meet();
+    lower.edit(plus(10));
+    higher.edit(plus(20));
+    mesh.meet();
+    expect(seen(mesh, 'counter')).toEqual([total, total]);
+    expect(atoms(lower.engine, 'counter')).toHaveLength(increments);
+  });
+
+  test('YJS-2 a board of an earlier version, which read and wrote its counters, goes on from its count', () => {
+    const earlier = two((world) => new YjsEngine(world, 'read and write')).at(0);
+    for (const by of [1, 2]) earlier.edit(plus(by));
+    const reloaded = newcomer(onYjs);
+    reloaded.syncFrom(earlier);
+    reloaded.edit(plus(4));
+    expect(reloaded.engine.value().counter.get('k')).toBe(7);
+    expect(atoms(reloaded.engine, 'counter')).toHaveLength(3);
+  });
+
+  test('YJS-5 the same replica has the same client number, another another', () => {
+    const numbers = Array.from({ length: 1_000 }, (_, index) =>
+      clientOf({ node: testNodeId(index % 100), incarnation: 1 + Math.floor(index / 100) }),
+    );
+    expect(new Set(numbers).size).toBe(1_000);
+    expect(numbers.every(Number.isSafeInteger)).toBe(true);
+  });
+});
+
+describe('Automerge', () => {
+  test('AUTOMERGE-1 concurrent values are kept, all of them, and their authors are told', () => {
+    const mesh = two(onAutomerge);
+    for (const who of [0, 1]) mesh.at(who).edit(set(['red', 'blue'][who]!));
+    mesh.meet();
+    const between = ['n000000000/1/1', 'n000000001/1/1'];
+    for (const { engine } of mesh.members) {
+      expect(engine.value().value.get('k')).toEqual(['blue', 'red']);
+      expect(engine.conflicts()).toEqual([{ kind: 'value', key: 'k', between }]);
+    }
+    mesh.editAndSync(0, set('green'));
+    expect(seen(mesh, 'value')).toEqual(['green', 'green']);
+    expect(mesh.at(1).engine.conflicts()).toEqual([]);
+  });
+
+  test('AUTOMERGE-2 a counter that both begin at once counts what both add', () => {
+    const mesh = two(onAutomerge);
+    for (const who of [0, 1]) mesh.at(who).edit(plus([2, -5][who]!));
+    mesh.meet();
+    expect(seen(mesh, 'counter')).toEqual([-3, -3]);
+    expect(atoms(mesh.at(1).engine, 'counter')).toEqual(['0.1#0', '1.1#0']);
+  });
+
+  test('AUTOMERGE-5 a removal does not reach what it has not seen', () => {
+    const mesh = two(onAutomerge);
+    mesh.editAndSync(0, add('milk'));
+    mesh.at(1).edit(add('milk'));
+    mesh.at(0).edit(remove('milk'));
+    mesh.meet();
+    expect(atoms(mesh.at(0).engine, 'set')).toEqual(['1.1#0']);
+  });
+
+  test('AUTOMERGE-7 a forged change among others of one message is dropped, and the rest count', () => {
+    const mesh = new MergeClass({ make: onAutomerge, replicas: 3 });
+    mesh.editAndSync(0, type(0, 'ab'));
+    // The same author in a second document, which numbers its changes in the same way.
+    const twin = new MergeClass({ make: onAutomerge, replicas: 2 }).at(1);
+    twin.syncFrom(mesh.at(0));
+    const edits = [mesh.at(1).edit(type(1, '😀x')), twin.edit(type(0, 'forged')), mesh.at(0).edit(type(2, 'c'))];
+    const { engine } = mesh.at(2);
+    engine.inTransaction(() => edits.forEach(({ edit, operation }) => engine.receive(edit, operation!)));
+    expect(engine.value().text.get('k')).toBe('a😀xbc');
+    expect(atoms(engine, 'text')).toEqual(['0.1#0', '1.1#0', '1.1#1', '1.1#2', '0.1#1', '0.2#0']);
+  });
+
+  test('AUTOMERGE-8 it takes no more fields from an author who has too many, but still takes others’ edits', () => {
+    const mesh = two(onAutomerge);
+    const keys = Array.from({ length: MAX_FIELDS_PER_REPLICA + 1 }, (_, nth) => `f${nth}`);
+    for (const key of [...keys, 'f0']) mesh.editAndSync(0, { ...plus(1), key });
+    mesh.editAndSync(1, plus(1));
+    const [own, other] = mesh.members.map(({ engine }) => engine.value().counter);
+    expect([own!.has(keys.at(-1)!), own!.get('f0'), own!.get('k')]).toEqual([false, 2, 1]);
+    expect(other).toEqual(own);
+  });
+
+  test('AUTOMERGE-8 it refuses a field too many from a replica that ignores the limit', () => {
+    const { engine } = newcomer(onAutomerge);
+    // Each field comes from another document of the same author, so only the receiver can count them.
+    const taken = Array.from({ length: MAX_FIELDS_PER_REPLICA + 1 }, (_, nth) => {
+      const { edit, operation } = two(onAutomerge)
+        .at(0)
+        .edit({ ...plus(1), key: `f${nth}` });
+      engine.receive(edit, operation!);
+      return engine.read(`counter f${nth}`, 'counter').contents.length;
+    });
+    expect(taken.slice(-2)).toEqual([1, 0]);
+  });
+
+  test('AUTOMERGE-6 what changes another field than its edit names is refused and changes nothing', () => {
+    const mesh = two(onAutomerge);
+    const { engine } = mesh.at(1);
+    for (const action of [set(1), type(0, 'x')]) {
+      const { edit, operation } = mesh.at(0).edit(action);
+      const lie = { ...edit, action: { ...action, key: 'two' } };
+      expect(engine.receive(lie, operation!)).toBe(false);
+    }
+    expect(engine.fields()).toEqual([]);
+  });
+});

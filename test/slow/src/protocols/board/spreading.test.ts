@@ -1,0 +1,190 @@
+import { describe, expect, test } from 'vitest';
+import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { type Board, boardOf } from '#src/protocols/board/board.ts';
+import { MAX_EARLY_MS } from '#src/protocols/board/early-runs.ts';
+import type { BoardMessage } from '#src/protocols/board/messages.ts';
+import { TREE_LASTS_MS } from '#src/protocols/board/spreading.ts';
+import { add } from '../../../../support/merge/actions.ts';
+import { DELAY_MS, RankedClass } from '../../../../support/simulated/ranked-class.ts';
+
+/** Longer than a push takes through any of these classes, and shorter than the wait for a digest. */
+const PUSH_MS = 200;
+
+class Writers extends RankedClass<Board> {
+  /** How many runs have arrived anywhere, pushed or repaired. */
+  copies = 0;
+  /** Changes a message on its way. Null drops it. */
+  tamper: (message: BoardMessage, from: number, to: number) => BoardMessage | null = (message) => message;
+
+  constructor(nodes: number, linked = true) {
+    super({ nodes, linked, protocols: (node) => node.add(boardOf([OUR_ENGINES_BY_NAME.crdt])) });
+    for (const rank of this.ranks) {
+      const board = this.machine(rank).protocols;
+      const receive = board.receive.bind(board);
+      board.receive = (from, sent) => {
+        const message = this.tamper(sent, this.rankOf(from)!, rank);
+        if (message && 'runs' in message) this.copies += message.runs.length;
+        if (message) receive(from, message);
+      };
+    }
+    this.runFor(5_000);
+  }
+
+  /** A ring, and random links until everybody has about eight. */
+  static lecture(nodes: number): Writers {
+    const writers = new Writers(nodes, false);
+    const random = new Random(1);
+    const links = new Set(writers.ranks.map((rank) => [rank, (rank + 1) % nodes].sort().join()));
+    while (links.size < 4 * nodes) {
+      const [a, b] = [random.below(nodes), random.below(nodes)];
+      if (a !== b) links.add([a, b].sort().join());
+    }
+    for (const link of links) writers.link(...(link.split(',').map(Number) as [number, number]));
+    writers.runFor(5_000);
+    return writers;
+  }
+
+  write(rank: number): void {
+    this.step(rank, (board) => board.edit(add('a')));
+  }
+
+  /** Everybody writes once, in turn, as fast as a class that types. */
+  allWrite(): void {
+    for (const rank of this.ranks) {
+      this.write(rank);
+      this.runFor(50);
+    }
+  }
+
+  get editCounts(): number[] {
+    return this.ranks.map((rank) => this.machine(rank).protocols.records.length);
+  }
+}
+
+describe('BOARD-22 an edit reaches each node about once', () => {
+  test('in a full mesh, also after a pause', () => {
+    const writers = new Writers(12);
+    writers.allWrite();
+    writers.runFor(TREE_LASTS_MS);
+    writers.allWrite();
+    writers.runFor(PUSH_MS);
+    expect(writers.editCounts).toEqual(Array(12).fill(24));
+    expect(writers.copies / (24 * 11)).toBeLessThan(1.05);
+  });
+
+  test.each([28, 60])('in a lecture of %i, while its author goes on typing', (nodes) => {
+    const writers = Writers.lecture(nodes);
+    for (let round = 0; round < 2; round++) writers.allWrite();
+    writers.copies = 0;
+    for (let round = 0; round < 2; round++) writers.allWrite();
+    writers.runFor(PUSH_MS);
+    expect(writers.editCounts).toEqual(Array(nodes).fill(4 * nodes));
+    expect(writers.copies / (2 * nodes * (nodes - 1))).toBeLessThan(1.2);
+  });
+});
+
+describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed', () => {
+  function expectHealing(writers: Writers): void {
+    const [before] = writers.editCounts as [number];
+    writers.write(0);
+    writers.runFor(TREE_LASTS_MS - PUSH_MS);
+    expect(new Set(writers.editCounts)).toEqual(new Set([before + 1]));
+    writers.tamper = ((tamper) => (message, from, to) =>
+      message.type === 'repair' ? null : tamper(message, from, to))(writers.tamper);
+    writers.write(0);
+    writers.runFor(PUSH_MS);
+    expect(new Set(writers.editCounts)).toEqual(new Set([before + 2]));
+  }
+
+  test('over a link that loses everything', () => {
+    const writers = new Writers(5);
+    writers.blackhole(0, 4);
+    expectHealing(writers);
+  });
+
+  test('after an author has claimed to tell a node that it leaves out', () => {
+    const writers = new Writers(5);
+    writers.tamper = (message, from, to) => (from === 0 && to === 4 ? null : message);
+    expectHealing(writers);
+  });
+
+  test('in a lecture, after a node has stopped passing anything on', () => {
+    const writers = Writers.lecture(28);
+    for (let round = 0; round < 2; round++) writers.allWrite();
+    writers.tamper = (message, from) => (from === 1 ? null : message);
+    expectHealing(writers);
+  });
+
+  // Otherwise last write wins would lose words within a side, and muddy the lesson about the split.
+  test('after a wall through a lecture, each side’s first edits are pushed to all of it', () => {
+    const writers = Writers.lecture(28);
+    for (let round = 0; round < 2; round++) writers.allWrite();
+    writers.runFor(PUSH_MS);
+    const side = writers.ranks.slice(0, 14);
+    writers.split(side, { cut: true });
+    writers.runFor(TREE_LASTS_MS);
+    writers.tamper = (message) => (message.type === 'repair' ? null : message);
+    writers.allWrite();
+    writers.runFor(PUSH_MS);
+    expect(writers.editCounts).toEqual(Array(28).fill(2 * 28 + side.length));
+  });
+
+  test('a closed link is replaced at once', () => {
+    const writers = new Writers(5);
+    writers.allWrite();
+    writers.unlink(0, 4);
+    writers.runFor(3 * DELAY_MS);
+    writers.tamper = (message) => (message.type === 'repair' ? null : message);
+    writers.write(0);
+    writers.runFor(PUSH_MS);
+    expect(writers.editCounts).toEqual(Array(5).fill(6));
+  });
+});
+
+test('BOARD-23 no edit is lost while a node prunes, grafts and restarts every tree, and claims to tell everybody', () => {
+  const writers = Writers.lecture(28);
+  const everybody = writers.ranks.map((rank) => writers.id(rank));
+  const random = new Random(2);
+  writers.tamper = (message, from) => {
+    if (from !== 1) return message;
+    if (message.type !== 'tell') return { type: random.below(2) === 0 ? 'prune' : 'graft', origins: everybody };
+    const lies = { hops: 0, restarts: true as const, told: everybody };
+    return { ...message, runs: message.runs.map((run) => ({ ...run, ...lies })) };
+  };
+  for (let round = 0; round < 2; round++) writers.allWrite();
+  writers.runFor(2 * TREE_LASTS_MS);
+  expect(writers.editCounts.toSpliced(1, 1)).toEqual(Array(27).fill(2 * 28));
+});
+
+describe('BOARD-24 an answer that arrives before its question', () => {
+  /** The third node gets the second's answer, but the first's question is held up. */
+  function answeredEarly() {
+    const writers = new Writers(3);
+    const heldUp: BoardMessage[] = [];
+    writers.tamper = (message, from, to) => {
+      if (from === 0 && to === 2 && message.type === 'tell') heldUp.push(message);
+      return to === 2 && (from === 0 || message.type === 'repair') ? null : message;
+    };
+    for (const rank of [0, 1]) {
+      writers.write(rank);
+      writers.runFor(4 * DELAY_MS);
+    }
+    expect(writers.editCounts).toEqual([2, 2, 0]);
+    writers.tamper = (message) => message;
+    return { writers, question: heldUp[0]! };
+  }
+
+  test('waits for it', () => {
+    const { writers, question } = answeredEarly();
+    writers.step(2, (board) => board.receive(writers.id(0), question));
+    expect(writers.editCounts).toEqual([2, 2, 2]);
+  });
+
+  test('is dropped if the question doesn’t come, and its sender repairs both', () => {
+    const { writers } = answeredEarly();
+    writers.blackhole(0, 2);
+    writers.runFor(MAX_EARLY_MS + PUSH_MS);
+    expect(writers.editCounts).toEqual([2, 2, 2]);
+  });
+});
