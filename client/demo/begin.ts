@@ -1,5 +1,5 @@
 import { type Addresses, type PageRoute, site } from '../route.ts';
-import { loadClassmates, MAX_CLASSMATES, saveClassmates } from '../session/classmates/settings.ts';
+import { loadClassmates, MAX_CLASSMATES, saveClassmates } from '../session/simulated/settings.ts';
 import { parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import '../platform/signaling/rooms-in-page.ts';
 

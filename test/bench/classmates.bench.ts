@@ -1,4 +1,4 @@
-import { CLASS_SIZES, MAX_CLASSMATES_ON_WEBRTC } from '#client/session/classmates/settings.ts';
+import { CLASS_SIZES, MAX_CLASSMATES_ON_WEBRTC } from '#client/session/simulated/settings.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';

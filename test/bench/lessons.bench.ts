@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LABS } from '#src/course/contents.ts';
 import { Classroom, withoutFrames } from '../support/tabs/classroom.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';

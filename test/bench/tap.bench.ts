@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { MAX_CLASSMATES_ON_WEBRTC } from '#client/session/classmates/settings.ts';
+import { MAX_CLASSMATES_ON_WEBRTC } from '#client/session/simulated/settings.ts';
 import { GIVE_WAY, launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browsers/browser.ts';
 import { PHONE_SCREEN } from '../support/phones/phone.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { GIVE_WAY, launchBrowser, NAMING_HELPER, writeWrapper } from '../support/browsers/browser.ts';
 import { Student } from '../support/tabs/classroom.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';

@@ -3,7 +3,7 @@
   import StudentPage from '#client/pages/student/StudentPage.svelte';
   import OwnWatch from '#client/pages/student/watch/OwnWatch.svelte';
   import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
-  import type { ClassSnapshot } from '#client/session/observing/class-view.svelte.ts';
+  import type { ClassSnapshot } from '#client/session/observer/class-view.svelte.ts';
   import { TraceIndex } from '#src/node/trace/trace-index.ts';
   import type { Still } from './still.ts';
   import { studentActions } from './student-fixtures.ts';

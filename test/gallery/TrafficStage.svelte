@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { LinkQueue } from '#client/session/observing/observed.ts';
+  import type { LinkQueue } from '#src/lesson/observer/observed.ts';
   import Traffic from '#client/views/spacetime/Traffic.svelte';
   import type { TrafficFixture } from './traffic-fixtures.ts';
 

@@ -1,7 +1,7 @@
-import { leadView, playedRound } from '#client/session/teacher/lesson/lead-view.ts';
-import type { TeacherLessonView } from '#client/session/teacher/lesson/lesson-view.ts';
+import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 import type { LessonView } from '#client/session/student/snapshot/lesson-view.ts';
-import type { PlayedRound } from '#client/session/teacher/lesson/played-round.ts';
+import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 import howLong from '#src/course/labs/how-long/lab.ts';
 import { type AnyLab, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';

@@ -1,6 +1,6 @@
-import { liveScene, type Scene } from '#client/session/observing/scene.ts';
-import type { ClassBeliefs } from '#client/session/observing/beliefs.ts';
-import type { ObservedNode } from '#client/session/observing/observed.ts';
+import { liveScene, type Scene } from '#src/lesson/observer/class-moment.ts';
+import type { ClassBeliefs } from '#src/lesson/observer/beliefs.ts';
+import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { type LinkRule, LinkRules, partition } from '#src/node/network/link-rule.ts';
 import type { NodeCondition } from '#src/node/network/node-condition.ts';

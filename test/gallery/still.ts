@@ -1,4 +1,4 @@
-import type { Scene } from '#client/session/observing/scene.ts';
+import type { Scene } from '#src/lesson/observer/class-moment.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { NO_CLASSMATES } from '#client/session/classmates/settings.ts';
-import type { ObservedLink, ObservedNode } from '#client/session/observing/observed.ts';
+import { NO_CLASSMATES } from '#client/session/simulated/settings.ts';
+import type { ObservedLink, ObservedNode } from '#src/lesson/observer/observed.ts';
 import type { TeacherActions, TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { someChoicesSchema } from '#src/room/choices.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Plan } from '#src/lesson/plan/plan.ts';
-  import { lobby } from '../../session/lobby.ts';
+  import { lobby } from '../../session/connection/lobby.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import LazyComponent from '../../ui/LazyComponent.svelte';
 

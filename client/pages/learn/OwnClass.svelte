@@ -2,8 +2,8 @@
   import { onDestroy, untrack } from 'svelte';
   import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
   import { setAlone } from '../student/learning-alone.ts';
-  import { liveAnimationTime } from '../../session/observing/class-view.svelte.ts';
-  import type { NewRoom } from '../../session/lobby.ts';
+  import { liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
+  import type { NewRoom } from '../../session/connection/lobby.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
   import { needsElection, nextElectionOrder } from '../teacher/watch/leader/next-election.ts';

@@ -1,8 +1,8 @@
 import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { parseRoomCode } from '#src/node/vocabulary.ts';
 import { site } from '../../route.ts';
-import type { ClassmateSettings } from '../../session/classmates/settings.ts';
-import type { LobbyActions } from '../../session/lobby.ts';
+import type { ClassmateSettings } from '../../session/simulated/settings.ts';
+import type { LobbyActions } from '../../session/connection/lobby.ts';
 
 export class LobbyForm {
   /** The room code, as it was typed. */

@@ -1,5 +1,5 @@
 import { showPage } from '../../views/page/show-page.ts';
-import { lobby } from '../../session/lobby.ts';
+import { lobby } from '../../session/connection/lobby.ts';
 import { LobbyForm } from './lobby-form.svelte.ts';
 import LobbyPage from './LobbyPage.svelte';
 

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import type { Plan } from '#src/lesson/plan/plan.ts';
   import { site } from '../../route.ts';
-  import { lobby } from '../../session/lobby.ts';
+  import { lobby } from '../../session/connection/lobby.ts';
   import { notBegun, TAUGHT_PLANS } from '../../session/teacher/plan/taught-plans.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import type { Milliseconds } from '#src/node/vocabulary.ts';
   import type { StudentNode } from '../../session/student/student-node.ts';
-  import type { Pause } from '../../session/waking.ts';
+  import type { Pause } from '../../session/connection/waking.ts';
   import Button from '../../ui/Button.svelte';
   import { pauseSentences } from './pause-words.ts';
 

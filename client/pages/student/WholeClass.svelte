@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { RoomCode } from '#src/node/vocabulary.ts';
-  import { GodView, liveAnimationTime } from '../../session/observing/class-view.svelte.ts';
+  import { GodView, liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import Button from '../../ui/Button.svelte';

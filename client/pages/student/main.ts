@@ -3,7 +3,7 @@ import { download, ownTurnInMs } from '../../platform/download.ts';
 import { site } from '../../route.ts';
 import { arrive, linkedTo, PAGE_MISSING_TEXT, settled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
-import { studentDevice } from '../../session/device.ts';
+import { studentDevice } from '../../session/connection/device.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 
 /**

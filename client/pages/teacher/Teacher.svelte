@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { RoomCode } from '#src/node/vocabulary.ts';
-  import { liveAnimationTime } from '../../session/observing/class-view.svelte.ts';
+  import { liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
   import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import TeacherPage from './TeacherPage.svelte';

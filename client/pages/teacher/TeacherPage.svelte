@@ -3,7 +3,7 @@
   import { whyNoWhatIf } from '#src/course/contents.ts';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-  import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';

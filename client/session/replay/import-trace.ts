@@ -5,7 +5,7 @@ import { type Portion, TraceFileReader } from '#src/node/trace/file/trace-reader
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/timers.ts';
-import { boundedEvent } from '../observing/bounded-event.ts';
+import { boundedEvent } from '#src/lesson/observer/bounded-event.ts';
 
 /** The file is read in slices of this size: a hundred events or more, which take a few milliseconds. */
 const SLICE_BYTES = 64 * 1024;

@@ -6,8 +6,8 @@ import { type Imported, importTrace } from './import-trace.ts';
 import { Playback, type Speed, SPEEDS } from './playback.ts';
 import { Publisher } from '../publishing/publisher.ts';
 import { ReplayedLesson } from './replayed-lesson.ts';
-import { replayScene, type Scene } from '../observing/scene.ts';
-import type { TeacherLessonView } from '../teacher/lesson/lesson-view.ts';
+import { replayScene, type Scene } from '#src/lesson/observer/class-moment.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 
 /** Shorter recordings play slowly at first, or nobody would see them. */
 const SHORT_MS: Milliseconds = 5_000;
@@ -92,7 +92,7 @@ export class ReplaySession {
     if (assumed === null || !Number.isSafeInteger(run)) return;
     const name = `${Object.values(assumed).join(', ')}: run ${run}`;
     await this.#read(name, async () => {
-      const simulator = await import('../simulator/simulator.ts').catch(() => null);
+      const simulator = await import('../loading/simulator.ts').catch(() => null);
       return simulator && simulator.recordingOfRun(assumed, run);
     });
   }

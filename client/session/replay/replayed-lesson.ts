@@ -9,10 +9,10 @@ import type { LessonAt } from '#src/node/trace/file/trace-file.ts';
 import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/node/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/timers.ts';
-import { leadView, playedRound } from '../teacher/lesson/lead-view.ts';
-import type { TeacherLessonView } from '../teacher/lesson/lesson-view.ts';
-import type { PlayedRound } from '../teacher/lesson/played-round.ts';
-import { fetchLab } from '../guarded-lab.ts';
+import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
+import { fetchLab } from '../loading/guarded-lab.ts';
 
 /** The note that the teacher's page writes whenever the lesson advances. */
 export interface LessonNote {

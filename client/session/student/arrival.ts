@@ -2,7 +2,7 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { NodeChange } from './student-node.ts';
 import type { PeerView } from './snapshot/peer-view.ts';
-import type { JoinPhase, ServerView } from '../room-connection.ts';
+import type { JoinPhase, ServerView } from '../connection/room-connection.ts';
 
 /**
  * Drawing the whole page costs as much as opening several links. So a tab first shows only its name and its number of

@@ -6,7 +6,7 @@ import type { Node } from '#src/node/runtime/node.ts';
 import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
 import type { BoardTab, TabBoard } from './board/tab-board.ts';
-import { FETCH_AGAIN_MS } from './fetch-again.ts';
+import { FETCH_AGAIN_MS } from '../loading/fetch-again.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { LessonTab, TabLesson } from './tab-lesson.ts';
 

@@ -3,7 +3,7 @@ import { isLabOpen, LAB_IS_OPEN_TEXT, mayPull, type Pull, PULL_MS } from '#src/r
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { ActiveFaults } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { RoomConnection } from '../room-connection.ts';
+import type { RoomConnection } from '../connection/room-connection.ts';
 
 interface Tab {
   readonly roomConnection: RoomConnection;

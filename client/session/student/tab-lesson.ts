@@ -17,11 +17,11 @@ import { trueTime } from '../../platform/time/true-time.ts';
 import { ownCode } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
-import type { Device } from '../device.ts';
-import type { RoomConnection } from '../room-connection.ts';
+import type { Device } from '../connection/device.ts';
+import type { RoomConnection } from '../connection/room-connection.ts';
 import type { LessonView } from './snapshot/lesson-view.ts';
-import { teamNameOf } from '../team-name.ts';
-import { fetchLab } from '../guarded-lab.ts';
+import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
+import { fetchLab } from '../loading/guarded-lab.ts';
 
 export interface LessonTab {
   readonly roomConnection: RoomConnection;
@@ -45,7 +45,7 @@ export class TabLesson {
   #lesson: Lesson | null = null;
   #lab: AnyLab | null = null;
   /** Loaded for the first lab that uses it. */
-  #simulator: typeof import('../simulator/simulator.ts') | null = null;
+  #simulator: typeof import('../loading/simulator.ts') | null = null;
   /** The number of the last round in which a run of the simulator threw. */
   #simulatorFailedIn: number | undefined;
   /** The incarnation that has the protocols in `#labProtocols`. */
@@ -280,7 +280,7 @@ export class TabLesson {
   }
 
   async #fetchSimulator(): Promise<void> {
-    this.#simulator = await import('../simulator/simulator.ts').catch(() => null);
+    this.#simulator = await import('../loading/simulator.ts').catch(() => null);
     if (this.#simulator !== null) this.#play();
   }
 

@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { DeviceReport, Path } from '#src/node/wire/link-messages.ts';
-import type { Sleep } from '../observing/sleepers.ts';
+import type { Sleep } from '#src/lesson/observer/sleepers.ts';
 
 /** What a lesson has shown about its devices and its network. It has no field for a name, an id or an address. */
 export interface FieldNotes {

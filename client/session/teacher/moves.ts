@@ -6,7 +6,7 @@ import type { BoardScene } from '#src/room/board-scene.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
-import type { TeacherLessonView } from './lesson/lesson-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 import { currentStepOf, type TaughtPlan } from './plan/taught-plans.ts';
 
 /**

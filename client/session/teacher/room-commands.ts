@@ -9,8 +9,8 @@ import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import type { Refusal, Settings } from '#src/node/wire/signaling-messages.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
-import type { RoomConnection, TeacherMessage } from '../room-connection.ts';
-import type { Observer } from './observer.ts';
+import type { RoomConnection, TeacherMessage } from '../connection/room-connection.ts';
+import type { Observer } from '../observer/observer.ts';
 import { UndoStack } from './undo-stack.ts';
 import { TaskQueue } from './task-queue.ts';
 

@@ -1,6 +1,6 @@
 import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { teamTextsOf } from '../board-teams.ts';
+import { teamTextsOf } from '../student/board/board-teams.ts';
 
 const SENTENCES = [
   'The exam is on Monday. ',

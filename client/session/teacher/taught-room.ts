@@ -1,7 +1,7 @@
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
-import { Classmates } from '../classmates/classmates.ts';
+import { Classmates } from '../simulated/simulated-students.ts';
 import type { FieldNotes } from './field-report.ts';
-import { Observer } from './observer.ts';
+import { Observer } from '../observer/observer.ts';
 import { RoomCommands } from './room-commands.ts';
 import { UnlinkedNodes } from './unlinked-nodes.ts';
 

@@ -3,16 +3,16 @@ import type { Hiding } from '#src/room/hiding.ts';
 import type { NetworkChange, RoomState } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { RoomInfo, Settings } from '#src/node/wire/signaling-messages.ts';
-import type { ClassBeliefs } from '../observing/beliefs.ts';
-import type { ObservedNode, ObservedLink } from '../observing/observed.ts';
-import type { RelayPlace } from '../relay-place.ts';
-import type { ServerView, JoinPhase } from '../room-connection.ts';
-import type { ClassmateSettings } from '../classmates/settings.ts';
-import type { TeacherLessonView, LessonActions } from './lesson/lesson-view.ts';
+import type { ClassBeliefs } from '#src/lesson/observer/beliefs.ts';
+import type { ObservedNode, ObservedLink } from '#src/lesson/observer/observed.ts';
+import type { RelayPlace } from '../connection/relay-place.ts';
+import type { ServerView, JoinPhase } from '../connection/room-connection.ts';
+import type { ClassmateSettings } from '../simulated/settings.ts';
+import type { TeacherLessonView, LessonActions } from '#src/lesson/observer/lesson-view.ts';
 import type { Direction, Move } from './moves.ts';
 import type { PlanView, PlanActions } from './plan/plan-view.ts';
-import type { PlayedRound } from './lesson/played-round.ts';
-import type { RecordingView } from './trace/recording.ts';
+import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
+import type { RecordingView } from '../observer/recording.ts';
 
 /** What the teacher's page draws at one moment, and what it can ask of the room. */
 

@@ -6,8 +6,8 @@
   import { fieldOf, idOf, knows, type Edit } from '#src/protocols/merge/edit.ts';
   import type { BoardCrdt } from '#src/room/choices.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import { boardsOf } from '../../session/observing/class-boards.ts';
-  import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
+  import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+  import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import { getHidden } from '../hidden-words.ts';

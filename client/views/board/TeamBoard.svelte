@@ -2,8 +2,8 @@
   import { untrack } from 'svelte';
   import type { BoardFocus } from '#src/lesson/lab-kit/lab.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import { boardsOf } from '../../session/observing/class-boards.ts';
-  import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
+  import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+  import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
   import { classAuthors } from './authors.ts';
   import { editsOfTeam } from './round-board.ts';
   import RoundComparison from './comparison/RoundComparison.svelte';

@@ -4,9 +4,9 @@ import type { WatchedBoard } from '#src/protocols/board/watched.ts';
 import type { ActiveFaults } from '#src/node/trace/event.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { memoized } from '../../session/observing/memoized.ts';
-import { isRunning } from '../../session/observing/observed.ts';
-import type { Scene, SceneLink } from '../../session/observing/scene.ts';
+import { memoized } from '#src/lesson/observer/memoized.ts';
+import { isRunning } from '#src/lesson/observer/observed.ts';
+import type { Scene, SceneLink } from '#src/lesson/observer/class-moment.ts';
 
 /** Who is, and who was, cut off on the free board. Only faults decide that, never lag. README.md has VIEW-8. */
 

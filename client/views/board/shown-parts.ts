@@ -3,7 +3,7 @@ import type { FieldKind } from '#src/protocols/merge/edit.ts';
 import { hiddenSpans, MASK, shownLetters } from '#src/room/hidden-text.ts';
 import { shownWords, type Hidden } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { USUAL_KEYS } from '../../session/default-board-fields.ts';
+import { USUAL_KEYS } from '../../session/student/board/default-board-fields.ts';
 import { hiddenMark, wordsAttributes, type WordsAttributes } from '../hidden-words.ts';
 
 /** A field's parts without what the teacher has hidden, and what a click on them is about. README.md has VIEW-19. */

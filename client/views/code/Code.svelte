@@ -1,7 +1,7 @@
 <script lang="ts">
   import { shortened } from '#src/node/trace/shortened.ts';
   import { site } from '../../route.ts';
-  import type { Fact } from '../../session/teacher/lesson/lesson-view.ts';
+  import type { Fact } from '#src/lesson/observer/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import { scrollable } from '../../ui/dom/scrollable.ts';
   import { codeOf, linesOf } from './code.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CLASS_SIZES, type ClassmateSettings } from '../../session/classmates/settings.ts';
+  import { CLASS_SIZES, type ClassmateSettings } from '../../session/simulated/settings.ts';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
   import Switch from '../../ui/Switch.svelte';

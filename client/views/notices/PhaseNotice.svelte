@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { site } from '../../route.ts';
-  import type { JoinPhase, ServerView } from '../../session/room-connection.ts';
+  import type { JoinPhase, ServerView } from '../../session/connection/room-connection.ts';
   import Button from '../../ui/Button.svelte';
   import FullPageNotice from '../page/FullPageNotice.svelte';
   import NodeDisc from '../marks/NodeDisc.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Path } from '#src/node/wire/link-messages.ts';
-  import type { RelayPlace } from '../../session/relay-place.ts';
-  import type { ServerView } from '../../session/room-connection.ts';
+  import type { RelayPlace } from '../../session/connection/relay-place.ts';
+  import type { ServerView } from '../../session/connection/room-connection.ts';
   import Button from '../../ui/Button.svelte';
   import Notice from './Notice.svelte';
   import { relaySentence } from '../words/relay-words.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { AnyPuzzle } from '#src/lesson/lab-kit/puzzle.ts';
-  import { playPuzzle } from '../../session/simulator/simulator.ts';
+  import { playPuzzle } from '../../session/loading/simulator.ts';
   import Button from '../../ui/Button.svelte';
   import { Attempt } from './attempt.svelte.ts';
   import { countOf, limitOf, sentenceOf } from './move-texts.ts';

@@ -4,8 +4,8 @@
   import { whyNoWhatIf } from '#src/course/contents.ts';
   import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
   import { missedAnswerOf } from '#src/lesson/lead/unfolding.ts';
-  import type { RoundResult } from '../../session/teacher/lesson/played-round.ts';
-  import { usualOutcomes } from '../../session/simulator/simulator.ts';
+  import type { RoundResult } from '#src/lesson/observer/played-round.ts';
+  import { usualOutcomes } from '../../session/loading/simulator.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import { alikeTeams } from './alike-teams.ts';

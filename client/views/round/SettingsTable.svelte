@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Cell, Table } from '../../session/teacher/lesson/charts.ts';
+  import type { Cell, Table } from '#src/lesson/observer/charts.ts';
   import { percent } from './format-measurement.ts';
 
   /** All settings of a lab. Each cell shows what this class has measured, and opens a round with them. */

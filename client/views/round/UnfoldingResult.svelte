@@ -1,7 +1,7 @@
 <script lang="ts">
   import { missedAnswerOf, verdictsOf } from '#src/lesson/lead/unfolding.ts';
   import { WITH_VERDICT } from '#src/room/lesson/diagram.ts';
-  import type { TeacherLessonView, Unfolding } from '../../session/teacher/lesson/lesson-view.ts';
+  import type { TeacherLessonView, Unfolding } from '#src/lesson/observer/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Fitted from '../../ui/Fitted.svelte';
   import Diagram from '../story/diagrams/Diagram.svelte';

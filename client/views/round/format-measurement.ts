@@ -1,6 +1,6 @@
 import type { CsvRows } from '../../platform/save-file.ts';
 import type { Measurement } from '#src/room/lesson/lesson.ts';
-import type { PlayedRound } from '../../session/teacher/lesson/played-round.ts';
+import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 
 /** A measurement, as the class reads it. */
 export function figure(value: number | null, { isShare }: Pick<Measurement, 'isShare'>): string {

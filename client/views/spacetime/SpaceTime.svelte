@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/vector-clock.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import type { LinkQueue } from '../../session/observing/observed.ts';
+  import type { LinkQueue } from '#src/lesson/observer/observed.ts';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
   import Traffic from './Traffic.svelte';

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { TraceIndex } from '#src/node/trace/trace-index.ts';
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-  import type { LinkQueue } from '../../session/observing/observed.ts';
+  import type { LinkQueue } from '#src/lesson/observer/observed.ts';
   import { inSight } from '../../ui/dom/in-sight.ts';
   import { scrollable } from '../../ui/dom/scrollable.ts';
   import { bytes } from '../words/rule-words.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onDestroy, type Snippet, untrack } from 'svelte';
   import type { Milliseconds } from '#src/node/vocabulary.ts';
-  import type { ClassSnapshot } from '../../session/observing/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';
+  import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
+  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import AfterFrames from '../../ui/AfterFrames.svelte';
   import { linkKey } from '../mesh/drawn-parts.ts';

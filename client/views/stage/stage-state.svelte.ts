@@ -1,6 +1,6 @@
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { TeacherLessonView } from '../../session/teacher/lesson/lesson-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 import { linkKey } from '../mesh/drawn-parts.ts';
 
 export interface LinkDirection {

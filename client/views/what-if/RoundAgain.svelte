@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ClassRound } from '#src/simulator/what-if/round-to-change.ts';
-  import { playAgain, playInBackground, roundToChange } from '../../session/simulator/simulator.ts';
+  import { playAgain, playInBackground, roundToChange } from '../../session/loading/simulator.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import WhatIf from './WhatIf.svelte';
   import SimulatorFailed from '../SimulatorFailed.svelte';

@@ -7,7 +7,7 @@
   import { Marks } from './marks.svelte.ts';
   import MarksLegend from './MarksLegend.svelte';
   import StoryPicture from '../story/StoryPicture.svelte';
-  import type { PlayAgain, ResultWith } from '../../session/simulator/simulator.ts';
+  import type { PlayAgain, ResultWith } from '../../session/loading/simulator.ts';
   import { Experiment, type Way } from './what-if.svelte.ts';
   import SimulatorFailed from '../SimulatorFailed.svelte';
 

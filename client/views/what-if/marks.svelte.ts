@@ -1,6 +1,6 @@
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { ResultWith } from '../../session/simulator/simulator.ts';
+import type { ResultWith } from '../../session/loading/simulator.ts';
 import type { Experiment, Way } from './what-if.svelte.ts';
 
 /** What changes the ending: the fate of the message itself, or only a reload or a pause right after it. */

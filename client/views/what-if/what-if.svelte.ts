@@ -1,7 +1,7 @@
 import type { StoryView } from '#src/room/lesson/story.ts';
 import { type MessageAction, possibleFaults } from '#src/lesson/lab-kit/action.ts';
 import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
-import type { PlayAgain } from '../../session/simulator/simulator.ts';
+import type { PlayAgain } from '../../session/loading/simulator.ts';
 
 interface Round {
   readonly changes: readonly MessageAction[];

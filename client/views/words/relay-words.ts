@@ -1,4 +1,4 @@
-import type { RelayPlace } from '../../session/relay-place.ts';
+import type { RelayPlace } from '../../session/connection/relay-place.ts';
 
 /**
  * What it means for a class that the network keeps devices apart.

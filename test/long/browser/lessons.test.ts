@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LABS } from '#src/course/contents.ts';
 import { type Assumptions, PROMISES } from '#src/lesson/lab-kit/system-models.ts';
 import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';

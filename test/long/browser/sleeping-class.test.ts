@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { UNREADABLE_RESULT } from '#client/session/guarded-lab.ts';
+import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
 import { LABS } from '#src/course/contents.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';

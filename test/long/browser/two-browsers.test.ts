@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { firefox, firefoxTabIn, launchFirefox } from '../../support/tabs/both-browsers.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { story } from '../../support/story.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import type * as Yjs from 'yjs';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { UNREADABLE_RESULT } from '#client/session/guarded-lab.ts';
+import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
 import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
 import { labNamed } from '#src/course/contents.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';

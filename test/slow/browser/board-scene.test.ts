@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { isSceneKey, listKey } from '#src/lesson/board-scene/edits.ts';
 import { ownStoryOf } from '#src/lesson/board-scene/own-story.ts';
 import { CLOCK_AHEAD_MS, DEFAULT_TASK, sideOf, stepOf } from '#src/lesson/board-scene/steps.ts';

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { contentsOf } from '#client/views/playground/copy.ts';
 import { CUT_LINK_TEXT } from '#client/views/playground/playground-address.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';

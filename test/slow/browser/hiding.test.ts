@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { story } from '../../support/story.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';

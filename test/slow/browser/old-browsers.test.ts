@@ -1,6 +1,6 @@
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { CannotRunHere } from '#client/platform/wasm/load-once.ts';
 import { NO_WEBRTC_ADVICE } from '#client/views/words/browser-words.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { habitOf } from '#client/session/classmates/habits.ts';
-import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { habitOf } from '#client/session/simulated/habits.ts';
+import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { story } from '../../support/story.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { BOARD, LEARN, LOBBY, ROOM, TEACHER } from '../../support/tabs/controls.ts';

@@ -1,6 +1,6 @@
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { beginningOf } from '#src/course/labs/one-story/typing.ts';
 import { MAX_POSITION } from '#src/protocols/merge/edit.ts';
 import { typeAtRandom, type TypingStage } from '../../support/merge/random-typing.ts';

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { site } from '#client/route.ts';
 import countTheGoals from '#src/course/labs/count-the-goals/lab.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';

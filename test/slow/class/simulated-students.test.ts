@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { historyOf } from '#src/protocols/notes/history.ts';
 import { sentencesIn } from '../../support/tabs/simulated-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';

@@ -1,5 +1,5 @@
 import type { JSHandle } from 'playwright-core';
-import { fetchLab } from '#client/session/guarded-lab.ts';
+import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { actToJudge } from '#src/lesson/board-scene/steps.ts';
 import { scriptOf } from '#src/lesson/lab-kit/director.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';

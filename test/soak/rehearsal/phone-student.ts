@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { errors, type Locator } from 'playwright-core';
-import { USUAL_KEYS } from '#client/session/default-board-fields.ts';
+import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Phone } from '../../support/phones/phone.ts';

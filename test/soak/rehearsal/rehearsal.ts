@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join, parse } from 'node:path';
 import { UsageError } from '#cli/usage.ts';
-import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { BUNDLED_PLANS, type BundledPlan } from '#src/course/bundled-plans.ts';
 import { planInFile } from '#src/lesson/plan/plan-file.ts';
 import { REPOSITORY } from '../../support/repository.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { PAUSES } from '#client/session/classmates/behaviour.ts';
+import { PAUSES } from '#client/session/simulated/behaviour.ts';
 import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';

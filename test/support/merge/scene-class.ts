@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { runToEnd } from '#client/session/slices.ts';
+import { runToEnd } from '#client/platform/time/slices.ts';
 import { bagOf, type Offers, offersFor } from '#src/lesson/board-scene/edits.ts';
 import { judgeDispute, judgeList } from '#src/lesson/board-scene/judge.ts';
 import { ownStoryOf } from '#src/lesson/board-scene/own-story.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { CLASS_SIZES } from '#client/session/classmates/settings.ts';
+import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { GIVE_WAY, launchBrowser, writeWrapper } from '../browsers/browser.ts';

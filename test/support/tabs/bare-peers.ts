@@ -1,5 +1,5 @@
-import { tabDevice } from '#client/session/device.ts';
-import { nameOf, RoomConnection } from '#client/session/room-connection.ts';
+import { tabDevice } from '#client/session/connection/device.ts';
+import { nameOf, RoomConnection } from '#client/session/connection/room-connection.ts';
 import { Reporter } from '#client/session/student/reporting/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/reporting/telemetry.ts';
 import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/vector-clock.ts';

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { NO_CLASSMATES } from '#client/session/classmates/settings.ts';
-import type { startWorker } from '#client/session/classmates/worker-host.ts';
+import { NO_CLASSMATES } from '#client/session/simulated/settings.ts';
+import type { startWorker } from '#client/session/simulated/worker-host.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { Classroom, Student } from './classroom.ts';
 import { classmatesIn } from './teacher.ts';

@@ -1,5 +1,5 @@
-import { isTeamText } from '#client/session/board-teams.ts';
-import { SENTENCES } from '#client/session/classmates/words.ts';
+import { isTeamText } from '#client/session/student/board/board-teams.ts';
+import { SENTENCES } from '#client/session/simulated/words.ts';
 import { until } from '../until.ts';
 import type { Student } from './classroom.ts';
 import type { Observed } from './teacher.ts';

@@ -80,7 +80,7 @@ export class Teacher {
 }
 
 export function classmatesWorkerOf(page: Page): Promise<Worker> {
-  return until(() => page.workers().find((each) => each.url().includes('classmates-worker')), {
+  return until(() => page.workers().find((each) => each.url().includes('simulated-students-worker')), {
     what: 'the worker of the simulated students',
   });
 }

@@ -1,11 +1,11 @@
 import * as automerge from '@automerge/automerge';
 import * as loro from 'loro-crdt';
-import { withSharedVerdicts } from '#client/session/classmates/shared-verdicts.ts';
+import { withSharedVerdicts } from '#client/session/simulated/shared-verdicts.ts';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
 import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { timeAndChanceOf, WebStorage } from './globals.ts';
-import { type Globals, type ModuleHost, Product, type Replaced } from './modules.ts';
+import { type Globals, type ModuleHost, Product, type Replaced, WORKERS } from './modules.ts';
 import { Process } from './process.ts';
 import { type Databases, idbOf, KeyRange } from './stand-ins/indexed-db.ts';
 import { nodeModulesOf } from './stand-ins/machine.ts';
@@ -185,7 +185,7 @@ export class Page extends Process implements ModuleHost {
   }
 
   #startWorker(address: string): Port & { terminate(): void } {
-    const kind = /(classmates|simulator|timer)-worker/.exec(address)![1]!;
+    const kind = /(simulated-students|simulator|timer)-worker/.exec(address)![1]!;
     const [outer, inner] = Port.pair(this);
     outer.start();
     // A hidden page asks a worker to count for it. No timer is throttled here, so the page's own always comes first.
@@ -197,7 +197,7 @@ export class Page extends Process implements ModuleHost {
     worker.after(this.between(...WORKER_START_MS), () => {
       // An error without a message is how a browser says that it didn't get the script.
       if (this.device.network.server === null) return void this.after(0, () => outer.dispatch('error'));
-      worker.#load(`client/session/${kind}/${kind}-worker.ts`);
+      worker.#load(WORKERS.find((path) => path.endsWith(`/${kind}-worker.ts`))!);
       inner.start();
     });
     return Object.assign(outer, { terminate: () => worker.end('closed') });

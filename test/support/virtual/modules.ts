@@ -41,7 +41,10 @@ export type Replaced = keyof typeof REPLACED;
 /** The core's packages. They keep nothing that depends on a page. */
 const SHARED_PACKAGES = /^(valibot|yaml|yjs|lib0|@msgpack|@noble)(\/|$)/;
 
-const WORKERS = ['client/session/classmates/classmates-worker.ts', 'client/session/simulator/simulator-worker.ts'];
+export const WORKERS = [
+  'client/session/simulated/simulated-students-worker.ts',
+  'client/session/loading/simulator-worker.ts',
+];
 
 const PAGES_FOLDER = 'test/support/virtual/pages';
 

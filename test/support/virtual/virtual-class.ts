@@ -1,12 +1,12 @@
 import { SECOND_WINDOW } from '#client/pages/teacher/presenting/presenter.svelte.ts';
-import type { ClassSnapshot } from '#client/session/observing/class-view.svelte.ts';
-import type { JoinPhase } from '#client/session/room-connection.ts';
+import type { ClassSnapshot } from '#client/session/observer/class-view.svelte.ts';
+import type { JoinPhase } from '#client/session/connection/room-connection.ts';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
 import type { LessonView } from '#client/session/student/snapshot/lesson-view.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
 import type { NextMove } from '#client/session/teacher/moves.ts';
-import type { TeacherLessonView } from '#client/session/teacher/lesson/lesson-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import type { RoomRecord } from '#signaling/rooms/stored-room.ts';
 import type { RoomState } from '#src/room/room-state.ts';

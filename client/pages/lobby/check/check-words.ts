@@ -1,4 +1,4 @@
-import { relayPlaceOf } from '../../../session/relay-place.ts';
+import { relayPlaceOf } from '../../../session/connection/relay-place.ts';
 import { relaySentence } from '../../../views/words/relay-words.ts';
 import type { Findings } from './connection-check.svelte.ts';
 

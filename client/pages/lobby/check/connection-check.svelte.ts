@@ -3,9 +3,9 @@ import type { Path } from '#src/node/wire/link-messages.ts';
 import type { IceAdvice } from '#src/node/wire/signaling-messages.ts';
 import { findsAddress } from '../../../platform/webrtc/find-address.ts';
 import { iceSetupFor, isTurn, serverAddress } from '../../../platform/webrtc/ice.ts';
-import { lobby } from '../../../session/lobby.ts';
-import { tabDevice } from '../../../session/device.ts';
-import { RoomConnection, type ServerView } from '../../../session/room-connection.ts';
+import { lobby } from '../../../session/connection/lobby.ts';
+import { tabDevice } from '../../../session/connection/device.ts';
+import { RoomConnection, type ServerView } from '../../../session/connection/room-connection.ts';
 import { NO_WEBRTC_ADVICE } from '../../../views/words/browser-words.ts';
 
 /** How this device reaches another one: 'none' if it doesn't, and null while it's still trying. */

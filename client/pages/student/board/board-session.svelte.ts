@@ -4,7 +4,7 @@ import type { StudentNode } from '../../../session/student/student-node.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import { type BoardAction, EditRefused, fieldId } from '#src/protocols/merge/edit.ts';
 import type { Atom, MergeEngine } from '#src/protocols/merge/engine.ts';
-import { isTeamText } from '../../../session/board-teams.ts';
+import { isTeamText } from '../../../session/student/board/board-teams.ts';
 import { NOTHING_HIDDEN } from '#src/room/choices.ts';
 import { shownName } from '#src/room/hidden.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';

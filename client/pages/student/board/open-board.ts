@@ -7,7 +7,7 @@ import { shownName, type Hidden } from '#src/room/hidden.ts';
 import { freeName } from '#src/room/identity/names.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { teamTextsOf, textsWrittenIn } from '../../../session/board-teams.ts';
+import { teamTextsOf, textsWrittenIn } from '../../../session/student/board/board-teams.ts';
 import { authorClockOffsetsOf } from '../../../session/student/board/clock-notes.ts';
 import { classAuthors } from '../../../views/board/authors.ts';
 import type { Comparisons } from './comparing/requests.ts';

@@ -21,8 +21,8 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { listOf } from '../../../ui/list.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
-import { isTeamText } from '../../../session/board-teams.ts';
-import { USUAL_KEYS } from '../../../session/default-board-fields.ts';
+import { isTeamText } from '../../../session/student/board/board-teams.ts';
+import { USUAL_KEYS } from '../../../session/student/board/default-board-fields.ts';
 import type { LedgerExcerpt } from './comparing/requests.ts';
 
 /** A node's board at one moment, for the views. */

@@ -7,7 +7,7 @@
   import Diagram from '../../../views/story/diagrams/Diagram.svelte';
   import StoryPicture from '../../../views/story/StoryPicture.svelte';
   import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
-  import type { ServerView } from '../../../session/room-connection.ts';
+  import type { ServerView } from '../../../session/connection/room-connection.ts';
   import type { StudentActions } from '../../../session/student/snapshot/student-snapshot.ts';
   import WriteLink from './WriteLink.svelte';
   import SimulatorFailed from '../../../views/SimulatorFailed.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { site } from '../../../route.ts';
-  import type { ServerView } from '../../../session/room-connection.ts';
+  import type { ServerView } from '../../../session/connection/room-connection.ts';
 
   /**
    * Links to the editor for a lab's protocol. The editor loads from the server, so there's no link while that's down.

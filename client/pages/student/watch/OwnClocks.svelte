@@ -4,7 +4,7 @@
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { shownWords } from '#src/room/hidden.ts';
   import Button from '../../../ui/Button.svelte';
-  import { NOTES } from '../../../session/things-to-say.ts';
+  import { NOTES } from '../../../session/student/things-to-say.ts';
   import { payloadText } from '../../../views/words/sentences.ts';
   import type { OwnWatchProps } from './own-watch.ts';
 

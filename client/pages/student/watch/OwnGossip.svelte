@@ -4,7 +4,7 @@
   import { shownWords } from '#src/room/hidden.ts';
   import Button from '../../../ui/Button.svelte';
   import { listOf } from '../../../ui/list.ts';
-  import { RUMOURS } from '../../../session/things-to-say.ts';
+  import { RUMOURS } from '../../../session/student/things-to-say.ts';
   import { isAlone } from '../learning-alone.ts';
   import type { OwnWatchProps } from './own-watch.ts';
 

@@ -3,9 +3,9 @@
   import Result from '../../../views/round/Result.svelte';
   import SettingsTable from '../../../views/round/SettingsTable.svelte';
   import UnfoldingResult from '../../../views/round/UnfoldingResult.svelte';
-  import { classRoundOf } from '../../../session/simulator/class-round.ts';
-  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
+  import { classRoundOf } from '#src/simulator/what-if/class-round.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
+  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
   import type { Cover } from '../../../views/stage/stage-state.svelte.ts';
   import Question from './Question.svelte';

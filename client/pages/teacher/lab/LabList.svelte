@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CHAPTERS, LABS } from '#src/course/contents.ts';
   import type { Watch } from '#src/room/choices.ts';
-  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import LessonDownloads from '../saved-lesson/LessonDownloads.svelte';

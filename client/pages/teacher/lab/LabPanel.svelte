@@ -5,7 +5,7 @@
   import Code from '../../../views/code/Code.svelte';
   import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
   import { figure, rightOf } from '../../../views/round/format-measurement.ts';
-  import type { TeacherLessonView, LessonActions } from '../../../session/teacher/lesson/lesson-view.ts';
+  import type { TeacherLessonView, LessonActions } from '#src/lesson/observer/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
   import StepList from '../../../views/round/StepList.svelte';

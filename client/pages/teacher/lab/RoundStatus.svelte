@@ -1,6 +1,6 @@
 <script lang="ts">
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-  import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
+  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
   import { rightOf } from '../../../views/round/format-measurement.ts';
   import { shortNameList } from '../../../views/words/sentences.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
+  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
   import Fitted from '../../../ui/Fitted.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
 

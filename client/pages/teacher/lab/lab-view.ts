@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
+import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
 

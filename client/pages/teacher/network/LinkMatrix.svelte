@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import type { Scene } from '../../../session/observing/scene.ts';
+  import type { Scene } from '#src/lesson/observer/class-moment.ts';
   import Grid from '../../../ui/Grid.svelte';
   import { lookOfDirection } from '../../../views/marks/link-look.ts';
   import { inTable, SELECT_FIRST } from '../table-limit.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LinkState } from '#src/node/wire/link-messages.ts';
-  import type { ObservedLink } from '../../../session/observing/observed.ts';
+  import type { ObservedLink } from '#src/lesson/observer/observed.ts';
   import { duration } from '../../../views/words/time-words.ts';
   import { PATH_WORDS } from '../../../views/words/peer-words.ts';
 

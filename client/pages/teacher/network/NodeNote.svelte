@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Scene, SceneNode } from '../../../session/observing/scene.ts';
+  import type { Scene, SceneNode } from '#src/lesson/observer/class-moment.ts';
   import { linkKey } from '../../../views/mesh/drawn-parts.ts';
   import { wordsOfLink } from '../../../views/mesh/drawn-mesh.ts';
   import { duration } from '../../../views/words/time-words.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { NodeOrder } from '#src/node/network/node-condition.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import type { SceneNode } from '../../../session/observing/scene.ts';
+  import type { SceneNode } from '#src/lesson/observer/class-moment.ts';
   import Button from '../../../ui/Button.svelte';
   import NumberField from '../../../ui/NumberField.svelte';
   import Switch from '../../../ui/Switch.svelte';

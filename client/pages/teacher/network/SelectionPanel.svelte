@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { NodeId } from '#src/node/vocabulary.ts';
   import Code from '../../../views/code/Code.svelte';
-  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
-  import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
+  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';

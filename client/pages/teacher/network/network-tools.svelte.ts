@@ -2,7 +2,7 @@
 
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { VersionedRules } from '#src/node/network/link-rule.ts';
-import { rulesOf } from '../../../session/observing/scene.ts';
+import { rulesOf } from '#src/lesson/observer/class-moment.ts';
 import type { PartitionStyle } from '../../../session/teacher/teacher-snapshot.ts';
 import { groupsOf } from '../../../views/mesh/drawn-mesh.ts';
 import type { Box, Point } from '../../../views/mesh/layout/geometry.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { site } from '../../../route.ts';
-  import type { RecordingView } from '../../../session/teacher/trace/recording.ts';
+  import type { RecordingView } from '../../../session/observer/recording.ts';
   import Button from '../../../ui/Button.svelte';
   import { clockLabel } from '../../../views/spacetime/clock.ts';
 

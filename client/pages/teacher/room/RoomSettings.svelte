@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MAX_CAPACITY, MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
   import type { RoomInfo, Settings } from '#src/node/wire/signaling-messages.ts';
-  import { type ClassmateSettings, MAX_CLASSMATES } from '../../../session/classmates/settings.ts';
+  import { type ClassmateSettings, MAX_CLASSMATES } from '../../../session/simulated/settings.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import { site } from '../../../route.ts';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';

@@ -1,4 +1,4 @@
-import type { ObservedLink, ObservedNode } from '../../../session/observing/observed.ts';
+import type { ObservedLink, ObservedNode } from '#src/lesson/observer/observed.ts';
 import { LOOK_WORDS } from '../../../views/marks/node-look.ts';
 
 /** How many links each node reports as open. */

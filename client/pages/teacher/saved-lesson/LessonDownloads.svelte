@@ -1,6 +1,6 @@
 <script lang="ts">
   import { csvFile, fileName, saveFile } from '../../../platform/save-file.ts';
-  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import { figuresOf } from '../../../views/round/format-measurement.ts';

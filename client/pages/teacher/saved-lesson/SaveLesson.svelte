@@ -2,8 +2,8 @@
   import { getAllContexts } from 'svelte';
   import { savedLessonOf } from './saved-lesson.ts';
   import { fileName, saveFile } from '../../../platform/save-file.ts';
-  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
-  import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
+  import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
+  import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
   import { PageEngines } from '../../../views/board/comparison/engines.svelte.ts';
 
   const engines = new PageEngines();
@@ -17,9 +17,9 @@
   import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
   import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
   import { replay } from '#src/protocols/merge/comparison/replay.ts';
-  import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import { classAuthors } from '../../../views/board/authors.ts';
-  import { boardsOf } from '../../../session/observing/class-boards.ts';
+  import { boardsOf } from '#src/lesson/observer/class-boards.ts';
   import Results from '../../../views/board/comparison/Results.svelte';
   import { compareRound, editsOfTeam, withPlainOpening } from '../../../views/board/round-board.ts';
 

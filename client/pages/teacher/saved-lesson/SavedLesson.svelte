@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-  import type { PlayedRound } from '../../../session/teacher/lesson/played-round.ts';
+  import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
   import BarChart from '../../../views/round/charts/BarChart.svelte';
   import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
   import { figure } from '../../../views/round/format-measurement.ts';

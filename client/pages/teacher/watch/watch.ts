@@ -1,7 +1,7 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { ClassSnapshot } from '../../../session/observing/class-view.svelte.ts';
+import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
-import type { TeacherLessonView } from '../../../session/teacher/lesson/lesson-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 import type { StageState } from '../../../views/stage/stage-state.svelte.ts';
 import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 

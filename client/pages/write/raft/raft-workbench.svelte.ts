@@ -10,7 +10,7 @@ import {
   type WhatIfRaftRequest,
 } from '../../../sandbox/protocol-code.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
-import type { PlayAgain } from '../../../session/simulator/simulator.ts';
+import type { PlayAgain } from '../../../session/loading/simulator.ts';
 import { ProjectWorkbench } from '../project-workbench.svelte.ts';
 
 export const PROJECT = 'build-raft';

@@ -9,7 +9,7 @@ import { sentence } from '#src/protocols/merge/comparison/sentence.ts';
 import { failureSentence } from '#src/protocols/merge/words.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
-import { runInSlices, runToEnd } from '../../slices.ts';
+import { runInSlices, runToEnd } from '../../../platform/time/slices.ts';
 import type { TabEngines } from './tab-engines.ts';
 
 interface EditReceipt {

@@ -3,7 +3,7 @@ import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/en
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
 import { CannotRunHere } from '../../../platform/wasm/load-once.ts';
-import { loadEngine, reasonOf } from '../../load-engine.ts';
+import { loadEngine, reasonOf } from '../../loading/load-engine.ts';
 
 interface Failure {
   readonly reason: string;

@@ -3,7 +3,7 @@
 
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { type DeviceReport, PROBLEM_KINDS } from '#src/node/wire/link-messages.ts';
-import type { RoomConnection } from '../../room-connection.ts';
+import type { RoomConnection } from '../../connection/room-connection.ts';
 
 /** So a teacher's page that was opened later, or reloaded, soon has it too. */
 const SEND_EVERY_MS: Milliseconds = 5_000;

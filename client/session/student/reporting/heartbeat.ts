@@ -1,6 +1,6 @@
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { HEARTBEAT_EVERY_MS, type Heartbeat } from '#src/node/wire/link-messages.ts';
-import type { Device } from '../../device.ts';
+import type { Device } from '../../connection/device.ts';
 
 /**
  * Tells observers that this page runs, and whether its student can see it. A phone that locks gets a moment to say

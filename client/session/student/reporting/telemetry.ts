@@ -23,7 +23,7 @@ import type { WatchRequest } from '#src/node/wire/link-messages.ts';
 import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
-import type { RoomConnection } from '../../room-connection.ts';
+import type { RoomConnection } from '../../connection/room-connection.ts';
 
 /** Often enough for a live view, and rarely enough to batch events. */
 export const SEND_EVERY_MS: Milliseconds = 200;

@@ -1,6 +1,6 @@
 import type { Role } from '#src/lesson/lab-kit/lab.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { TeacherLessonView } from '../../teacher/lesson/lesson-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 
 /** The open lab, as one student's page shows it. */
 

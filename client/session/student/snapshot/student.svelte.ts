@@ -9,10 +9,10 @@ import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { randomUnit } from '../../../platform/random.ts';
-import { byName } from '../../by-name.ts';
+import { byName } from '#src/room/identity/by-name.ts';
 import { otherClocks, type OtherClockView } from './other-clocks.ts';
 import { MAX_GAP_MS, NODE_SHARE, Publisher, TICK_MS } from '../../publishing/publisher.ts';
-import { relayPlaceOf } from '../../relay-place.ts';
+import { relayPlaceOf } from '../../connection/relay-place.ts';
 import type {
   ClocksView,
   DeliveryView,

@@ -1,7 +1,7 @@
 import type { Availability, Presence } from '#src/lesson/lead/presence.ts';
-import { MAX_CLASSMATES } from '../../classmates/settings.ts';
-import type { ObservedNode } from '../../observing/observed.ts';
-import type { SleepDepth } from '../../observing/sleepers.ts';
+import { MAX_CLASSMATES } from '../../simulated/settings.ts';
+import type { ObservedNode } from '#src/lesson/observer/observed.ts';
+import type { SleepDepth } from '#src/lesson/observer/sleepers.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 
 /** What the lead of a lesson needs to know about the class. */

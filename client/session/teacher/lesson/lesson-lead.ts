@@ -14,16 +14,16 @@ import { type RecordedRound, recordedRound } from '#src/simulator/rounds/recorde
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { randomHex } from '../../../platform/random.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
-import { fetchLab } from '../../guarded-lab.ts';
+import { fetchLab } from '../../loading/guarded-lab.ts';
 import type { LessonNote } from '../../replay/replayed-lesson.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import { presenceIn } from './class-presence.ts';
-import { leadView, playedRound } from './lead-view.ts';
-import type { TeacherLessonView } from './lesson-view.ts';
-import type { PlayedRound } from './played-round.ts';
+import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 import { PlayedRounds } from './played-rounds.ts';
 import { ResultTeller } from './result-teller.ts';
-import { endRound, hasGroups } from './round-end.ts';
+import { endRound, hasGroups } from '#src/lesson/observer/round-end.ts';
 
 /** A timer drives the lead, because a hidden page isn't drawn but still has to lead its class. */
 const TICK_MS: Milliseconds = 200;
@@ -301,7 +301,7 @@ export class LessonLead {
       nameOf: this.#names(),
       learner: this.#room.hasProjector ? undefined : this.#room.observer.nodes().find((node) => !node.isClassmate)?.id,
       storyOfRun: async (run) =>
-        (await import('../../simulator/simulator.ts')).storyOfRun(lesson.settings as object as Assumptions, run),
+        (await import('../../loading/simulator.ts')).storyOfRun(lesson.settings as object as Assumptions, run),
     });
     // The simulator only knows the lab's own protocol.
     const isRepeatable = typical.length > 0 && groups.flat().every(({ ownCode }) => ownCode === null);
@@ -327,7 +327,7 @@ export class LessonLead {
     const recorded = recordedRound(lab, round, this.#room.observer.collector.traceIndex, trueTime(), this.#names());
     if (recorded === null || JSON.stringify(recorded).length > MAX_RECORDED) return;
     // The server may be away, or go at any moment. That's no error: ‘What if?’ then takes a simulated round.
-    const simulator = await import('../../simulator/simulator.ts').catch(() => null);
+    const simulator = await import('../../loading/simulator.ts').catch(() => null);
     if (await simulator?.canRepeat(lab.name, recorded))
       await this.#request({ do: 'offer', round: number, recorded: recorded as unknown as Json }).catch(() => {});
   }

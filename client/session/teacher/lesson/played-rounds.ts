@@ -1,5 +1,5 @@
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
-import type { PlayedRound } from './played-round.ts';
+import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 
 /** A class's rounds, stored on the teacher's device. They outlive the page and the server. */
 

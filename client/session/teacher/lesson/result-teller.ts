@@ -3,7 +3,7 @@ import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { RoomRecord } from '../room-record.ts';
 import type { TaughtRoom } from '../taught-room.ts';
-import type { TeacherLessonView, Unfolding } from './lesson-view.ts';
+import type { TeacherLessonView, Unfolding } from '#src/lesson/observer/lesson-view.ts';
 
 /** If the simulator hasn't found a round by then, the class's own round is told. */
 const SEARCH_LIMIT_MS: Milliseconds = 10_000;
@@ -86,7 +86,7 @@ export class ResultTeller {
 
 /** A round with the same settings that shows the answer that the class has missed. Null if none is found. */
 async function simulatedRoundLike(lesson: TeacherLessonView): Promise<ToldRound | null> {
-  const { playAgain, roundToChange } = await import('../../simulator/simulator.ts');
+  const { playAgain, roundToChange } = await import('../../loading/simulator.ts');
   const { name, settings, size } = lesson;
   // Its nodes don't get the students' names, because the students didn't do what they do.
   const names = Array.from({ length: size }, () => '');

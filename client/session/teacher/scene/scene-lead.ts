@@ -7,9 +7,9 @@ import type { SomeChoices } from '#src/room/choices.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { rulesOf } from '../../observing/scene.ts';
+import { rulesOf } from '#src/lesson/observer/class-moment.ts';
 import type { TaughtRoom } from '../taught-room.ts';
-import type { SceneWatch } from './scene-watch.ts';
+import type { SceneWatch } from '#src/lesson/observer/scene-watch.ts';
 import { TaskQueue } from '../task-queue.ts';
 
 const TICK_MS: Milliseconds = 400;
@@ -125,7 +125,7 @@ export class SceneLead {
   }
 
   #loadWatch(): Promise<SceneWatch> {
-    return (this.#watch ??= import('./scene-watch.ts').then(
+    return (this.#watch ??= import('#src/lesson/observer/scene-watch.ts').then(
       ({ SceneWatch }) => new SceneWatch(this.#room.observer),
       () => {
         this.#watch = null;

@@ -3,7 +3,7 @@ import type { EngineName } from '#src/protocols/merge/engine.ts';
 import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import { LIGHT_ENGINES, type WebAssemblyEngine } from '#src/protocols/merge/light-engines.ts';
 import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
-import { loadEngine, reasonOf } from '../../../session/load-engine.ts';
+import { loadEngine, reasonOf } from '../../../session/loading/load-engine.ts';
 
 /** `share`: of the download, from 0 to 1. */
 export type MissingEngine = { readonly share: number } | { readonly failed: string };

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Plot } from '../../../session/teacher/lesson/charts.ts';
+  import type { Plot } from '#src/lesson/observer/charts.ts';
   import { figure } from '../format-measurement.ts';
 
   /** For each variant: what theory expects, next to this class's result. */

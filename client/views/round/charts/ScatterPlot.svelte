@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Dots } from '../../../session/teacher/lesson/charts.ts';
+  import type { Dots } from '#src/lesson/observer/charts.ts';
 
   /** A trade-off: a dot for each node. Dots that have the same label (`says`) share a colour. */
   const { dots }: { dots: Dots } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { TraceEvent } from '#src/node/trace/event.ts';
-  import type { Scene } from '../../../session/observing/scene.ts';
+  import type { Scene } from '#src/lesson/observer/class-moment.ts';
   import Button from '../../../ui/Button.svelte';
   import { secondOfDay } from '../../words/time-words.ts';
   import { MAX_LINES, tickerLines } from './election-problems.ts';

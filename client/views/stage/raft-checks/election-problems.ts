@@ -1,7 +1,7 @@
 import type { RaftRule } from '#src/protocols/raft/invariants.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { Scene } from '../../../session/observing/scene.ts';
+import type { Scene } from '#src/lesson/observer/class-moment.ts';
 import { asSentence, shortNameList } from '../../words/sentences.ts';
 import type { ElectionWatch } from './election-watch.ts';
 

@@ -1,7 +1,7 @@
 import { TabTimers } from '#client/platform/time/timers.ts';
-import { enliven, pause, type Person } from '#client/session/classmates/behaviour.ts';
-import { NodeUser } from '#client/session/classmates/node-user.ts';
-import { studentDevice } from '#client/session/device.ts';
+import { enliven, pause, type Person } from '#client/session/simulated/behaviour.ts';
+import { NodeUser } from '#client/session/simulated/node-user.ts';
+import { studentDevice } from '#client/session/connection/device.ts';
 import { consoleOf } from '#client/session/student/console/console.ts';
 import { StudentSession } from '#client/session/student/snapshot/student.svelte.ts';
 import { StudentNode } from '#client/session/student/student-node.ts';

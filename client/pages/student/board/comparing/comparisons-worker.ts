@@ -1,7 +1,7 @@
 import type { WebAssemblyEngine } from '#src/protocols/merge/light-engines.ts';
 import { callerOf, handleCalls } from '../../../../platform/worker/calls.ts';
 import { site } from '../../../../route.ts';
-import { loadEngine, reasonOf } from '../../../../session/load-engine.ts';
+import { loadEngine, reasonOf } from '../../../../session/loading/load-engine.ts';
 import { LogComparisons } from './log-comparisons.ts';
 import type { PageCalls, WorkerCalls } from './requests.ts';
 

@@ -1,7 +1,7 @@
 import type { Verdict } from '#src/protocols/membership/peer.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { type MajorityVerdict, majorityVerdicts, type ClassBeliefs } from '../../../../session/observing/beliefs.ts';
-import type { ObservedNode } from '../../../../session/observing/observed.ts';
+import { type MajorityVerdict, majorityVerdicts, type ClassBeliefs } from '#src/lesson/observer/beliefs.ts';
+import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import { LOOK_WORDS, lookOfObserved, type NodeLook } from '../../../../views/marks/node-look.ts';
 import { shortNameList } from '../../../../views/words/sentences.ts';
 

@@ -6,9 +6,9 @@
   import { MAX_ORDERED_ACTIONS } from '#src/node/network/node-condition.ts';
   import { erasuresOf, mayHaveErasure, type Erasure } from '#src/protocols/board/erasures.ts';
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-  import { boardsOf } from '../../../../session/observing/class-boards.ts';
-  import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
-  import { USUAL_KEYS } from '../../../../session/default-board-fields.ts';
+  import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+  import type { ClassSnapshot } from '../../../../session/observer/class-view.svelte.ts';
+  import { USUAL_KEYS } from '../../../../session/student/board/default-board-fields.ts';
   import Button from '../../../../ui/Button.svelte';
   import { Replays } from '../../../../views/board/comparison/replays.ts';
   import FieldName from '../../../../views/board/FieldName.svelte';

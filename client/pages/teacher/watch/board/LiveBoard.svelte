@@ -5,7 +5,7 @@
   import ClassBoard from '../../../../views/board/ClassBoard.svelte';
   import { simulatedEdits, simulatedPair } from '../../../../session/teacher/simulated-edits.ts';
   import ProjectedExample from '../../../../views/playground/ProjectedExample.svelte';
-  import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../../../session/observer/class-view.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import ConfirmButton from '../../../../ui/ConfirmButton.svelte';
   import { PRESETS } from '../../network/presets.ts';

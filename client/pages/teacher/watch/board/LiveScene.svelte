@@ -3,8 +3,8 @@
   import { pictureOf } from '#src/lesson/board-scene/picture.ts';
   import { type BoardScene, MAX_TASK_LENGTH } from '#src/room/board-scene.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import { liveClassOf } from '../../../../session/observing/class-boards.ts';
-  import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
+  import { liveClassOf } from '#src/lesson/observer/class-boards.ts';
+  import type { ClassSnapshot } from '../../../../session/observer/class-view.svelte.ts';
   import { currentStepOf } from '../../../../session/teacher/plan/taught-plans.ts';
   import Button from '../../../../ui/Button.svelte';
   import ConfirmButton from '../../../../ui/ConfirmButton.svelte';

@@ -7,7 +7,7 @@
   import Button from '../../../../ui/Button.svelte';
   import { getHidden } from '../../../../views/hidden-words.ts';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
-  import { NOTES } from '../../../../session/things-to-say.ts';
+  import { NOTES } from '../../../../session/student/things-to-say.ts';
   import { eventsInLab, noteDiagram, notesSentence, pairWorthComparing } from './note-diagram.ts';
   import NoteTimeline from './NoteTimeline.svelte';
   import TwoNotes from './TwoNotes.svelte';

@@ -13,7 +13,7 @@
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import Legend from '../../../../views/mesh/Legend.svelte';
   import Words from '../../../../views/Words.svelte';
-  import { RUMOURS } from '../../../../session/things-to-say.ts';
+  import { RUMOURS } from '../../../../session/student/things-to-say.ts';
   import { PendingChanges } from '../../pending-changes.svelte.ts';
   import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
   import RumourQueue from './RumourQueue.svelte';

@@ -2,7 +2,7 @@ import type { Knower, Spread } from '#src/protocols/epidemic/spread.ts';
 import type { NoteEvent } from '#src/node/trace/trace-index.ts';
 import { parseNodeId, type Milliseconds, type NodeId } from '#src/node/vocabulary.ts';
 import { counted } from '#src/lesson/lab-kit/wording.ts';
-import type { Scene, SceneNode } from '../../../../session/observing/scene.ts';
+import type { Scene, SceneNode } from '#src/lesson/observer/class-moment.ts';
 import { listOf } from '../../../../ui/list.ts';
 import type { DrawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
 

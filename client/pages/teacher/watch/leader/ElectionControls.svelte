@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MAX_SLOWNESS, type RoomChoices } from '#src/room/choices.ts';
-  import type { ClassSnapshot } from '../../../../session/observing/class-view.svelte.ts';
+  import type { ClassSnapshot } from '../../../../session/observer/class-view.svelte.ts';
   import Button from '../../../../ui/Button.svelte';
   import type { NumberFieldSpec } from '../../../../ui/field.ts';
   import NumberField from '../../../../ui/NumberField.svelte';

@@ -1,7 +1,7 @@
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { Scene } from '../../../../session/observing/scene.ts';
-import type { TeacherLessonView } from '../../../../session/teacher/lesson/lesson-view.ts';
+import type { Scene } from '#src/lesson/observer/class-moment.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 import { drawnMesh, type DrawnMesh, type MeshLink, type MeshNode } from '../../../../views/mesh/drawn-mesh.ts';
 import { latest, type Electorate } from './electorate.ts';
 import { beliefAt } from './leaderships.ts';

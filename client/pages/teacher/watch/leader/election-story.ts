@@ -1,7 +1,7 @@
 import { majorityOf } from '#src/protocols/raft/roles.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { Scene } from '../../../../session/observing/scene.ts';
+import type { Scene } from '#src/lesson/observer/class-moment.ts';
 import { listOf } from '../../../../ui/list.ts';
 import { shortNameList } from '../../../../views/words/sentences.ts';
 import type { ElectionBelief, Electorate } from './electorate.ts';

@@ -1,7 +1,7 @@
 import type { RoomChoices } from '#src/room/choices.ts';
 import { nextEpoch } from '#src/room/versioned-choice.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
-import type { Scene, SceneNode } from '../../../../session/observing/scene.ts';
+import type { Scene, SceneNode } from '#src/lesson/observer/class-moment.ts';
 
 /** Decides when the teacher's page begins an election, and which node founds the new configuration. */
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LobbyForm } from '#client/pages/lobby/lobby-form.svelte.ts';
 import { site } from '#client/route.ts';
-import type { FoundRoom } from '#client/session/lobby.ts';
+import type { FoundRoom } from '#client/session/connection/lobby.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { REFUSALS } from '#src/node/wire/refusals.ts';
 

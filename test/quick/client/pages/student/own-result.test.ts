@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { aboutAnswer, aboutTeam, withYou } from '#client/pages/student/lab/own-result.ts';
-import { teamNameOf } from '#client/session/team-name.ts';
+import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const MORE = 'More than 6';

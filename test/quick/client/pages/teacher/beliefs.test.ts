@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { beliefsOf } from '#client/session/observing/beliefs.ts';
-import type { ObservedNode } from '#client/session/observing/observed.ts';
+import { beliefsOf } from '#src/lesson/observer/beliefs.ts';
+import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import { beliefTable } from '#client/pages/teacher/lab/who-is-there/belief-table.ts';
 import type { Verdict } from '#src/protocols/membership/peer.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';

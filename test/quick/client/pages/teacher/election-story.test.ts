@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { replayScene } from '#client/session/observing/scene.ts';
+import { replayScene } from '#src/lesson/observer/class-moment.ts';
 import { electionStory } from '#client/pages/teacher/watch/leader/election-story.ts';
 import { classElectorate, labElectorates } from '#client/pages/teacher/watch/leader/electorate.ts';
 import { needsElection } from '#client/pages/teacher/watch/leader/next-election.ts';

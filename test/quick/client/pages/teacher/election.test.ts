@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { replayScene } from '#client/session/observing/scene.ts';
+import { replayScene } from '#src/lesson/observer/class-moment.ts';
 import { nextElectionOrder } from '#client/pages/teacher/watch/leader/next-election.ts';
 import { ballotOf, logTable, mostUpToDate } from '#client/pages/teacher/watch/leader/log-table.ts';
 import { storeTable } from '#client/pages/teacher/watch/leader/store-table.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { arrive } from '#client/session/student/arrival.ts';
-import { anotherName, type JoinPhase, type ServerView } from '#client/session/room-connection.ts';
+import { anotherName, type JoinPhase, type ServerView } from '#client/session/connection/room-connection.ts';
 import type { NodeChange } from '#client/session/student/student-node.ts';
 import type { IdentityHolder } from '#client/platform/identity/identity.ts';
 import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { beforeEach, expect, test } from 'vitest';
 import { Telemetry, SEND_EVERY_MS, type LinkLoad } from '#client/session/student/reporting/telemetry.ts';
-import { TOTAL_EVENTS_PER_SECOND, EventCollector } from '#client/session/teacher/trace/event-collector.ts';
+import { TOTAL_EVENTS_PER_SECOND, EventCollector } from '#client/session/observer/event-collector.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { describeEvent } from '#src/node/trace/describe-event.ts';
 import type { Happening, TraceEvent } from '#src/node/trace/event.ts';

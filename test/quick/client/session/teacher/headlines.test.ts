@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { resultOf } from '#client/session/teacher/lesson/lead-view.ts';
+import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { LABS } from '#src/course/contents.ts';
 import { type AnyLab, type AnyLabTypes, anyOf, type Groups, startingSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import { type Lesson, type Measurement, NO_LESSON } from '#src/room/lesson/lesson.ts';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { countsOf } from '#src/lesson/lead/question.ts';
-import { resultOf } from '#client/session/teacher/lesson/lead-view.ts';
-import { fetchLab } from '#client/session/guarded-lab.ts';
+import { resultOf } from '#src/lesson/observer/lead-view.ts';
+import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { LABS } from '#src/course/contents.ts';
 import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';

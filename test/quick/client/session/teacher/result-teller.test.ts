@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { TeacherLessonView } from '#client/session/teacher/lesson/lesson-view.ts';
+import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
 import { ResultTeller } from '#client/session/teacher/lesson/result-teller.ts';
 import type { TaughtRoom } from '#client/session/teacher/taught-room.ts';
 import { startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
@@ -11,7 +11,7 @@ import { type SimulatedRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 const worker = vi.hoisted(() => ({ answers: true }));
 
 // The same simulator, without the worker around it.
-vi.mock('#client/session/simulator/simulator.ts', () => ({
+vi.mock('#client/session/loading/simulator.ts', () => ({
   roundToChange: (_lab: string, played: ClassRound) =>
     worker.answers ? Promise.resolve(roundToChange(lab, played)) : new Promise(() => {}),
   playAgain: (_lab: string, round: SimulatedRound) => () => Promise.resolve(whatIf(lab, round)),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Scene } from '#client/session/observing/scene.ts';
+import type { Scene } from '#src/lesson/observer/class-moment.ts';
 import { absencesOf, hasMet, sidesNow } from '#client/views/board/class-board.ts';
 import type { ActiveFaults } from '#src/node/trace/event.ts';
 import { plus } from '../../../../support/merge/actions.ts';

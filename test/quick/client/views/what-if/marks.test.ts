@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { type Mark, Marks } from '#client/views/what-if/marks.svelte.ts';
 import { Experiment } from '#client/views/what-if/what-if.svelte.ts';
-import type { ResultWith } from '#client/session/simulator/simulator.ts';
+import type { ResultWith } from '#client/session/loading/simulator.ts';
 import { AT_A_NODE, type MessageAction } from '#src/lesson/lab-kit/action.ts';
 import { ON_THE_WAY } from '#src/node/network/fault.ts';
 import { labNamed } from '#src/course/contents.ts';

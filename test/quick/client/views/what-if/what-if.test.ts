@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Experiment } from '#client/views/what-if/what-if.svelte.ts';
-import type { PlayAgain } from '#client/session/simulator/simulator.ts';
+import type { PlayAgain } from '#client/session/loading/simulator.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 
 const VOTE = { number: 3, from: 'Ada', to: 'Ben', type: 'vote' };

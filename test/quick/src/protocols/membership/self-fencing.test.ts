@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { majorityVerdicts } from '#client/session/observing/beliefs.ts';
+import { majorityVerdicts } from '#src/lesson/observer/beliefs.ts';
 import { selfFencing } from '#src/protocols/membership/self-fencing.ts';
 import type { Verdict } from '#src/protocols/membership/peer.ts';
 import { Cluster } from '#src/simulator/cluster.ts';

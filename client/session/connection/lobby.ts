@@ -1,0 +1,62 @@
+import { type LobbyOutcome, type RoomOptions, site } from '../../route.ts';
+import * as v from 'valibot';
+import { roomCodeSchema } from '#src/node/wire/signaling-messages.ts';
+import { type ClassmateSettings, saveClassmates } from '../simulated/settings.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+
+export interface LobbyActions {
+  bringClassmates(room: RoomCode, settings: Partial<ClassmateSettings>): void;
+  createRoom(options?: RoomOptions): Promise<LobbyOutcome<NewRoom>>;
+  findRoom(code: RoomCode): Promise<LobbyOutcome<FoundRoom>>;
+}
+
+const newRoomSchema = v.object({
+  code: roomCodeSchema,
+  key: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)),
+});
+export type NewRoom = v.InferOutput<typeof newRoomSchema>;
+
+const foundRoomSchema = v.object({
+  code: roomCodeSchema,
+  name: v.string(),
+  locked: v.boolean(),
+  full: v.boolean(),
+  ended: v.boolean(),
+});
+export type FoundRoom = v.InferOutput<typeof foundRoomSchema>;
+
+const refusalSchema = v.object({ message: v.string() });
+
+/** A server on the same network replies in milliseconds. */
+const TIMEOUT_MS = 8000;
+
+const NO_ANSWER = 'The server does not answer. Check that it runs and that this device is in its network.';
+const NOT_UNDERSTOOD = 'The server answered something else than expected. Reload this page.';
+
+export const lobby: LobbyActions = {
+  bringClassmates: saveClassmates,
+  createRoom: (options = { isKept: true }) =>
+    site.createRoom?.(options) ?? fetchJson('/rooms', { method: 'POST' }, newRoomSchema),
+  findRoom: (code) => fetchJson(`/rooms/${code}`, {}, foundRoomSchema),
+};
+
+async function fetchJson<Schema extends v.GenericSchema>(
+  path: string,
+  request: RequestInit,
+  schema: Schema,
+): Promise<LobbyOutcome<v.InferOutput<Schema>>> {
+  let response: Response;
+  let body: unknown;
+  try {
+    response = await fetch(path, { ...request, signal: AbortSignal.timeout(TIMEOUT_MS) });
+    body = await response.json();
+  } catch {
+    return { ok: false, problem: NO_ANSWER };
+  }
+  if (!response.ok) {
+    const refusal = v.safeParse(refusalSchema, body);
+    return { ok: false, problem: refusal.success ? refusal.output.message : NOT_UNDERSTOOD };
+  }
+  const answer = v.safeParse(schema, body);
+  return answer.success ? { ok: true, value: answer.output } : { ok: false, problem: NOT_UNDERSTOOD };
+}

@@ -1,0 +1,64 @@
+import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { memoryOfPage } from '../../platform/in-page/this-page.ts';
+import { deleteOldDisks, noteDiskInUse } from '../../platform/storage/tab-disk.ts';
+import { TabTimers } from '../../platform/time/timers.ts';
+import { DataChannels } from '../../platform/webrtc/data-channels.ts';
+import { type Caller, callerOf, handleCalls } from '../../platform/worker/calls.ts';
+import { startModuleWorker } from '../../platform/worker/module-worker.ts';
+import { serveConnection } from '../../platform/worker/remote-connection.ts';
+import { serveServerLink } from '../../platform/worker/remote-server.ts';
+import { site } from '../../route.ts';
+import { DELETE_OLD_DISKS_AFTER_MS } from '../connection/device.ts';
+import type { PageCalls, SandboxCalls, WorkerCalls } from './calls.ts';
+import workerUrl from './simulated-students-worker.ts?worker&url';
+
+export interface ClassmateWorker {
+  readonly call: Caller<WorkerCalls>;
+  stop(): void;
+}
+
+/** Starts the worker of the simulated students, and does for it what only a page can. Rejects if it can't be loaded. */
+export async function startWorker(
+  room: RoomCode,
+  owner: NodeId,
+  changed: PageCalls['changed'],
+): Promise<ClassmateWorker> {
+  const worker = startModuleWorker(workerUrl, 'classmates');
+  const timers = new TabTimers();
+  handleCalls<PageCalls>(worker, {
+    changed,
+    store: (key, value) => (value === null ? sessionStorage.removeItem(key) : sessionStorage.setItem(key, value)),
+    connectByWebRtc: (port, isCaller, configuration) =>
+      serveConnection(port, timers, (listener) => new DataChannels(isCaller, configuration, listener)),
+    linkToServer: (port) => serveServerLink(port, site.connect!()),
+    openSandbox: (port) => void serveSandbox(port),
+  });
+
+  const call = callerOf<WorkerCalls>(worker);
+  const { port1, port2 } = new MessageChannel();
+  memoryOfPage.join(port1);
+  const storage = Object.entries<string>(sessionStorage);
+  const setup = { room, owner, storage, isShared: site.isShared, isServerInPage: site.connect !== null };
+  await new Promise<void>((resolve, reject) => {
+    worker.onerror = reject;
+    call('start', setup, port2, resolve);
+  }).catch((error: unknown) => {
+    worker.terminate();
+    throw error;
+  });
+
+  noteDiskInUse(room, owner);
+  timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
+  return { call, stop: () => worker.terminate() };
+}
+
+/** Calls wait in the port until the sandbox's code has loaded. */
+async function serveSandbox(port: MessagePort): Promise<void> {
+  const { Sandbox } = await import('../../sandbox/sandbox.ts');
+  const sandbox = new Sandbox();
+  handleCalls<SandboxCalls>(port, {
+    start: (reply) => void sandbox.start().then(reply),
+    stop: () => sandbox.stop(),
+    remove: () => sandbox.remove(),
+  });
+}

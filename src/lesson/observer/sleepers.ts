@@ -1,0 +1,118 @@
+import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Timers } from '#client/platform/time/timers.ts';
+
+export const CHECK_EVERY_MS: Milliseconds = 500;
+
+/**
+ * A page is silent after this many checks without a message: four seconds, or more than two missed heartbeats. Checks
+ * are counted instead of time, so a teacher's page that was itself held up doesn't find the whole class asleep.
+ */
+export const SILENT_AFTER_CHECKS = 8;
+
+/** More than a class has in a day. The oldest are forgotten. */
+const MAX_SLEEPS_KEPT = 2_000;
+
+/** `hidden`: its student doesn't see it, but its node still runs. `suspended`: nothing is heard from it. */
+export type SleepDepth = 'hidden' | 'suspended';
+
+/** A sleep that has ended. */
+export interface Sleep {
+  readonly id: NodeId;
+  readonly lengthMs: Milliseconds;
+  /** Whether the page said that it was hidden. Otherwise it only fell silent. */
+  readonly wasAnnounced: boolean;
+}
+
+interface Page {
+  readonly incarnation: Incarnation;
+  isHidden: boolean;
+  silentChecks: number;
+  asleepSince: Milliseconds | null;
+}
+
+export interface SleepersOptions {
+  readonly timers: Timers;
+  /** The room's nodes, and whether this page has an open link to each. */
+  readonly nodes: () => readonly {
+    readonly id: NodeId;
+    readonly incarnation: Incarnation;
+    readonly isLinked: boolean;
+  }[];
+  readonly changed: () => void;
+}
+
+/** Knows which pages are asleep, from the management plane alone. SLEEP-1 to 4 are in `../README.md`. */
+export class Sleepers {
+  /** Oldest first. */
+  ended: readonly Sleep[] = [];
+  readonly #options: SleepersOptions;
+  /** Only pages that have been heard from. */
+  readonly #pages = new Map<NodeId, Page>();
+
+  constructor(options: SleepersOptions) {
+    this.#options = options;
+  }
+
+  /** There is no `stop`: checking ends when the timers are stopped. */
+  start(): void {
+    this.#options.timers.after(CHECK_EVERY_MS, () => {
+      this.#check();
+      this.start();
+    });
+  }
+
+  get ids(): NodeId[] {
+    return [...this.#pages].flatMap(([id, { asleepSince }]) => (asleepSince === null ? [] : id));
+  }
+
+  /** Null for a page that is awake, or that this one knows nothing about. */
+  depthOf(id: NodeId): SleepDepth | null {
+    const page = this.#pages.get(id);
+    if (page === undefined || page.asleepSince === null) return null;
+    return page.silentChecks >= SILENT_AFTER_CHECKS ? 'suspended' : 'hidden';
+  }
+
+  /**
+   * Any message shows that a page runs, because a heartbeat may wait behind many events.
+   * @param isHidden only a heartbeat says this
+   */
+  heard(id: NodeId, incarnation: Incarnation, isHidden?: boolean): void {
+    const known = this.#pages.get(id);
+    const page =
+      known?.incarnation === incarnation ? known : { incarnation, isHidden: false, silentChecks: 0, asleepSince: null };
+    this.#pages.set(id, page);
+    const [wasAnnounced, wasAsleep] = [page.isHidden, page.asleepSince !== null];
+    const now = this.#options.timers.now();
+    page.silentChecks = 0;
+    page.isHidden = isHidden ?? page.isHidden;
+    if (page.isHidden === wasAsleep) return;
+    if (page.asleepSince !== null)
+      this.ended = [...this.ended, { id, lengthMs: now - page.asleepSince, wasAnnounced }].slice(-MAX_SLEEPS_KEPT);
+    page.asleepSince = page.isHidden ? now : null;
+    this.#options.changed();
+  }
+
+  /** The server has lost this page. Unless it had said that it was hidden, it may have been closed or killed. */
+  disconnected(id: NodeId): void {
+    if (this.#pages.get(id)?.isHidden === false) this.#forget(id);
+  }
+
+  #check(): void {
+    const nodes = new Map(this.#options.nodes().map((node) => [node.id, node]));
+    for (const [id, page] of this.#pages) {
+      const node = nodes.get(id);
+      // Without a link, silence means nothing.
+      if (node?.incarnation !== page.incarnation || (!node.isLinked && !page.isHidden)) this.#forget(id);
+      else if (++page.silentChecks === SILENT_AFTER_CHECKS) {
+        page.asleepSince ??= this.#options.timers.now() - SILENT_AFTER_CHECKS * CHECK_EVERY_MS;
+        this.#options.changed();
+      }
+    }
+  }
+
+  #forget(id: NodeId): void {
+    const wasAsleep = this.depthOf(id) !== null;
+    this.#pages.delete(id);
+    if (wasAsleep) this.#options.changed();
+  }
+}

@@ -1,0 +1,197 @@
+import { readFile } from 'node:fs/promises';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { importTrace } from '#client/session/replay/import-trace.ts';
+import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#client/session/observer/recording.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import { writeTraceFile } from '#src/node/trace/file/trace-file.ts';
+import { readTraceFile } from '../../../../support/traces/read-trace-file.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
+import { randomExecution } from '../../../../support/simulated/random-execution.ts';
+import { traceIndexOf, TraceBuilder } from '../../../../support/traces/trace-builder.ts';
+
+const [A, TEACHER, OTHER_TEACHER] = [testNodeId(0), testNodeId(99), testNodeId(98)];
+const OTHER_ROOM = 'TETHER' as RoomCode;
+const { events: EVENTS } = randomExecution('recording');
+
+let time: VirtualTime;
+let store: MemoryStore;
+beforeEach(() => {
+  time = new VirtualTime();
+  store = new MemoryStore();
+});
+
+function recording(options: Partial<RecordingOptions> = {}): Recording {
+  const openStore = () => Promise.resolve(store);
+  return new Recording({ timers: time, trueTime: time.now, openStore, changed() {}, ...options });
+}
+
+/** A recording that has started and saved these events. */
+async function recorded(
+  events: Iterable<TraceEvent>,
+  { room = TEST_ROOM, ...options }: Partial<RecordingOptions> & { room?: RoomCode } = {},
+): Promise<Recording> {
+  const made = recording(options);
+  await made.start(room, TEACHER);
+  for (const event of events) made.event(event);
+  await made.save();
+  return made;
+}
+
+async function read(from: Recording) {
+  const file = readTraceFile(await (await from.export()).file.text());
+  if (!file.ok) throw new Error(file.problem);
+  return file;
+}
+
+describe('a recording', () => {
+  test('REC-1 what is exported is a trace file of all that happened, and opens as the same traceIndex', async () => {
+    const sut = await recorded(EVENTS);
+    sut.name(A, 'Fox');
+    const opened = await importTrace((await sut.export()).file);
+    if (!opened.ok) throw new Error(opened.problem);
+    const all = (of: typeof opened.traceIndex) => of.between(-1, Infinity);
+    expect(all(opened.traceIndex)).toEqual(all(traceIndexOf(EVENTS)));
+    expect([opened.names.get(A), opened.head.room]).toEqual(['Fox', TEST_ROOM]);
+  });
+
+  test('REC-1 it saves by itself, with what nodes say of their telling', async () => {
+    const sut = await recorded([]);
+    sut.event(EVENTS[0]!);
+    const told = { at: 9, level: 0, events: 1, lost: 0, leftOut: new Map() };
+    for (const [at, level] of [9, 10, 11].map((at) => [at, at === 11 ? 3 : 0] as const))
+      sut.account(A, { ...told, at, level });
+    time.runFor(5_000);
+    await sut.save();
+    expect(sut.view().events).toBe(1);
+    const accounts = (await read(sut)).told.map(({ told }) => [told.at, told.events]);
+    expect(accounts.join(' ')).toBe('10,2 11,1');
+  });
+
+  test('REC-2 a reloaded page goes on with it, and what is told again is in it once', async () => {
+    const half = EVENTS.length >> 1;
+    await (await recorded(EVENTS.slice(0, half))).stop();
+    const sut = recording();
+    // Even before the device has answered.
+    for (const event of EVENTS.slice(half - 20)) sut.event(event);
+    await sut.start(TEST_ROOM, TEACHER);
+    expect((await read(sut)).events).toEqual(EVENTS);
+  });
+
+  test('REC-2 another room, another page or another day is another recording', async () => {
+    await recorded(EVENTS.slice(0, 3));
+    const eventsOf = async (room: RoomCode, by: typeof A) => {
+      const sut = recording();
+      await sut.start(room, by);
+      return sut.view().events;
+    };
+    expect(await eventsOf(TEST_ROOM, TEACHER)).toBe(3);
+    expect(await eventsOf(OTHER_ROOM, TEACHER)).toBe(0);
+    expect(await eventsOf(TEST_ROOM, OTHER_TEACHER)).toBe(0);
+    time.runFor(SAME_LESSON_MS);
+    expect(await eventsOf(TEST_ROOM, TEACHER)).toBe(0);
+  });
+
+  test('REC-3 where there is no room for more, other lessons go first, the oldest at the head', async () => {
+    for (const room of [OTHER_ROOM, 'TETHEA', 'TETHEC'] as RoomCode[]) {
+      time.runFor(1);
+      await recorded([EVENTS[0]!], { room });
+    }
+    const { bytes } = (await store.list())[0]!;
+    const limits = { storedBytes: bytes * 4, events: 100 };
+    const sut = await recorded([EVENTS[1]!, EVENTS[2]!], { limits });
+    const rooms = (await store.list()).map(({ room }) => room);
+    expect(rooms).not.toContain(OTHER_ROOM);
+    expect(rooms).toContain('TETHEC');
+    expect(sut.view().problem).toMatchInlineSnapshot(
+      `"An older recording, of room TETHER, was deleted to make room for this one."`,
+    );
+  });
+
+  test('REC-3 then its own oldest part, and it says so', async () => {
+    const sut = await recorded([], { limits: { storedBytes: 1e9, events: 10 } });
+    for (let i = 0; i < 24; i += 4) {
+      for (const event of EVENTS.slice(i, i + 4)) sut.event(event);
+      await sut.save();
+    }
+    expect((await read(sut)).events).toEqual(EVENTS.slice(16, 24));
+    expect(sut.view()).toMatchObject({ events: 8, dropped: 16 });
+    expect(sut.view().problem).toMatchInlineSnapshot(
+      `"The recording is full. It keeps the newest 10 events, as many as a file may have: export it if you need the older ones."`,
+    );
+  });
+
+  test('REC-4 where the browser keeps nothing it lasts as long as the page, and says so', async () => {
+    const openStore = () => Promise.reject(new Error('private window'));
+    const sut = await recorded(EVENTS, { openStore });
+    expect((await read(sut)).events).toEqual(EVENTS);
+    expect(sut.view().problem).toMatchInlineSnapshot(
+      `"This browser keeps nothing on this device: the recording lasts only as long as this page. Export it before you close it."`,
+    );
+  });
+
+  test('REC-3 a full device gives up other lessons one at a time, the oldest first', async () => {
+    for (const room of ['AAAAAA', 'BBBBBB', 'CCCCCC'] as RoomCode[]) {
+      await recorded([EVENTS[0]!], { room });
+      time.runFor(1_000);
+    }
+    const sut = await recorded(EVENTS.slice(0, 5));
+    const append = store.append.bind(store);
+    let room = 3;
+    let error = new DOMException('no space', 'QuotaExceededError');
+    store.append = async (...all) => {
+      if ((await store.list()).length > room) throw error;
+      return append(...all);
+    };
+    const saved = async (event: TraceEvent) => {
+      sut.event(event);
+      await sut.save();
+      const left = (await store.list()).map((info) => info.room);
+      return [sut.view().events, left.join(' ')];
+    };
+    expect(await saved(EVENTS[5]!)).toEqual([6, `BBBBBB CCCCCC ${TEST_ROOM}`]);
+    // REC-4 Deleting wouldn't help if the disk is broken.
+    [room, error] = [0, new DOMException('a bad sector', 'UnknownError')];
+    expect(await saved(EVENTS[6]!)).toEqual([6, `BBBBBB CCCCCC ${TEST_ROOM}`]);
+    expect(sut.view()).toMatchObject({ dropped: 1 });
+    expect(sut.view().problem).toMatchInlineSnapshot(
+      `"This device has no room left for the recording. Nothing more is recorded: export the recording, and free some space."`,
+    );
+  });
+});
+
+const HEAD = { room: TEST_ROOM, exportedAt: 1, names: {} };
+
+test('REC-5 a file is read in slices, letters that are cut in two included, and says how far it is', async () => {
+  const trace = new TraceBuilder();
+  for (let i = 0; i < 100; i++) trace.note(A, 1, 'p', 'k', { text: '…'.repeat(1_000) });
+  const { events } = trace.did(A, 2, { type: 'stop' });
+  const shares: number[] = [];
+  const file = new Blob([...writeTraceFile(HEAD, events)]);
+  const opened = await importTrace(file, (share) => shares.push(share));
+  expect(opened.ok && opened.traceIndex.between(0, 9)).toEqual(events);
+  expect([shares.length > 4, shares.at(-1)]).toEqual([true, 1]);
+});
+
+test('REC-5 a file that is none, or only a part of one, is refused with a sentence', async () => {
+  const text = [...writeTraceFile(HEAD, EVENTS)].join('');
+  const problems = ['PNG', text.slice(0, text.length >> 1)].map(async (content) => {
+    const opened = await importTrace(new Blob([content]));
+    return opened.ok ? '' : opened.problem;
+  });
+  expect(await Promise.all(problems)).toMatchInlineSnapshot(`
+    [
+      "Line 1 does not begin a Netsplit trace: this is a file of another kind.",
+      "Line 38 is no JSON: the file was damaged, or cut off here.",
+    ]
+  `);
+});
+
+test('a recording of protocols that are no longer there opens, and shows what they did', async () => {
+  const text = await readFile(new URL('recording-of-before.ndjson', import.meta.url), 'utf8');
+  const opened = await importTrace(new Blob([text]));
+  if (!opened.ok) expect.fail(opened.problem);
+  const kinds = new Set(opened.traceIndex.between(0, Infinity).map(({ type }) => type));
+  expect([opened.names.size, kinds.has('send'), kinds.has('note')]).toEqual([3, true, true]);
+});

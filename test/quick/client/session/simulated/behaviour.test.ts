@@ -1,0 +1,341 @@
+import { describe, expect, test } from 'vitest';
+import { enliven, enlivenClass, PAUSES, type Person, type Screen } from '#client/session/simulated/behaviour.ts';
+import { type Habit, habitOf } from '#client/session/simulated/habits.ts';
+import { SENTENCES, SILLY_SENTENCES } from '#client/session/simulated/words.ts';
+import { Random } from '#src/node/runtime/random.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+
+const MINUTE_MS = 60_000;
+const REAL_STUDENT = testNodeId(200);
+const QUESTION = { round: 1, answers: ['yes', 'no', 'maybe'], right: ['yes'] };
+const BOARD = { watching: 'board', boardEdition: 1 } as const;
+
+interface Act {
+  readonly atMs: number;
+  readonly seat: number;
+  readonly kind: string;
+  readonly what: string;
+}
+
+/** Simulated students who all see the same screen and the same text. It writes down what they do. */
+class Class {
+  readonly time = new VirtualTime();
+  readonly acts: Act[] = [];
+  /** The seats whose pages show nothing. */
+  readonly away = new Set<number>();
+  text = '';
+  #screen: Screen;
+  readonly #cancels: (() => void)[];
+
+  constructor(size: number, screen: Partial<Screen>, { seed = 1, habit = null as Habit | null } = {}) {
+    this.#screen = {
+      watching: null,
+      question: null,
+      boardEdition: null,
+      scene: null,
+      isSplit: false,
+      rumour: null,
+      leader: null,
+      mayPullPlugs: false,
+      isPlugOut: false,
+      others: Array.from({ length: size }, (_, seat) => testNodeId(seat)),
+      ...screen,
+    };
+    const people = Array.from({ length: size }, (_, seat) => this.#person(seat, habit));
+    const random = new Random(seed);
+    this.#cancels = [
+      ...people.map((person, seat) => enliven(person, seat, () => size, random, this.time)),
+      enlivenClass(() => people, random, this.time),
+    ];
+  }
+
+  /** Changes the screen, lets time pass, and returns what they have done meanwhile. */
+  run(ms: number, change: Partial<Screen> = {}): Act[] {
+    const before = this.acts.length;
+    this.#screen = { ...this.#screen, ...change };
+    this.time.runFor(ms);
+    return this.acts.slice(before);
+  }
+
+  silence(): void {
+    for (const cancel of this.#cancels) cancel();
+  }
+
+  #person(seat: number, habit: Habit | null): Person {
+    const id = testNodeId(seat);
+    const others = this.#screen.others.filter((other) => other !== id);
+    const act = (kind: string, what = '') => void this.acts.push({ atMs: this.time.now(), seat, kind, what });
+    const change = (screen: Partial<Screen>) => (this.#screen = { ...this.#screen, ...screen });
+    return {
+      id,
+      habit,
+      screen: () => (this.away.has(seat) ? null : { ...this.#screen, others }),
+      textKey: () => 'note',
+      text: () => this.text,
+      answer: (text) => act('answer', text),
+      edit: (action) => {
+        act(action.do, action.do === 'type' ? action.text : '');
+        const { text } = this;
+        if (action.do === 'type')
+          this.text = text.slice(0, action.position) + action.text + text.slice(action.position);
+        if (action.do === 'erase')
+          this.text = text.slice(0, action.position) + text.slice(action.position + action.count);
+      },
+      startRumour: (text) => {
+        act('rumour', text);
+        change({ rumour: `${this.acts.length}` });
+      },
+      sendNote: (_text, to) => act('note', to),
+      pullPlug: (victim) => {
+        act('pull', victim);
+        change({ isPlugOut: true });
+      },
+      sleep: () => {
+        act('sleep');
+        this.away.add(seat);
+      },
+      wake: () => this.away.delete(seat) && act('wake'),
+      reload: () => act('reload'),
+    };
+  }
+}
+
+const only = (kind: string, acts: readonly Act[]) => acts.filter((act) => act.kind === kind);
+const seatsOf = (acts: readonly Act[]) => [...new Set(acts.map(({ seat }) => seat))];
+const kindsOf = (acts: readonly Act[]) => acts.map(({ kind }) => kind);
+
+/** All that each writer has typed. */
+function sentencesOf(acts: readonly Act[]): string[] {
+  const typed = only('type', acts);
+  const wordsOf = (writer: number) => typed.flatMap(({ seat, what }) => (seat === writer ? what : []));
+  return seatsOf(typed).map((writer) => wordsOf(writer).join('').trim());
+}
+
+test.each([{ question: QUESTION }, BOARD, { watching: 'gossip' }, { watching: 'clocks' }] as const)(
+  'ALIVE-1 they take seconds, and don’t all act at once: %j',
+  (screen) => {
+    const times = new Class(28, screen).run(MINUTE_MS).map(({ atMs }) => atMs);
+    expect(Math.min(...times)).toBeGreaterThanOrEqual(1_000);
+    expect(times.at(-1)! - times[0]!).toBeGreaterThan(4_000);
+  },
+);
+
+test('ALIVE-1 they do nothing that the page doesn’t offer', () => {
+  expect(new Class(28, { watching: null, boardEdition: 1 }).run(5 * MINUTE_MS)).toEqual([]);
+});
+
+test('ALIVE-2 the same seed gives the same lesson, and another seed another', () => {
+  const lesson = (seed: number) => {
+    const students = new Class(28, { question: QUESTION, mayPullPlugs: true }, { seed });
+    return (['board', 'gossip', 'clocks'] as const).map((watching) => students.run(MINUTE_MS, { ...BOARD, watching }));
+  };
+  expect(lesson(1)).toEqual(lesson(1));
+  expect(lesson(1)).not.toEqual(lesson(2));
+});
+
+describe('ALIVE-3 a question', () => {
+  test('is answered once by each in each round, by some rightly and by some wrongly', () => {
+    const students = new Class(28, {});
+    for (const round of [1, 2]) {
+      const answers = students.run(MINUTE_MS, { question: { ...QUESTION, round } });
+      expect([answers.length, seatsOf(answers).length]).toEqual([28, 28]);
+      expect(new Set(answers.map(({ what }) => what))).toEqual(new Set(QUESTION.answers));
+    }
+  });
+
+  test.each([[[]], [QUESTION.answers]])('is also answered if the right answers are %j', (right) => {
+    const answers = new Class(28, { question: { ...QUESTION, right } }).run(MINUTE_MS);
+    expect(new Set(answers.map(({ what }) => what))).toEqual(new Set(QUESTION.answers));
+  });
+
+  test('gets no answer once it’s closed', () => {
+    const students = new Class(28, { question: QUESTION });
+    students.run(1_000);
+    expect(students.run(MINUTE_MS, { question: null })).toEqual([]);
+  });
+});
+
+test('ALIVE-4 in the board’s scene, each does once what a step offers, and no two add the same thing', () => {
+  const students = new Class(28, { watching: 'board' });
+  const added: string[] = [];
+  const add = (item: string) => [{ do: 'insert', key: 'things', position: added.push(item), item } as const];
+  for (const moment of ['together', 'split', 'clock']) {
+    const offers = () => ({ add, guess: null, disagree: null, lead: null });
+    const acts = students.run(MINUTE_MS, { scene: { moment, hasWall: false, offers } });
+    expect(seatsOf(only('insert', acts))).toHaveLength(28);
+  }
+  expect([added.length, new Set(added).size]).toEqual([3 * 28, 3 * 28]);
+});
+
+describe('ALIVE-9', () => {
+  const add = (item: string) => [{ do: 'insert', key: 'things', position: 0, item } as const];
+  const offers = () => ({ add, guess: null, disagree: null, lead: null });
+  /** When they add their things, from the start of a step. */
+  const timesIn = (students: Class, moment: string, hasWall: boolean) => {
+    const startedAt = students.time.now();
+    return students.run(MINUTE_MS, { scene: { moment, hasWall, offers } }).map(({ atMs }) => atMs - startedAt);
+  };
+
+  test('in the board’s scene, no two write at the same moment', () => {
+    const students = new Class(28, { watching: 'board' });
+    for (const moment of ['together', 'split', 'pink last']) {
+      const times = timesIn(students, moment, moment !== 'together');
+      const gaps = times.slice(1).map((atMs, nth) => atMs - times[nth]!);
+      expect(gaps).toHaveLength(27);
+      expect(Math.min(...gaps)).toBeGreaterThanOrEqual(100);
+    }
+  });
+
+  test('a whole class lets a new wall settle, but not one that stands already', () => {
+    const students = new Class(28, { watching: 'board' });
+    expect(timesIn(students, 'together', false)[0]).toBeLessThan(2_000);
+    expect(timesIn(students, 'blue first', true)[0]).toBeGreaterThan(5_000);
+    expect(timesIn(students, 'pink last', true)[0]).toBeLessThan(2_000);
+  });
+});
+
+describe('ALIVE-4 on the board', () => {
+  test('each writes a sentence of their own, and one more in a split. They stay whole, and after the heal all read', () => {
+    const students = new Class(28, BOARD);
+    const sentences = [false, true].flatMap((isSplit) => sentencesOf(students.run(MINUTE_MS, { isSplit })));
+    expect(new Set(sentences).size).toBe(2 * 28);
+    expect(SENTENCES).toEqual(expect.arrayContaining(sentences));
+    expect(sentences.filter((sentence) => !students.text.includes(sentence))).toEqual([]);
+    expect(students.run(MINUTE_MS, { isSplit: false })).toEqual([]);
+  });
+
+  test('a split before they have begun gets one sentence from each, not two', () => {
+    const students = new Class(6, BOARD);
+    students.run(500);
+    const sentences = sentencesOf(students.run(MINUTE_MS, { isSplit: true }));
+    expect(sentences.filter((sentence) => SENTENCES.includes(sentence))).toHaveLength(6);
+  });
+
+  test.each([500, 5_000, MINUTE_MS])('all write on a new board that comes after %i ms', (ms) => {
+    const students = new Class(28, BOARD);
+    students.run(ms);
+    expect(sentencesOf(students.run(MINUTE_MS, { boardEdition: 2 }))).toHaveLength(28);
+  });
+
+  test('all write if the teacher shows something else before they have begun, and then returns', () => {
+    const students = new Class(28, BOARD);
+    students.run(500);
+    expect(students.run(MINUTE_MS, { watching: null })).toEqual([]);
+    expect(sentencesOf(students.run(MINUTE_MS, BOARD))).toHaveLength(28);
+  });
+
+  test('in a lecture every seventh writes, and others do in a split', () => {
+    const students = new Class(100, BOARD);
+    const writers = [false, true].map((isSplit) => seatsOf(students.run(MINUTE_MS, { isSplit })));
+    expect([...writers.map(({ length }) => length), new Set(writers.flat()).size]).toEqual([15, 14, 29]);
+  });
+
+  test('the first two words of a sentence are in no other, because a writer finds its place by them', () => {
+    const all = [...SENTENCES, ...SILLY_SENTENCES].map((sentence) => `${sentence} `);
+    const openings = all.map((sentence) => `${sentence.split(' ', 2).join(' ')} `);
+    expect(openings.filter((opening) => all.filter((sentence) => sentence.includes(opening)).length > 1)).toEqual([]);
+  });
+});
+
+describe('ALIVE-5', () => {
+  test('a few pass notes to each other, so that many notes are answers', () => {
+    const notes = only('note', new Class(28, { watching: 'clocks' }).run(2 * MINUTE_MS));
+    expect(seatsOf(notes)).toHaveLength(5);
+    expect(new Set(notes.map(({ what }) => what))).toEqual(new Set(seatsOf(notes).map(testNodeId)));
+    expect(notes.filter(({ seat, what }) => testNodeId(seat) === what)).toEqual([]);
+  });
+
+  test('a single one writes its notes to a real student', () => {
+    const notes = new Class(1, { watching: 'clocks', others: [REAL_STUDENT] }).run(MINUTE_MS);
+    expect(notes[0]).toMatchObject({ kind: 'note', what: REAL_STUDENT });
+  });
+
+  test('one of them starts a rumour soon, and the next comes once it has spread', () => {
+    const students = new Class(28, { watching: 'gossip' });
+    expect([5_000, 20_000, 20_000].map((ms) => kindsOf(students.run(ms)))).toEqual([['rumour'], [], ['rumour']]);
+  });
+
+  test('if they may, one pulls the leader’s plug', () => {
+    const pulls = new Class(28, { mayPullPlugs: true, leader: testNodeId(3) }).run(MINUTE_MS);
+    expect(pulls).toMatchObject([{ kind: 'pull', what: testNodeId(3) }]);
+  });
+});
+
+describe('ALIVE-6 a real student', () => {
+  test('has time to start the first rumour, and each next one', () => {
+    const students = new Class(6, { watching: 'gossip', others: [REAL_STUDENT] });
+    for (const rumour of [null, 'a', 'b', 'c', 'd']) expect(students.run(20_000, { rumour })).toEqual([]);
+    expect(kindsOf(students.run(MINUTE_MS))).toContain('rumour');
+  });
+
+  test('is never unplugged by them, even as the leader', () => {
+    const students = new Class(2, { mayPullPlugs: true, leader: REAL_STUDENT, others: [REAL_STUDENT] });
+    for (let pull = 0; pull < 10; pull++) students.run(MINUTE_MS, { isPlugOut: false });
+    expect(students.acts.map(({ seat, what }) => what === testNodeId(1 - seat))).toEqual(Array(10).fill(true));
+  });
+
+  test('who pulls a plug first keeps them from pulling another', () => {
+    const students = new Class(6, { mayPullPlugs: true });
+    students.run(10_000);
+    expect(students.run(5 * MINUTE_MS, { isPlugOut: true })).toEqual([]);
+  });
+});
+
+describe('ALIVE-7 when they’re told to keep quiet', () => {
+  test('they stop at once, also in the middle of a sentence', () => {
+    const students = new Class(28, { ...BOARD, question: QUESTION, mayPullPlugs: true });
+    expect(kindsOf(students.run(5_000))).toContain('type');
+    students.silence();
+    expect(students.run(MINUTE_MS, { isSplit: true })).toEqual([]);
+    expect(students.time.runUntilQuiet(0)).toBe(true);
+  });
+
+  test('sleepers wake up', () => {
+    const students = new Class(28, {}, { habit: 'falls asleep' });
+    students.run(MINUTE_MS);
+    expect(students.away.size).toBeGreaterThan(0);
+    students.silence();
+    expect(students.away.size).toBe(0);
+  });
+});
+
+describe('ALIVE-8', () => {
+  test.each([0, 28, 56])('the 28 seats from seat %i on have every habit, and half of them have none', (first) => {
+    const habits = Array.from({ length: 28 }, (_, seat) => habitOf(first + seat)).filter((habit) => habit !== null);
+    expect([habits.length, new Set(habits).size]).toEqual([14, 6]);
+  });
+
+  test('a sleeper wakes up before the server gives up on it', () => {
+    const acts = new Class(1, {}, { habit: 'falls asleep' }).run(30 * MINUTE_MS);
+    const napsMs = acts.flatMap(({ kind, atMs }, index) => (kind === 'wake' ? atMs - acts[index - 1]!.atMs : []));
+    expect(napsMs.length).toBeGreaterThan(5);
+    expect(Math.max(...napsMs)).toBeLessThan(45_000);
+  });
+
+  test('a student reloads, but never to undo the teacher’s crash or pause', () => {
+    const students = new Class(2, {}, { habit: 'reloads' });
+    students.away.add(0);
+    expect(seatsOf(only('reload', students.run(PAUSES.betweenReloads[1])))).toEqual([1]);
+  });
+
+  test('a student who never answers doesn’t write, gossip or pull plugs either', () => {
+    const students = new Class(6, { ...BOARD, question: QUESTION, mayPullPlugs: true }, { habit: 'never answers' });
+    for (const watching of ['board', 'gossip', 'clocks'] as const) students.run(MINUTE_MS, { watching });
+    expect(students.acts).toEqual([]);
+  });
+
+  test('a silly student writes something silly', () => {
+    expect(sentencesOf(new Class(1, BOARD, { habit: 'is silly' }).run(MINUTE_MS))).toEqual([SILLY_SENTENCES[0]]);
+  });
+
+  test('a student erases everything, once on each board', () => {
+    const students = new Class(1, BOARD, { habit: 'erases everything' });
+    const textAfter = (change: Partial<Screen>) => {
+      students.text = 'Ours. ';
+      students.run(2 * MINUTE_MS, change);
+      return students.text;
+    };
+    expect([textAfter({}), textAfter({}), textAfter({ boardEdition: 2 })]).toEqual(['', 'Ours. ', '']);
+  });
+});

@@ -1,0 +1,39 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { checkedSettings, loadClassmates, NO_CLASSMATES, saveClassmates } from '#client/session/simulated/settings.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import { TEST_ROOM } from '../../../../support/node-ids.ts';
+
+test.each([{ count: 0 }, { count: 100, alive: true, habits: true, seed: 'Monday' }, { count: 12, webrtc: true }])(
+  'MATES-1 %j is accepted',
+  (changes) => expect(checkedSettings({ ...NO_CLASSMATES, ...changes })).toMatchObject(changes),
+);
+
+test.each([
+  { count: 101 },
+  { count: -1 },
+  { count: 1.5 },
+  { count: '6' },
+  { count: 13, webrtc: true },
+  { alive: 'yes' },
+  { seed: null },
+  { habit: true },
+])('MATES-1 %j is refused, with the reason', (changes) => {
+  const check = () => checkedSettings({ ...NO_CLASSMATES, ...changes });
+  expect(check).toThrow(RangeError);
+  expect(check).toThrowErrorMatchingSnapshot();
+});
+
+test('MATES-1 a reloaded page finds the settings of its own room, unless they’re damaged', () => {
+  let stored: string | null = null;
+  vi.stubGlobal('sessionStorage', {
+    getItem: () => stored,
+    setItem: (_key: string, value: string) => (stored = value),
+  });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(loadClassmates(TEST_ROOM)).toBeNull();
+  saveClassmates(TEST_ROOM, { count: 28, alive: true });
+  expect(loadClassmates(TEST_ROOM)).toEqual({ ...NO_CLASSMATES, count: 28, alive: true });
+  expect(loadClassmates('XXXXXX' as RoomCode)).toBeNull();
+  saveClassmates(TEST_ROOM, { count: 1_000 });
+  expect(loadClassmates(TEST_ROOM)).toBeNull();
+});
