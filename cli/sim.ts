@@ -1,14 +1,10 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
-import {
-  campaign,
-  SIMULATIONS,
-  WITH_AUTOMERGE,
-  type Failure,
-  type Simulation,
-} from '#src/simulator/scenarios/campaign.ts';
+import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
+import { campaign, type Failure, type Simulation } from '#src/simulator/scenarios/campaign.ts';
 import { LABS, labNamed } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { proveLab, showLab, CLASS_SIZES, MIN_POINT_SHARE, missesOf } from '#src/simulator/rounds/lab-proof.ts';
 import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
@@ -132,7 +128,7 @@ async function prove(
     firstSeed: wholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
     seeds,
   };
-  const lab = (await load()).default;
+  const lab = withSystemModels((await load()).default);
   const { measures, problems, hash } = proveLab(lab, options);
   const figure = (value: number | null) => (value === null ? 'none' : value.toFixed(4));
   measures.forEach(({ round, measure, value, theory, isOff }, i) => {
@@ -174,7 +170,7 @@ async function countPoints(values: {
   const width = Math.max(...labs.map(({ name }) => name.length));
   for (const { name, load } of labs)
     for (const nodes of sizes) {
-      const misses = missesOf((await load()).default, { nodes, firstSeed, seeds });
+      const misses = missesOf(withSystemModels((await load()).default), { nodes, firstSeed, seeds });
       const made = seeds - misses.length;
       const instead = [...new Set(misses.map(({ saw }) => saw))].map(
         (text) => `; ${misses.filter(({ saw }) => saw === text).length} saw ${text}`,

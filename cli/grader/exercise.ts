@@ -1,4 +1,4 @@
-import { labNamed } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { Search } from '#src/simulator/search/search.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { type GradingListener, stoppedAt } from './result.ts';
@@ -19,7 +19,7 @@ export async function gradeExercise(
   { exercise, code, runs }: GradeExerciseRequest,
   listener: GradingListener,
 ): Promise<void> {
-  const builtIn = await labNamed(exercise);
+  const builtIn = await labToSimulate(exercise);
   if (builtIn === null) throw new Error(`There’s no lab ‘${exercise}’.`);
   let played = 0;
   try {

@@ -1,5 +1,4 @@
-import { LobbyForm } from '#client/pages/lobby/lobby-form.svelte.ts';
-import type { LobbyActions } from '#client/session/connection/lobby.ts';
+import { type LobbyActions, LobbyForm } from '#client/pages/lobby/lobby-form.svelte.ts';
 import { REFUSALS } from '#src/node/wire/refusals.ts';
 
 const unknown = { ok: false, problem: REFUSALS['unknown-room'] } as const;

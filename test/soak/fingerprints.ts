@@ -1,6 +1,7 @@
-import { labNamed, LABS } from '#src/course/contents.ts';
+import { LABS } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { type AnyLab, type AnyLabTypes, type Groups, startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { SIMULATIONS } from '#src/simulator/scenarios/campaign.ts';
+import { SIMULATIONS } from '#src/course/simulations.ts';
 import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
 import { TraceHash } from '#src/simulator/trace-hash.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -33,7 +34,7 @@ export const fingerprints: Soak = async ({ tell }) => {
 /** Every variant of every lab, once with each surprise. */
 async function* simulatedRounds(): AsyncGenerator<string> {
   for (const { name } of LABS) {
-    const lab = (await labNamed(name))!;
+    const lab = (await labToSimulate(name))!;
     for (const [variant, changes] of Object.entries({ default: {}, ...lab.variants }))
       for (const seed of SURPRISES.keys())
         yield `simulator, ${name}, ${variant}, seed ${seed}: ${playSimulated(lab, changes, seed)}`;

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, type RunnerTask } from 'vitest';
 import { hashIngredients } from '#cli/setup/build.js';
@@ -46,6 +46,7 @@ export function sample<Case>(cases: readonly Case[], { name, oneIn, foldersOf }:
 }
 
 function hasChanged(entry: string, folder: string): boolean {
+  if (!existsSync(join(REPOSITORY, folder))) throw new Error(`The matrix ‘${entry}’ names a folder that isn’t there.`);
   if (!present.has(entry)) present.set(entry, hashOf(folder));
   return present.get(entry) !== recorded[entry];
 }

@@ -27,6 +27,14 @@ const SERVICES = ['membership', '(gossip|board|notes)', 'epidemic', 'timesync', 
 
 const CLIENT_LAYERS = [['platform'], ['apps', 'sandbox'], ['session'], ['views', 'demo'], ['pages']];
 
+const SESSION_LAYERS = [
+  ['connection', 'publishing'],
+  ['loading'],
+  ['student', 'observer'],
+  ['simulated'],
+  ['teacher', 'replay'],
+];
+
 const PAGES = ['lobby', 'student', 'teacher', 'plan', 'puzzles', 'playground', 'write'];
 
 /** A replay is the teacher's page on a recording, and a learner has a student's page with the projector below it. */
@@ -125,6 +133,13 @@ export const DIRECTIONS = [
     toNot: packages(CORE_PACKAGES),
   },
   ...oneWay('client/', CLIENT_LAYERS),
+  ...oneWay('client/session/', SESSION_LAYERS),
+  ...strangers('client/session/', ['student', 'observer'], 'a node and an observer only talk over their link'),
+  ...strangers(
+    'client/session/',
+    ['teacher', 'replay'],
+    'a replay only has the file that the teacher’s page has saved',
+  ),
   ...oneWay('client/pages/', PAGE_LAYERS),
   ...strangers('client/pages/', PAGES, 'one page must not load the code of another'),
   {

@@ -2,6 +2,7 @@
   import { CHAPTERS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { COURSE, LESSONS, TOPIC_OF, TOPICS } from '#src/course/bundled-plans.ts';
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { KIND_TITLES, kindOf, type Plan, type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
   import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
   import { STEPS as RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
@@ -72,7 +73,9 @@
       {@const step = plan.steps[open]!}
       <p>
         <a class="go" href={addressOf({ plan, step: open })}
-          >{doneIn(plan) > 0 ? 'Go on' : 'Start'} with {'question' in step ? 'a question' : `‘${titleOf(step)}’`}</a
+          >{doneIn(plan) > 0 ? 'Go on' : 'Start'} with {'question' in step
+            ? 'a question'
+            : `‘${titleOf(step, CATALOGUE)}’`}</a
         >
       </p>
     {/if}
@@ -95,7 +98,7 @@
       <h3>{title}</h3>
       <ol>
         {#each rows as { step, index } (index)}
-          {@render entry(addressOf({ plan, step: index }), titleOf(step), aboutOf(step), isStepDone(step))}
+          {@render entry(addressOf({ plan, step: index }), titleOf(step, CATALOGUE), aboutOf(step), isStepDone(step))}
         {/each}
       </ol>
     </section>

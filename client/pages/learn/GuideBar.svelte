@@ -1,5 +1,6 @@
 <script lang="ts">
   import { type StepName, stepOf } from '#src/lesson/board-scene/steps.ts';
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
   import type { Watch } from '#src/room/choices.ts';
   import Button from '../../ui/Button.svelte';
@@ -37,7 +38,9 @@
     if (next === undefined) return 'Back to the map';
     if ('puzzle' in next) return 'lab' in step ? 'Next: break it yourself' : 'Next: a puzzle';
     if ('question' in next) return 'Next: a question';
-    return 'lab' in next && 'lab' in step && next.lab === step.lab ? 'Next: a variant' : `Next: ${titleOf(next)}`;
+    return 'lab' in next && 'lab' in step && next.lab === step.lab
+      ? 'Next: a variant'
+      : `Next: ${titleOf(next, CATALOGUE)}`;
   });
 
   const roundStep = $derived(lesson?.steps.find(({ isDone }) => !isDone));

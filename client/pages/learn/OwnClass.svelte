@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
   import { setAlone } from '../student/learning-alone.ts';
   import { liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
@@ -60,7 +61,7 @@
   });
 </script>
 
-<svelte:head><title>{titleOf(learner.step)} · Netsplit</title></svelte:head>
+<svelte:head><title>{titleOf(learner.step, CATALOGUE)} · Netsplit</title></svelte:head>
 
 {#snippet header()}
   <header class="beside">

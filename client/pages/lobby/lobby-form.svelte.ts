@@ -1,8 +1,12 @@
 import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/node/wire/refusal-texts.ts';
-import { parseRoomCode } from '#src/node/vocabulary.ts';
+import { parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import { site } from '../../route.ts';
 import type { ClassmateSettings } from '../../session/simulated/settings.ts';
-import type { LobbyActions } from '../../session/connection/lobby.ts';
+import type { Lobby } from '../../session/connection/lobby.ts';
+
+export interface LobbyActions extends Lobby {
+  bringClassmates(room: RoomCode, settings: Partial<ClassmateSettings>): void;
+}
 
 export class LobbyForm {
   /** The room code, as it was typed. */

@@ -1,4 +1,5 @@
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { Search } from '#src/simulator/search/search.ts';
 import { triedText } from '#src/simulator/search/aimed-runs.ts';
 import { type SimulatedRound, type WhatIf, whatIf } from '#src/simulator/what-if/what-if.ts';
@@ -33,7 +34,7 @@ Reflect.deleteProperty(globalThis, 'Worker');
 
 function search({ lab, code, builtIn, runs, firstRun, aimed }: TryRequest, report: (report: TryReport) => void): void {
   try {
-    const usual = builtInLab(lab, builtIn);
+    const usual = withSystemModels(builtInLab(lab, builtIn));
     const searching = new Search(compileLab(usual, code), usual);
     let [totalRuns, done, reportedAt] = [runs, 0, performance.now()];
     const playAll = (numbers: readonly number[], play: (number: number) => void) => {
@@ -100,7 +101,7 @@ function smallestRound(lab: AnyLab): SimulatedRound {
 /** Null if the protocol throws. The student sees the error by pressing ‘Try it’. */
 function playAgain({ lab, code, builtIn, round, changes, before }: WhatIfRequest) {
   try {
-    const compiled = compileLab(builtInLab(lab, builtIn), code);
+    const compiled = compileLab(withSystemModels(builtInLab(lab, builtIn)), code);
     const baseRound = round ?? smallestRound(compiled);
     return whatIf(compiled, { ...baseRound, changes }, before ? { ...baseRound, changes: before } : undefined);
   } catch {

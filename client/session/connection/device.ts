@@ -1,3 +1,4 @@
+import type { Disk } from '#src/node/runtime/environment.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { isOneNode, PhoneStorage } from '../../platform/identity/phone-storage.ts';
@@ -10,10 +11,15 @@ import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
 import { webRtc } from '../../platform/webrtc/data-channels.ts';
 import type { TabLink } from '../../route.ts';
 import type { CodeRunner } from '../../sandbox/port-transport.ts';
-import type { DurableDisk } from '../student/node-lifecycle.ts';
 
 /** Deleting the disks of closed tabs waits this long, so that it doesn't slow down joining. */
 export const DELETE_OLD_DISKS_AFTER_MS: Milliseconds = 15_000;
+
+export interface DurableDisk extends Disk {
+  /** Empties it unless `keep`. Rejects with a DiskFailure. */
+  reset(keep: boolean): Promise<void>;
+  close(): void;
+}
 
 /** What a node or an observer runs on: a browser's tab, or the phone of a simulated student. */
 export interface Device {

@@ -1,11 +1,9 @@
 import { type LobbyOutcome, type RoomOptions, site } from '../../route.ts';
 import * as v from 'valibot';
 import { roomCodeSchema } from '#src/node/wire/signaling-messages.ts';
-import { type ClassmateSettings, saveClassmates } from '../simulated/settings.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 
-export interface LobbyActions {
-  bringClassmates(room: RoomCode, settings: Partial<ClassmateSettings>): void;
+export interface Lobby {
   createRoom(options?: RoomOptions): Promise<LobbyOutcome<NewRoom>>;
   findRoom(code: RoomCode): Promise<LobbyOutcome<FoundRoom>>;
 }
@@ -33,8 +31,7 @@ const TIMEOUT_MS = 8000;
 const NO_ANSWER = 'The server does not answer. Check that it runs and that this device is in its network.';
 const NOT_UNDERSTOOD = 'The server answered something else than expected. Reload this page.';
 
-export const lobby: LobbyActions = {
-  bringClassmates: saveClassmates,
+export const lobby: Lobby = {
   createRoom: (options = { isKept: true }) =>
     site.createRoom?.(options) ?? fetchJson('/rooms', { method: 'POST' }, newRoomSchema),
   findRoom: (code) => fetchJson(`/rooms/${code}`, {}, foundRoomSchema),

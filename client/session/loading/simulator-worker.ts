@@ -1,6 +1,6 @@
 import { expose } from 'comlink';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
-import { labNamed } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
@@ -21,7 +21,7 @@ async function playPuzzle(name: string, changes: readonly MessageAction[]): Prom
   const listed = PUZZLES.get(name);
   if (listed === undefined) return null;
   const [lab, puzzle, simulator] = await Promise.all([
-    labNamed(listed.lab),
+    labToSimulate(listed.lab),
     listed.load(),
     import('#src/simulator/what-if/puzzle.ts'),
   ]);
@@ -30,7 +30,7 @@ async function playPuzzle(name: string, changes: readonly MessageAction[]): Prom
 
 /** False if the lab can't be loaded, as when the server has just gone. */
 async function canRepeat(name: string, recorded: RecordedRound): Promise<boolean> {
-  const loading = Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
+  const loading = Promise.all([labToSimulate(name), import('#src/simulator/what-if/what-if.ts')]);
   const [lab, simulator] = await loading.catch(() => [null, null] as const);
   return lab !== null && simulator.repetitionOf(lab, recorded) !== null;
 }
@@ -38,7 +38,7 @@ async function canRepeat(name: string, recorded: RecordedRound): Promise<boolean
 /** Finds the round that ‘What if?’ begins with. */
 async function findRound(name: string, played: ClassRound): Promise<RoundToChange | null> {
   const [lab, { roundToChange }] = await Promise.all([
-    labNamed(name),
+    labToSimulate(name),
     import('#src/simulator/what-if/round-to-change.ts'),
   ]);
   return lab && roundToChange(lab, played);
@@ -51,13 +51,13 @@ async function playAgain(
   changes: readonly MessageAction[],
   before: readonly MessageAction[] | null,
 ): Promise<WhatIf | null> {
-  const [lab, { whatIf }] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
+  const [lab, { whatIf }] = await Promise.all([labToSimulate(name), import('#src/simulator/what-if/what-if.ts')]);
   const compared = before === null && changes.length === 0 ? undefined : { ...round, changes: before ?? [] };
   return lab && whatIf(lab, { ...round, changes }, compared);
 }
 
 async function playForResult(name: string, round: SimulatedRound): Promise<Pick<WhatIf, 'result'> | null> {
-  const [lab, simulator] = await Promise.all([labNamed(name), import('#src/simulator/what-if/what-if.ts')]);
+  const [lab, simulator] = await Promise.all([labToSimulate(name), import('#src/simulator/what-if/what-if.ts')]);
   return lab && { result: simulator.resultOf(lab, round) };
 }
 
@@ -67,7 +67,10 @@ const MAX_PLAYING_MS: Milliseconds = 8_000;
 
 /** Has a simulated class play a lab again and again. */
 async function outcomesOf(name: string, settings: object, nodes: number): Promise<Outcomes | null> {
-  const [lab, { usualOutcomes }] = await Promise.all([labNamed(name), import('#src/simulator/rounds/lab-proof.ts')]);
+  const [lab, { usualOutcomes }] = await Promise.all([
+    labToSimulate(name),
+    import('#src/simulator/rounds/lab-proof.ts'),
+  ]);
   const end = performance.now() + MAX_PLAYING_MS;
   return lab && usualOutcomes(lab, settings, nodes, MAX_ROUNDS, () => performance.now() > end);
 }

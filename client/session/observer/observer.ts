@@ -9,12 +9,11 @@ import { fileName, saveFile } from '../../platform/save-file.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { beliefsOf, type ClassBeliefs } from '#src/lesson/observer/beliefs.ts';
 import { byName } from '#src/room/identity/by-name.ts';
-import type { ClassmateView } from '../simulated/calls.ts';
 import { tabDevice } from '../connection/device.ts';
 import { Recording } from './recording.ts';
 import { RoomConnection, type RoomConnectionOptions } from '../connection/room-connection.ts';
 import { cutByScene, type Observed } from '#src/lesson/observer/class-moment.ts';
-import type { ObservedLink, ObservedNode, LinkQueue } from '#src/lesson/observer/observed.ts';
+import type { Habit, ObservedLink, ObservedNode, LinkQueue } from '#src/lesson/observer/observed.ts';
 import { Sleepers } from '#src/lesson/observer/sleepers.ts';
 import { EventCollector } from './event-collector.ts';
 
@@ -31,7 +30,7 @@ export interface ObserverOptions extends Pick<RoomConnectionOptions, 'ready' | '
   /** Called when a link to a node has opened. */
   readonly linked?: (id: NodeId) => void;
   /** Undefined unless that node is a simulated student of this page. */
-  readonly classmateOf?: (id: NodeId) => Pick<ClassmateView, 'habit'> | undefined;
+  readonly classmateOf?: (id: NodeId) => { readonly habit: Habit | null } | undefined;
 }
 
 /** Watches the whole mesh from outside. It's linked to every node, but isn't one itself, and changes nothing. */

@@ -11,14 +11,8 @@ import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { nextTask } from '../../platform/time/timers.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
-import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
+import type { LessonNote, PlayedRound } from '#src/lesson/observer/played-round.ts';
 import { fetchLab } from '../loading/guarded-lab.ts';
-
-/** The note that the teacher's page writes whenever the lesson advances. */
-export interface LessonNote {
-  readonly lesson: Lesson;
-  readonly classmates: readonly NodeId[];
-}
 
 const ids = v.array(v.custom<NodeId>((id) => typeof id === 'string' && parseNodeId(id) !== undefined));
 const noteSchema = v.pipe(

@@ -1,3 +1,4 @@
+import type { Habit } from '#src/lesson/observer/observed.ts';
 import { ANSWERS, type Offers } from '#src/lesson/board-scene/edits.ts';
 import { type BoardAction, MAX_TAKEN } from '#src/protocols/merge/edit.ts';
 import type { Watch } from '#src/room/choices.ts';
@@ -8,7 +9,6 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import { USUAL_KEYS } from '../student/board/default-board-fields.ts';
 import { NOTES, RUMOURS } from '../student/things-to-say.ts';
-import type { Habit } from './habits.ts';
 import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, SNACKS, THINGS } from './words.ts';
 
 /**

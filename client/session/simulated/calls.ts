@@ -1,6 +1,6 @@
+import type { Habit } from '#src/lesson/observer/observed.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { NetsplitConsole } from '../student/console/console.ts';
-import type { Habit } from './habits.ts';
 import type { ClassmateSettings } from './settings.ts';
 
 /** What the teacher's page (`classmates.ts`) and the worker of its simulated students (`classmates-worker.ts`) say to each other. */

@@ -1,5 +1,4 @@
-/** How a simulated student differs from the one that a teacher hopes for. Each name continues ‘This student…’. */
-export type Habit = 'comes late' | 'falls asleep' | 'reloads' | 'never answers' | 'is silly' | 'erases everything';
+import type { Habit } from '#src/lesson/observer/observed.ts';
 
 /**
  * Who has which habit, by seat. It's dealt and not drawn, so that every class of 28 has all of them: five sleep, three

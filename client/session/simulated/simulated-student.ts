@@ -1,3 +1,4 @@
+import type { Habit } from '#src/lesson/observer/observed.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import type { SharedDisk } from '../../platform/storage/shared-disk.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
@@ -8,7 +9,6 @@ import type { Device } from '../connection/device.ts';
 import { StudentNode } from '../student/student-node.ts';
 import type { Person, Screen } from './behaviour.ts';
 import { Freezer } from './freezer.ts';
-import type { Habit } from './habits.ts';
 import { NodeUser } from './node-user.ts';
 
 /** What all simulated students of a page have in common. */

@@ -1,5 +1,5 @@
 import { MonotonicClock, WallClock } from '#src/node/clocks/machine-clocks.ts';
-import type { Disk, Signer, Transport } from '#src/node/runtime/environment.ts';
+import type { Signer, Transport } from '#src/node/runtime/environment.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { Node } from '#src/node/runtime/node.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -8,12 +8,7 @@ import { DiskFailure, type DiskProblem } from '../../platform/storage/disk-probl
 import { randomUnit } from '../../platform/random.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
-
-export interface DurableDisk extends Disk {
-  /** Empties it unless `keep`. Rejects with a DiskFailure. */
-  reset(keep: boolean): Promise<void>;
-  close(): void;
-}
+import type { DurableDisk } from '../connection/device.ts';
 
 export interface NodeLifecycleOptions<Protocols> {
   readonly room: RoomCode;

@@ -1,6 +1,7 @@
 import { actToJudge, nextLabel } from '#src/lesson/board-scene/steps.ts';
 import { LABS } from '#src/course/contents.ts';
 import { announcementOf } from '#src/lesson/lead/unfolding.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
 import type { RoomChoices } from '#src/room/choices.ts';
@@ -142,5 +143,5 @@ function stepMove(steps: readonly PlanStep[], index: number): NextMove {
 function labelOf(step: PlanStep | undefined): string {
   if (step === undefined) return 'Finish';
   if ('question' in step) return 'A question';
-  return 'settings' in step ? `${titleOf(step)} (a variant)` : titleOf(step);
+  return 'settings' in step ? `${titleOf(step, CATALOGUE)} (a variant)` : titleOf(step, CATALOGUE);
 }

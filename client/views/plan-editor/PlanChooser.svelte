@@ -1,5 +1,6 @@
 <script lang="ts">
   import { LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { minutesOf, type Plan, titleOf } from '#src/lesson/plan/plan.ts';
   import { MAX_FILE_LENGTH, planInFile } from '#src/lesson/plan/plan-file.ts';
   import Button from '../../ui/Button.svelte';
@@ -24,7 +25,7 @@
     picker.value = '';
     if (!file) return;
     // A character takes four bytes at most, so this is enough to refuse a larger file without reading all of it.
-    const read = await planInFile(await file.slice(0, 4 * MAX_FILE_LENGTH + 1).text());
+    const read = await planInFile(await file.slice(0, 4 * MAX_FILE_LENGTH + 1).text(), CATALOGUE);
     if ('problem' in read) {
       opened = { text: `${file.name} wasn’t opened. ${read.problem}`, isProblem: true };
       return;
@@ -48,7 +49,7 @@
   }
 
   const contentsOf = ({ steps }: Plan) =>
-    [...new Set(steps.map((step) => ('question' in step ? 'questions' : titleOf(step))))].join(' · ');
+    [...new Set(steps.map((step) => ('question' in step ? 'questions' : titleOf(step, CATALOGUE))))].join(' · ');
 </script>
 
 <svelte:window onstorage={() => (saved = savedPlans())} />

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { MAX_LENGTHS } from '#src/lesson/plan/check.ts';
   import {
     KIND_TITLES,
@@ -108,7 +109,7 @@
     <nav class="beside wrap small outline" aria-label="Outline">
       {#each rows as { key, step }, index (key)}
         <button type="button" class="clip" onclick={() => focusOn(index)}
-          ><b>{index + 1}</b> {titleOf(step) || 'Question'}</button
+          ><b>{index + 1}</b> {titleOf(step, CATALOGUE) || 'Question'}</button
         >
       {/each}
     </nav>

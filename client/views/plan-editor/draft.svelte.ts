@@ -1,6 +1,7 @@
 import { LABS } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { checkedPlan, MAX_STEPS, PlanProblem } from '#src/lesson/plan/check.ts';
 import type { Plan, PlanStep, StepKind } from '#src/lesson/plan/plan.ts';
 import { idFor, savedPlans, savePlan } from './saved-plans.ts';
@@ -65,7 +66,7 @@ export class Draft {
   /** Null if the plan isn't complete. Then `problem` says why. */
   async checked(): Promise<Plan | null> {
     try {
-      const plan = await checkedPlan(this.plan);
+      const plan = await checkedPlan(this.plan, CATALOGUE);
       // Saves the checked form too, which is what files and rooms get, so that `idFor` recognises it when it comes
       // back.
       if (savedPlans().some(({ id }) => id === this.id)) savePlan(this.id, plan);

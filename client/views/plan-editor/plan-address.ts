@@ -1,4 +1,5 @@
 import { BUNDLED_PLANS } from '#src/course/bundled-plans.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { checkedPlan, PlanProblem } from '#src/lesson/plan/check.ts';
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import type { OpenedPlan } from '#src/lesson/plan/plan-file.ts';
@@ -26,7 +27,7 @@ export async function planInLink(fragment: string): Promise<OpenedPlan> {
   try {
     const json = decodeURIComponent(fragment.slice(WHOLE_PLAN.length));
     if (json.length > MAX_JSON_LENGTH) return { problem: 'This link is too long to be a plan. Ask for a new one.' };
-    return { plan: await checkedPlan(JSON.parse(json)) };
+    return { plan: await checkedPlan(JSON.parse(json), CATALOGUE) };
   } catch (error) {
     const why =
       error instanceof PlanProblem ? error.sentence : 'A part of it seems to be missing. Ask for the whole link.';

@@ -6,6 +6,7 @@ import type { Diagram } from '../../room/lesson/diagram.ts';
 import type { Cancel } from '../../node/runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Lane } from '../../node/wire/lane.ts';
+import type { SystemModels } from './system-models.ts';
 
 /**
  * What a lab consists of. Each has its own folder: a protocol, which reads like the pseudocode in a
@@ -423,6 +424,8 @@ export interface UsedServices<T extends LabTypes> {
     readonly runToShow: (group: Group<T>) => { readonly label: string; readonly number: number } | null;
     /** A diagram of what all runs together have shown. Pages show it beside that of the story. */
     readonly summary: (group: Group<T>, settings: T['settings']) => Diagram;
+    /** Only needed to play the lab in the simulator. `withSystemModels` adds them, so that no phone has to load them. */
+    readonly models?: SystemModels;
   };
 }
 

@@ -1,4 +1,5 @@
 import type { Milliseconds } from '../../node/vocabulary.ts';
+import type { StoryView } from '../../room/lesson/story.ts';
 
 /** The algorithms of the course, and the system models in which they can run. */
 
@@ -99,4 +100,10 @@ export function isLive({ algorithm, delays, failures }: Assumptions): boolean {
   if (delays === 'not bounded' || failures === 'lie') return false;
   const needsDisks = ['Raft', 'Lock without tokens', 'Lock with tokens'].includes(algorithm);
   return failures !== 'come back empty' || !needsDisks;
+}
+
+/** Runs an algorithm under a system model. The assumptions and the run's number determine all that happens. */
+export interface SystemModels {
+  readonly endingOf: (assumed: Assumptions, number: number) => Ending;
+  readonly storyOfRun: (assumed: Assumptions, number: number) => StoryView;
 }

@@ -1,4 +1,3 @@
-import { site } from '#client/route.ts';
 import {
   textOf,
   type AnyLab,
@@ -15,7 +14,6 @@ import type { RoundState } from '../lab-kit/round.ts';
 import { answersOf, countsOf, type Settings, valueText, variantOf } from '../lead/question.ts';
 import type { Lesson, Measurement } from '../../room/lesson/lesson.ts';
 import { MAX_LESSON_TEXT } from '../../room/lesson/lesson-schema.ts';
-import type { RecordedRound } from '../../simulator/rounds/recorded-round.ts';
 import { shortened } from '../../node/trace/shortened.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Cell, Dots, Plot, Table } from './charts.ts';
@@ -150,7 +148,7 @@ export function leadView({
     result: lesson.result,
     story: lesson.story,
     unfolding: null,
-    recorded: lesson.recorded as unknown as RecordedRound | null,
+    recorded: lesson.recorded,
     endings: lesson.endings.map((ending) => ({ ...ending, names: lesson.groups[ending.team]!.map(nameOf) })),
     outcome: lesson.outcome,
     broken: lesson.broken,
@@ -266,12 +264,11 @@ function tableOf(
   };
 }
 
-/** A link to the replay of a simulated run. Its address has everything that determines the run. */
+/** A simulated run to replay, with everything that determines it. */
 function runOf(lab: AnyLab, { settings }: Lesson, [all]: readonly Group<AnyLabTypes>[]): TeacherLessonView['run'] {
   const run = all ? (lab.uses?.simulator?.runToShow(all) ?? null) : null;
   if (run === null) return null;
-  const address = new URLSearchParams({ ...(settings as object), run: String(run.number) });
-  return { says: run.label, href: `${site.replay}#${address}` };
+  return { says: run.label, query: { ...settings, run: String(run.number) } };
 }
 
 /**

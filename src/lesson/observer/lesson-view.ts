@@ -2,7 +2,6 @@ import type { Concept, BoardFocus, LiveValue } from '../lab-kit/lab.ts';
 import type { ResultStep, ToldRound } from '../lead/unfolding.ts';
 import type { Ending, Lesson, Measurement, Phase as LessonPhase } from '../../room/lesson/lesson.ts';
 import type { StoryView } from '../../room/lesson/story.ts';
-import type { RecordedRound } from '../../simulator/rounds/recorded-round.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { Table, Plot, Dots } from './charts.ts';
 
@@ -98,7 +97,7 @@ export interface TeacherLessonView {
   /** Empty unless the class played in teams. */
   readonly endings: readonly (Ending & { readonly names: readonly string[] })[];
   /** What ‘What if?’ needs to repeat the round. Without it, a simulated round takes its place. */
-  readonly recorded: RecordedRound | null;
+  readonly recorded: Lesson['recorded'];
   /** The answer that this round confirmed. */
   readonly outcome: string | null;
   /** The names of the lab's properties that the round broke. Lessons that were saved earlier lack them. */
@@ -116,8 +115,8 @@ export interface TeacherLessonView {
   readonly plot: Plot | null;
   readonly dots: Dots | null;
   readonly table: Table | null;
-  /** A simulated run that's worth replaying. */
-  readonly run: { readonly says: string; readonly href: string } | null;
+  /** A simulated run that's worth replaying. `query` tells the replay page which one. */
+  readonly run: { readonly says: string; readonly query: Lesson['settings'] } | null;
 }
 
 export interface TeamCard {

@@ -1,6 +1,5 @@
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { LinkState, NodeState, Path } from '../../node/wire/link-messages.ts';
-import type { Habit } from '#client/session/simulated/habits.ts';
 
 /** The class's nodes and links as an observer knows them, live or from a recording. */
 
@@ -42,3 +41,6 @@ export interface LinkQueue {
   readonly to: NodeId;
   readonly bytes: number;
 }
+
+/** How a simulated student differs from the one that a teacher hopes for. Each name continues ‘This student…’. */
+export type Habit = 'comes late' | 'falls asleep' | 'reloads' | 'never answers' | 'is silly' | 'erases everything';

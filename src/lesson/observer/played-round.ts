@@ -1,4 +1,5 @@
-import type { Milliseconds } from '../../node/vocabulary.ts';
+import type { Lesson } from '../../room/lesson/lesson.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TeacherLessonView } from './lesson-view.ts';
 
 /** A round that has ended, as recordings and saved lessons keep it. */
@@ -40,4 +41,10 @@ export interface PlayedRound extends RoundResult {
   readonly at: Milliseconds;
   /** The settings in words. */
   readonly about: readonly (readonly [label: string, value: string])[];
+}
+
+/** The note that the teacher's page writes whenever the lesson advances. */
+export interface LessonNote {
+  readonly lesson: Lesson;
+  readonly classmates: readonly NodeId[];
 }

@@ -20,6 +20,8 @@ export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' 
   readonly learner?: NodeId | undefined;
   /** For labs whose story is about a run of the simulator. */
   readonly storyOfRun: (run: number) => Promise<StoryView>;
+  /** Gets what a lab's story has thrown. */
+  readonly onError: (error: unknown) => void;
 }
 
 export interface RoundEnd {
@@ -84,7 +86,7 @@ async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): P
         : storyOf({ ...round, number, settings }, groups);
     return v.parse(lessonStorySchema, story);
   } catch (error) {
-    reportError(error);
+    round.onError(error);
     return null;
   }
 }

@@ -5,22 +5,29 @@ import { type BoardAction, knows, sizeOf } from '../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
 import { LIGHT_ENGINES } from '../../protocols/merge/light-engines.ts';
 import { type BoardScene, SCENE_CRDTS, type SceneCrdt } from '../../room/board-scene.ts';
-import { isHidden } from '../../room/hidden.ts';
-import type { NodeId } from '../../node/vocabulary.ts';
-import { trueTime } from '#client/platform/time/true-time.ts';
-import { THINGS } from '#client/session/simulated/words.ts';
-import { loadEngine } from '#client/session/loading/load-engine.ts';
+import { type Hidden, isHidden } from '../../room/hidden.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import { boardsOf, liveClassOf } from './class-boards.ts';
-import { isRunning } from './observed.ts';
-import { runInSlices } from '#client/platform/time/slices.ts';
-import type { Observer } from '#client/session/observer/observer.ts';
+import { isRunning, type ObservedNode } from './observed.ts';
 
 /** The sides count as met once this share of the awake nodes has everything, so one slow phone holds nobody up. */
 const MET_SHARE = 0.9;
 
+/** What the teacher's page supplies: what it observes, its clock, and what only a browser can do. */
+export interface SceneEnvironment {
+  nodes(): readonly ObservedNode[];
+  traceIndex(): TraceIndex;
+  hidden(): Hidden;
+  trueTime(): Milliseconds;
+  loadEngine(name: 'automerge' | 'loro'): Promise<EngineFactory>;
+  /** Runs long work without freezing the page. */
+  runInSlices<Result>(steps: Generator<void, Result>): Promise<Result>;
+}
+
 /** What the scene's lead needs to know of the board. It's loaded with the first scene, because it brings the engines. */
 export class SceneWatch {
-  readonly #observer: Observer;
+  readonly #page: SceneEnvironment;
   readonly #engines = new Map<SceneCrdt, EngineFactory>([
     ['crdt', LIGHT_ENGINES.crdt],
     ['yjs', LIGHT_ENGINES.yjs],
@@ -28,20 +35,20 @@ export class SceneWatch {
   /** Settles when the libraries have arrived, or failed to. A result goes without those that are missing. */
   #loading: Promise<unknown> | null = null;
 
-  constructor(observer: Observer) {
-    this.#observer = observer;
+  constructor(page: SceneEnvironment) {
+    this.#page = page;
   }
 
   loadLibraries(): Promise<unknown> {
-    const load = async (name: 'automerge' | 'loro') => this.#engines.set(name, await loadEngine(name));
+    const load = async (name: 'automerge' | 'loro') => this.#engines.set(name, await this.#page.loadEngine(name));
     return (this.#loading ??= Promise.allSettled([load('automerge'), load('loro')]));
   }
 
   cast(scene: BoardScene): Cast {
-    const { hidden } = this.#observer.network.choices;
+    const hidden = this.#page.hidden();
     const bag = bagOf(this.#live(scene).edits);
     return {
-      nodes: this.#observer.nodes().map(({ id }) => id),
+      nodes: this.#page.nodes().map(({ id }) => id),
       disputable: bag.find(({ by, text }) => !isHidden(hidden, by, text)) ?? bag[0] ?? null,
     };
   }
@@ -53,7 +60,7 @@ export class SceneWatch {
   /** Whether the nodes have got each other's edits. What only a sleeper has isn't waited for. */
   haveMet(scene: BoardScene): boolean {
     const { edits, awake } = this.#live(scene);
-    const [board, now] = [this.#boardOf(scene), trueTime()];
+    const [board, now] = [this.#boardOf(scene), this.#page.trueTime()];
     const seenByAny = board.seenBy(awake, now);
     const due = edits.filter((edit) => knows(seenByAny, edit));
     const hasAll = (id: NodeId) => {
@@ -67,7 +74,7 @@ export class SceneWatch {
   isInformed(scene: BoardScene): boolean {
     const { edits, awake } = this.#live(scene);
     const board = this.#boardOf(scene);
-    const theirs = sizeOf(board.seenBy(awake, trueTime()));
+    const theirs = sizeOf(board.seenBy(awake, this.#page.trueTime()));
     return awake.some((id) => board.hasHeardFrom(id)) && edits.length >= theirs;
   }
 
@@ -80,29 +87,33 @@ export class SceneWatch {
       SCENE_CRDTS.flatMap((name) => (this.#engines.has(name) ? [[name, this.#engines.get(name)!]] : [])),
     );
     return act === 'dispute'
-      ? { dispute: await runInSlices(judgeDispute(scene.disputed!.text, evidence, crdts)) }
-      : { [act]: await runInSlices(judgeList(scene, act, evidence, crdts)) };
+      ? { dispute: await this.#page.runInSlices(judgeDispute(scene.disputed!.text, evidence, crdts)) }
+      : { [act]: await this.#page.runInSlices(judgeList(scene, act, evidence, crdts)) };
   }
 
-  /** What a simulated student would write now. Empty if that's nothing, or if its board isn't there yet. */
-  editsFor(scene: BoardScene, id: NodeId, nth: number): BoardAction[] {
-    const nodes = this.#observer.nodes();
+  /**
+   * What a simulated student would write now. Empty if that's nothing, or if its board isn't there yet.
+   *
+   * @param thing what it adds, if the step is for adding to the list
+   */
+  editsFor(scene: BoardScene, id: NodeId, thing: string): BoardAction[] {
+    const nodes = this.#page.nodes();
     const board = this.#boardOf(scene);
     if (!board.hasHeardFrom(id) || !nodes.some((node) => node.id === id && isRunning(node))) return [];
     if (scene.wall !== null && sideOf(scene, id) === null) return [];
-    const seen = board.seenBy([id], trueTime());
+    const seen = board.seenBy([id], this.#page.trueTime());
     const edits = this.#live(scene).edits.filter((edit) => knows(seen, edit));
     const { add, disagree, lead } = offersFor(scene, { id, edits, isPlugged: true, classSize: nodes.length });
     // A real student's turn is never taken: if one is on this side, being captain is left to them.
     const hasPeople = nodes.some((node) => !node.isClassmate && sideOf(scene, node.id) === sideOf(scene, id));
-    return [add?.(THINGS[nth % THINGS.length]!), disagree, hasPeople ? null : lead].flatMap((actions) => actions ?? []);
+    return [add?.(thing), disagree, hasPeople ? null : lead].flatMap((actions) => actions ?? []);
   }
 
   #boardOf({ edition }: BoardScene) {
-    return boardsOf(this.#observer.collector.traceIndex).edition(edition);
+    return boardsOf(this.#page.traceIndex()).edition(edition);
   }
 
   #live({ edition }: BoardScene) {
-    return liveClassOf(this.#observer.collector.traceIndex, edition, this.#observer.nodes(), trueTime());
+    return liveClassOf(this.#page.traceIndex(), edition, this.#page.nodes(), this.#page.trueTime());
   }
 }

@@ -1,5 +1,5 @@
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { Timers } from '#client/platform/time/timers.ts';
+import type { Cancel } from '../../node/runtime/host.ts';
 
 export const CHECK_EVERY_MS: Milliseconds = 500;
 
@@ -31,7 +31,7 @@ interface Page {
 }
 
 export interface SleepersOptions {
-  readonly timers: Timers;
+  readonly timers: { now(): Milliseconds; after(delayMs: Milliseconds, callback: () => void): Cancel };
   /** The room's nodes, and whether this page has an open link to each. */
   readonly nodes: () => readonly {
     readonly id: NodeId;

@@ -1,12 +1,11 @@
-import { labNamed, LABS } from '../../course/contents.ts';
 import type { Setting } from '../lab-kit/lab.ts';
-import { PUZZLES } from '../../course/puzzles.ts';
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
 import { MAX_TASK_LENGTH } from '../../room/board-scene.ts';
 import { type Watch, WATCHES } from '../../room/choices.ts';
 import { shortened } from '../../node/trace/shortened.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import {
+  type Catalogue,
   type LabStep,
   type Plan,
   type PlanStep,
@@ -68,7 +67,7 @@ const FIELDS: { readonly [Kind in StepKind]: readonly string[] } = {
 };
 
 /** Rejects with the first `PlanProblem`. It loads the labs whose settings the plan changes. */
-export async function checkedPlan(input: unknown): Promise<Plan> {
+export async function checkedPlan(input: unknown, catalogue: Catalogue): Promise<Plan> {
   if (!hasFields(input)) throw new PlanProblem([], 'A plan has a ‘title’ and a list of ‘steps’.');
   onlyFields(input, ['title', 'steps'], []);
   const title = text(input['title'], ['title'], 'The title', MAX_LENGTHS.title);
@@ -76,31 +75,31 @@ export async function checkedPlan(input: unknown): Promise<Plan> {
   if (!Array.isArray(given) || given.length === 0) throw new PlanProblem(['steps'], 'A plan needs at least one step.');
   if (given.length > MAX_STEPS) throw new PlanProblem(['steps', MAX_STEPS], `A plan has ${MAX_STEPS} steps at most.`);
   const steps: PlanStep[] = [];
-  for (const [index, step] of given.entries()) steps.push(await checkedStep(step, ['steps', index]));
+  for (const [index, step] of given.entries()) steps.push(await checkedStep(step, ['steps', index], catalogue));
   return { title, steps };
 }
 
-async function checkedStep(step: unknown, path: PlanPath): Promise<PlanStep> {
+async function checkedStep(step: unknown, path: PlanPath, catalogue: Catalogue): Promise<PlanStep> {
   const kind = hasFields(step) ? STEP_KINDS.find((each) => each in step) : undefined;
   if (!hasFields(step) || kind === undefined)
     throw new PlanProblem(path, `A step begins with ${quotedList(STEP_KINDS, 'or')}.`);
   onlyFields(step, FIELDS[kind], path);
   const notes = optionalText(step['notes'], [...path, 'notes'], 'The note', MAX_LENGTHS.notes);
-  return { ...(await contentOf(kind, step, path)), ...(notes && { notes }) };
+  return { ...(await contentOf(kind, step, path, catalogue)), ...(notes && { notes }) };
 }
 
-async function contentOf(kind: StepKind, step: Fields, path: PlanPath): Promise<PlanStep> {
+async function contentOf(kind: StepKind, step: Fields, path: PlanPath, catalogue: Catalogue): Promise<PlanStep> {
   const nameAmong = (names: readonly string[], what: string) => oneOf(step[kind], names, [...path, kind], what);
   const namesOf = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name);
   switch (kind) {
     case 'lab':
-      return labStep(nameAmong(namesOf(LABS), 'lab'), step['settings'], [...path, 'settings']);
+      return labStep(nameAmong(namesOf(catalogue.labs), 'lab'), step['settings'], [...path, 'settings'], catalogue);
     case 'watch':
       return watchStep(nameAmong(WATCHES, 'thing to watch') as Watch, step['task'], [...path, 'task']);
     case 'example':
       return { example: nameAmong(namesOf(EXAMPLES), 'example') };
     case 'puzzle':
-      return { puzzle: nameAmong([...PUZZLES.keys()], 'puzzle') };
+      return { puzzle: nameAmong([...catalogue.puzzles.keys()], 'puzzle') };
     case 'question':
       return questionStep(step, path);
   }
@@ -112,11 +111,11 @@ function watchStep(watch: Watch, given: unknown, path: PlanPath): WatchStep {
   return { watch, ...(task && { task }) };
 }
 
-async function labStep(lab: string, settings: unknown, path: PlanPath): Promise<LabStep> {
+async function labStep(lab: string, settings: unknown, path: PlanPath, catalogue: Catalogue): Promise<LabStep> {
   if (settings === undefined || settings === null) return { lab };
   if (!hasFields(settings)) throw new PlanProblem(path, 'Each setting is a name with a value, such as ‘loss: 0.3’.');
   if (Object.keys(settings).length === 0) return { lab };
-  const known = (await labNamed(lab))!.settings as { readonly [name: string]: Setting<Json> };
+  const known = (await catalogue.labNamed(lab))!.settings as { readonly [name: string]: Setting<Json> };
   for (const [name, value] of Object.entries(settings)) {
     const { of } = known[oneOf(name, Object.keys(known), [...path, name], 'setting')]!;
     if (!of.includes(value as Json))

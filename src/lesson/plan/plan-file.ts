@@ -1,6 +1,6 @@
 import { Document, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import { checkedPlan, type PlanPath, PlanProblem } from './check.ts';
-import type { Plan } from './plan.ts';
+import type { Catalogue, Plan } from './plan.ts';
 import { type Flaw, flawInStructure, flawOf } from './yaml-limits.ts';
 
 /** A plan as a YAML file, which people can read, edit and keep under version control. */
@@ -19,7 +19,7 @@ export function fileOf(plan: Plan): string {
 }
 
 /** Parses and checks a plan's file. A problem names its line, and quotes it. */
-export async function planInFile(text: string): Promise<OpenedPlan> {
+export async function planInFile(text: string, catalogue: Catalogue): Promise<OpenedPlan> {
   if (text.length > MAX_FILE_LENGTH) return { problem: 'This file is too large to be a plan.' };
   const problemOf = ({ offset, message }: Flaw) => {
     const line = text.slice(0, offset).split('\n').length;
@@ -45,7 +45,7 @@ export async function planInFile(text: string): Promise<OpenedPlan> {
   });
 
   try {
-    return { plan: await checkedPlan(document.toJS()) };
+    return { plan: await checkedPlan(document.toJS(), catalogue) };
   } catch (problem) {
     if (problem instanceof PlanProblem)
       return problemOf({ offset: offsetOf(document, problem.path), message: problem.message });

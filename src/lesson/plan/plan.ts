@@ -1,8 +1,15 @@
-import { LABS } from '../../course/contents.ts';
-import { PUZZLES } from '../../course/puzzles.ts';
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
 import { type Watch, WATCH_TITLES } from '../../room/choices.ts';
 import type { Lesson } from '../../room/lesson/lesson.ts';
+import type { AnyLab } from '../lab-kit/lab.ts';
+
+/** The labs and puzzles that a plan may name. The lesson doesn't know the course, so callers pass `CATALOGUE`. */
+export interface Catalogue {
+  readonly labs: readonly { readonly name: string; readonly title: string }[];
+  /** By name. */
+  readonly puzzles: ReadonlyMap<string, { readonly title: string }>;
+  readonly labNamed: (name: string) => Promise<AnyLab | null>;
+}
 
 /** A lesson that somebody has prepared: a short list of what the teacher would otherwise pick by hand. */
 export interface Plan {
@@ -58,12 +65,12 @@ export const KIND_TITLES: { readonly [Kind in StepKind]: string } = {
 
 export const kindOf = (step: PlanStep): StepKind => STEP_KINDS.find((kind) => kind in step)!;
 
-export function titleOf(step: PlanStep): string {
+export function titleOf(step: PlanStep, { labs, puzzles }: Catalogue): string {
   if ('question' in step) return step.question;
   if ('watch' in step) return WATCH_TITLES[step.watch];
-  if ('puzzle' in step) return PUZZLES.get(step.puzzle)?.title ?? step.puzzle;
+  if ('puzzle' in step) return puzzles.get(step.puzzle)?.title ?? step.puzzle;
   if ('example' in step) return EXAMPLES.find(({ name }) => name === step.example)?.title ?? step.example;
-  return LABS.find(({ name }) => name === step.lab)?.title ?? step.lab;
+  return labs.find(({ name }) => name === step.lab)?.title ?? step.lab;
 }
 
 /**

@@ -31,9 +31,7 @@ import type { Flight } from '../../node/trace/messages.ts';
 import { TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Cluster } from '../cluster.ts';
-import type { Assumptions } from '../../lesson/lab-kit/system-models.ts';
-import { endingOf } from '../../course/system-models/run.ts';
-import { storyOfRun } from '../../course/system-models/story.ts';
+import type { Assumptions, SystemModels } from '../../lesson/lab-kit/system-models.ts';
 import { Random, RandomByLabel } from '../../node/runtime/random.ts';
 import { withSummary } from '../../lesson/lab-kit/run-summary.ts';
 import type { RecordedIncarnation } from './recorded-round.ts';
@@ -292,7 +290,7 @@ class SimulatedLesson {
     const run = first && simulator?.runToShow(first);
     if (run)
       return withSummary(
-        storyOfRun(settings as Assumptions, this.runNumber(run.number)),
+        this.models.storyOfRun(settings as Assumptions, this.runNumber(run.number)),
         simulator!.summary(first, settings),
       );
     const byKey = new Map(messages.map((message) => [message.key, message]));
@@ -306,6 +304,12 @@ class SimulatedLesson {
     const known = this.slowness.get(key) ?? anyOf(SLOWNESS_MS, this.random.fork(`slow ${key}`).next);
     this.slowness.set(key, known);
     return known;
+  }
+
+  private get models(): SystemModels {
+    const models = this.lab.uses?.simulator?.models;
+    if (models === undefined) throw new Error(`${this.lab.name} needs the system models: see withSystemModels.`);
+    return models;
   }
 
   private runNumber(number: number): number {
@@ -398,7 +402,7 @@ class SimulatedLesson {
   private addServices(node: Node): NodeServices {
     const { tree, board, simulator } = this.lab.uses ?? {};
     const simulate = (assumed: Assumptions, run: number, onEnd: (ending: object) => void) => {
-      const ending = endingOf(assumed, this.runNumber(run));
+      const ending = this.models.endingOf(assumed, this.runNumber(run));
       this.cluster.time.after(SIMULATED_MS, () => node.dispatch(() => onEnd(ending)));
     };
     return {

@@ -1,16 +1,5 @@
-import type { AutomergeLibrary } from '../../protocols/merge/automerge/automerge-engine.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
-import { modelsSimulation } from '../../course/system-models/scenario.ts';
 import type { Scenario, Violation } from './scenario.ts';
-import { automergeBoardScenario, boardScenario, yjsBoardScenario } from './board.ts';
-import { causalScenario } from './causal.ts';
-import { classScenario } from './class.ts';
-import { gossipScenario } from './gossip.ts';
-import { lockScenario } from './lock.ts';
-import { membershipScenario } from './membership.ts';
-import { overlayScenario } from './overlay.ts';
-import { raftScenario } from './raft.ts';
-import { storeScenario } from './store.ts';
 import { type NumberedFault, simulate, type SimulationResult } from './simulate.ts';
 import { TraceHash } from '../trace-hash.ts';
 
@@ -37,27 +26,6 @@ export function simulation<Protocols, Action>(scenario: Scenario<Protocols, Acti
     history: (nodes, seed, only) => write(simulate(scenario, nodes, seed, only).history),
   };
 }
-
-export const SIMULATIONS: readonly Simulation[] = [
-  simulation(boardScenario),
-  simulation(yjsBoardScenario),
-  simulation(causalScenario),
-  simulation(classScenario),
-  simulation(gossipScenario),
-  simulation(lockScenario),
-  simulation(membershipScenario),
-  modelsSimulation,
-  simulation(overlayScenario),
-
-  simulation(raftScenario),
-  simulation(storeScenario),
-];
-
-/** The board scenario with Automerge. That library isn't part of this program, so the caller loads it. */
-export const WITH_AUTOMERGE = {
-  name: 'board-automerge',
-  from: (automerge: AutomergeLibrary) => simulation(automergeBoardScenario(automerge)),
-} as const;
 
 /**
  * Every tenth seed runs twice. If the runs differ, the seed doesn't determine everything, and nothing can be

@@ -1,3 +1,4 @@
+import type { RecordedRound } from '../rounds/recorded-round.ts';
 import type { ClassRound } from './round-to-change.ts';
 import type { TeacherLessonView } from '../../lesson/observer/lesson-view.ts';
 
@@ -17,6 +18,6 @@ export function classRoundOf(
     names: ending?.names ?? groups.flat().map(({ name }) => name),
     outcome: (ending ?? lesson).outcome,
     // Only the typical team's round is recorded.
-    recorded: ending === endings[0] ? recorded : null,
+    recorded: ending === endings[0] ? (recorded as RecordedRound | null) : null,
   };
 }

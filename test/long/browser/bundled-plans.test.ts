@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { DEFAULT_TASK, STEPS } from '#src/lesson/board-scene/steps.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { COURSE, LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
 import { WATCH_TITLES } from '#src/room/choices.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
@@ -74,7 +75,10 @@ describe('a teacher takes a class to the end with one key', () => {
 
   test.each([...LESSONS, ...TOPICS])('$name', { timeout: 15 * MINUTE_MS }, async ({ plan }) => {
     await teacher.callConsole('plan', [plan]);
-    const labels = [...plan.steps.map((step) => ('question' in step ? LAB.question : titleOf(step))), LAB.finish];
+    const labels = [
+      ...plan.steps.map((step) => ('question' in step ? LAB.question : titleOf(step, CATALOGUE))),
+      LAB.finish,
+    ];
     for (const [index, step] of plan.steps.entries()) {
       await click(teacher, labels[index]!);
       await sees(teacher.page, 'plan-step', index + 1, plan.steps.length);

@@ -1,7 +1,8 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import * as automerge from '@automerge/automerge';
-import { campaign, SIMULATIONS, WITH_AUTOMERGE } from '#src/simulator/scenarios/campaign.ts';
+import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
+import { campaign } from '#src/simulator/scenarios/campaign.ts';
 import { sampleLatencies } from '../../support/simulated/sample-latencies.ts';
 import { served } from '../../support/bare-pages/serve.ts';
 

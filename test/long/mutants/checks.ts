@@ -36,7 +36,7 @@ interface Search {
  */
 export function scenario(name: string, search: Search = {}): Check {
   return searched(name, search, async () => {
-    const { SIMULATIONS } = await import('#src/simulator/scenarios/campaign.ts');
+    const { SIMULATIONS } = await import('#src/course/simulations.ts');
     return SIMULATIONS.find((simulation) => simulation.name === name)!;
   });
 }
@@ -44,7 +44,7 @@ export function scenario(name: string, search: Search = {}): Check {
 /** This scenario's engine needs its library passed in. */
 export function scenarioWithAutomerge(search: Search = {}): Check {
   return searched('board-automerge', search, async () => {
-    const { WITH_AUTOMERGE } = await import('#src/simulator/scenarios/campaign.ts');
+    const { WITH_AUTOMERGE } = await import('#src/course/simulations.ts');
     return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
   });
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { showLab } from '#src/simulator/rounds/lab-proof.ts';
 
 /** How many rounds to play with each class size. Large classes take long. */
@@ -15,7 +16,7 @@ const TOLD = 0.8;
 test.each(LABS)(
   'LAB-11 what usually happens in $name is marked as right, and rounds say why it happened',
   async ({ load }) => {
-    const lab = (await load()).default;
+    const lab = withSystemModels((await load()).default);
     for (const [nodes, seeds] of ROUNDS)
       for (const { round, rounds, outcomes, right, stories, sentences } of showLab(lab, {
         nodes,

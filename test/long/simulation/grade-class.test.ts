@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { openLab } from '#cli/grader/student-lab.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { startWith } from '#client/pages/write/lab/starters.ts';
-import { labNamed, LABS } from '#src/course/contents.ts';
+import { LABS } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { BUGS, MODEL, RARE, withBug } from '../../support/student-code/raft-bugs.ts';
@@ -70,7 +71,7 @@ test.for(EXERCISES)('$lab: the solution passes, and a typical mistake doesn’t'
 });
 
 test.for(LABS)('GRADER-4 $name: every variant plays in the sandbox exactly as outside', LONG, async ({ name }) => {
-  const usual = (await labNamed(name))!;
+  const usual = (await labToSimulate(name))!;
   const { lab, sandbox } = await openLab(usual, {});
   for (const variant of [{}, ...Object.values(usual.variants)]) {
     const settings = { ...startingSettings(usual), ...variant };

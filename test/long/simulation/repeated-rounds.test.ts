@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { roundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
@@ -10,7 +11,7 @@ const ROUNDS = 10;
 const MIN_REPEATED = 8;
 
 test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }) => {
-  const { default: lab } = await load();
+  const lab = withSystemModels((await load()).default);
   const rounds = Object.values({ 'As it is': {}, ...lab.variants });
   const repeated = Array.from({ length: ROUNDS }, (_, seed) => {
     const settings = { ...startingSettings(lab), ...rounds[seed % rounds.length] };
@@ -22,7 +23,7 @@ test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }
 const WITH_MESSAGES = LABS.filter(({ name }) => whyNoWhatIf(name) === undefined);
 
 test.each(WITH_MESSAGES)('WHATIF-9 every variant of $name has a simulated round to change', async ({ load }) => {
-  const { default: lab } = await load();
+  const lab = withSystemModels((await load()).default);
   for (const variant of [{}, ...Object.values(lab.variants)]) {
     const settings = { ...startingSettings(lab), ...variant };
     const names = Array.from({ length: 7 }, (_, place) => `Student ${place}`);

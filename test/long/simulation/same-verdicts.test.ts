@@ -7,7 +7,9 @@ import { startWith } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab, compileRaft, problemOf } from '#client/sandbox/compile.ts';
 import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { labNamed, LABS } from '#src/course/contents.ts';
+import { LABS } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { checkStep } from '#src/workshop/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { type Attempt, findBroken } from '#src/workshop/projects/build-raft/search.ts';
@@ -117,7 +119,7 @@ describe('CONTRACT-4 labs', () => {
       for (let run = 0; run < CLASSES; run++) search.playRandom(run);
       return { measures: search.measures, properties: search.properties, found: search.shortest(() => null) };
     };
-    const [inPage, inGrader] = [builtInLab(name, sources), (await labNamed(name))!];
+    const [inPage, inGrader] = [withSystemModels(builtInLab(name, sources)), (await labToSimulate(name))!];
     const { lab, sandbox } = await openLab(inGrader, code);
     expect(verdictOf(new Search(lab, inGrader, () => sandbox.beginRun()))).toEqual(
       verdictOf(new Search(compileLab(inPage, code), inPage)),

@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { Search } from '#src/simulator/search/search.ts';
 import { isChoice } from '#src/lesson/lab-kit/action.ts';
@@ -23,7 +24,7 @@ test.for(sample(LABS, { name: 'labs with single faults', oneIn: 12 }))(
   'WRITE-8 $name survives every fair single fault, and whatever people choose',
   { timeout: 900_000 },
   async ({ name, load }) => {
-    const { default: lab } = await load();
+    const lab = withSystemModels((await load()).default);
     const search = new Search(lab, lab);
     const problemsOf = (run: AimedRun) =>
       search.brokenBy(run).map((says) => `${run.variant}, ${run.nodes} nodes, ${JSON.stringify(run.actions)}: ${says}`);

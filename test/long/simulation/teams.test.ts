@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import board from '#src/course/labs/the-shared-board/lab.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { measuredForTheory } from '#src/lesson/lab-kit/measure.ts';
@@ -12,7 +13,7 @@ test.for(LABS)(
   'LAB-13 a lecture plays $name in teams while students leave and reload, and its numbers fit the theory',
   { timeout: 600_000 },
   async ({ load }) => {
-    const { default: lab } = await load();
+    const lab = withSystemModels((await load()).default);
     const settings = startingSettings(lab);
     const played = SURPRISES.slice(0, 3).map((surprise, seed) =>
       playRound(lab, settings, seed + 1, {

@@ -3,6 +3,7 @@ import { startWith } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { Search } from '#src/simulator/search/search.ts';
 import { proveLab } from '#src/simulator/rounds/lab-proof.ts';
 
@@ -11,7 +12,7 @@ const SEEDS = [4, 12, 40];
 
 test.each(LABS)('LAB-2 the deliberate bug of $name is caught', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(builtInLab(name, builtIn), await startWith(name, builtIn, 'bug'));
+  const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await startWith(name, builtIn, 'bug'));
   const isCaught = (seeds: number) =>
     proveLab(lab, { nodes: 12, firstSeed: 1, seeds }).measures.some(({ isOff }) => isOff);
   expect(SEEDS.some(isCaught)).toBe(true);
@@ -19,8 +20,8 @@ test.each(LABS)('LAB-2 the deliberate bug of $name is caught', async ({ name }) 
 
 test.each(LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(builtInLab(name, builtIn), await startWith(name, builtIn, 'empty'));
-  const search = new Search(lab, builtInLab(name, builtIn));
+  const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await startWith(name, builtIn, 'empty'));
+  const search = new Search(lab, withSystemModels(builtInLab(name, builtIn)));
   for (let run = 0; run < 10; run++) search.playRandom(run);
   expect(
     search.shortest(() => null),
@@ -29,7 +30,7 @@ test.each(LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', as
 });
 
 test.each(LABS)('WRITE-6 $name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
-  const { default: lab } = await load();
+  const lab = withSystemModels((await load()).default);
   const search = new Search(lab, lab);
   for (let run = 0; run < 200; run++) search.playRandom(run);
   expect(search.shortest(() => null)?.isUsual ?? true).toBe(true);

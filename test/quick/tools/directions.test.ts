@@ -49,6 +49,9 @@ test.each([
   ['src/simulator/new.ts', "import '../course/system-models/run.ts';", 'what is built on it'],
   ['src/simulator/new.ts', "import '../workshop/student-code/stub.ts';", 'what is built on it'],
   ['src/workshop/student-code/new.ts', "import '../projects/build-raft/rules.ts';", 'what is built on it'],
+  ['client/session/connection/new.ts', "import '../student/student-node.ts';", 'what is built on it'],
+  ['client/session/observer/new.ts', "import '../simulated/calls.ts';", 'what is built on it'],
+  ['client/session/teacher/new.ts', "import '../replay/playback.ts';", 'only has the file'],
   ['cli/new.ts', "import 'vitest/node';", 'no devDependencies'],
 ])('%s may not say %s', async (file, code, why) => {
   expect(await complaints(file, code)).toEqual([expect.stringContaining(why)]);

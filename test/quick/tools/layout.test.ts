@@ -19,6 +19,16 @@ test('src/course/labs/ has only labs', () => {
   expect(strays).toEqual([]);
 });
 
+// The table in `tools/directions.js` knows these folders. A file beside them could import anything.
+test.each([
+  ['src/', ['course', 'lesson', 'node', 'protocols', 'room', 'simulator', 'workshop']],
+  ['src/lesson/', ['board-scene', 'lab-kit', 'lead', 'observer', 'plan']],
+  ['client/session/', ['connection', 'loading', 'observer', 'publishing', 'replay', 'simulated', 'student', 'teacher']],
+])('all code in %s is in one of its folders', (parent, folders) => {
+  const code = FILES.filter((file) => file.startsWith(parent) && file.endsWith('.ts'));
+  expect([...new Set(code.map((file) => file.slice(parent.length).split('/')[0]))].sort()).toEqual(folders);
+});
+
 // ESLint checks the layers from `main.ts` on, but doesn't read HTML.
 test.each(FILES.filter((file) => /^client\/pages\/.*\.html$/.test(file)))(
   '%s only loads its own main.ts, and scripts of public/',

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { CHAPTERS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playAfterAttack } from '../../support/attacks/attacked-lab.ts';
 import { sample } from '../../support/matrix.ts';
@@ -7,7 +8,7 @@ import { sample } from '../../support/matrix.ts';
 test.each(CHAPTERS.flatMap(({ labs }) => labs))(
   '$name: a player’s extreme messages make no node throw, and the round after its removal comes to its result',
   async ({ name, load }) => {
-    const { default: lab } = await load();
+    const lab = withSystemModels((await load()).default);
     // The first two often have roles of their own.
     const attacks = [{}, ...Object.values(lab.variants)].flatMap((variant) =>
       [0, 1, -1].map((place) => ({ variant, place })),

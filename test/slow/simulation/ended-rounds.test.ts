@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { sample } from '../../support/matrix.ts';
 import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.ts';
 
@@ -21,7 +22,7 @@ afterAll(() => console.table(total));
 test.for(LABS)(
   'LAB-14 no page throws or shows a hole, whenever a round of $name ends, and whoever has left',
   async ({ name, load }) => {
-    const { default: lab } = await load();
+    const lab = withSystemModels((await load()).default);
     const problems: string[] = [];
     const plans = ['As it is', ...Object.keys(lab.variants)].flatMap((variant) =>
       CLASSES.map((plan) => ({ ...plan, variant })),

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { type Diagram, WITH_VERDICT } from '#src/room/lesson/diagram.ts';
 import { storySchema, type StoryView } from '#src/room/lesson/story.ts';
@@ -71,7 +72,7 @@ const PLAYED = sample(LABS, {
 test.for(PLAYED)(
   'LAB-26 LAB-27 the picture of $name has the headline’s numbers, and unfolds with the story',
   async ({ load }) => {
-    const lab = (await load()).default;
+    const lab = withSystemModels((await load()).default);
     const endings = CLASSES.flatMap(({ nodes, seeds }) =>
       Array.from({ length: seeds }, (_, i) => {
         const ending = playClass(lab, startingSettings(lab), nodes, i + 1);

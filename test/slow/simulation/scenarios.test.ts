@@ -1,7 +1,9 @@
 import * as automerge from '@automerge/automerge';
 import { expect, test } from 'vitest';
-import { campaign, SIMULATIONS, WITH_AUTOMERGE, type Failure } from '#src/simulator/scenarios/campaign.ts';
+import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
+import { campaign, type Failure } from '#src/simulator/scenarios/campaign.ts';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import { proveLab } from '#src/simulator/rounds/lab-proof.ts';
 import { tries } from '../../support/tries.ts';
@@ -16,7 +18,7 @@ test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('SIM-10 scenario $na
 
 /** The first two seeds are classes in which somebody reloads or has played before. `quick/src/course/labs/choices.test.ts` has others. */
 test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async ({ load }) => {
-  const lab: AnyLab = (await load()).default;
+  const lab: AnyLab = withSystemModels((await load()).default);
   // In `npm test`, `headlines.test.ts` plays the variants.
   const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
   // A round of `pick-your-model` is 200 simulated classes.

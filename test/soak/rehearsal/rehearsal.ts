@@ -3,6 +3,7 @@ import { join, parse } from 'node:path';
 import { UsageError } from '#cli/usage.ts';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { BUNDLED_PLANS, type BundledPlan } from '#src/course/bundled-plans.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { planInFile } from '#src/lesson/plan/plan-file.ts';
 import { REPOSITORY } from '../../support/repository.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
@@ -43,7 +44,7 @@ export async function planNamed(wanted: string): Promise<BundledPlan> {
     const names = BUNDLED_PLANS.map(({ name }) => name).join(', ');
     throw new UsageError(`'${wanted}' is neither a file nor a bundled plan. These are bundled: ${names}`);
   });
-  const opened = await planInFile(text);
+  const opened = await planInFile(text, CATALOGUE);
   if ('problem' in opened) throw new UsageError(`${wanted}: ${opened.problem}`);
   // The prefix keeps its pictures apart from those of a bundled plan with the same name.
   return { name: `file-${parse(wanted).name}`, plan: opened.plan };

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { PAUSES } from '#client/session/simulated/behaviour.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
@@ -101,7 +102,7 @@ export class RehearsedClass {
 
   /** It never rejects: if the plan can't be taught to its end, the report has the steps until then, and says why. */
   async teach(plan: Plan, onStep: (step: StepReport) => void = () => {}): Promise<Report> {
-    const titles = [...plan.steps.map(titleOf), 'The plan is over'];
+    const titles = [...plan.steps.map((step) => titleOf(step, CATALOGUE)), 'The plan is over'];
     let failure: string | null = null;
     const endStep = () => {
       this.#noteWait(this.#waits.end());

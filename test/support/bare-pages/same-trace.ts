@@ -1,6 +1,7 @@
 import * as automerge from '@automerge/automerge/slim';
 import wasm from '@automerge/automerge/automerge.wasm?url';
-import { campaign, SIMULATIONS, WITH_AUTOMERGE } from '#src/simulator/scenarios/campaign.ts';
+import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
+import { campaign } from '#src/simulator/scenarios/campaign.ts';
 import { sampleLatencies } from '../simulated/sample-latencies.ts';
 
 /** The simulator in a tab, to compare it with the one in Node. */

@@ -222,7 +222,16 @@ class Page {
     storyOf({ ...round, lab, trace, rules, nameOf }, groups);
 
     const tell = async (run: number) => cachedStoryOfRun(round.settings as Assumptions, run);
-    const { shown } = await endRound({ lab, lesson: playing, groups, trace, rules, nameOf, storyOfRun: tell });
+    const { shown } = await endRound({
+      lab,
+      lesson: playing,
+      groups,
+      trace,
+      rules,
+      nameOf,
+      storyOfRun: tell,
+      onError: (error) => reportError(error),
+    });
     // If the server refused it, the round would never end.
     const sent: unknown = JSON.parse(JSON.stringify({ ...playing, phase: 'result', links: [], ...shown }));
     const lesson = v.parse(lessonSchema, sent);

@@ -2,6 +2,7 @@ import { startWith } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { Search } from '#src/simulator/search/search.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { changed, type Exercise } from './exercises.ts';
 
 /** As many as ‘Try it’ plays before it aims. */
@@ -17,7 +18,7 @@ export interface Written {
 /** Searches for a class that breaks this code, as the page and the grader do. */
 export async function searchOn({ lab, begin, changes }: Written) {
   const builtIn = Object.fromEntries(await sourcesOf(lab));
-  const usual = builtInLab(lab, builtIn);
+  const usual = withSystemModels(builtInLab(lab, builtIn));
   const written = compileLab(usual, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
   const search = new Search(written, usual);
   let played = 0;

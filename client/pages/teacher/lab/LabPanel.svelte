@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { site } from '../../../route.ts';
   import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
   import BarChart from '../../../views/round/charts/BarChart.svelte';
   import Code from '../../../views/code/Code.svelte';
@@ -107,7 +108,8 @@
       {/each}
     </ul>
     {#if lesson.run}
-      <p><a href={lesson.run.href} target="_blank" rel="noopener">{lesson.run.says}</a></p>
+      {@const query = new URLSearchParams(lesson.run.query as Record<string, string>)}
+      <p><a href="{site.replay}#{query}" target="_blank" rel="noopener">{lesson.run.says}</a></p>
     {/if}
   {/if}
 </section>

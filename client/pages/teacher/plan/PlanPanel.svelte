@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { KIND_TITLES, kindOf, type Plan, titleOf } from '#src/lesson/plan/plan.ts';
   import { Draft } from '../../../views/plan-editor/draft.svelte.ts';
   import PlanChooser from '../../../views/plan-editor/PlanChooser.svelte';
@@ -39,7 +40,9 @@
           >
             <span class="dim">{index + 1}</span>
             <!-- The class may be looking, so a question isn't given away before its turn. -->
-            <span class="clip">{'question' in step && index > view.at ? 'A question of your own' : titleOf(step)}</span>
+            <span class="clip"
+              >{'question' in step && index > view.at ? 'A question of your own' : titleOf(step, CATALOGUE)}</span
+            >
             <span class="small dim"
               >{'settings' in step ? 'Variant' : KIND_TITLES[kindOf(step)]}{step.notes ? ' · notes' : ''}</span
             >

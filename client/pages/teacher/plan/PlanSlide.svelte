@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
   import type { PlanView } from '../../../session/teacher/plan/plan-view.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
@@ -14,7 +15,9 @@
   }
   const { plan, snapshot, pageState }: Props = $props();
   const { title, steps } = $derived(plan.plan);
-  const topics = $derived(new Set(steps.filter((step) => !('question' in step)).map(titleOf)));
+  const topics = $derived(
+    new Set(steps.filter((step) => !('question' in step)).map((step) => titleOf(step, CATALOGUE))),
+  );
 </script>
 
 {#if plan.at < 0}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
   import { currentStepOf } from '../../../session/teacher/plan/taught-plans.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
@@ -30,10 +31,10 @@
       This browser can’t store the plan, so don’t reload this page.
     </p>{/if}
   <div class="beside line">
-    <p class="where clip" role="status" title={step && titleOf(step)}>
+    <p class="where clip" role="status" title={step && titleOf(step, CATALOGUE)}>
       {#if taught && step}
         <span data-testid="plan-step" class="dim">{taught.at + 1} of {taught.plan.steps.length}</span>
-        <b>{titleOf(step)}</b>
+        <b>{titleOf(step, CATALOGUE)}</b>
       {:else if lesson}
         <b>{lesson.title}</b>
       {:else if taught}

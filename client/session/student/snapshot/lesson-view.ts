@@ -1,6 +1,7 @@
 import type { Role } from '#src/lesson/lab-kit/lab.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 
 /** The open lab, as one student's page shows it. */
 
@@ -19,9 +20,10 @@ export interface LessonView extends Pick<
   | 'broken'
   | 'story'
   | 'settings'
-  | 'recorded'
   | 'concept'
 > {
+  /** The round as the simulator can repeat it, for ‘What if?’. Null if this student's team wasn't recorded. */
+  readonly recorded: RecordedRound | null;
   readonly self: NodeId;
   /** False for a question of the teacher's own. */
   readonly hasProtocol: boolean;

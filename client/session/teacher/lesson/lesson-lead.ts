@@ -10,12 +10,12 @@ import type { QuestionStep } from '#src/lesson/plan/plan.ts';
 import { MAX_RECORDED } from '#src/room/lesson/lesson-schema.ts';
 import { type Lesson, NO_LESSON, type SharedCode } from '#src/room/lesson/lesson.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
-import { type RecordedRound, recordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import { recordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { randomHex } from '../../../platform/random.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { fetchLab } from '../../loading/guarded-lab.ts';
-import type { LessonNote } from '../../replay/replayed-lesson.ts';
+import type { LessonNote } from '#src/lesson/observer/played-round.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import { presenceIn } from './class-presence.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
@@ -142,9 +142,9 @@ export class LessonLead {
     await simulated;
   }
 
-  async recorded(): Promise<RecordedRound | null> {
+  async recorded(): Promise<Lesson['recorded']> {
     await this.#whatIfOffer;
-    return this.#lesson.recorded as RecordedRound | null;
+    return this.#lesson.recorded;
   }
 
   /** A page that was reloaded, or that didn't open the lab itself, has to fetch it. */
@@ -302,6 +302,7 @@ export class LessonLead {
       learner: this.#room.hasProjector ? undefined : this.#room.observer.nodes().find((node) => !node.isClassmate)?.id,
       storyOfRun: async (run) =>
         (await import('../../loading/simulator.ts')).storyOfRun(lesson.settings as object as Assumptions, run),
+      onError: (error) => reportError(error),
     });
     // The simulator only knows the lab's own protocol.
     const isRepeatable = typical.length > 0 && groups.flat().every(({ ownCode }) => ownCode === null);

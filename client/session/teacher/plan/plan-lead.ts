@@ -1,4 +1,5 @@
 import { DEFAULT_TASK } from '#src/lesson/board-scene/steps.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { checkedPlan, PlanProblem } from '#src/lesson/plan/check.ts';
 import { kindOf, type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
 import type { Exercise, SomeChoices } from '#src/room/choices.ts';
@@ -67,7 +68,7 @@ export class PlanLead {
    */
   async use(input: unknown): Promise<void> {
     try {
-      this.#remember(input === null ? null : notBegun(await checkedPlan(input)));
+      this.#remember(input === null ? null : notBegun(await checkedPlan(input, CATALOGUE)));
     } catch (error) {
       throw error instanceof PlanProblem ? new Error(`bad-plan: ${error.sentence}`) : error;
     }
@@ -80,7 +81,8 @@ export class PlanLead {
     const { plan } = this.#taught!;
     if (before === null || before.at < 0 || before.at >= before.plan.steps.length) return;
     const current = before.plan.steps[before.at]!;
-    const isCurrent = (step: PlanStep) => titleOf(step) === titleOf(current) && kindOf(step) === kindOf(current);
+    const isCurrent = (step: PlanStep) =>
+      titleOf(step, CATALOGUE) === titleOf(current, CATALOGUE) && kindOf(step) === kindOf(current);
     const distance = (index: number) => Math.abs(index - before.at);
     const [nearest] = plan.steps
       .flatMap((step, index) => (isCurrent(step) ? index : []))

@@ -9,6 +9,7 @@ import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { rulesOf } from '#src/lesson/observer/class-moment.ts';
 import type { TaughtRoom } from '../taught-room.ts';
+import { THINGS } from '../../simulated/words.ts';
 import type { SceneWatch } from '#src/lesson/observer/scene-watch.ts';
 import { TaskQueue } from '../task-queue.ts';
 
@@ -125,8 +126,8 @@ export class SceneLead {
   }
 
   #loadWatch(): Promise<SceneWatch> {
-    return (this.#watch ??= import('#src/lesson/observer/scene-watch.ts').then(
-      ({ SceneWatch }) => new SceneWatch(this.#room.observer),
+    return (this.#watch ??= import('./start-scene-watch.ts').then(
+      ({ startSceneWatch }) => startSceneWatch(this.#room.observer),
       () => {
         this.#watch = null;
         throw new Error('The board’s steps couldn’t be loaded. Try again when the server is back.');
@@ -183,7 +184,10 @@ export class SceneLead {
     const hasEnough = (id: NodeId) =>
       [...ids].filter((other) => sideOf(scene, other) === sideOf(scene, id)).length >= wanted;
     for (const { id, isClassmate } of observer.nodes()) {
-      const actions = isClassmate && !ids.has(id) && !hasEnough(id) ? watch.editsFor(scene, id, this.#promptCount) : [];
+      const actions =
+        isClassmate && !ids.has(id) && !hasEnough(id)
+          ? watch.editsFor(scene, id, THINGS[this.#promptCount % THINGS.length]!)
+          : [];
       if (actions.length === 0) continue;
       ids.add(id);
       this.#promptCount += 1;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { labNamed } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../support/tries.ts';
 import { changed, EXERCISES } from '../../../support/student-code/exercises.ts';
@@ -19,14 +19,14 @@ function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
 }
 
 test('an order goes on if the front desk reloads', async () => {
-  expect(stuckIn((await labNamed('undo-the-coffee'))!, 4)).toEqual([]);
+  expect(stuckIn((await labToSimulate('undo-the-coffee'))!, 4)).toEqual([]);
 });
 
 test('a commit ends if the coordinator reloads, with the lab’s protocol and with the sample solution', async () => {
   const name = 'all-or-nothing';
   const { solution } = EXERCISES.find(({ lab }) => lab === name)!;
-  const solved = compileLab((await labNamed(name))!, changed(Object.fromEntries(await sourcesOf(name)), solution));
-  expect(stuckIn((await labNamed(name))!, 4)).toEqual([]);
+  const solved = compileLab((await labToSimulate(name))!, changed(Object.fromEntries(await sourcesOf(name)), solution));
+  expect(stuckIn((await labToSimulate(name))!, 4)).toEqual([]);
   expect(stuckIn(solved, 4)).toEqual([]);
 });
 
@@ -36,7 +36,7 @@ test.each([
 ])('code for %s that a student saved before its imports moved still runs', async (name, file, is, was) => {
   const sources = Object.fromEntries(await sourcesOf(name));
   expect(sources[file]).toMatch(is);
-  const lab = compileLab((await labNamed(name))!, { ...sources, [file]: sources[file]!.replaceAll(is, was) });
+  const lab = compileLab((await labToSimulate(name))!, { ...sources, [file]: sources[file]!.replaceAll(is, was) });
   const conditions = { nodes: 3, notesLost: 0, isBrief: true };
   expect(playRound(lab, startingSettings(lab), 1, conditions).stuckAt).toBeNull();
 });
@@ -44,7 +44,7 @@ test.each([
 test.each(['the-shared-board', 'eight-fallacies'])(
   '%s ends if a node reloads right after it has sent or received one of the first messages',
   async (name) => {
-    const lab = (await labNamed(name))!;
+    const lab = (await labToSimulate(name))!;
     const stuck = Array.from({ length: tries(4, 9) }, (_, message) => message).flatMap((message) =>
       (['sender', 'receiver'] as const).flatMap((node) => {
         const faults = [{ message, do: 'crash', node }] as const;
@@ -58,7 +58,7 @@ test.each(['the-shared-board', 'eight-fallacies'])(
 );
 
 test('BOARD-27 a lab on the board ends if a node reloads just when it has said that it has the opening', async () => {
-  const lab = (await labNamed('one-story'))!;
+  const lab = (await labToSimulate('one-story'))!;
   const calm = { nodes: 2, notesLost: 0, isBrief: true };
   const stuck = Array.from({ length: tries(32, 96) }, (_, seed) => seed).filter((seed) => {
     const { messages } = playRound(lab, startingSettings(lab), seed, calm);
@@ -73,7 +73,7 @@ test.for([
   [10_000, [1, 1]],
   [60_000, [1]],
 ] as const)('if one team gets its lock %i ms late, the round ends, and holders %j sleep', async ([lateMs, tokens]) => {
-  const lab = (await labNamed('sleeping-holder'))!;
+  const lab = (await labToSimulate('sleeping-holder'))!;
   let late: string | undefined;
   const create: AnyLab['protocol']['create'] = (host) => {
     const player = lab.protocol.create(host);

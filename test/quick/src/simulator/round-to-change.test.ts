@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
@@ -63,7 +64,7 @@ test('WHATIF-8 a class that is too large or too small, or has unknown settings, 
 test.each(LABS)(
   'WHATIF-9 pages say that $name has no ‘What if?’ only if it has no messages',
   async ({ name, load }) => {
-    const { default: lab } = await load();
+    const lab = withSystemModels((await load()).default);
     expect(whyNoWhatIf(name) !== undefined).toBe(Object.keys(lab.protocol.messages).length === 0);
   },
 );

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import rumours from '#src/course/labs/rumours/lab.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
@@ -46,7 +47,7 @@ test('WHATIF-3 a change can be undone', () => {
 });
 
 test.each(LABS)('WHATIF-4 the story of $name shows the message that was changed', async ({ load }) => {
-  const { default: lab } = await load();
+  const lab = withSystemModels((await load()).default);
   const round = { settings: startingSettings(lab), nodes: lab.groups ? 4 : 5, seed: 1, changes: [] };
   const { messages } = whatIf(lab, round);
   // Some labs only use the services below them.

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { enliven, enlivenClass, PAUSES, type Person, type Screen } from '#client/session/simulated/behaviour.ts';
-import { type Habit, habitOf } from '#client/session/simulated/habits.ts';
+import type { Habit } from '#src/lesson/observer/observed.ts';
+import { habitOf } from '#client/session/simulated/habits.ts';
 import { SENTENCES, SILLY_SENTENCES } from '#client/session/simulated/words.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';

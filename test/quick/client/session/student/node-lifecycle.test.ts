@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { DiskFailure, type DiskProblem } from '#client/platform/storage/disk-problem.ts';
-import { NodeLifecycle, type DurableDisk } from '#client/session/student/node-lifecycle.ts';
+import type { DurableDisk } from '#client/session/connection/device.ts';
+import { NodeLifecycle } from '#client/session/student/node-lifecycle.ts';
 import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
 import { MemoryNetwork } from '#src/node/network/memory-network.ts';
 import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { type AnyLab, type AnyLabTypes, anyOf, type Groups, startingSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import { type Lesson, type Measurement, NO_LESSON } from '#src/room/lesson/lesson.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
@@ -171,7 +172,7 @@ const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said 
 const EVERY = tries(17, 1);
 
 test.each(LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
-  const lab: AnyLab = (await load()).default;
+  const lab: AnyLab = withSystemModels((await load()).default);
   const cases = Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([variant, some]) =>
     SIZES.flatMap((size) => WAYS.map((way) => ({ variant, some, size, way }))),
   );

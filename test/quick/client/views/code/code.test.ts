@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { codeOf, linesOf } from '#client/views/code/code.ts';
-import { LABS, labNamed } from '#src/course/contents.ts';
+import { LABS } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 test.each(LABS)('$name: the lines that report something can be highlighted', async ({ name }) => {
-  const lab = (await labNamed(name))!;
+  const lab = (await labToSimulate(name))!;
   const code = await codeOf(name);
   const conditions = { nodes: 7, notesLost: 0, isBrief: true };
   const played = playRound(lab, startingSettings(lab), 1, conditions);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { clockLayoutOf } from '#client/views/story/diagrams/clock-layout.ts';
 import { ringLayoutOf } from '#client/views/story/diagrams/ring-layout.ts';
 import { layoutOf } from '#client/views/story/story-layout.ts';
-import { labNamed } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { startingSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import { labelOf, recordedBody } from '#src/lesson/lab-kit/label.ts';
 import type { Diagram } from '#src/room/lesson/diagram.ts';
@@ -16,7 +16,7 @@ const SEEDS = tries(4, 40);
 
 /** Simulated rounds that have a story. There must be at least one. */
 async function roundsOf(name: string, some: object = {}) {
-  const lab = (await labNamed(name))!;
+  const lab = (await labToSimulate(name))!;
   const settings = { ...startingSettings(lab), ...some };
   const rounds = Array.from({ length: SEEDS }, (_, seed) => {
     const { story, groups } = playRound(lab, settings, seed + 1, { nodes: 8, notesLost: 0, tellsStory: true });
@@ -56,7 +56,7 @@ describe('LAB-21 an arrow says what it carries', () => {
   });
 
   test('a hostile body is ignored, and a long one is shortened', async () => {
-    const duel = (await labNamed('the-duel'))!;
+    const duel = (await labToSimulate('the-duel'))!;
     const message = { from: testNodeId(0), to: testNodeId(1), type: 'accept', sentAt: 0, arrivesAt: 1 };
     const labelFor = (recorded: unknown, type = 'accept') => {
       const body = recordedBody(duel, type, recorded);
@@ -177,7 +177,7 @@ describe('LAB-22 a diagram shows the cause, in the numbers of the headline', () 
 });
 
 test('the story says so if a general chooses before the messengers have arrived', async () => {
-  const lab = (await labNamed('two-generals'))!;
+  const lab = (await labToSimulate('two-generals'))!;
   const hasty = { ...lab, choices: { attack: { ...lab.choices!['attack']!, classmate: () => true } } };
   const { story } = playRound(hasty, { messages: 8, loss: 0, isLate: false }, 1, {
     nodes: 2,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -20,7 +21,7 @@ const CLASSES = [
 ] as const;
 
 test.each(LABS)('LAB-1 $name ends, whatever the class chooses, and even if somebody leaves', async ({ load }) => {
-  const lab = (await load()).default;
+  const lab = withSystemModels((await load()).default);
   for (const [classmate, actions] of CLASSES.slice(0, tries(2, 4))) {
     const choices = Object.entries(lab.choices ?? {}).map(([question, choice]) => [question, { ...choice, classmate }]);
     const played: AnyLab = { ...lab, choices: Object.fromEntries(choices) };

@@ -4,10 +4,11 @@ import { unreadable } from '#client/sandbox/loop-guard.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { startWith } from '#client/pages/write/lab/starters.ts';
 import { LABS } from '#src/course/contents.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 
 test.each(LABS)('$name can be written with a bug, and from nothing', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const usual = builtInLab(name, builtIn);
+  const usual = withSystemModels(builtInLab(name, builtIn));
   for (const how of ['bug', 'empty'] as const) {
     const code = await startWith(name, builtIn, how);
     expect(code).not.toEqual(builtIn);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labNamed } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { type AnyLab, between, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import sleepingHolder from '#src/course/labs/sleeping-holder/lab.ts';
 import whatCameFirst from '#src/course/labs/what-came-first/lab.ts';
@@ -7,7 +7,7 @@ import type { StoryView } from '#src/room/lesson/story.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 async function storyOf(name: string, some: object = {}): Promise<StoryView> {
-  const lab = (await labNamed(name))!;
+  const lab = (await labToSimulate(name))!;
   const settings = { ...startingSettings(lab), ...some };
   for (let seed = 1; seed < 20; seed++) {
     const { story } = playRound(lab, settings, seed, { nodes: 8, notesLost: 0, tellsStory: true });

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { labNamed, LABS } from '#src/course/contents.ts';
+import { LABS } from '#src/course/contents.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import shop from '#src/course/labs/did-it-arrive/lab.ts';
 import { type AnyLab, type AnyLabTypes, type Groups, type Past, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { UNPACKERS } from '#src/lesson/lab-kit/packed-reports.ts';
@@ -71,7 +73,7 @@ const PACKED: { readonly [lab: string]: { readonly [field: string]: readonly [st
 test.each(Object.keys(UNPACKERS))(
   'LAB-17 %s still reads the texts into which it once packed its lists',
   async (name) => {
-    const lab = (await labNamed(name))!;
+    const lab = (await labToSimulate(name))!;
     for (const field of Object.keys(UNPACKERS[name]!)) {
       const [text, value] = PACKED[name]![field]!;
       expect(reportIn({ [field]: text }, lab)).toEqual({ [field]: value });
@@ -119,7 +121,7 @@ test.each([
 test.each(LABS)(
   'LAB-19 $name names each property once, and its puzzles break one that exists',
   async ({ name, load }) => {
-    const { default: lab } = await load();
+    const lab = withSystemModels((await load()).default);
     const puzzles = await Promise.all(puzzlesOf(name).map(async (each) => (await PUZZLES.get(each)!.load()).default));
     for (const puzzle of [undefined, ...puzzles]) {
       const names = propertiesOf(lab, { ...startingSettings(lab), ...puzzle?.settings }).map(

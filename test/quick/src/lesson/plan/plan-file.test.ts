@@ -2,6 +2,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Composer } from 'yaml';
 import { fragmentOf, MAX_JSON_LENGTH, planInLink } from '#client/views/plan-editor/plan-address.ts';
 import { BUNDLED_PLANS } from '#src/course/bundled-plans.ts';
+import { CATALOGUE } from '#src/course/catalogue.ts';
 import { checkedPlan, MAX_LENGTHS, MAX_STEPS } from '#src/lesson/plan/check.ts';
 import { type Plan, withoutNotes } from '#src/lesson/plan/plan.ts';
 import { fileOf, MAX_FILE_LENGTH, planInFile } from '#src/lesson/plan/plan-file.ts';
@@ -9,7 +10,7 @@ import { fileOf, MAX_FILE_LENGTH, planInFile } from '#src/lesson/plan/plan-file.
 const fileWith = (...lines: readonly string[]) => ['title: Week 3', 'steps:', '  - watch: board', ...lines].join('\n');
 
 async function problemIn(file: string): Promise<string> {
-  const opened = await planInFile(file);
+  const opened = await planInFile(file, CATALOGUE);
   expect(opened).toEqual({ problem: expect.any(String) });
   return (opened as { problem: string }).problem;
 }
@@ -19,7 +20,7 @@ const lineOf = (problem: string) => Number(/\d+/.exec(problem)?.[0]);
 
 describe('PLAN-1 a saved plan opens as it was', () => {
   test.each(BUNDLED_PLANS)('$name', async ({ plan }) => {
-    expect(await planInFile(fileOf(plan))).toEqual({ plan });
+    expect(await planInFile(fileOf(plan), CATALOGUE)).toEqual({ plan });
   });
 
   test('with texts that YAML would read as something else', async () => {
@@ -28,7 +29,7 @@ describe('PLAN-1 a saved plan opens as it was', () => {
       title: '2027',
       steps: [{ question: 'Which?', answers, right: ['1.50'], notes: 'One\n\nTwo' }],
     };
-    expect(await planInFile(fileOf(plan))).toEqual({ plan });
+    expect(await planInFile(fileOf(plan), CATALOGUE)).toEqual({ plan });
   });
 
   test('numbers that somebody writes as answers are texts, and those in settings are numbers', async () => {
@@ -39,7 +40,7 @@ describe('PLAN-1 a saved plan opens as it was', () => {
       '  - lab: did-it-arrive',
       '    settings: { loss: 0.5, remembers: true }',
     );
-    expect(await planInFile(file)).toMatchObject({
+    expect(await planInFile(file, CATALOGUE)).toMatchObject({
       plan: {
         steps: [{}, { answers: ['2', '1.50', '0'], right: ['0'] }, { settings: { loss: 0.5, remembers: true } }],
       },
@@ -52,8 +53,8 @@ describe('PLAN-1 a saved plan opens as it was', () => {
     const [question, why, notes] = [text(MAX_LENGTHS.question), text(MAX_LENGTHS.why), text(MAX_LENGTHS.notes)];
     const step = { question, answers, right: answers, why, notes };
     const plan = { title: 'Long', steps: Array.from({ length: MAX_STEPS }, () => step) };
-    expect(await planInFile(fileOf(plan))).toEqual({ plan });
-    expect(await planInFile(fileOf(plan).replace(/^ *(- )?\w+:/gm, '# A remark\n$&'))).toEqual({ plan });
+    expect(await planInFile(fileOf(plan), CATALOGUE)).toEqual({ plan });
+    expect(await planInFile(fileOf(plan).replace(/^ *(- )?\w+:/gm, '# A remark\n$&'), CATALOGUE)).toEqual({ plan });
     expect(await planInLink(fragmentOf(plan))).toEqual({ plan });
   });
 });
@@ -145,7 +146,7 @@ describe('PLAN-6 a hostile plan costs little work', () => {
 
 test('the board can have a task of the teacher’s own, and no other free play can', async () => {
   const plan: Plan = { title: 'T', steps: [{ watch: 'board', task: 'What do we cook?' }] };
-  expect(await planInFile(fileOf(plan))).toEqual({ plan });
+  expect(await planInFile(fileOf(plan), CATALOGUE)).toEqual({ plan });
   const problem = await problemIn(fileWith('  - watch: gossip', '    task: Talk'));
   expect(lineOf(problem)).toBe(5);
   expect(problem).toMatchInlineSnapshot(`"Line 5 (task: Talk): Only the board has a ‘task’."`);
@@ -153,7 +154,10 @@ test('the board can have a task of the teacher’s own, and no other free play c
 
 test('in the console, the right answer is a text, a list of texts, or an index', async () => {
   for (const right of ['No', ['No'], 1]) {
-    const { steps } = await checkedPlan({ title: 'T', steps: [{ question: 'Q', answers: ['Yes', 'No'], right }] });
+    const { steps } = await checkedPlan(
+      { title: 'T', steps: [{ question: 'Q', answers: ['Yes', 'No'], right }] },
+      CATALOGUE,
+    );
     expect(steps).toEqual([{ question: 'Q', answers: ['Yes', 'No'], right: ['No'] }]);
   }
 });

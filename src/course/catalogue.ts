@@ -1,0 +1,6 @@
+import type { Catalogue } from '../lesson/plan/plan.ts';
+import { labNamed, LABS } from './contents.ts';
+import { PUZZLES } from './puzzles.ts';
+
+/** The course's labs and puzzles, for whatever checks or shows a plan. */
+export const CATALOGUE: Catalogue = { labs: LABS, puzzles: PUZZLES, labNamed };
