@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import * as automerge from '@automerge/automerge';
 import * as loro from 'loro-crdt';
 import { withSharedVerdicts } from '#client/session/simulated/shared-verdicts.ts';
@@ -185,11 +186,11 @@ export class Page extends Process implements ModuleHost {
   }
 
   #startWorker(address: string): Port & { terminate(): void } {
-    const kind = /(simulated-students|simulator|timer)-worker/.exec(address)![1]!;
     const [outer, inner] = Port.pair(this);
     outer.start();
     // A hidden page asks a worker to count for it. No timer is throttled here, so the page's own always comes first.
-    if (kind === 'timer') return Object.assign(outer, { postMessage() {}, terminate() {} });
+    if (address.includes('timer-worker')) return Object.assign(outer, { postMessage() {}, terminate() {} });
+    const [kind, script] = Object.entries(WORKERS).find(([, path]) => address.includes(basename(path)))!;
     const worker = new Page(this.device, `${this.name}, ${kind} ${this.workers.length + 1}`, {}, inner);
     inner.handOverTo(worker);
     this.workers.push(worker);
@@ -197,7 +198,7 @@ export class Page extends Process implements ModuleHost {
     worker.after(this.between(...WORKER_START_MS), () => {
       // An error without a message is how a browser says that it didn't get the script.
       if (this.device.network.server === null) return void this.after(0, () => outer.dispatch('error'));
-      worker.#load(WORKERS.find((path) => path.endsWith(`/${kind}-worker.ts`))!);
+      worker.#load(script);
       inner.start();
     });
     return Object.assign(outer, { terminate: () => worker.end('closed') });

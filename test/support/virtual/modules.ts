@@ -41,10 +41,11 @@ export type Replaced = keyof typeof REPLACED;
 /** The core's packages. They keep nothing that depends on a page. */
 const SHARED_PACKAGES = /^(valibot|yaml|yjs|lib0|@msgpack|@noble)(\/|$)/;
 
-export const WORKERS = [
-  'client/session/simulated/simulated-students-worker.ts',
-  'client/session/loading/simulator-worker.ts',
-];
+/** The script of each worker. A worker's name seeds its delays, so another name would give other runs. */
+export const WORKERS = {
+  classmates: 'client/session/simulated/simulated-students-worker.ts',
+  simulator: 'client/session/loading/simulator-worker.ts',
+};
 
 const PAGES_FOLDER = 'test/support/virtual/pages';
 
@@ -79,7 +80,7 @@ export class Product {
     const pages = readdirSync(join(REPOSITORY, PAGES_FOLDER)).map((name) => `${PAGES_FOLDER}/${name}`);
     const bundle = await rolldown({
       cwd: REPOSITORY,
-      input: [...pages, ...WORKERS, 'src/node/runtime/key-pair.ts'],
+      input: [...pages, ...Object.values(WORKERS), 'src/node/runtime/key-pair.ts'],
       platform: 'browser',
       resolve: { conditionNames: ['production', 'browser', 'import', 'default'] },
       transform: { define: { 'import.meta.url': JSON.stringify('http://class.test/') } },
