@@ -14,7 +14,6 @@ import { linkLab } from './lab-linker.ts';
 import { countTurn, EndlessLoop, insertTurnCounters, resetLoopGuard } from './loop-guard.ts';
 import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
 import { BadCode, FILE_AND_LINE, refuseAsync, STUDENTS_FOLDER, toScript } from './script.ts';
-import { upgradeLab } from './upgrade-lab.ts';
 
 /** Compiles students' code, with a guard against endless loops. Only call any of this in a sandbox or a test. */
 
@@ -48,7 +47,7 @@ export function compileCrdt(text: string): () => Exports {
 /** Each call of the result makes a copy of the protocol for one incarnation of one node. */
 export function labLoader(name: string, code: ProtocolCode): () => ReturnType<typeof labProgram> {
   refuseAsync(code);
-  const link = linkerOf(name, upgradeLab(code), guardedScript);
+  const link = linkerOf(name, code, guardedScript);
   return () => labProgram(link);
 }
 

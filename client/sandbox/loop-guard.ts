@@ -9,7 +9,7 @@ import { NEVER_ENDS } from '#src/workshop/student-code/mistake.ts';
 const typescript = parser.configure({ dialect: 'ts' });
 
 /** This parser can’t read `a! += 1`, so the `!` is replaced with a space, which keeps all positions. */
-export const parse = (code: string) => typescript.parse(code.replace(/([\w$)\]])!(?=\s)/g, '$1 '));
+const parse = (code: string) => typescript.parse(code.replace(/([\w$)\]])!(?=\s)/g, '$1 '));
 
 const LOOPS = ['WhileStatement', 'ForStatement', 'DoStatement'];
 /** In this grammar, an object's method is a `Property` with a block. */

@@ -34,13 +34,18 @@ interface Rejection {
   readonly message?: string;
 }
 const MALFORMED: Rejection = { code: 'bad-message' };
+const OTHER_VERSION: Rejection = {
+  code: 'bad-message',
+  message: 'This page is from another version of Netsplit than the server. Reload it.',
+};
 
+/** Loose, because the other choices have been checked already. */
 const trustedChoicesSchema = v.looseObject({
   lesson: v.nullish(lessonSchema),
   boardScene: v.nullish(boardSceneSchema),
 });
 
-/** Tabs trust the lesson and the board's scene, so they're checked here. They go on with all their defaults. */
+/** Tabs trust the lesson and the board's scene, so they're checked here. */
 const checkedChangeSchema = v.pipe(
   networkChangeSchema,
   v.rawTransform(({ dataset: { value: change }, addIssue, NEVER }) => {
@@ -54,7 +59,7 @@ const checkedChangeSchema = v.pipe(
 
 /** Every event except `signal`. A Map, because the names come from outside. */
 const readers = new Map<unknown, Reader>([
-  ['enter', withPayload(enterSchema, enter)],
+  ['enter', withPayload(enterSchema, enter, rejectionOfEntry)],
   ['present', withPayload(presentSchema, present)],
   ['unplug', withPayload(unplugSchema, unplug)],
   ['settings', withPayload(settingsSchema, settings)],
@@ -93,6 +98,10 @@ function withPayload<Payload>(
     contain(context, socket, () => act(context, socket, result.output, reply));
     return undefined;
   };
+}
+
+function rejectionOfEntry(issue: v.BaseIssue<unknown>): Rejection {
+  return v.getDotPath(issue) === 'version' ? OTHER_VERSION : MALFORMED;
 }
 
 function rejectionOfOrder(issue: v.BaseIssue<unknown>): Rejection {

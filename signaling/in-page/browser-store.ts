@@ -1,9 +1,8 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import * as v from 'valibot';
 import type { Limits } from '../limits/limits.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Store } from '../stores/store.ts';
-import { type StoredRoom, storedRoomSchema } from '../rooms/stored-room.ts';
+import { parseStoredRoom, type StoredRoom } from '../rooms/stored-room.ts';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import type { Channel } from './channel.ts';
 
@@ -47,15 +46,17 @@ export async function openBrowserStore(options: BrowserStoreOptions): Promise<St
     server: channel.page,
     async read(code) {
       const kept = await db.get('rooms', code);
-      return kept && { version: kept.version, room: v.parse(storedRoomSchema, kept.room) };
+      return kept && { version: kept.version, room: parseStoredRoom(code, kept.room) };
     },
     async write(room: Room, version) {
       const { store, done } = db.transaction('rooms', 'readwrite', { durability: 'strict' });
       const kept = await store.get(room.code);
       if (kept && kept.version > version) return 'outdated';
       if (!kept && (await store.count()) >= limits.rooms) {
-        const oldest = (await store.getAll()).reduce((a, b) => (b.writtenAt < a.writtenAt ? b : a));
-        await store.delete(oldest.room.record.code);
+        // By its key, because the room itself may have another format.
+        const times = (await store.getAll()).map(({ writtenAt }) => writtenAt);
+        const codes = await store.getAllKeys();
+        await store.delete(codes[times.indexOf(Math.min(...times))]!);
       }
       const next = { room: room.stored(), version: version + 1, writtenAt: clock() };
       await store.put(next, room.code);

@@ -6,7 +6,7 @@ import type { RoomRecord } from './stored-room.ts';
 /** A store has space for only so many rooms. This says which one gives way to a new one. */
 
 /** What a store knows about each of its rooms without reading it. */
-export const roomUseSchema = v.object({
+export const roomUseSchema = v.strictObject({
   /** Stands for the subscriber who has created it. */
   owner: v.string(),
   ended: v.boolean(),
@@ -23,10 +23,9 @@ export type RoomUses = ReadonlyMap<RoomCode, RoomUse>;
 /** Seats stay on the disk if the server stops during a lesson. After this long, that lesson is over. */
 const LONGEST_LESSON_MS: Milliseconds = 12 * 3_600_000;
 
-export function useOf({ code, owner, ended, house, known, lastUsedAt }: RoomRecord): RoomUse {
+export function useOf({ owner, ended, house, known, lastUsedAt }: RoomRecord): RoomUse {
   const hasSeats = known.some(({ seatedAs }) => seatedAs !== null);
-  // Old rooms have no owner. If they counted as one holder, they would be the first to go.
-  return { owner: owner ?? code, ended, house, hasSeats, known: known.length, lastUsedAt };
+  return { owner, ended, house, hasSeats, known: known.length, lastUsedAt };
 }
 
 export function hasExpired({ lastUsedAt }: Pick<RoomUse, 'lastUsedAt'>, limits: Limits, now: Milliseconds): boolean {

@@ -71,7 +71,7 @@ export class Room {
   }
 
   get owner(): string {
-    return this.#record.owner ?? this.code;
+    return this.#record.owner;
   }
 
   /** The bytes that its state takes in memory. */
@@ -197,7 +197,7 @@ export class Room {
     return pages[0]?.unlinked?.find(isUnlinked);
   }
 
-  #remember(person: RoomRecord['known'][number], now: Milliseconds): void {
+  #remember(person: Omit<RoomRecord['known'][number], 'joinedAt'>, now: Milliseconds): void {
     const { joinedAt = now, mayReturnAs } = this.#record.known.find(({ id }) => id === person.id) ?? {};
     const known = [...this.#record.known.filter(({ id }) => id !== person.id), { ...person, joinedAt, mayReturnAs }];
     const oldest = known.findIndex(({ seatedAs }) => seatedAs === null);

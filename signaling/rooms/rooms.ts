@@ -12,7 +12,7 @@ import { roomToEnd } from './eviction.ts';
 import { Room } from './room.ts';
 import { Shares } from '../limits/shares.ts';
 import { type Store, StoreError } from '../stores/store.ts';
-import { newRoom, type StoredRoom } from './stored-room.ts';
+import { newRoom, OtherRoomFormat, type StoredRoom } from './stored-room.ts';
 import type { Counters } from '../counters.ts';
 
 const KEY_BYTES = 16;
@@ -217,6 +217,8 @@ export class Rooms {
   #replicas = new Map<RoomCode, Replica>();
   #finding = new Map<RoomCode, Promise<Replica | undefined>>();
   #roomStates = new Shares<Replica>();
+  /** The stored rooms with another format that have been reported. */
+  readonly #otherFormats = new Set<RoomCode>();
   #options: RoomsOptions;
 
   constructor(options: RoomsOptions) {
@@ -249,10 +251,19 @@ export class Rooms {
       this.#finding.get(code) ??
       store
         .read(code)
+        .catch((error: unknown) => this.#passOverOtherFormat(code, error))
         .then((found) => found && this.#open(found.room, found.version))
         .finally(() => this.#finding.delete(code));
     this.#finding.set(code, finding);
     return finding;
+  }
+
+  /** To tabs, such a room doesn't exist. It stays in the store, so no new room gets its code. */
+  #passOverOtherFormat(code: RoomCode, error: unknown): undefined {
+    if (!(error instanceof OtherRoomFormat)) throw error;
+    if (!this.#otherFormats.has(code)) this.#options.report(error.message);
+    this.#otherFormats.add(code);
+    return undefined;
   }
 
   /** A room that is still being read may already be outdated. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { FORMER_RAFT_NAMES, withPresentNames } from '#src/former-names.ts';
+import { roomChoicesSchema } from '#src/room/choices.ts';
 import { roomStateSchema } from '#src/room/room-schemas.ts';
 import { UNTOUCHED } from '#src/room/room-state.ts';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
@@ -17,72 +17,65 @@ export type Post = v.InferOutput<typeof postSchema>;
 
 export const DEFAULT_ROOM_NAME = 'Our class';
 
-const withElectionSchema = v.looseObject({ choices: v.looseObject({ election: v.unknown() }) });
+/** Raise it with every change of what is stored of a room, including its state and its lesson. */
+export const ROOM_FORMAT = 1;
 
-/** Older servers stored the election with the former names. */
-function upgradeElection(roomState: unknown): unknown {
-  if (!v.is(withElectionSchema, roomState)) return roomState;
-  const { choices } = roomState;
-  return { ...roomState, choices: { ...choices, election: withPresentNames(choices.election, FORMER_RAFT_NAMES) } };
-}
-
-/** Older servers stored a lesson without its defaults. If it's no lesson at all, the room opens without it. */
-const storedStateSchema = v.pipe(
-  v.unknown(),
-  v.transform(upgradeElection),
-  roomStateSchema,
-  v.transform((roomState) => {
-    const lesson = v.parse(v.fallback(v.nullable(lessonSchema), null), roomState.choices.lesson);
-    const boardScene = v.parse(v.fallback(v.nullable(boardSceneSchema), null), roomState.choices.boardScene);
-    return { ...roomState, choices: { ...roomState.choices, lesson, boardScene } };
+/** Tabs trust the lesson and the board's scene, which a state's own schema doesn't look into. */
+const storedStateSchema = v.strictObject({
+  ...roomStateSchema.entries,
+  choices: v.strictObject({
+    ...roomChoicesSchema.entries,
+    lesson: v.nullable(lessonSchema),
+    boardScene: v.nullable(boardSceneSchema),
   }),
-);
+});
 
 /** The part of a room that survives a restart. Tabs send students' names when they return. */
-export const roomRecordSchema = v.object({
+export const roomRecordSchema = v.strictObject({
+  format: v.literal(ROOM_FORMAT),
   code: roomCodeSchema,
   key: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)),
   name: nameSchema,
   locked: v.boolean(),
-  /** Whether students may watch the whole class. Old records lack this and `network`. */
-  godView: v.optional(v.boolean(), false),
-  network: v.optional(storedStateSchema, UNTOUCHED),
+  /** Whether students may watch the whole class. */
+  godView: v.boolean(),
+  network: storedStateSchema,
   capacity: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_CAPACITY)),
   ended: v.boolean(),
   /** Created by the server itself, and printed at its start. */
   house: v.boolean(),
-  /** Stands for the subscriber who has made it (`ownerOf`). Old records lack it. */
-  owner: v.optional(v.string()),
+  /** Stands for the subscriber who has made it (`ownerOf`). */
+  owner: v.string(),
   removed: v.array(nodeIdSchema),
   /** Everybody who was let in, the oldest first, and the kind of seat they have now. */
   known: v.array(
-    v.object({
+    v.strictObject({
       id: nodeIdSchema,
-      /** In base64. Old records lack it, and their tabs take a new id. */
-      publicKey: v.optional(v.string(), ''),
+      /** In base64. */
+      publicKey: v.string(),
       seatedAs: v.nullable(postSchema),
       /** It lost its seat because nobody was linked to it. */
       hasYielded: v.optional(v.boolean()),
-      /** When it was first let in. Old records lack it. */
-      joinedAt: v.optional(v.number()),
+      /** When it was first let in. */
+      joinedAt: v.number(),
       /** What it was in the class when the lock last closed, or null if it wasn't there. Until then, it's missing. */
       mayReturnAs: v.optional(v.nullable(postSchema)),
     }),
   ),
   /** The plugs that students have pulled lately, the oldest first. Their limits outlast a reload and a restart. */
-  recentPulls: v.optional(v.array(pullSchema), []),
+  recentPulls: v.array(pullSchema),
   createdAt: v.number(),
   lastUsedAt: v.number(),
 });
 export type RoomRecord = v.InferOutput<typeof roomRecordSchema>;
 
-const sessionSchema = v.object({ server: v.string(), socket: v.string() });
+const sessionSchema = v.strictObject({ server: v.string(), socket: v.string() });
 export type Session = v.InferOutput<typeof sessionSchema>;
 
 /** It belongs to the tab that has the secret key. */
-const seatSchema = v.object({
+const seatSchema = v.strictObject({
   id: nodeIdSchema,
-  publicKey: v.optional(v.string(), ''),
+  publicKey: v.string(),
   post: postSchema,
   /** Null after a restart, until its tab returns. */
   member: v.nullable(memberSchema),
@@ -95,7 +88,7 @@ const seatSchema = v.object({
 });
 export type Seat = v.InferOutput<typeof seatSchema>;
 
-export const storedRoomSchema = v.object({
+const storedRoomSchema = v.strictObject({
   record: roomRecordSchema,
   seats: v.array(seatSchema),
   /** Nodes that have left or were removed, the latest last. */
@@ -103,8 +96,33 @@ export const storedRoomSchema = v.object({
 });
 export type StoredRoom = v.InferOutput<typeof storedRoomSchema>;
 
-export function newRoom(code: RoomCode, key: string, house: boolean, now: Milliseconds, owner?: string): StoredRoom {
-  const record = {
+/** Its message is a sentence for the person who runs the server. */
+export class OtherRoomFormat extends Error {
+  constructor(code: RoomCode) {
+    super(`Room ${code} can't be opened, because another version of Netsplit stored it. Create a new room.`);
+  }
+}
+
+/** Throws `OtherRoomFormat`. Call it before the schema, which would take such a record for a damaged one. */
+export function assertRoomFormat(code: RoomCode, record: unknown): void {
+  if (!v.is(v.object({ format: v.literal(ROOM_FORMAT) }), record)) throw new OtherRoomFormat(code);
+}
+
+/** Throws if it has another format, or is damaged. */
+export function parseStoredRoom(code: RoomCode, stored: unknown): StoredRoom {
+  assertRoomFormat(code, (stored as Partial<StoredRoom> | null)?.record);
+  return v.parse(storedRoomSchema, stored);
+}
+
+export function newRoom(
+  code: RoomCode,
+  key: string,
+  house: boolean,
+  now: Milliseconds,
+  owner: string = code,
+): StoredRoom {
+  const record: RoomRecord = {
+    format: ROOM_FORMAT,
     code,
     key,
     house,

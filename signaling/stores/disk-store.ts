@@ -10,7 +10,13 @@ import { type Milliseconds, ROOM_CODE_PATTERN, type RoomCode } from '#src/node/v
 import type { Limits } from '../limits/limits.ts';
 import { hasExpired, roomToDelete, type RoomUse, type RoomUses, useOf } from '../rooms/eviction.ts';
 import { type Store, StoreError } from './store.ts';
-import { afterRestart, type RoomRecord, roomRecordSchema } from '../rooms/stored-room.ts';
+import {
+  afterRestart,
+  assertRoomFormat,
+  OtherRoomFormat,
+  type RoomRecord,
+  roomRecordSchema,
+} from '../rooms/stored-room.ts';
 
 export interface DiskOptions {
   readonly directory: string;
@@ -143,10 +149,13 @@ async function makeFolder(path: string): Promise<void> {
 async function readRecord(path: string, code: RoomCode): Promise<RoomRecord> {
   let why: string;
   try {
-    const result = v.safeParse(roomRecordSchema, JSON.parse(await readFile(path, 'utf8')), { abortEarly: true });
+    const stored: unknown = JSON.parse(await readFile(path, 'utf8'));
+    assertRoomFormat(code, stored);
+    const result = v.safeParse(roomRecordSchema, stored, { abortEarly: true });
     if (result.success && result.output.code === code) return result.output;
     why = `its ${result.success ? 'code' : (v.getDotPath(result.issues[0]) ?? 'record')} is wrong`;
   } catch (error) {
+    if (error instanceof OtherRoomFormat) throw error;
     why = (error as Error).message;
   }
   throw new Error(

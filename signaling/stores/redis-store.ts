@@ -6,7 +6,7 @@ import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocab
 import type { DiskOptions } from './disk-store.ts';
 import { roomToDelete, type RoomUses, roomUseSchema, useOf } from '../rooms/eviction.ts';
 import { type Store, StoreError } from './store.ts';
-import { storedRoomSchema } from '../rooms/stored-room.ts';
+import { parseStoredRoom, ROOM_FORMAT } from '../rooms/stored-room.ts';
 
 /** A server that is silent for this long counts as crashed. */
 const ALIVE_MS: Milliseconds = 5_000;
@@ -22,8 +22,11 @@ const MESSAGE_WAITS_MS: Milliseconds = 60_000;
 const WRITTEN = 'netsplit:written';
 /** Has the code of the room that servers print at their start. */
 const HOUSE = 'netsplit:house';
-/** A Redis hash with a `RoomUse` for each room, from which a full store chooses what to delete. */
-const USES = 'netsplit:uses';
+/**
+ * A Redis hash with a `RoomUse` for each room, from which a full store chooses what to delete. Rooms of another format
+ * aren't in it, and expire by themselves.
+ */
+const USES = `netsplit:uses:${ROOM_FORMAT}`;
 const roomKey = (code: RoomCode): string => `netsplit:room:${code}`;
 const serverKey = (server: string): string => `netsplit:server:${server}`;
 
@@ -132,7 +135,7 @@ export async function openRedisStore({ url, limits, report }: RedisOptions): Pro
     async read(code) {
       const { version, room } = await client.hGetAll(roomKey(code));
       if (version === undefined || room === undefined) return undefined;
-      return { version: Number(version), room: v.parse(storedRoomSchema, JSON.parse(room)) };
+      return { version: Number(version), room: parseStoredRoom(code, JSON.parse(room)) };
     },
     async write(room, version) {
       if (version === 0 && !(await makeSpace())) return 'full';

@@ -69,8 +69,7 @@ export const WATCH_TITLES: { readonly [Name in Watch]: string } = {
 export const BOARD_CRDTS = ['crdt', 'yjs', 'automerge'] as const;
 export type BoardCrdt = (typeof BOARD_CRDTS)[number];
 
-/** A change keeps the choices that it leaves out. */
-const choices = {
+export const roomChoicesSchema = v.strictObject({
   /** Up to this many nodes, every node is linked to every other. */
   fullMeshUpTo: whole('fullMeshUpTo', 0, MAX_CAPACITY),
   /** In a larger room, how many neighbours each node has besides its team. */
@@ -79,77 +78,61 @@ const choices = {
   antiEntropy: v.boolean('antiEntropy must be true or false'),
   /** A broadcast is held back until everything its sender knew has arrived. */
   causal: v.boolean('causal must be true or false'),
-  // Older rooms and recordings lack the next three.
   /** Labs are played in teams, even if the class is small enough to play as a whole. */
-  inTeams: v.optional(v.boolean('inTeams must be true or false'), false),
+  inTeams: v.boolean('inTeams must be true or false'),
   /** The node that was last told to lead; null if the class elects nobody. */
-  election: v.optional(
-    v.nullable(
-      v.strictObject({
-        algorithm: v.literal('raft', 'algorithm must be raft'),
-        ...versionedChoiceSchema.entries,
-      }),
-    ),
-    null,
+  election: v.nullable(
+    v.strictObject({
+      algorithm: v.literal('raft', 'algorithm must be raft'),
+      ...versionedChoiceSchema.entries,
+    }),
   ),
   /** How many times slower than usual elections are. */
-  electionSlowness: v.optional(whole('electionSlowness', 1, MAX_SLOWNESS), 1),
+  electionSlowness: whole('electionSlowness', 1, MAX_SLOWNESS),
   /** The student's Raft that the class runs on; null for the built-in one. */
-  raft: v.optional(
-    v.nullable(
-      v.strictObject({
-        by: v.pipe(v.string('raft.by must be a name'), v.maxLength(MAX_NAME_LENGTH)),
-        code: v.pipe(v.string('raft.code must be a text'), v.maxLength(MAX_RAFT_CODE, 'raft.code is too long')),
-      }),
-    ),
-    null,
+  raft: v.nullable(
+    v.strictObject({
+      by: v.pipe(v.string('raft.by must be a name'), v.maxLength(MAX_NAME_LENGTH)),
+      code: v.pipe(v.string('raft.code must be a text'), v.maxLength(MAX_RAFT_CODE, 'raft.code is too long')),
+    }),
   ),
   /** What phones show while no lab is open. */
-  watching: v.optional(v.nullable(v.picklist(WATCHES, `watching must be null, or one of ${WATCHES.join(', ')}`)), null),
+  watching: v.nullable(v.picklist(WATCHES, `watching must be null, or one of ${WATCHES.join(', ')}`)),
   /**
    * A puzzle or an example of the playground, which everybody works on by themselves. It hides what is watched, and a
    * lab hides both.
    */
-  exercise: v.optional(
-    v.nullable(
-      v.strictObject({
-        kind: v.picklist(['puzzle', 'example', 'merged example']),
-        name: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)),
-      }),
-    ),
-    null,
+  exercise: v.nullable(
+    v.strictObject({
+      kind: v.picklist(['puzzle', 'example', 'merged example']),
+      name: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)),
+    }),
   ),
   /** Students may pull each other's plugs, within the limits of `pull-rules.ts`. */
-  studentsMayUnplug: v.optional(v.boolean('studentsMayUnplug must be true or false'), false),
+  studentsMayUnplug: v.boolean('studentsMayUnplug must be true or false'),
   /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
-  boardEdition: v.optional(whole('boardEdition', 0, MAX_EDITION), 0),
+  boardEdition: whole('boardEdition', 0, MAX_EDITION),
   /** The CRDT that phones run beside last write wins. Another one begins a new board. */
-  boardCrdt: v.optional(v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`), 'crdt'),
+  boardCrdt: v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`),
   /** The students' words that no page draws. */
-  hidden: v.optional(hiddenSchema, NOTHING_HIDDEN),
+  hidden: hiddenSchema,
   /** Null before the first. The server checks it (`board-scene-schema.ts`). */
-  boardScene: v.optional(v.custom<BoardScene | null>(isJson), null),
+  boardScene: v.custom<BoardScene | null>(isJson),
   /** How many neighbours a node tells a rumour, and how long it waits before it does. */
-  fanout: v.optional(whole('fanout', 1, MAX_FANOUT), 2),
-  roundMs: v.optional(whole('roundMs', ROUND_MS.min, ROUND_MS.max), 1_500),
+  fanout: whole('fanout', 1, MAX_FANOUT),
+  roundMs: whole('roundMs', ROUND_MS.min, ROUND_MS.max),
   /** How often the class was made to forget its rumour, and to reset its vector clocks. `notesEdition` only rises. */
-  rumourEdition: v.optional(whole('rumourEdition', 0, MAX_EDITION), 0),
-  notesEdition: v.optional(whole('notesEdition', 0, MAX_EDITION), 0),
+  rumourEdition: whole('rumourEdition', 0, MAX_EDITION),
+  notesEdition: whole('notesEdition', 0, MAX_EDITION),
   /** Null before the first lab. The server checks it (`lesson-schema.ts`). */
-  lesson: v.optional(v.custom<Lesson | null>(isJson), null),
-};
-
-/** Ignores choices in old rooms and recordings that no longer exist. */
-export const roomChoicesSchema = v.object({
-  ...choices,
-  election: v.fallback(choices.election, null),
+  lesson: v.custom<Lesson | null>(isJson),
 });
 export type RoomChoices = v.InferOutput<typeof roomChoicesSchema>;
 
 export type Exercise = NonNullable<RoomChoices['exercise']>;
 
-/** Unlike above, unknown choices are rejected. */
-export const someChoicesSchema = v.partial(v.strictObject(choices));
+/** A change keeps the choices that it leaves out. */
+export const someChoicesSchema = v.partial(roomChoicesSchema);
 export type SomeChoices = v.InferOutput<typeof someChoicesSchema>;
 
 export const DEFAULT_CHOICES: RoomChoices = {

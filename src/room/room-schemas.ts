@@ -4,7 +4,7 @@ import { versionedChoiceSchema } from './versioned-choice.ts';
 import type { FaultNamed } from '../node/network/fault.ts';
 import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../node/network/link-rule.ts';
 import { nodeConditionSchema } from '../node/network/node-condition.ts';
-import { DEFAULT_CHOICES, roomChoicesSchema, someChoicesSchema } from './choices.ts';
+import { roomChoicesSchema, someChoicesSchema } from './choices.ts';
 import { MAX_PULLED_AT_ONCE, pullSchema } from './plugs/pulled-plugs.ts';
 
 /** A room's state and every change of it. Only the server checks them, so this file isn't in a student's first load. */
@@ -16,17 +16,16 @@ export const MAX_TITLE_LENGTH = 200;
 const MAX_VERSION_SINCE = 2 ** 48;
 
 /** The teacher's settings for a room. A higher version replaces a lower one as a whole. */
-export const roomStateSchema = v.object({
+export const roomStateSchema = v.strictObject({
   ...versionedRulesSchema.entries,
   conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_CAPACITY)),
-  /** Older states have other choices: missing ones get their defaults, unknown ones are ignored. */
-  choices: v.optional(v.object(roomChoicesSchema.entries), DEFAULT_CHOICES),
+  choices: roomChoicesSchema,
   /** The plugs that students have pulled on classmates, the oldest first. */
-  pulls: v.optional(v.pipe(v.array(pullSchema), v.maxLength(MAX_PULLED_AT_ONCE)), []),
+  pulls: v.pipe(v.array(pullSchema), v.maxLength(MAX_PULLED_AT_ONCE)),
   /** How often the teacher has healed the network. When it rises, each tab undoes what its own student has broken. */
-  heals: v.optional(versionedRulesSchema.entries.version, 0),
+  heals: versionedRulesSchema.entries.version,
   /** The version of the teacher's last change. Steps of a lab mustn't keep the teacher from undoing something. */
-  editedIn: v.optional(versionedRulesSchema.entries.version, 0),
+  editedIn: versionedRulesSchema.entries.version,
   /** Describes the change that made this version. */
   title: v.pipe(v.string(), v.maxLength(MAX_TITLE_LENGTH)),
   /** When this version was made, by the server's clock, in milliseconds since 1970. */

@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Server, type Socket as ServerSocket } from 'socket.io';
 import { io, type Socket } from 'socket.io-client';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
+import { SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { Child, cpuMs, play } from './child.ts';
 import { type Bar, compare, type Row } from './section.ts';
@@ -226,7 +227,7 @@ async function tabs() {
     const socket = io(origin, { transports: ['websocket'], forceNew: true, reconnection: false });
     await new Promise<void>((resolve) => socket.once('connect', resolve));
     const proof = proofOf(newIdentity(), room as RoomCode, socket.id!);
-    const usual = { incarnation: 1, name: 'Otter', role: 'node', plugged: true };
+    const usual = { version: SIGNALING_VERSION, incarnation: 1, name: 'Otter', role: 'node', plugged: true };
     const answer = await socket.emitWithAck('enter', { room, ...proof, ...usual });
     if (!answer.ok) throw new Error(JSON.stringify(answer));
     return { id: proof.id, socket };

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import type { Answer } from '#src/node/wire/signaling-messages.ts';
+import { type Answer, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { play } from '../bench/child.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { until } from '../support/until.ts';
@@ -51,7 +51,14 @@ async function enter(port: number, code: RoomCode, role: object): Promise<Honest
   socket.on('signal', ({ nonce }: { nonce: string }) => tab.nonces.add(nonce));
   socket.on('disconnect', (reason) => report.problems.push(`an honest tab was disconnected: ${reason}`));
   await new Promise<void>((resolve) => socket.once('connect', resolve));
-  const claim = { room: code, ...proofOf(identity, code, socket.id!), name: 'Otter', incarnation: 1, plugged: true };
+  const claim = {
+    version: SIGNALING_VERSION,
+    room: code,
+    ...proofOf(identity, code, socket.id!),
+    name: 'Otter',
+    incarnation: 1,
+    plugged: true,
+  };
   const answer: Answer<object> = await socket.emitWithAck('enter', { ...claim, ...role });
   if (!answer.ok) throw new Error(answer.refusal.message);
   return tab;

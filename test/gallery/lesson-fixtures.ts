@@ -117,6 +117,7 @@ const asked: LessonView = {
   isInTeam: false,
   why: null,
   right: [],
+  broken: [],
   outcome: null,
   story: null,
   settings: generals.settings,

@@ -50,6 +50,7 @@ export function snapshot(count: number, change: Partial<TeacherSnapshot> = {}): 
     lesson: null,
     plan: null,
     rounds: [],
+    storageProblems: [],
     nodes: nodes.toSorted((a, b) => a.name.localeCompare(b.name)),
     links: mesh(nodes),
     network: UNTOUCHED,

@@ -5,6 +5,7 @@ import { io } from 'socket.io-client';
 import type { Admission } from '#src/room/control-plane.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
+import { SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { hostileTurnPacket } from '../support/attacks/turn-packets.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { percentile } from '../support/percentile.ts';
@@ -36,7 +37,15 @@ export const relay: Soak = async ({ minutes, first, tell }) => {
       closers.push(() => socket.disconnect());
       await new Promise<void>((resolve) => socket.once('connect', resolve));
       const proof = proofOf(newIdentity(), room as RoomCode, socket.id!);
-      const request = { room, ...proof, name: 'Otter', role: 'node', incarnation: 1, plugged: true };
+      const request = {
+        version: SIGNALING_VERSION,
+        room,
+        ...proof,
+        name: 'Otter',
+        role: 'node',
+        incarnation: 1,
+        plugged: true,
+      };
       return ((await socket.emitWithAck('enter', request)) as Admission).ice;
     };
     const allocated = async (room: string) => {

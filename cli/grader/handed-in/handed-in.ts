@@ -2,6 +2,7 @@ import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, sep } from 'node:path';
 import * as v from 'valibot';
 import { LABS } from '#src/course/contents.ts';
+import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { plainText } from '../report/plain-text.ts';
 import { projectOf } from './project-of.ts';
@@ -40,11 +41,18 @@ export interface SubmissionProblem {
 
 class UnusableFile extends Error {}
 
+/** The student's page and this grader differ, which the student can't help. */
+class OtherFormat extends Error {}
+
 /** The page `/write/LAB` saves this. */
-const savedSchema = v.object({
+const savedSchema = v.strictObject({
+  format: v.literal(LAB_CODE_FORMAT),
   lab: v.picklist(LABS.map(({ name }) => name)),
   code: v.record(v.pipe(v.string(), v.regex(/^[\w-]{1,50}\.ts$/)), v.string()),
 });
+
+/** Recognises such a file in any format. */
+const anyFormatSchema = v.object({ format: v.optional(v.number()), lab: v.string(), code: v.looseObject({}) });
 
 interface FolderEntry {
   readonly name: string;
@@ -102,7 +110,8 @@ function submissionAt(entry: FolderEntry): Submission | null {
     } catch (error) {
       const isStudentsFault = error instanceof UnusableFile;
       const { message, code } = error as NodeJS.ErrnoException;
-      problems.push({ message: isStudentsFault ? message : `It can’t be read: ${code ?? message}.`, isStudentsFault });
+      const isExplained = isStudentsFault || error instanceof OtherFormat;
+      problems.push({ message: isExplained ? message : `It can’t be read: ${code ?? message}.`, isStudentsFault });
       return null;
     }
   };
@@ -126,12 +135,12 @@ function candidatesIn(folder: FolderEntry): readonly FolderEntry[] {
 function workIn(file: FolderEntry): Work {
   const text = textOf(file);
   if (isCode(file)) return { task: projectOf(file.name, text), code: { [file.name]: text } };
-  try {
-    const { lab, code } = v.parse(savedSchema, JSON.parse(text));
-    return { task: lab, code };
-  } catch {
+  const saved = v.safeParse(v.pipe(v.string(), v.parseJson()), text).output;
+  if (v.is(anyFormatSchema, saved) && saved.format !== LAB_CODE_FORMAT)
+    throw new OtherFormat(`${file.name} was saved by another version of Netsplit. Ask the student to save it again.`);
+  if (!v.is(savedSchema, saved))
     throw new UnusableFile(`${file.name} isn’t a file that ‘Save it to hand in’ has made.`);
-  }
+  return { task: saved.lab, code: saved.code };
 }
 
 function textOf({ name, path }: FolderEntry): string {

@@ -5,7 +5,6 @@ import { decode } from '#src/workshop/student-code/json.ts';
 import { NEVER_ENDS, UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { BadCode, FILE_AND_LINE, STUDENTS_FOLDER, toScript } from '#client/sandbox/script.ts';
-import { upgradeLab } from '#client/sandbox/upgrade-lab.ts';
 import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
 import { QuickJsEngine, MAX_MEMORY_MB, type EngineHost, GuestError } from './quickjs.ts';
 
@@ -78,7 +77,7 @@ export class Sandbox {
 
   private constructor(options: SandboxOptions) {
     this.options = options;
-    this.scripts = Object.entries(upgradeLab(options.code)).map(([file, text]) => [file, scriptOf(file, text)]);
+    this.scripts = Object.entries(options.code).map(([file, text]) => [file, scriptOf(file, text)]);
   }
 
   /** What the guest's entry point `load` returns. */

@@ -12,6 +12,7 @@
   import LazyComponent from '../../ui/LazyComponent.svelte';
   import Help from '../../views/page/Help.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
+  import Notice from '../../views/notices/Notice.svelte';
   import PhaseNotice from '../../views/notices/PhaseNotice.svelte';
   import RoomNotices from '../../views/notices/RoomNotices.svelte';
   import { SPACE_TIME_KEYS } from '../../views/spacetime/keys.ts';
@@ -234,6 +235,7 @@
     <div class="notices">
       <Boundary what="the notices">
         <RoomNotices {snapshot} links={snapshot.links} {linksMissing} isTeacher />
+        {#each snapshot.storageProblems as problem (problem)}<Notice>{problem}</Notice>{/each}
       </Boundary>
     </div>
     <main class="staged">

@@ -8,15 +8,16 @@ import type { KeyPair } from '#src/node/runtime/key-pair.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { toBase64 } from '#src/node/wire/base64.ts';
 import { TOO_LARGE_TEXT } from '#src/node/wire/refusal-texts.ts';
-import type {
-  Answer,
-  Enter,
-  Present,
-  Refusal,
-  Relay,
-  RoomInfo,
-  Settings,
-  Signal,
+import {
+  type Answer,
+  type Enter,
+  type Present,
+  type Refusal,
+  type Relay,
+  type RoomInfo,
+  type Settings,
+  type Signal,
+  SIGNALING_VERSION,
 } from '#src/node/wire/signaling-messages.ts';
 import type { SignalSender } from '../webrtc/mesh.ts';
 
@@ -116,11 +117,11 @@ export class SignalingClient implements SignalSender {
   }
 
   /** @param keys the key pair that the tab's id is derived from */
-  async enter(request: Omit<Enter, 'publicKey' | 'signature'>, keys: KeyPair): Promise<Answer<Admission>> {
+  async enter(request: Omit<Enter, 'version' | 'publicKey' | 'signature'>, keys: KeyPair): Promise<Answer<Admission>> {
     const { id: socketId } = this.#socket;
     if (socketId === undefined) return { ok: false, refusal: NO_ANSWER };
     const signature = toBase64(keys.sign(challengeOf(request.room, socketId)));
-    const enter = { ...request, publicKey: toBase64(keys.publicKey), signature };
+    const enter: Enter = { ...request, version: SIGNALING_VERSION, publicKey: toBase64(keys.publicKey), signature };
     const answer = await this.#request<Admission>((reply) => this.#withTimeout().emit('enter', enter, reply));
     this.#entered = answer.ok;
     return answer;

@@ -4,6 +4,8 @@ export type DiskProblem =
   /** The database didn't open in time. */
   | 'blocked'
   | 'full'
+  /** Another version of Netsplit wrote it. It's left as it is. */
+  | 'format'
   /** A read or write failed, and opening the database again didn't help. */
   | 'broken';
 

@@ -4,6 +4,8 @@ import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 
 export interface RecordingInfo {
   readonly id: string;
+  /** The version of the trace file that its lines are written for. */
+  readonly format: number;
   readonly room: RoomCode;
   /** The page that records it. Two pages in one room make separate recordings. */
   readonly by: NodeId;

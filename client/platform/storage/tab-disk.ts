@@ -15,9 +15,15 @@ interface Entry {
   readonly value: Json;
 }
 
+/**
+ * The database's only store. Its number is the disk's format: raise it with every change of what a protocol stores,
+ * because protocols trust what they load.
+ */
+const ENTRIES = 'entries 2';
+
 interface Schema extends DBSchema {
   /** The node's keys are strings. Numbers are for fencing. */
-  entries: { key: string | number; value: Entry };
+  [ENTRIES]: { key: string | number; value: Entry };
 }
 
 const FENCE: Entry = { order: 0, value: null };
@@ -28,7 +34,7 @@ type Database = IDBPDatabase<Schema>;
 /**
  * A node's disk in IndexedDB. Only one transaction runs at a time; everything written during it goes into the next one.
  * So batches become durable in order, each as a whole, and a slow disk gets fewer, larger ones. README.md has DISK-1
- * to DISK-3.
+ * to DISK-4.
  */
 export class TabDisk implements Disk {
   #database: Database;
@@ -55,8 +61,8 @@ export class TabDisk implements Disk {
   }
 
   /**
-   * Rejects with a DiskFailure if the browser provides no storage. `onLost` is called at most once, if the disk fails
-   * later.
+   * Rejects with a DiskFailure if the browser provides no storage, or the disk has another format. `onLost` is called
+   * at most once, if the disk fails later.
    *
    * @param takesOver tabs that have opened it before can no longer write to it
    */
@@ -67,8 +73,12 @@ export class TabDisk implements Disk {
     takesOver = false,
   ): Promise<TabDisk> {
     const database = await openWithTimeout(timers, () =>
-      openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore('entries') }),
+      openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore(ENTRIES) }),
     );
+    if (!database.objectStoreNames.contains(ENTRIES)) {
+      database.close();
+      throw new DiskFailure('format');
+    }
     const disk = new TabDisk(database, timers, onLost);
     await disk.#read(async (opened) => void (disk.#token = await takeToken(opened, takesOver)));
     return disk;
@@ -97,7 +107,7 @@ export class TabDisk implements Disk {
     try {
       const [keys, entries] = await this.#use(async (database) => {
         await prepare(database);
-        const { store, done } = database.transaction('entries');
+        const { store, done } = database.transaction(ENTRIES);
         return Promise.all([store.getAllKeys(nodeKeys()), store.getAll(nodeKeys()), done]);
       });
       this.#adoptEntries(keys as string[], entries);
@@ -192,9 +202,9 @@ export class TabDisk implements Disk {
 
 /** A tab that takes over fences the token of those before, by storing it as a key. @returns this tab's token */
 async function takeToken(database: Database, takesOver: boolean): Promise<number> {
-  const previous = await database.count('entries', IDBKeyRange.upperBound(Infinity));
+  const previous = await database.count(ENTRIES, IDBKeyRange.upperBound(Infinity));
   if (!takesOver) return previous;
-  await database.add('entries', FENCE, previous);
+  await database.add(ENTRIES, FENCE, previous);
   return previous + 1;
 }
 
@@ -207,7 +217,7 @@ async function commit(
   token: number,
   writes: readonly (readonly [string | IDBKeyRange, Entry | undefined])[],
 ): Promise<void> {
-  const transaction = database.transaction('entries', 'readwrite', { durability: 'strict' });
+  const transaction = database.transaction(ENTRIES, 'readwrite', { durability: 'strict' });
   const { store } = transaction;
   const requests = [
     store.add(FENCE, token),

@@ -12,6 +12,7 @@ import {
   lessonLine,
   MAX_FILE_EVENTS,
   summaryLine,
+  TRACE_FILE_VERSION,
 } from '#src/node/trace/file/trace-file.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { diskProblemOf } from '../../platform/storage/disk-problem.ts';
@@ -93,11 +94,14 @@ export class Recording {
         'This browser keeps nothing on this device: the recording lasts only as long as this page. Export it before you close it.';
     }
     const now = this.#options.trueTime();
-    const resumed = found
+    const latest = found
       .filter((info) => info.room === room && info.by === recordedBy)
       .filter(({ updatedAt }) => now - updatedAt < SAME_LESSON_MS)
       .sort((a, b) => a.startedAt - b.startedAt)
       .at(-1);
+    const resumed = latest?.format === TRACE_FILE_VERSION ? latest : undefined;
+    if (latest && !resumed)
+      this.#problem = 'Another version of Netsplit began this lesson’s recording, so a new one begins here.';
     this.#info = resumed ?? newRecording(room, recordedBy, now);
     this.#newestTicks = new Map(this.#info.newest);
     this.#names = new Map([...this.#info.names, ...this.#names]);
@@ -279,6 +283,7 @@ export class Recording {
 function newRecording(room: RoomCode, recordedBy: NodeId, startedAt: Milliseconds): RecordingInfo {
   return {
     id: `${room} ${new Date(startedAt).toISOString()} ${recordedBy}`,
+    format: TRACE_FILE_VERSION,
     room,
     by: recordedBy,
     startedAt,

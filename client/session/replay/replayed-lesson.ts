@@ -15,14 +15,7 @@ import type { LessonNote, PlayedRound } from '#src/lesson/observer/played-round.
 import { fetchLab } from '../loading/guarded-lab.ts';
 
 const ids = v.array(v.custom<NodeId>((id) => typeof id === 'string' && parseNodeId(id) !== undefined));
-const noteSchema = v.pipe(
-  // Older recordings have `gone` outside the lesson.
-  v.object({ lesson: lessonSchema, classmates: ids, gone: v.optional(ids) }),
-  v.transform(({ lesson, classmates, gone }): LessonNote => ({
-    lesson: gone ? { ...lesson, gone } : lesson,
-    classmates,
-  })),
-);
+const noteSchema = v.strictObject({ lesson: lessonSchema, classmates: ids });
 
 /** How many earlier results a plot may compare a round with. Each takes a pass over all events. A day has fewer. */
 const MAX_COMPARED_RESULTS = 200;
@@ -138,11 +131,10 @@ function canShow(lab: AnyLab, lesson: Lesson): boolean {
 }
 
 /**
- * An older recording may lack a setting, or have a value that is no longer on offer, so only its type is checked.
+ * A run under a system model may have a value that the lab doesn't offer, so only its type is checked.
  * Numbers must also be in the offered range, because labs use some as the bounds of loops.
  */
 function isPlausible(value: Json | undefined, { of }: Setting<Json>): boolean {
-  if (value === undefined) return true;
   if (typeof value !== 'number') return of.some((offered) => typeof offered === typeof value);
   const numbers = of.filter((offered) => typeof offered === 'number');
   return Math.min(...numbers) <= value && value <= Math.max(...numbers);

@@ -14,7 +14,7 @@ import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { roundWithShownNames } from '#src/room/hidden-text.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
-import { ownCode } from '../../sandbox/own-code.ts';
+import { codeInUse } from '../../sandbox/own-code.ts';
 import type { OwnPlayers } from '../../sandbox/own-player.ts';
 import type { ProtocolCode } from '../../sandbox/protocol-code.ts';
 import type { Device } from '../connection/device.ts';
@@ -224,8 +224,7 @@ export class TabLesson {
   #codeFor(lab: string): ProtocolCode | null {
     const shared = this.#lesson?.code;
     if (shared) return shared.changed;
-    const own = this.#tab.device.isSimulated ? null : ownCode(lab);
-    return own?.isUsed ? own.changed : null;
+    return this.#tab.device.isSimulated ? null : codeInUse(lab);
   }
 
   async #fetchOwn(): Promise<void> {

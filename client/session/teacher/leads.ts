@@ -52,6 +52,10 @@ export class Leads {
     return taught && { plan: taught.plan, at: taught.at, isBusy: this.#movesInProgress > 0, isStored };
   }
 
+  storageProblems(): readonly string[] {
+    return [this.plan.storageProblem, this.lesson.storageProblem].filter((problem) => problem !== null);
+  }
+
   moves(): Moves {
     return moves(this.#position());
   }

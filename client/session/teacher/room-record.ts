@@ -3,22 +3,32 @@ import type { RoomCode } from '#src/node/vocabulary.ts';
 /** Values are kept for this many rooms: more than a teacher uses side by side. */
 const MAX_ROOMS = 10;
 
+type Entry<Value> = readonly [room: RoomCode, value: Value, format: number];
+
 /** One value for each room, in the teacher's browser. It outlives a reload, and all tabs of that browser share it. */
 export class RoomRecord<Value> {
   readonly #key: string;
+  readonly #format: number;
 
-  constructor(key: string) {
+  /** @param format raise it with every change of `Value` */
+  constructor(key: string, format: number) {
     this.#key = key;
+    this.#format = format;
   }
 
+  /** Null if there's none, or if it has another format. */
   load(room: RoomCode): Value | null {
-    return this.#entries().find(([code]) => code === room)?.[1] ?? null;
+    return this.#entries().find(([code, , format]) => code === room && format === this.#format)?.[1] ?? null;
+  }
+
+  hasOtherFormat(room: RoomCode): boolean {
+    return this.#entries().some(([code, , format]) => code === room && format !== this.#format);
   }
 
   /** @returns false if the browser's storage is full or blocked */
   save(room: RoomCode, value: Value | null): boolean {
     const others = this.#entries().filter(([code]) => code !== room);
-    const all = value === null ? others : [...others, [room, value]];
+    const all = value === null ? others : [...others, [room, value, this.#format]];
     try {
       localStorage.setItem(this.#key, JSON.stringify(all.slice(-MAX_ROOMS)));
       return true;
@@ -34,9 +44,9 @@ export class RoomRecord<Value> {
     return () => removeEventListener('storage', onStorage);
   }
 
-  #entries(): readonly (readonly [room: RoomCode, value: Value])[] {
+  #entries(): readonly Entry<Value>[] {
     try {
-      return JSON.parse(localStorage.getItem(this.#key) ?? '[]') as [RoomCode, Value][];
+      return JSON.parse(localStorage.getItem(this.#key) ?? '[]') as Entry<Value>[];
     } catch {
       return [];
     }

@@ -28,6 +28,8 @@ export interface TeacherSnapshot {
   readonly lesson: TeacherLessonView | null;
   readonly plan: PlanView | null;
   readonly rounds: readonly PlayedRound[];
+  /** A sentence for each thing that this browser has stored about the room, but can't read. */
+  readonly storageProblems: readonly string[];
   /** Sorted by name. */
   readonly nodes: readonly ObservedNode[];
   readonly links: readonly ObservedLink[];

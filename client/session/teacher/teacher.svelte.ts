@@ -167,6 +167,7 @@ export class TeacherSession implements TeacherActions {
       lesson: lesson && roundWithShownNames(hidden, lesson),
       plan: this.#leads?.planView() ?? null,
       rounds: hidden.names.length === 0 ? rounds : rounds.map((round) => roundWithShownNames(hidden, round)),
+      storageProblems: this.#leads?.storageProblems() ?? [],
       ...observed,
       network: this.#observer.network,
       unlinked: this.#room.unlinked.ids,

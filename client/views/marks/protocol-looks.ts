@@ -13,14 +13,12 @@ const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['membership', { name: 'heartbeats', color: 'var(--hue-green)' }],
   ['overlay', { name: 'views', color: 'var(--hue-olive)' }],
   ['timesync', { name: 'clock sync', color: 'var(--hue-pink)' }],
-  // The textbook's examples, for the simulator and older recordings.
-  ['patience', { name: 'election timers', color: 'var(--mark)' }],
+  // The textbook's example, for simulated traces.
   ['flood', { name: 'messages', color: 'var(--hue-blue)' }],
-  ['ping', { name: 'pings', color: 'var(--hue-green)' }],
 ]);
 
 /** These protocols run during every lesson and send most of the messages, so views play them down. */
-const BACKGROUND: ReadonlySet<string> = new Set(['membership', 'overlay', 'patience', 'timesync', 'ping']);
+const BACKGROUND: ReadonlySet<string> = new Set(['membership', 'overlay', 'timesync']);
 
 /** The colour of unlisted protocols. Those are labs, whose messages are shown on their own. */
 const OTHER = 'var(--ink)';

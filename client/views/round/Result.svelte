@@ -30,14 +30,12 @@
     children?: Snippet;
   }
   let { lesson, isLive = true, roundOf, picture, asksWhatIf = $bindable(false), children }: Props = $props();
-  const { concept } = $derived(lesson);
+  const { concept, endings } = $derived(lesson);
 
-  /** How the round ended in each team. Lessons that were saved by earlier versions lack this. */
-  const endings = $derived(lesson.endings ?? []);
   /** The team that the teacher has chosen. Null at first, and then a typical team's story is shown. */
   let chosenTeam = $state<number | null>(null);
   const shownEnding = $derived(endings.find(({ team }) => team === chosenTeam) ?? endings[0]);
-  const { result, story, broken = [] } = $derived(shownEnding ?? lesson);
+  const { result, story, broken } = $derived(shownEnding ?? lesson);
   const byOutcome = $derived(
     [...new Set(endings.map((each) => each.outcome))]
       .map((each) => ({ outcome: each, teams: endings.filter((ending) => ending.outcome === each) }))
@@ -63,8 +61,8 @@
     return () => clearTimeout(timer);
   });
 
-  /** The answer that theory expects, if this round has shown another one. Old lessons don't say if they count. */
-  const expected = $derived(missedAnswerOf({ ...lesson, isCounted: lesson.isCounted !== false }));
+  /** The answer that theory expects, if this round has shown another one. */
+  const expected = $derived(missedAnswerOf(lesson));
   /** How often simulated classes show the expected answer. It's only looked up after an unusual round. */
   let usually = $state<string | null>(null);
   const unusualRound = $derived(isLive && expected !== null ? lesson.round : null);

@@ -42,7 +42,7 @@ export function labelOf({ labels = {} }: Pick<AnyLab, 'labels'>, message: Messag
   return shortened(says ?? type.replace(/.*-/, ''));
 }
 
-/** For texts from other tabs that go into a picture. Code that students have saved imports it by this name. */
+/** For texts from other tabs that go into a picture. */
 export const shortened = (text: string): string => shortenedTo(text, MAX_LABEL_LENGTH);
 
 /** The end of a time of day, such as ‘15:03.25’. The hour would depend on the time zone. */

@@ -3,7 +3,6 @@ import type { Detail } from '../../node/runtime/host.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import { isJson } from '../../node/wire/schema.ts';
 import type { AnyLab } from './lab.ts';
-import { UNPACKERS } from './packed-reports.ts';
 
 /**
  * How a report gets from a protocol to those who read it: as a note in the node's trace. Nodes may lie, so whatever
@@ -12,7 +11,7 @@ import { UNPACKERS } from './packed-reports.ts';
 
 export type ReportedFields = { readonly [field: string]: Json | undefined };
 
-/** The kind of the notes that hold reports, as recordings spell it. */
+/** The kind of the notes that hold reports. */
 export const REPORT_NOTE = 'told';
 
 /** A note only holds texts, numbers, booleans and null. A list or a record is in it as JSON, under `name:json`. */
@@ -30,28 +29,20 @@ function isWithinLimits(value: unknown): boolean {
 
 export type ReportSchema = v.GenericSchema<unknown, ReportedFields>;
 
-type Reporting = Pick<AnyLab, 'name'> & { readonly protocol: Pick<AnyLab['protocol'], 'reports'> };
+type Reporting = { readonly protocol: Pick<AnyLab['protocol'], 'reports'> };
 
 const schemas = new WeakMap<Reporting['protocol']['reports'], ReportSchema>();
 
 /** What a node may report in one go: any of the lab's fields. Other fields are dropped. */
-export function reportSchemaOf({ name, protocol: { reports } }: Reporting): ReportSchema {
+export function reportSchemaOf({ protocol: { reports } }: Reporting): ReportSchema {
   let schema = schemas.get(reports);
-  if (schema === undefined) schemas.set(reports, (schema = newReportSchema(name, reports)));
+  if (schema === undefined) schemas.set(reports, (schema = newReportSchema(reports)));
   return schema;
 }
 
-function newReportSchema(lab: string, reports: v.ObjectEntries): ReportSchema {
-  const fields = Object.entries(reports).map(([field, schema]) => {
-    const unpack = UNPACKERS[lab]?.[field];
-    if (unpack === undefined) return [field, schema];
-    // In a student's saved copy of the protocol, the schema itself may still ask for a text.
-    const checked = schema.type === 'string' ? v.unknown() : (schema as v.GenericSchema);
-    const unpacked = v.transform((value: unknown) => (typeof value === 'string' ? unpack(value) : value));
-    return [field, v.pipe(v.unknown(), unpacked, checked)];
-  });
+function newReportSchema(reports: v.ObjectEntries): ReportSchema {
   return v.pipe(
-    v.partial(v.object(Object.fromEntries(fields) as v.ObjectEntries)),
+    v.partial(v.object(reports)),
     v.check((report) => Object.values(report).every(isWithinLimits), 'That’s too much to report'),
   ) as ReportSchema;
 }

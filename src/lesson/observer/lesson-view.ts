@@ -100,8 +100,8 @@ export interface TeacherLessonView {
   readonly recorded: Lesson['recorded'];
   /** The answer that this round confirmed. */
   readonly outcome: string | null;
-  /** The names of the lab's properties that the round broke. Lessons that were saved earlier lack them. */
-  readonly broken?: readonly string[];
+  /** The names of the lab's properties that the round broke. */
+  readonly broken: readonly string[];
   readonly concept: Concept | null;
   /** The lab's explanation. */
   readonly why: string;

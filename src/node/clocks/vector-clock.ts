@@ -41,9 +41,7 @@ export interface VectorEntries {
 /** How two events are ordered. `concurrent`: neither can have known of the other. */
 export type Order = 'before' | 'after' | 'equal' | 'concurrent';
 
-/**
- * The most entries that a vector in a frame or an event may have. Older recordings have a whole lecture in one vector.
- */
+/** The most entries that a vector in a frame or an event may have: more than a whole lecture has nodes. */
 export const MAX_VECTOR_ENTRIES = 256;
 
 /**

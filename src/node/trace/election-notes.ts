@@ -47,11 +47,7 @@ export class ElectionNotes {
 
   add(event: TraceEvent): void {
     this.holdings.add(event);
-    // In old recordings, waits have a protocol of their own.
-    if (event.type === 'note' && event.protocol === 'patience') this.waits.add({ ...event, protocol: PROTOCOL });
     if (event.type !== 'note' || event.protocol !== PROTOCOL) return;
-    // Old recordings may have algorithms that no longer exist.
-    if (event.kind === 'role' && event.detail['algorithm'] !== 'raft') return;
     for (const notes of this.kept) notes.add(event);
     if (event.kind === 'log' || event.kind === 'snapshot')
       this.logChanged(event.node, { at: event.at, kind: event.kind, detail: event.detail });

@@ -10,7 +10,7 @@ import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema }
  */
 
 /** Raise it with every change of these messages. */
-export const LINK_VERSION = 17;
+export const LINK_VERSION = 18;
 
 /** The space for a batch of events in a management message, without the message's own fields. */
 export const MAX_BATCH_BYTES = 63 * 1024;

@@ -16,8 +16,8 @@ import type { RefusalCode } from './refusals.ts';
  * carry these are in `room/control-plane.ts`.
  */
 
-/** Raise it with every change of these messages. */
-export const SIGNALING_VERSION = 37;
+/** Raise it with every change of these messages, or of a room's state. The server admits no page with another. */
+export const SIGNALING_VERSION = 38;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -80,6 +80,8 @@ export const roleSchema = v.picklist(['node', 'observer']);
 export type Role = v.InferOutput<typeof roleSchema>;
 
 export const enterSchema = v.object({
+  /** It's checked first, because all other fields may differ in another version. */
+  version: v.literal(SIGNALING_VERSION),
   room: roomCodeSchema,
   id: nodeIdSchema,
   /** The key that the id follows from, and its signature of the connection's challenge (`room/identity/tickets.ts`). */

@@ -684,7 +684,7 @@ export class Board implements Protocol<BoardMessage> {
 export function boardOf(factories: readonly EngineFactory[], name = 'board'): ProtocolDefinition<BoardMessage, Board> {
   return {
     name,
-    version: 9,
+    version: 10,
     schema: boardSchema,
     lane: 'stream',
     create: (host) => new Board(host, factories),

@@ -151,9 +151,6 @@ export class EditStore {
 
   /** Loads everything, in the order in which it was stored. Call it before `append`. */
   load(): StoredItem[] {
-    // An earlier version used another format. Then this node's board starts empty.
-    for (const key of this.store.keys())
-      if (!key.startsWith(BLOCK_KEY_PREFIX) && key !== EDITION_KEY) this.store.delete(key);
     const keys = this.store.keys().filter((key) => key.startsWith(BLOCK_KEY_PREFIX));
     this.blockNumber =
       keys.reduce((highest, key) => Math.max(highest, Number(key.slice(BLOCK_KEY_PREFIX.length))), 0) + 1;

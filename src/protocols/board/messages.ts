@@ -76,6 +76,7 @@ export function encodeEdit({ node, incarnation, number, news, wall, action, effe
 const anything = v.unknown();
 const rows = (limit: number) => atMost(v.array(anything), limit);
 
+/** Only turns the lists back into fields. `editSchema` checks those. */
 const listedEditSchema = v.pipe(
   v.tuple([
     anything,
@@ -83,31 +84,23 @@ const listedEditSchema = v.pipe(
     anything,
     rows(MAX_REPLICAS),
     anything,
-    anything,
+    v.looseObject({}),
     rows(ENGINES.length),
     v.looseObject({}),
   ]),
-  v.transform(([node, incarnation, number, news, wall, action, effects, rare]) => ({
+  v.transform(([node, incarnation, number, news, wall, action, effects, rare]): unknown => ({
     ...rare,
     node,
     incarnation,
     number,
     news: news.map(([node, incarnation, count]) => ({ node, incarnation, count })),
     wall,
-    action,
+    action: mapStrings(action, unescaped),
     effects: effects.map(([engine, bytes, shown, took]) => ({ engine, bytes, shown, took })),
   })),
 );
 
-/** Earlier versions encoded an edit as a map. Its author has signed those bytes, so they're still read. */
-export const readEdit = readerOf(
-  v.pipe(
-    v.lazy((sent) => (Array.isArray(sent) ? listedEditSchema : anything)),
-    v.looseObject({ action: v.looseObject({}) }),
-    v.transform((sent): unknown => ({ ...sent, action: mapStrings(sent.action, unescaped) })),
-    editSchema,
-  ),
-);
+export const readEdit = readerOf(v.pipe(listedEditSchema, editSchema));
 
 const hash = bytesUpTo(HASH_BYTES);
 
@@ -149,7 +142,7 @@ const runs = atMost(runSchema, MAX_BATCH_ITEMS);
 
 export const editionSchema = integer(0, MAX_EDITION);
 
-/** Which board a message is about. It's left out for a room's first. */
+/** Which board a message is about. It's left out for a room's first, which saves bytes. */
 const edition = v.exactOptional(editionSchema);
 
 export const boardSchema = v.variant('type', [

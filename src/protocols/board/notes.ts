@@ -87,7 +87,7 @@ const editSchema = v.object({
   action: v.pipe(v.string(), v.parseJson(), actionSchema),
 });
 
-/** Null for other notes, for damaged ones, and for those of recordings from before edits were noted whole. */
+/** Null for other notes, and for damaged ones. */
 export function readBoardNote({ protocol, kind, detail, node, at }: NoteEvent): BoardNote | null {
   if (protocol !== 'board') return null;
   if (kind === 'has') {

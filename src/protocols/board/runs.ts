@@ -21,9 +21,8 @@ type Digest = Pick<Kind<'digest'>, 'log' | 'forked'>;
  * The text that a run's author signs. It includes the edition. Otherwise a run of a wiped board would prove that its
  * author has forked on the new one.
  */
-export function signedTextOf(head: Omit<RunHead, 'proof'>, edition = 0): string {
-  const board = edition === 0 ? '' : ` on board ${edition}`;
-  return `${keyOf(head)} wrote ${head.first} to ${head.last}${board}: ${bytesToHex(head.hash)}`;
+export function signedTextOf(head: Omit<RunHead, 'proof'>, edition: number): string {
+  return `${keyOf(head)} wrote ${head.first} to ${head.last} on board ${edition}: ${bytesToHex(head.hash)}`;
 }
 
 export function headOf({ node, incarnation, first, last, hash, proof }: RunHead): RunHead {

@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import type { HybridTime } from '../../node/clocks/hybrid.ts';
-import { FORMER_BOARD_NAMES, withPresentNames } from '../../former-names.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { decodeBody, encodedBytes } from '../../node/wire/frame.ts';
 import {
@@ -309,19 +308,14 @@ export function fitted(action: BoardAction, engine: MergeEngine): BoardAction | 
   }
 }
 
-/**
- * Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. Edits from old disks have the former
- * names. Their authors have signed those very bytes, so they're stored and passed on as they are, and translated here.
- */
+/** Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. */
 export function readerOf<Content>(
   schema: v.GenericSchema<unknown, Content>,
 ): (operation: EngineOperation) => Content | null {
-  const parse = (value: unknown) => v.safeParse(schema, value, { abortEarly: true });
   return (operation) => {
     const body = decodeBody(operation);
     if (!body.ok) return null;
-    const asItIs = parse(body.value);
-    const parsed = asItIs.success ? asItIs : parse(withPresentNames(body.value, FORMER_BOARD_NAMES));
+    const parsed = v.safeParse(schema, body.value, { abortEarly: true });
     return parsed.success ? parsed.output : null;
   };
 }

@@ -6,7 +6,7 @@ import { idOf, type BoardAction, type Edit, type EditId } from './edit.ts';
  * in, and unescaped on their way out. Ordinary words stay as they are. README.md has MERGE-9 and MERGE-10.
  */
 
-/** Unicode keeps this noncharacter for a program's own use, so boards that were stored without escapes don't have it. */
+/** Unicode keeps this noncharacter for a program's own use, so ordinary text doesn't have it. */
 const ESCAPE = '\uffff';
 
 /** UTF-8 has no bytes for half of a character, and a decoder drops a byte order mark at the beginning. */

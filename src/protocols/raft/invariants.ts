@@ -34,9 +34,9 @@ function violation(rule: RaftRule, events: RaftViolation['events'], describeWith
 
 const count = v.number();
 
-/** Members make these notes about themselves. */
+/** Members make these notes about themselves. Each schema picks only the fields that the checks need. */
 const noteSchema = v.variant('kind', [
-  v.object({ kind: v.literal('members'), voters: v.string(), entriesBefore: v.optional(count, 0) }),
+  v.object({ kind: v.literal('members'), voters: v.string(), entriesBefore: count }),
   v.object({ kind: v.literal('role'), role: v.string(), term: count }),
   v.object({ kind: v.literal('vote'), term: count, for: v.string() }),
   v.object({ kind: v.literal('log'), from: count, to: count, term: count, digest: count }),
@@ -44,12 +44,7 @@ const noteSchema = v.variant('kind', [
   v.object({ kind: v.literal('applied'), index: count, state: count }),
 ]);
 
-/** Old recordings may contain other algorithms. */
-const memberSchema = v.object({
-  configuration: v.string(),
-  diskIncarnation: count,
-  algorithm: v.optional(v.literal('raft')),
-});
+const memberSchema = v.object({ configuration: v.string(), diskIncarnation: count });
 
 type RaftNote = v.InferOutput<typeof noteSchema> & v.InferOutput<typeof memberSchema> & { readonly event: TraceEvent };
 

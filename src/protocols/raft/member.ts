@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { FORMER_RAFT_NAMES, withPresentNames } from '../../former-names.ts';
 import { configurationNameOf } from '../../room/versioned-choice.ts';
 import type { Cancel, Host as NodeHost } from '../../node/runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -65,17 +64,9 @@ const stopSignSchema = v.object({
   by: configurationSchema.entries.by,
   slowdown: configurationSchema.entries.slowdown,
   /** The next configuration begins a lineage of its own, which nodes in any other successor of this one can join. */
-  newLineage: v.optional(v.boolean(), false),
+  newLineage: v.boolean(),
 });
-const entryContentSchema = v.union([
-  storeCommandSchema,
-  // A log from an old disk may end with a stop sign that has the former names.
-  v.pipe(
-    v.unknown(),
-    v.transform((stopSign) => withPresentNames(stopSign, FORMER_RAFT_NAMES)),
-    stopSignSchema,
-  ),
-]);
+const entryContentSchema = v.union([storeCommandSchema, stopSignSchema]);
 
 /** Null for an entry that can't be parsed: a leader could have put anything into the log. */
 function parseEntry({ command }: Entry): StoreCommand | StopSign | null {

@@ -51,7 +51,7 @@ export const configurationSchema = v.object({
   members: membersSchema,
   state: v.nullable(snapshotSchema),
   /** How many times slower it is for the size of its class. Leases are only safe if all members agree on that. */
-  slowdown: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_SLOWDOWN)), 1),
+  slowdown: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_SLOWDOWN)),
   /** The term and the index go on rising from one configuration to the next. */
   term: carriedOver,
   entriesBefore: carriedOver,

@@ -31,7 +31,6 @@ import { ANSWER_MS, Questions } from './questions.ts';
 import ourRaft from './raft.ts';
 import { Reconfiguration } from './reconfiguration.ts';
 import { Takeover } from './takeover.ts';
-import { upgradeDisk } from './upgrade-disk.ts';
 
 /**
  * Runs Raft in a class whose nodes come and go. A configuration's members never change. Instead, the last entry of its
@@ -125,7 +124,6 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
 
   start(): void {
     const { disk, incarnation } = this.host;
-    upgradeDisk(disk);
     this.diskIncarnation = (disk.get('diskIncarnation') as number | undefined) ?? incarnation;
     if (this.diskIncarnation === incarnation) disk.put('diskIncarnation', incarnation);
     const saved = v.safeParse(configurationSchema, disk.get('configuration'));
@@ -463,7 +461,7 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
 
 export const raftOver = (tree: Tree): ProtocolDefinition<ElectionMessage, ReconfigurableRaft> => ({
   name: 'election',
-  version: 11,
+  version: 12,
   lane: 'stream',
   schema: messageSchema,
   create: (host) => new ReconfigurableRaft(host, tree),

@@ -33,8 +33,8 @@ const json = v.custom<Lesson['secrets'][never]>(isJson);
 /** A round's story, or a sentence that says why it has none. */
 export const lessonStorySchema = v.nullable(v.union([text, storySchema]));
 
-/** The names of the properties that a round broke. Older recordings lack this field. */
-const broken = v.optional(v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)), []);
+/** The names of the properties that a round broke. */
+const broken = v.pipe(v.array(text), v.maxLength(MAX_SETTINGS));
 
 const groups = v.pipe(v.array(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))), v.maxLength(MAX_CAPACITY));
 
@@ -53,74 +53,55 @@ export const lessonSchema: v.GenericSchema<unknown, Lesson> = v.strictObject({
       answers: v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)),
     }),
   ),
-  // Older recordings lack it.
-  solution: v.optional(
-    v.nullable(v.strictObject({ right: v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)), why: text })),
-    null,
-  ),
+  solution: v.nullable(v.strictObject({ right: v.pipe(v.array(text), v.maxLength(MAX_SETTINGS)), why: text })),
   size: count('size', MAX_CAPACITY),
   groups,
-  // Older recordings lack these five, the outcome, the measures, the story, the endings, and the recorded round.
-  teams: v.optional(groups, []),
-  code: v.optional(
-    v.nullable(
-      v.strictObject({
-        by: text,
-        changed: atMost(MAX_FILES, v.record(text, v.pipe(v.string(), v.maxLength(MAX_CODE)))),
-      }),
-    ),
-    null,
+  teams: groups,
+  code: v.nullable(
+    v.strictObject({
+      by: text,
+      changed: atMost(MAX_FILES, v.record(text, v.pipe(v.string(), v.maxLength(MAX_CODE)))),
+    }),
   ),
-  isDisturbed: v.optional(v.boolean(), false),
-  hasActed: v.optional(v.boolean(), true),
-  gone: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)), []),
+  isDisturbed: v.boolean(),
+  hasActed: v.boolean(),
+  gone: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)),
   secrets: atMost(MAX_CAPACITY, v.record(nodeIdSchema, json)),
-  // Only older recordings have these: labs once signed with keys of their own.
-  keys: v.optional(atMost(MAX_CAPACITY, v.record(nodeIdSchema, text))),
   links: v.pipe(v.array(linkRuleSchema), v.maxLength(MAX_RULES)),
   answers: v.nullable(atMost(MAX_SETTINGS, v.record(text, v.number()))),
   result: v.nullable(text),
-  outcome: v.optional(v.nullable(text), null),
+  outcome: v.nullable(text),
   broken,
-  measures: v.optional(
-    v.nullable(
-      v.pipe(
-        v.array(
-          v.strictObject({
-            name: text,
-            label: text,
-            isShare: v.boolean(),
-            value: v.number(),
-            theory: v.nullable(v.number()),
-          }),
-        ),
-        v.maxLength(MAX_SETTINGS),
-      ),
-    ),
-    null,
-  ),
-  story: v.optional(lessonStorySchema, null),
-  endings: v.optional(
+  measures: v.nullable(
     v.pipe(
       v.array(
         v.strictObject({
-          team: count('endings', MAX_CAPACITY),
-          outcome: v.nullable(text),
-          result: v.nullable(text),
-          broken,
-          story: lessonStorySchema,
+          name: text,
+          label: text,
+          isShare: v.boolean(),
+          value: v.number(),
+          theory: v.nullable(v.number()),
         }),
       ),
-      v.maxLength(MAX_CAPACITY),
+      v.maxLength(MAX_SETTINGS),
     ),
-    [],
   ),
-  recorded: v.optional(
-    v.custom<unknown>(
-      (round) => isJson(round) && JSON.stringify(round).length <= MAX_RECORDED,
-      'lesson.recorded is too long',
+  story: lessonStorySchema,
+  endings: v.pipe(
+    v.array(
+      v.strictObject({
+        team: count('endings', MAX_CAPACITY),
+        outcome: v.nullable(text),
+        result: v.nullable(text),
+        broken,
+        story: lessonStorySchema,
+      }),
     ),
-    null,
+    v.maxLength(MAX_CAPACITY),
+  ),
+  recorded: v.custom<unknown>(
+    (round) => isJson(round) && JSON.stringify(round).length <= MAX_RECORDED,
+    'lesson.recorded is too long',
   ),
   own: atMost(MAX_CAPACITY, v.record(nodeIdSchema, text)),
 }) as never;

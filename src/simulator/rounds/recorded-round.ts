@@ -44,8 +44,8 @@ export interface RecordedIncarnation {
 
 interface RecordedNode {
   readonly incarnations: readonly RecordedIncarnation[];
-  /** When it did something of its own accord, which is when its timers really fired. Old recordings lack this. */
-  readonly wokeMs?: readonly Milliseconds[];
+  /** When it did something of its own accord, which is when its timers really fired. */
+  readonly wokeMs: readonly Milliseconds[];
   readonly failures: readonly {
     readonly atMs: Milliseconds;
     readonly act:

@@ -114,7 +114,7 @@ export class Steering {
   /** Real timers fire a little late, and in a chain that adds up. So a timer waits until its node woke in reality. */
   latenessOf(id: NodeId, dueAt: Milliseconds): Milliseconds {
     const dueMs = dueAt - this.beganAt;
-    const wokeMs = this.recorded?.nodes[id]?.wokeMs?.find((ms) => isSoonAfter(dueMs, ms, TOLERANCE_MS));
+    const wokeMs = this.recorded?.nodes[id]?.wokeMs.find((ms) => isSoonAfter(dueMs, ms, TOLERANCE_MS));
     return Math.max(0, (wokeMs ?? dueMs) - dueMs);
   }
 

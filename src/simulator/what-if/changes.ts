@@ -1,24 +1,18 @@
 import * as v from 'valibot';
-import { FORMER_FAULT_FIELDS, FORMER_FAULT_NAMES, withPresentNames } from '../../former-names.ts';
 import { AT_A_NODE, type MessageAction } from '../../lesson/lab-kit/action.ts';
 import { ON_THE_WAY } from '../../node/network/fault.ts';
 
 const message = v.pipe(v.number(), v.integer(), v.minValue(0));
-const atANode = v.pipe(
-  v.string(),
-  v.transform((name) => FORMER_FAULT_NAMES.get(name) ?? name),
-  v.picklist(AT_A_NODE),
-);
 const changesSchema = v.array(
   v.union([
     v.strictObject({ message, do: v.picklist(ON_THE_WAY) }),
-    v.strictObject({ message, do: atANode, node: v.picklist(['sender', 'receiver']) }),
+    v.strictObject({ message, do: v.picklist(AT_A_NODE), node: v.picklist(['sender', 'receiver']) }),
   ]),
 );
 
 /** Reads the argument of the console's `whatIf`. Throws a `TypeError` that says how to write it. */
 export function checkedChanges(changes: unknown): readonly MessageAction[] {
-  const checked = v.safeParse(changesSchema, withPresentNames(changes, FORMER_FAULT_FIELDS));
+  const checked = v.safeParse(changesSchema, changes);
   if (checked.success) return checked.output;
   const inQuotes = (all: readonly string[]) => all.map((one) => `'${one}'`).join(', ');
   throw new TypeError(

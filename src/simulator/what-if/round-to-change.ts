@@ -52,7 +52,7 @@ function ownRound(lab: AnyLab, { recorded }: ClassRound): RoundToChange | null {
 }
 
 function similarRound(lab: AnyLab, played: ClassRound): RoundToChange | null {
-  // An old recording may have settings that the lab no longer knows.
+  // A recording's file may name settings that the lab doesn't have.
   const known = Object.entries(played.settings).filter(([name, value]) => lab.settings[name]?.of.includes(value));
   const settings = { ...startingSettings(lab), ...Object.fromEntries(known) };
   const size = played.names.length;

@@ -7,6 +7,7 @@ import { LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import { BUGS, MODEL, RARE, withBug } from '../../support/student-code/raft-bugs.ts';
 import { grade } from '../../support/student-code/grading.ts';
 import { SUBMISSIONS } from '../../support/student-code/submissions.ts';
@@ -55,7 +56,7 @@ test('everybody gets the right marks, whatever the others do', LONG, async () =>
 test.for(EXERCISES)('$lab: the solution passes, and a typical mistake doesn’t', LONG, async (exercise) => {
   const { lab, begin, solution, mistakes } = exercise;
   const solved = changed(await startWith(lab, Object.fromEntries(await sourcesOf(lab)), begin), solution);
-  const saved = (code: object) => JSON.stringify({ lab, code });
+  const saved = (code: object) => JSON.stringify({ format: LAB_CODE_FORMAT, lab, code });
   const wrong = changed(solved, Object.values(mistakes)[0]!);
   const { rows } = await grade(
     filesOf(

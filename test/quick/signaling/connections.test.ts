@@ -1,6 +1,4 @@
 import { once } from 'node:events';
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { linkToServer, SignalingClient } from '#client/platform/signaling/signaling-client.ts';
 import { MAX_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
@@ -17,14 +15,12 @@ import {
   classroom,
   intruder,
   lessonChange,
-  makeFolder,
   openRoom,
   rawTab,
   serve,
   serveAll,
   settled,
   stranger,
-  tab,
   UNLIMITED,
   verdict,
 } from '../../support/server/signaling.ts';
@@ -193,20 +189,10 @@ describe('SIG-39 a room goes on', () => {
     expect([own.counters.errors, b.heard.room.at(-1)?.name]).toEqual([1, 'Last']);
   });
 
-  test('with a lesson that lacks what has a default, also if an older server has stored it like that', async () => {
-    const data = await makeFolder();
-    const first = await serve({ data });
-    const { code, teacher, a } = await classroom(first);
+  test('with a lesson that lacks a field, which is refused', async () => {
+    const { teacher } = await classroom(server);
     const { endings: _endings, ...lesson } = { ...NO_LESSON, turn: 1 };
-    expect(verdict(await teacher.change({ do: 'choose', choices: { lesson } }))).toBe('ok');
-    await settled(a);
-    expect(a.heard.network).toMatchObject([{ choices: { lesson: { endings: [] } } }]);
-    await first.close();
-
-    const file = join(data, 'rooms', `${code}.json`);
-    await writeFile(file, (await readFile(file, 'utf8')).replace('"endings":[],', ''));
-    const entered = await tab(await serve({ data })).enter(code);
-    expect(entered).toMatchObject({ network: { choices: { lesson: { turn: 1, endings: [] } } } });
+    expect(verdict(await teacher.change({ do: 'choose', choices: { lesson } }))).toBe('bad-rule');
   });
 
   test('and can still be read, whatever version its teacher names', async () => {

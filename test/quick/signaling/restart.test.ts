@@ -1,7 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import type { RoomCode } from '#src/node/vocabulary.ts';
+import { SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { classroom, makeFolder, openRoom, serve, tab, verdict } from '../../support/server/signaling.ts';
 
 /** A server that starts with the data of an earlier one. */
@@ -59,7 +60,7 @@ test('SIG-62 a damaged file costs one room, and stays as it is', async () => {
   const half = (await readFile(cut, 'utf8')).slice(0, 100);
   await writeFile(cut, half);
   await writeFile(mistaken, await readFile(whole));
-  // An earlier version stored its rooms in this file.
+  // A file that is no room is left alone.
   await writeFile(join(data, 'rooms', 'data.mdb'), 'x'.repeat(40_000));
 
   const problems: string[] = [];
@@ -77,15 +78,36 @@ test('SIG-62 a damaged file costs one room, and stays as it is', async () => {
   expect(await readFile(cut, 'utf8')).toBe(half);
 });
 
-test('SIG-72 a room from before there were states has an untouched network', async () => {
+async function printedCode(server: Awaited<ReturnType<typeof serve>>): Promise<RoomCode> {
+  return /r\/(\w+)\/teach/.exec((await server.house()).teachUrl)![1] as RoomCode;
+}
+
+test('SIG-68 a room in another format is reported and stays as it is, and the server prints a new one', async () => {
   const data = await makeFolder();
   const first = await serve({ data });
-  const { code } = await openRoom(first);
+  const code = await printedCode(first);
   await first.close();
   const file = join(data, 'rooms', `${code}.json`);
-  const { network: _network, godView: _godView, ...old } = JSON.parse(await readFile(file, 'utf8'));
-  await writeFile(file, JSON.stringify(old));
-  expect(await tab(await serve({ data })).enter(code)).toMatchObject({ ok: true, network: UNTOUCHED });
+  const { format: _format, ...other } = JSON.parse(await readFile(file, 'utf8'));
+  await writeFile(file, JSON.stringify(other));
+
+  const problems: string[] = [];
+  const second = await serve({ data, report: (problem) => problems.push(problem) });
+  expect(problems).toEqual([
+    `Room ${code} can't be opened, because another version of Netsplit stored it. Create a new room.`,
+  ]);
+  expect(verdict(await tab(second).enter(code))).toBe('unknown-room');
+  expect(await printedCode(second)).not.toBe(code);
+  expect(await readFile(file, 'utf8')).toBe(JSON.stringify(other));
+});
+
+test('SIG-69 a page of another version is told to reload, whatever else it sends', async () => {
+  const server = await serve();
+  const { code } = await openRoom(server);
+  for (const more of [{ version: undefined }, { version: SIGNALING_VERSION + 1, room: undefined }])
+    expect(await tab(server).enter(code, more)).toMatchObject({
+      refusal: { message: 'This page is from another version of Netsplit than the server. Reload it.' },
+    });
 });
 
 test('SIG-63 a room that nobody used for thirty days is forgotten', async () => {

@@ -109,6 +109,17 @@ describe.for([
   const title = (what: string) => (excuse === null ? what : `${what} (skipped: ${excuse})`);
   const check = test.skipIf(excuse !== null);
 
+  check(title('SIG-68 neither reads nor replaces a room in another format'), async () => {
+    const open = await makeOpen();
+    const room = makeRoom();
+    const { record, ...rest } = room.stored();
+    const other = new Room({ ...rest, record: { ...record, format: 0 as never } }, DEFAULT_LIMITS);
+    await (await open()).write(other, 0);
+    const store = await open();
+    await expect(store.read(room.code)).rejects.toThrow('another version of Netsplit stored it');
+    expect(await store.write(room, 0)).toBe('outdated');
+  });
+
   check(title('gives back what was written, also to a server that starts later'), async () => {
     const open = await makeOpen();
     const store = await open();

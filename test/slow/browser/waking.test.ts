@@ -108,7 +108,8 @@ async function countFences(): Promise<number> {
     new Promise<Value>((resolve) => (request.onsuccess = () => resolve(request.result)));
   const { room, id } = window.netsplit!.self();
   const database = await resultOf(indexedDB.open(`netsplit.node.${room}.${id}`));
-  return resultOf(database.transaction('entries').objectStore('entries').count(IDBKeyRange.upperBound(Infinity)));
+  const entries = database.objectStoreNames[0]!;
+  return resultOf(database.transaction(entries).objectStore(entries).count(IDBKeyRange.upperBound(Infinity)));
 }
 
 describe('a phone in an ordinary classroom', () => {

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { GradescopeResults } from '#cli/grader/report/gradescope.ts';
+import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import { sample } from '../../support/matrix.ts';
 import { COUNTER_AND_SET } from '../../support/student-code/crdts.ts';
 import { MODEL, NEVER_BACKS_UP, ONLY_ELECTS, withBug } from '../../support/student-code/raft-bugs.ts';
@@ -31,7 +32,7 @@ const EMPTY = 'export default () => ({});';
 
 const SAGA = readFileSync(join(REPOSITORY, 'src/course/labs/undo-the-coffee/saga.ts'), 'utf8');
 const WRONG_SAGA = SAGA.replace('if (place > 0) letUndo(place - 1);', '');
-const saved = (code: object, lab = 'undo-the-coffee') => JSON.stringify({ lab, code });
+const saved = (code: object, lab = 'undo-the-coffee') => JSON.stringify({ format: LAB_CODE_FORMAT, lab, code });
 
 /** Each of these once gave a student's code an error of the grader's own realm, and with it the grader's prototypes. */
 const LEAKS = {

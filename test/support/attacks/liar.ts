@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { editSchema, type WireEdit } from '#src/protocols/board/messages.ts';
+import { editSchema, encodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
 import { RunLog, signedTextOf as signedHead } from '#src/protocols/board/runs.ts';
 import { nextEpoch } from '#src/room/versioned-choice.ts';
 import type { Host } from '#src/node/runtime/host.ts';
@@ -11,7 +11,6 @@ import { withHash } from '#src/protocols/raft/configuration.ts';
 import type { Configuration } from '#src/protocols/raft/messages.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { encodeBody } from '#src/node/wire/frame.ts';
 import { extremesOf, Overheard, type Extreme } from './extremes.ts';
 
 interface Definition {
@@ -134,10 +133,10 @@ export class Liar {
         const usual = { ...author, number: log.countOf(author) + 1, news: [], action: { key: 'notes', position: 0 } };
         const edit = extreme.build(new Overheard().add(usual)) as WireEdit;
         if (!extreme.field.startsWith('.news')) edit.news = [];
-        const edits = [encodeBody(edit)];
+        const edits = [encodeEdit(edit)];
         const { node, incarnation, number } = edit;
         const head = { node, incarnation, first: number, last: number, hash: log.nextHash(edit, edits) };
-        const run = { ...head, proof: this.#host.sign(signedHead(head)), edits };
+        const run = { ...head, proof: this.#host.sign(signedHead(head, 0)), edits };
         if (edit.news.length === 0 && number === log.countOf(edit) + 1) log.add(run);
         return { type: 'tell', runs: [run] };
       },

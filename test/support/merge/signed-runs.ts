@@ -1,9 +1,8 @@
-import type { WireEdit, SignedRun } from '#src/protocols/board/messages.ts';
+import { encodeEdit, type SignedRun, type WireEdit } from '#src/protocols/board/messages.ts';
 import { RunLog, signedTextOf } from '#src/protocols/board/runs.ts';
 import { ROOM } from '#src/simulator/machine.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { encodeBody } from '#src/node/wire/frame.ts';
 
 /**
  * Makes a run of each list of edits, as a board in the simulator does. Each author's first list begins its chain.
@@ -14,7 +13,7 @@ export function signedRuns(lists: readonly (readonly WireEdit[])[], signer?: Nod
   const log = new RunLog(new Map());
   return lists.map((list) => {
     const { node, incarnation, number: first } = list[0]!;
-    const edits = list.map(encodeBody);
+    const edits = list.map(encodeEdit);
     const head = {
       node,
       incarnation,
@@ -22,7 +21,11 @@ export function signedRuns(lists: readonly (readonly WireEdit[])[], signer?: Nod
       last: first + list.length - 1,
       hash: log.nextHash({ node, incarnation }, edits),
     };
-    const run = { ...head, proof: simulatedSigner(signer ?? node).sign(`${ROOM}/board ${signedTextOf(head)}`), edits };
+    const run = {
+      ...head,
+      proof: simulatedSigner(signer ?? node).sign(`${ROOM}/board ${signedTextOf(head, 0)}`),
+      edits,
+    };
     log.add(run);
     return run;
   });

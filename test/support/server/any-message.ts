@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { DEFAULT_CHOICES } from '#src/room/choices.ts';
 import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
+import { SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { newIdentity, proofOf } from '../entering.ts';
 import type { OpenRoom } from './signaling.ts';
 
@@ -51,6 +52,7 @@ export function argumentsOn(socketId: string, { code }: OpenRoom, args: readonly
 export function anyMessage({ code, key }: OpenRoom, ids: readonly string[]): AnyMessage {
   const id = oneOf(...OWN.map(({ id }) => id), ...ids, 'Otter');
   const claim = {
+    version: fc.constant(SIGNALING_VERSION),
     id,
     room: oneOf(code, code, 'ACDEFG'),
     publicKey: oneOf('A'.repeat(43), '/'.repeat(43)),

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { RoomCode } from '#src/node/vocabulary.ts';
-import type { Answer } from '#src/node/wire/signaling-messages.ts';
+import { type Answer, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { type Identity, newIdentity, proofOf } from '../entering.ts';
 
 export const OPCODE = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9, pong: 10 } as const;
@@ -90,7 +90,7 @@ export class RawTab {
 
   /** What it would send to enter. */
   claim(room: RoomCode, more: object = {}, identity: Identity = newIdentity()) {
-    const usual = { name: 'Mole', role: 'node', incarnation: 1, plugged: true };
+    const usual = { version: SIGNALING_VERSION, name: 'Mole', role: 'node', incarnation: 1, plugged: true };
     return { room, ...proofOf(identity, room, this.socketId), ...usual, ...more };
   }
 

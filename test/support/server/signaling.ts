@@ -8,7 +8,7 @@ import type { RoomState } from '#src/room/room-state.ts';
 import { NO_LESSON } from '#src/room/lesson/lesson.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
-import type { Answer } from '#src/node/wire/signaling-messages.ts';
+import { type Answer, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { startServer, type ServerOptions, type SignalingServer } from '#signaling/server.ts';
 import { type Identity, newIdentity, proofOf } from '../entering.ts';
 import { RawTab } from './raw-tab.ts';
@@ -101,7 +101,7 @@ export class Tab {
 
   async enter(room: RoomCode, more: object = {}): Promise<Answer<Admission>> {
     const proof = proofOf(this, room, this.socket.id ?? (await this.connected()));
-    const usual = { name: 'Otter', role: 'node', incarnation: 1, plugged: true };
+    const usual = { version: SIGNALING_VERSION, name: 'Otter', role: 'node', incarnation: 1, plugged: true };
     return this.ask('enter', { room, ...proof, ...usual, ...more });
   }
 

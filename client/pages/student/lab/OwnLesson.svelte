@@ -73,7 +73,7 @@
           {lesson.result}
         </p>{/if}
       {#if teamNote}<p class="note dim">{teamNote}</p>{/if}
-      <BrokenProperties names={lesson.broken ?? []} />
+      <BrokenProperties names={lesson.broken} />
       {#if lesson.chosen !== null}
         {@const isRight = lesson.right.includes(lesson.chosen)}
         <!-- After a question of the teacher's own, the headline has named the answer. -->

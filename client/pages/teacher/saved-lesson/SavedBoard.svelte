@@ -28,8 +28,7 @@
 
   const comparison = $derived.by(() => {
     const { traceIndex, scene } = classSnapshot;
-    // Rounds that were stored earlier have neither players nor a focus.
-    const team = round.players?.[round.endings?.[0]?.team ?? 0] ?? traceIndex.nodes();
+    const team = round.players[round.endings[0]?.team ?? 0] ?? [];
     const edits = editsOfTeam(boardsOf(traceIndex), team, round.at, scene.at);
     if (edits.length === 0) return null;
     const replays = enginesOf(round).flatMap((name) => {
@@ -39,7 +38,7 @@
     for (const each of replays) for (const edit of edits) each.add(edit);
     const order = replay(LIGHT_ENGINES.crdt, edits).read().engine;
     const merged = replays.map((each) => each.read());
-    const compared = compareRound({ edits, opener: team[0]!, focus: round.focus ?? null }, merged, order, {
+    const compared = compareRound({ edits, opener: team[0]!, focus: round.focus }, merged, order, {
       folds: false,
     });
     for (const each of replays) each.dispose();

@@ -8,6 +8,7 @@
   import WhatIf from '../../../views/what-if/WhatIf.svelte';
   import { figure } from '../../../views/round/format-measurement.ts';
   import { saveFile } from '../../../platform/save-file.ts';
+  import { LAB_CODE_FORMAT } from '../../../sandbox/own-code.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import PageNotFound from '../../../views/page/PageNotFound.svelte';
@@ -103,7 +104,7 @@
 
   /** Downloads the changed files, in the format that `npm run grade` reads. */
   function save(): void {
-    const saved = { lab: bench!.lab, code: bench!.changed };
+    const saved = { format: LAB_CODE_FORMAT, lab: bench!.lab, code: bench!.changed };
     saveFile(new Blob([JSON.stringify(saved, null, 2)]), `${bench!.lab}.json`);
   }
 
@@ -156,6 +157,7 @@
     {/if}
   {/snippet}
   <EditorLayout subtitle="Write it yourself: {lab.title}" {files} {mountEditor} {help} {actions}>
+    {#if bench.storageProblem !== null}<p class="alarm" role="alert">{bench.storageProblem}</p>{/if}
     {#if !isChanged}
       <p class="small dim">This is the lab’s own protocol. Your node plays it anyway.</p>
     {/if}

@@ -3,7 +3,7 @@ import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '../../../sandbox/sources.ts';
 import { type Starter, startWith } from './starters.ts';
-import { saveOwnCode, ownCode } from '../../../sandbox/own-code.ts';
+import { LAB_CODE_FORMAT, ownCode, saveOwnCode } from '../../../sandbox/own-code.ts';
 import {
   type CodeProblem,
   type ProtocolCode,
@@ -20,6 +20,9 @@ import { Sandbox } from '../../../sandbox/sandbox.ts';
  * hundred, without a long wait.
  */
 export const RUNS = 200;
+
+const OTHER_FORMAT_TEXT =
+  'You saved your code in another version of Netsplit, so it may not fit this lab. Unless you press ‘Bring it back’, your next change replaces it.';
 
 /** The progress and results of one press of ‘Try it’. `done` of its `runs` simulated classes have been played. */
 export interface Trial {
@@ -55,7 +58,10 @@ export class Workbench {
   /** Text by file name. Empty until loaded. */
   code = $state.raw<ProtocolCode>({});
   trial = $state.raw<Trial | null>(null);
-  /** The student's own code that a starter has replaced. It can be restored until the next edit. */
+  /**
+   * The student's own code that a starter has replaced, or that has another format. It can be restored until the next
+   * edit.
+   */
   replaced = $state.raw<ProtocolCode | null>(null);
   /** Whether the student began with the starter that has a planted bug. */
   hadBug = $state(false);
@@ -63,6 +69,8 @@ export class Workbench {
   isUsed = $state(false);
   /** False if the browser couldn't store the code. */
   isSaved = $state(true);
+  /** A sentence if the stored code has another format, until it's replaced. */
+  storageProblem = $state<string | null>(null);
   private builtIn: ReadonlyMap<string, string> = new Map();
   /** Two classes run in parallel, because every device has at least two cores. */
   private readonly sandboxes = [new Sandbox(), new Sandbox()];
@@ -78,7 +86,12 @@ export class Workbench {
 
   async load(): Promise<void> {
     this.builtIn = await sourcesOf(this.lab);
-    const own = ownCode(this.lab);
+    const stored = ownCode(this.lab);
+    const own = stored?.format === LAB_CODE_FORMAT ? stored : null;
+    if (stored && !own) {
+      this.replaced = stored.changed;
+      this.storageProblem = OTHER_FORMAT_TEXT;
+    }
     this.code = { ...Object.fromEntries(this.builtIn), ...own?.changed };
     this.hadBug = own?.hadBug ?? false;
     this.isUsed = own?.isUsed ?? false;
@@ -93,6 +106,7 @@ export class Workbench {
   private save(): void {
     const { changed, hadBug, isUsed } = this;
     this.isSaved = saveOwnCode(this.lab, { changed, hadBug, isUsed });
+    this.storageProblem = null;
   }
 
   get files(): readonly string[] {

@@ -158,6 +158,10 @@ export class LessonLead {
     return this.#played.all;
   }
 
+  get storageProblem(): string | null {
+    return this.#played.problem;
+  }
+
   /** Null if no lab is open, or if it's still loading. */
   view(): TeacherLessonView | null {
     const { observer, classmates } = this.#room;

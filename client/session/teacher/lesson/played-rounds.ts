@@ -5,6 +5,12 @@ import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 
 const KEY = 'netsplit.rounds.';
 
+/** Raise it with every change of `PlayedRound`. Pages draw a stored round without checking it. */
+const FORMAT = 1;
+
+const OTHER_FORMAT_TEXT =
+  'Another version of Netsplit stored this room’s rounds, so they can’t be shown. The next round replaces them.';
+
 /** More than a class plays in a week. Each takes about 2 kB. */
 const MAX_ROUNDS = 200;
 
@@ -14,14 +20,20 @@ const KEPT_MS: Milliseconds = 30 * 24 * 3_600_000;
 export class PlayedRounds {
   /** Oldest first. */
   all: readonly PlayedRound[];
+  /** A sentence if the stored rounds can't be read, until the next round replaces them. */
+  problem: string | null;
   readonly #key: string | null;
 
   /** Without a room, nothing is stored. */
   constructor(room: RoomCode | null, now: Milliseconds) {
     this.#key = room && KEY + room;
-    this.all = this.#key === null ? [] : read(this.#key);
-    for (const key of Object.keys(localStorage))
-      if (key.startsWith(KEY) && now - (read(key).at(-1)?.at ?? 0) > KEPT_MS) localStorage.removeItem(key);
+    const stored = this.#key === null ? [] : read(this.#key);
+    this.all = stored ?? [];
+    this.problem = stored === null ? OTHER_FORMAT_TEXT : null;
+    for (const key of Object.keys(localStorage)) {
+      const rounds = key.startsWith(KEY) ? read(key) : null;
+      if (rounds !== null && now - (rounds.at(-1)?.at ?? 0) > KEPT_MS) localStorage.removeItem(key);
+    }
   }
 
   has(round: number): boolean {
@@ -30,20 +42,25 @@ export class PlayedRounds {
 
   add(played: PlayedRound): void {
     // The teacher's other window may have stored a round that this one has missed.
-    const stored = this.#key === null ? [] : read(this.#key);
+    const stored = this.#key === null ? [] : (read(this.#key) ?? []);
     const missed = stored.filter(({ round }) => round !== played.round && !this.has(round));
     this.all = [...this.all, ...missed, played].sort((a, b) => a.at - b.at).slice(-MAX_ROUNDS);
+    this.problem = null;
     try {
-      if (this.#key !== null) localStorage.setItem(this.#key, JSON.stringify(this.all));
+      if (this.#key !== null) localStorage.setItem(this.#key, JSON.stringify({ format: FORMAT, rounds: this.all }));
     } catch {
       // The storage is full, so this round is lost when the page closes.
     }
   }
 }
 
-function read(key: string): readonly PlayedRound[] {
+/** Null if they have another format. */
+function read(key: string): readonly PlayedRound[] | null {
   try {
-    return JSON.parse(localStorage.getItem(key) ?? '[]') as PlayedRound[];
+    const text = localStorage.getItem(key);
+    if (text === null) return [];
+    const { format, rounds } = JSON.parse(text) as { format: unknown; rounds: PlayedRound[] };
+    return format === FORMAT ? rounds : null;
   } catch {
     return [];
   }

@@ -17,7 +17,7 @@ interface Position {
  * How far the result has unfolded. That's no part of the room's state, because no node needs it, and every press of the
  * clicker would send the whole result to every phone again.
  */
-const POSITIONS = new RoomRecord<Position>('netsplit.result-steps');
+const POSITIONS = new RoomRecord<Position>('netsplit.result-steps', 1);
 
 /** A server that starts afresh counts its rounds from the beginning, so the number alone isn't enough. */
 const keyOf = ({ round, result }: TeacherLessonView) => `${round} ${result}`;

@@ -25,6 +25,7 @@ export class PlanLead {
   readonly #changed: () => void;
   #taught: TaughtPlan | null;
   #isStored = true;
+  #hadOtherFormat: boolean;
   #stopFollowing: (() => void) | undefined;
 
   constructor(room: TaughtRoom, lead: Lead, scene: SceneLead, changed: () => void) {
@@ -33,6 +34,7 @@ export class PlanLead {
     this.#scene = scene;
     this.#changed = changed;
     this.#taught = room.keepsRecords ? TAUGHT_PLANS.load(room.code) : null;
+    this.#hadOtherFormat = room.keepsRecords && TAUGHT_PLANS.hasOtherFormat(room.code);
   }
 
   /** Follows the teacher's other tabs, such as one on the laptop's own screen that shows the notes. */
@@ -40,6 +42,7 @@ export class PlanLead {
     if (this.#room.keepsRecords)
       this.#stopFollowing = TAUGHT_PLANS.follow(this.#room.code, (taught) => {
         this.#taught = taught;
+        this.#hadOtherFormat &&= taught === null;
         this.#changed();
       });
   }
@@ -56,6 +59,13 @@ export class PlanLead {
 
   get taught(): TaughtPlan | null {
     return this.#taught;
+  }
+
+  /** A sentence if the stored plan can't be read, until another one replaces it. */
+  get storageProblem(): string | null {
+    return this.#hadOtherFormat
+      ? 'Another version of Netsplit stored this room’s plan, so it can’t be continued. Choose the plan again.'
+      : null;
   }
 
   /** False if a reload would lose the plan. */
@@ -142,6 +152,7 @@ export class PlanLead {
 
   #remember(taught: TaughtPlan | null): void {
     this.#taught = taught;
+    this.#hadOtherFormat = false;
     this.#isStored = !this.#room.keepsRecords || TAUGHT_PLANS.save(this.#room.code, taught);
     this.#changed();
   }

@@ -13,7 +13,7 @@ export interface TaughtPlan {
   readonly entering?: number;
 }
 
-export const TAUGHT_PLANS = new RoomRecord<TaughtPlan>('netsplit.taught-plans');
+export const TAUGHT_PLANS = new RoomRecord<TaughtPlan>('netsplit.taught-plans', 1);
 
 /** Null without a plan, before its first step and after its last. */
 export const currentStepOf = (taught: Pick<TaughtPlan, 'plan' | 'at'> | null): PlanStep | null =>

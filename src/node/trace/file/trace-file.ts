@@ -8,7 +8,7 @@ import { MAX_COUNTED_PROTOCOLS } from '../metrics.ts';
  * A trace as a file with one JSON value per line: a header, the events, and their number, so that a
  * truncated file can be recognised. In between are nodes' summaries of what they reported.
  *
- *     {"format":"netsplit-trace","version":5,"room":"ACDEFG","exportedAt":1700000000000,"names":{}}
+ *     {"format":"netsplit-trace","version":6,"room":"ACDEFG","exportedAt":1700000000000,"names":{}}
  *     {"node":"k3f9x0a2bc","incarnation":1,"sequence":1, … ,"type":"start"}
  *     {"told":{"node":"k3f9x0a2bc", … ,"level":0,"events":1,"lost":0,"leftOut":[]}}
  *     {"lesson":{"at":1700000000000,"is":{"lab":"traitors", … }}}
@@ -16,11 +16,8 @@ import { MAX_COUNTED_PROTOCOLS } from '../metrics.ts';
  */
 export const TRACE_FORMAT = 'netsplit-trace';
 
-/** Raise it with every change of the format. */
-export const TRACE_FILE_VERSION = 5;
-
-/** Version 2 lacks the lesson, and version 3 the detail of messages. Up to 4, notes had former names. */
-const READ_VERSIONS = [2, 3, 4, TRACE_FILE_VERSION] as const;
+/** Raise it with every change of the format, or of what notes and lessons hold. No other version is read. */
+export const TRACE_FILE_VERSION = 6;
 
 /** 256 clock entries take 7 kB. The rest is for a protocol's own events. */
 export const MAX_LINE_CHARACTERS = 1024 * 1024;
@@ -34,7 +31,7 @@ const nodeId = v.pipe(v.string(), v.regex(NODE_ID_PATTERN, 'must be a node id'))
 
 export const headSchema = v.strictObject({
   format: v.literal(TRACE_FORMAT),
-  version: v.picklist(READ_VERSIONS),
+  version: v.literal(TRACE_FILE_VERSION),
   room: v.custom<RoomCode>((x) => typeof x === 'string' && ROOM_CODE_PATTERN.test(x), 'must be a room code'),
   /** True milliseconds since 1970, on the machine that wrote the file. */
   exportedAt: v.number('must be a number'),

@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import { eventSchema } from '../event-schema.ts';
 import type { TraceEvent } from '../event.ts';
-import { FORMER_BOARD_NAMES, FORMER_NODE_NAMES, FORMER_RAFT_NAMES, withPresentNames } from '../../../former-names.ts';
 import type { NodeId } from '../../vocabulary.ts';
 import {
   endSchema,
@@ -122,7 +121,7 @@ export class TraceFileReader {
     const checked = v.safeParse(eventSchema, value, FIRST_FAULT_ONLY);
     if (!checked.success) throw new InvalidLine(`is no event: ${faultOf(checked.issues[0])}.`);
     // The original, because the checked copy may lose the order of fields.
-    return upgradeEvent(value as TraceEvent);
+    return value as TraceEvent;
   }
 
   private close({ events, told }: v.InferOutput<typeof endSchema>): void {
@@ -136,23 +135,6 @@ export class TraceFileReader {
   }
 }
 
-const FORMER_NAMES_BY_PROTOCOL = new Map([
-  ['board', FORMER_BOARD_NAMES],
-  ['election', FORMER_RAFT_NAMES],
-  ['gossip', FORMER_NODE_NAMES],
-  ['kv', FORMER_NODE_NAMES],
-]);
-
-/**
- * Gives the notes of old recordings the present names. It ignores the file's version, because a browser stores only the
- * lines of a recording, and adds the present head when it exports them.
- */
-function upgradeEvent(event: TraceEvent): TraceEvent {
-  if (event.type !== 'note') return event;
-  const names = FORMER_NAMES_BY_PROTOCOL.get(event.protocol);
-  return names ? { ...event, detail: withPresentNames(event.detail, names) as typeof event.detail } : event;
-}
-
 const TOO_LONG = `is longer than ${MAX_LINE_CHARACTERS} characters: this is no trace.`;
 
 function readHead(line: string): TraceFileHead {
@@ -161,9 +143,9 @@ function readHead(line: string): TraceFileHead {
     throw new InvalidLine('does not begin a Netsplit trace: this is a file of another kind.');
   }
   const { version } = value;
-  if (typeof version === 'number' && version > TRACE_FILE_VERSION) {
+  if (typeof version === 'number' && version !== TRACE_FILE_VERSION) {
     throw new InvalidLine(
-      `says that a newer Netsplit wrote the file (version ${version}, this one reads ${TRACE_FILE_VERSION}): open it there.`,
+      `says that another version of Netsplit wrote the file (format ${version}, and this one reads ${TRACE_FILE_VERSION}): open it there.`,
     );
   }
   const checked = v.safeParse(headSchema, value, FIRST_FAULT_ONLY);

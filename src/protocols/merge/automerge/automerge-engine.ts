@@ -351,10 +351,7 @@ function letterOf(op: DecodedChange['ops'][number]): string {
   return op.action === 'set' && 'insert' in op && op.insert && typeof op.value === 'string' ? op.value : '';
 }
 
-/**
- * The atoms of each letter that an edit typed, by the id of its operation. On a board that an earlier version stored, an
- * emoji is one letter with two atoms.
- */
+/** The atoms of each letter that an edit typed, by the id of its operation: one for each UTF-16 unit. */
 function lettersOf({ edit, change }: Received): [string, Atom[]][] {
   const id = idOf(edit);
   let index = 0;

@@ -78,7 +78,7 @@ export class YjsEngine extends MergeEngine {
       }
       case 'counter': {
         const entries = [...doc.getMap(name)._map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
-        // Boards of earlier versions counted by reading and writing, and that number still counts.
+        // A counter that is read and written is one number among the values. The other kind is a map of its own.
         const sums = [values._map.get(name), ...entries].filter((item): item is Y.Item => item?.deleted === false);
         return {
           contents: sums.map(({ content }): unknown => content.getContent().at(-1)),

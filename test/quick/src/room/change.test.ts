@@ -225,10 +225,12 @@ describe('choices', () => {
   });
 });
 
-test('NET-15 a state with choices that no longer exist is read without them; a change that makes one is refused', () => {
-  const choices = { ...DEFAULT_CHOICES, activeView: 3 };
-  const written = { ...UNTOUCHED, choices: { ...choices, lostChoice: { n: 3 } } };
-  expect(v.parse(roomStateSchema, written)).toEqual({ ...UNTOUCHED, choices });
-  const made = { do: 'choose', choices: { lostChoice: null } };
-  expect(v.is(networkChangeSchema, made)).toBe(false);
+test('NET-15 a state with an unknown or a missing choice is refused, and so is a change with an unknown one', () => {
+  const { hidden: _hidden, ...fewer } = DEFAULT_CHOICES;
+  const states = [DEFAULT_CHOICES, { ...DEFAULT_CHOICES, unknown: 3 }, fewer].map((choices) => ({
+    ...UNTOUCHED,
+    choices,
+  }));
+  expect(states.map((state) => v.is(roomStateSchema, state))).toEqual([true, false, false]);
+  expect(v.is(networkChangeSchema, { do: 'choose', choices: { unknown: null } })).toBe(false);
 });

@@ -1,12 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import {
-  MAX_HIDDEN,
-  NOTHING_HIDDEN,
-  roomChoicesSchema,
-  someChoicesSchema,
-  DEFAULT_CHOICES,
-} from '#src/room/choices.ts';
+import { MAX_HIDDEN, NOTHING_HIDDEN, someChoicesSchema } from '#src/room/choices.ts';
 import { roundWithShownNames, shownLetters } from '#src/room/hidden-text.ts';
 import { isHidden, shownName, shownWords } from '#src/room/hidden.ts';
 import { hideAuthor, hideName, hideWords, showAuthor, showWords } from '#src/room/hiding.ts';
@@ -62,9 +56,4 @@ test('HIDE-7 a long text is hidden in pieces that a room takes, but not without 
   expect(shownLetters(hidden, rude, long)).toBe(long.replace(/\S/g, '•'));
   const words = Array.from({ length: MAX_HIDDEN + 1 }, (_, nth) => ({ by: rude, text: `${nth}` }));
   expect(v.is(someChoicesSchema, { hidden: { ...hidden, words } })).toBe(false);
-});
-
-test('NET-15 an old state hides nothing', () => {
-  const { hidden: _hidden, ...old } = DEFAULT_CHOICES;
-  expect(v.parse(roomChoicesSchema, old).hidden).toEqual(NOTHING_HIDDEN);
 });

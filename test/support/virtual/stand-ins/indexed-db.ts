@@ -138,6 +138,8 @@ class Database {
     this.#stored = stored;
   }
 
+  readonly objectStoreNames = { contains: (name: string) => this.#stored.tables.has(name) };
+
   createObjectStore(name: string, { keyPath }: { keyPath?: string } = {}): void {
     this.#stored.tables.set(name, { keyPath, rows: new Map() });
   }

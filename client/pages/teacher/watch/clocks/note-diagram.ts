@@ -211,12 +211,9 @@ export function eventsInLab(notes: readonly NoteEvent[], round: number, players:
   });
 }
 
-/**
- * Writes a vector in the notes service's format, to be checked by the history of notes. In old recordings, the lab's
- * vectors already have that format.
- */
+/** Writes a vector in the notes service's format, to be checked by the history of notes. */
 function vectorTextOf(reported: unknown): string | null {
-  if (typeof reported !== 'object' || reported === null) return typeof reported === 'string' ? reported : null;
+  if (typeof reported !== 'object' || reported === null) return null;
   return Object.entries(reported)
     .map(([id, count]) => `${id}:${JSON.stringify(count)}`)
     .join(' ');

@@ -79,7 +79,7 @@ class Members extends TraceBuilder {
   /** Its log has this many entries, all of one term. */
   has(node: typeof A, to: number, term: number, role = 'follower'): this {
     this.says(node, 'log', { from: 1, to, term, digest: 0 });
-    this.says(node, 'members', { voters: this.voters.join(' '), learners: 0 });
+    this.says(node, 'members', { voters: this.voters.join(' '), learners: 0, entriesBefore: 0 });
     return this.says(node, 'role', { algorithm: 'raft', role, term, leader: null });
   }
 
@@ -176,15 +176,4 @@ test.each([
   expect(linesAt(500)).toEqual([]);
   expect(linesAt(5_000)).toMatchObject([{ isAlarm, since: 1_000, events: [{ node: A }, { node: B }] }]);
   expect(linesAt(5_000).map(({ text, rule }) => ({ text, rule }))).toMatchSnapshot();
-});
-
-test('a recording of an election by another algorithm shows nobody who leads, and nothing wrong', () => {
-  const told = new TraceBuilder();
-  const role = { configuration: '1.a.1', algorithm: 'naive', role: 'leader', term: 2, leader: null };
-  for (const [i, node] of [A, B].entries()) told.note(node, i, 'election', 'role', role);
-  const watch = new ElectionWatch(told.traceIndex());
-  watch.start();
-  const { nodes, at } = replayScene(told.traceIndex(), new Map(), 99);
-  expect(nodes.map(({ electionState }) => electionState)).toEqual([null, null]);
-  expect(tickerLines({ nodes, at }, watch, String)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import 'fake-indexeddb/auto';
-import { deleteDB } from 'idb';
+import { deleteDB, openDB } from 'idb';
 import { afterEach, expect, test, vi } from 'vitest';
 import { TabDisk } from '#client/platform/storage/tab-disk.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
@@ -88,4 +88,13 @@ test('DISK-3 a duplicated tab that only opens the disk takes nothing from the or
   await TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {});
   await disk.reset(false);
   expect(lost).toEqual([]);
+});
+
+test('DISK-4 a disk in another format is neither read nor changed', async () => {
+  const entry = { order: 0, value: 'Otter' };
+  const other = await openDB(nameOfDatabase(), 1, { upgrade: (created) => void created.createObjectStore('entries') });
+  await other.put('entries', entry, 'vote');
+  const opening = TabDisk.open(nameOfDatabase(), new VirtualTime(), () => {}, true);
+  await expect(opening).rejects.toMatchObject({ problem: 'format' });
+  expect(await other.getAll('entries')).toEqual([entry]);
 });

@@ -1,10 +1,9 @@
-import { readFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { importTrace } from '#client/session/replay/import-trace.ts';
 import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#client/session/observer/recording.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { writeTraceFile } from '#src/node/trace/file/trace-file.ts';
+import { TRACE_FILE_VERSION, writeTraceFile } from '#src/node/trace/file/trace-file.ts';
 import { readTraceFile } from '../../../../support/traces/read-trace-file.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
@@ -91,6 +90,17 @@ describe('a recording', () => {
     expect(await eventsOf(TEST_ROOM, OTHER_TEACHER)).toBe(0);
     time.runFor(SAME_LESSON_MS);
     expect(await eventsOf(TEST_ROOM, TEACHER)).toBe(0);
+  });
+
+  test('REC-2 a recording in another format stays as it is, and the page says that a new one begins', async () => {
+    await (await recorded(EVENTS.slice(0, 3))).stop();
+    const other = { ...(await store.list())[0]!, format: TRACE_FILE_VERSION - 1 };
+    await store.append(other, (await store.chunk(other.id, 0))!, []);
+    time.runFor(1_000);
+    const sut = await recorded(EVENTS.slice(3, 5));
+    expect((await read(sut)).events).toEqual(EVENTS.slice(3, 5));
+    expect(sut.view().problem).toMatch(/^Another version of Netsplit began/);
+    expect(await store.list()).toContainEqual(other);
   });
 
   test('REC-3 where there is no room for more, other lessons go first, the oldest at the head', async () => {
@@ -186,12 +196,4 @@ test('REC-5 a file that is none, or only a part of one, is refused with a senten
       "Line 38 is no JSON: the file was damaged, or cut off here.",
     ]
   `);
-});
-
-test('a recording of protocols that are no longer there opens, and shows what they did', async () => {
-  const text = await readFile(new URL('recording-of-before.ndjson', import.meta.url), 'utf8');
-  const opened = await importTrace(new Blob([text]));
-  if (!opened.ok) expect.fail(opened.problem);
-  const kinds = new Set(opened.traceIndex.between(0, Infinity).map(({ type }) => type));
-  expect([opened.names.size, kinds.has('send'), kinds.has('note')]).toEqual([3, true, true]);
 });

@@ -88,9 +88,13 @@ describe('REC-7 a lab that can’t be shown is left out, and the page says so', 
   test.each<[string, object]>([
     ['an unknown lab', { lab: 'constructor' }],
     ['a lesson that is none', { phase: 'other' }],
+    ['missing settings', { settings: {} }],
     ['huge settings', { settings: hugeSettings }],
     ['a question without answers', { lab: 'question' }],
-    ['the ending of a team that doesn’t exist', { endings: [{ team: 9, outcome: null, result: null, story: null }] }],
+    [
+      'the ending of a team that doesn’t exist',
+      { endings: [{ team: 9, outcome: null, result: null, broken: [], story: null }] },
+    ],
     ['a node that plays twice', { groups: [[A, A]] }],
     ['more players than a room has', { groups: Array.from({ length: 100 }, (_, i) => [i, i + 100].map(testNodeId)) }],
   ])('%s', async (_, change) => {
@@ -103,7 +107,7 @@ describe('REC-7 a lab that can’t be shown is left out, and the page says so', 
     const inTeams = {
       settings: SETTINGS,
       groups: [[A, B]],
-      endings: [{ team: 0, outcome: null, result: null, story: null }],
+      endings: [{ team: 0, outcome: null, result: null, broken: [], story: null }],
     };
     const ownQuestion = { lab: 'question', settings: { question: 'Why?', answers: ['Yes', 'No'] } };
     for (let seed = 1; seed <= tries(100, 20_000); seed++) {

@@ -71,31 +71,21 @@ describe('a moment of a recording', () => {
 
 const FOLLOWER = { configuration: '1.a.1', algorithm: 'raft', role: 'follower', term: 1, leader: null };
 
-test.each(['election', 'patience'])(
-  'SCENE-5 how long a node waits for a leader runs down from moment to moment, also in old recordings (%s)',
-  (protocol) => {
-    const trace = new TraceBuilder().did(A, 0, { type: 'start' }).note(A, 0, 'election', 'role', FOLLOWER);
-    const waits = (at: number, leftMs: number) => trace.note(A, at, protocol, 'waits', { leftMs, ofMs: leftMs });
-    // It gets a heartbeat from its leader, and later elections are fast again.
-    for (const [at, leftMs] of [
-      [0, 4_000],
-      [3_000, 4_000],
-      [9_000, 4_000],
-      [10_000, 0],
-    ] as const)
-      waits(at, leftMs);
-    const patienceAt = (ms: number) =>
-      replayScene(trace.traceIndex(), NAMES, ms).nodes[0]!.electionState!.timeoutShareLeft;
-    expect([1_000, 2_999, 4_000, 7_500, 9_500, 10_500].map(patienceAt)).toEqual([
-      0.75,
-      0.25025,
-      0.75,
-      null,
-      0.875,
-      null,
-    ]);
-  },
-);
+test('SCENE-5 how long a node waits for a leader runs down from moment to moment', () => {
+  const trace = new TraceBuilder().did(A, 0, { type: 'start' }).note(A, 0, 'election', 'role', FOLLOWER);
+  const waits = (at: number, leftMs: number) => trace.note(A, at, 'election', 'waits', { leftMs, ofMs: leftMs });
+  // It gets a heartbeat from its leader, and later elections are fast again.
+  for (const [at, leftMs] of [
+    [0, 4_000],
+    [3_000, 4_000],
+    [9_000, 4_000],
+    [10_000, 0],
+  ] as const)
+    waits(at, leftMs);
+  const patienceAt = (ms: number) =>
+    replayScene(trace.traceIndex(), NAMES, ms).nodes[0]!.electionState!.timeoutShareLeft;
+  expect([1_000, 2_999, 4_000, 7_500, 9_500, 10_500].map(patienceAt)).toEqual([0.75, 0.25025, 0.75, null, 0.875, null]);
+});
 
 describe('this moment', () => {
   const node = (id: NodeId, change: Partial<ObservedNode> = {}): ObservedNode => {

@@ -32,7 +32,7 @@ describe('there and back', () => {
   test('TRACE-12 the schema and the union say the same, and the format says its name first', () => {
     expectTypeOf<v.InferOutput<typeof eventSchema>>().toExtend<TraceEvent>();
     expectTypeOf<TraceEvent>().toExtend<v.InferOutput<typeof eventSchema>>();
-    expect(fileOf([]).startsWith(`{"format":"${TRACE_FORMAT}","version":5,`)).toBe(true);
+    expect(fileOf([]).startsWith(`{"format":"${TRACE_FORMAT}","version":6,`)).toBe(true);
   });
 
   test('TRACE-12 an event of every kind comes back as it was, numbers that JSON lacks included', () => {
@@ -66,13 +66,11 @@ describe('there and back', () => {
     expect(readTraceFile(without)).toMatchObject({ ok: false, line: 4 });
   });
 
-  test('TRACE-22 what the class was at comes back; older files have nothing of it', () => {
+  test('TRACE-22 what the class was at comes back', () => {
     const lesson = { at: 4.5, is: { lab: 'traitors', settings: [1, null] } };
     const lines = fileOf(EVENTS).split('\n');
     const file = lines.toSpliced(2, 0, lessonLine(lesson).trimEnd()).join('\n');
     expect(readTraceFile(file)).toMatchObject({ events: EVENTS, lessons: [lesson] });
-    const older = lines.join('\n').replace('"version":5', '"version":2');
-    expect(readTraceFile(older)).toMatchObject({ events: EVENTS, lessons: [] });
   });
 
   test('TRACE-13 a file is read in pieces of any size, and without a last line break', () => {
@@ -98,7 +96,8 @@ describe('what is refused', () => {
 
   test.each([
     ['nothing', '', 1],
-    ['a newer file', edited(1, '"version":5', '"version":6'), 1],
+    ['an older file', edited(1, '"version":6', '"version":5'), 1],
+    ['a newer file', edited(1, '"version":6', '"version":7'), 1],
     ['a line that was cut', whole.slice(0, -8), 17],
     ['a line that is missing', lines.toSpliced(3, 1).join('\n'), 16],
     ['an end that is missing', lines.slice(0, -1).join('\n'), 16],

@@ -77,18 +77,18 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 17, LINK_VERSION, 'd78783286779e02c'] as const),
+    ...(['links', 18, LINK_VERSION, '28444187c9e9aeba'] as const),
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 37, signaling.SIGNALING_VERSION, '0db9717c2b6fac83'] as const),
+    ...(['signaling', 38, signaling.SIGNALING_VERSION, 'fef66b4827f0829d'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],
     ],
   ],
   [
-    ...(['trace files', 5, TRACE_FILE_VERSION, '9520f7480d49e70f'] as const),
+    ...(['trace files', 6, TRACE_FILE_VERSION, '319ce9f1e0c38d4c'] as const),
     [headSchema, eventSchema, summarySchema, lessonAtSchema, endSchema],
   ],
 ];
@@ -103,13 +103,13 @@ type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly sche
 /** Each with its version, its hash, and the limits that its schema depends on. */
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 5, 'bf1b92b7b2b999a7'],
-  [elections, 11, 'b5b0f65aa42c450b', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
+  [elections, 12, '8c61750286e1e313', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [epidemic, 1, '96eca2438b6d5654'],
   [gossip, 8, '0c02ea563064e177', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 2, 'f2ff09c4bb65a48d'],
   [channels, 1, '0408acb7574bbfa4', [PART_BYTES]],
-  [board, 9, 'f6f39ebe065aa702'],
+  [board, 10, 'f6f39ebe065aa702'],
 ];
 
 function hashOf(says: readonly unknown[]): string {

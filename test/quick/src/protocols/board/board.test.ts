@@ -3,7 +3,13 @@ import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { boardOf, MAX_CONTENT_BYTES, type Board } from '#src/protocols/board/board.ts';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
-import { boardSchema, toWireEdit, type BoardMessage, type WireEdit } from '#src/protocols/board/messages.ts';
+import {
+  boardSchema,
+  encodeEdit,
+  toWireEdit,
+  type BoardMessage,
+  type WireEdit,
+} from '#src/protocols/board/messages.ts';
 import type { MergeEngine } from '#src/protocols/merge/engine.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/protocols/merge/engines.ts';
 import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/protocols/merge/edit.ts';
@@ -313,7 +319,7 @@ describe('authors', () => {
     const { mesh, say } = withLiar();
     const author = { node: mesh.id(0), incarnation: 1 };
     const [run] = signedRuns([[editOf(author, 1, 'real')]]);
-    say(1, { type: 'tell', runs: [{ ...run!, edits: [encodeBody(editOf(author, 1, 'changed'))] }] });
+    say(1, { type: 'tell', runs: [{ ...run!, edits: [encodeEdit(editOf(author, 1, 'changed'))] }] });
     expect(mesh.items(1)).toEqual([]);
     say(1, { type: 'tell', runs: [run!] });
     expect(mesh.items(1)).toEqual(['real']);
@@ -509,16 +515,10 @@ describe('the disk', () => {
     });
     for (let from = 0; from < edits.length; from += 100) {
       const board = open();
-      expect(board.load()).toEqual(edits.slice(0, from).map((edit) => ({ edit, bytes: encodeBody(edit) })));
-      for (const edit of edits.slice(from, from + 100)) board.append([encodeBody(edit)]);
+      expect(board.load()).toEqual(edits.slice(0, from).map((edit) => ({ edit, bytes: encodeEdit(edit) })));
+      for (const edit of edits.slice(from, from + 100)) board.append([encodeEdit(edit)]);
     }
     expect(disk.size).toBeLessThan(30);
-  });
-
-  test('BOARD-3 what an earlier version of this program has left there goes, and the board begins anew', () => {
-    const { disk, open } = stores();
-    disk.put('block 7', [{ is: 'record', record: {} }]);
-    expect([open().load(), disk.size]).toEqual([[], 0]);
   });
 });
 

@@ -97,16 +97,6 @@ describe('Yjs', () => {
     expect(atoms(lower.engine, 'counter')).toHaveLength(increments);
   });
 
-  test('YJS-2 a board of an earlier version, which read and wrote its counters, goes on from its count', () => {
-    const earlier = two((world) => new YjsEngine(world, 'read and write')).at(0);
-    for (const by of [1, 2]) earlier.edit(plus(by));
-    const reloaded = newcomer(onYjs);
-    reloaded.syncFrom(earlier);
-    reloaded.edit(plus(4));
-    expect(reloaded.engine.value().counter.get('k')).toBe(7);
-    expect(atoms(reloaded.engine, 'counter')).toHaveLength(3);
-  });
-
   test('YJS-5 the same replica has the same client number, another another', () => {
     const numbers = Array.from({ length: 1_000 }, (_, index) =>
       clientOf({ node: testNodeId(index % 100), incarnation: 1 + Math.floor(index / 100) }),

@@ -98,7 +98,7 @@ test('INV-5 nobody commits another entry in the place of one, or replaces what i
 
 test('INV-5 who comes back has what it had committed, as far as its beginning was heard', () => {
   const committed = commits(A, 5, 2, 777);
-  const begins: Note = [A, 'members', { voters: `${A} ${B} ${C}`, learners: 0 }, 2];
+  const begins: Note = [A, 'members', { voters: `${A} ${B} ${C}`, learners: 0, entriesBefore: 0 }, 2];
   const [kept, lost] = [logs(A, 1, 5, 2, 777, 2), logs(A, 1, 4, 2, 776, 2)];
   const isBack = follows(A, 2, 2);
   expect(wrong(committed, begins, kept, isBack)).toEqual([]);

@@ -1,0 +1,21 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { submissionFrom } from '#cli/grader/handed-in/handed-in.ts';
+import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
+import { tempFolder } from '../../support/temp-folder.ts';
+
+const SAVED = { lab: 'undo-the-coffee', code: { 'saga.ts': '' } };
+
+const handIn = (text: string) => submissionFrom(join(tempFolder({ 'ada.json': text }), 'ada.json'));
+
+test('GRADER-10 a lab’s file in another format gets a sentence instead of a mark', () => {
+  expect(handIn(JSON.stringify({ ...SAVED, format: LAB_CODE_FORMAT })).works).toHaveLength(1);
+  expect(handIn(JSON.stringify(SAVED))).toMatchObject({
+    works: [],
+    problem: { message: expect.stringContaining('another version of Netsplit'), isStudentsFault: false },
+  });
+});
+
+test.each(['{', 'null', '{}'])('GRADER-10 the file %s is no lab’s file in any format', (text) => {
+  expect(handIn(text).problem).toMatchObject({ isStudentsFault: true });
+});
