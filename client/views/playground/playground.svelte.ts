@@ -2,6 +2,7 @@ import { worstOf, type Comparer, type MergeVerdict } from '#src/protocols/merge/
 import { ALL_ENGINES, type EngineName } from '#src/protocols/merge/engine.ts';
 import type { Example } from '#src/protocols/merge/comparison/examples.ts';
 import { EditRefused, type BoardAction } from '#src/protocols/merge/edit.ts';
+import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { plainState } from '#src/protocols/merge/plain-state.ts';
 import type { Merged } from '#src/protocols/merge/comparison/replay.ts';
@@ -98,7 +99,7 @@ export class Playground {
   /** `netsplit.merge.play`. The page shows the scene, too. */
   async play(input: unknown): Promise<PlayResult> {
     const scene = checkedScene(input);
-    const engines = await Promise.all(ALL_ENGINES.map((name) => this.engines.load(name)));
+    const engines = await Promise.all(ALL_ENGINES.map((name) => this.#loadOrThrow(name)));
     this.#show({ scene, example: null });
     this.isMerged = true;
     return playScene(scene, engines, (merged, compared) => {
@@ -110,6 +111,13 @@ export class Playground {
       };
       return Object.fromEntries(merged.map((each) => [each.engine.name, resultOf(each)]));
     });
+  }
+
+  async #loadOrThrow(name: EngineName): Promise<EngineFactory> {
+    await this.engines.load(name, { isNeeded: true });
+    const engine = this.engines.get(name);
+    if (engine === undefined) throw new Error(this.engines.failureOf(name)?.failed);
+    return engine;
   }
 
   #show(shown: ShownScene): void {

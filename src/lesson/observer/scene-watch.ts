@@ -3,7 +3,6 @@ import { judgeDispute, judgeList } from '../board-scene/judge.ts';
 import { type Act, type Cast, sideOf, STEPS } from '../board-scene/steps.ts';
 import { type BoardAction, knows, sizeOf } from '../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
-import { LIGHT_ENGINES } from '../../protocols/merge/light-engines.ts';
 import { type BoardScene, SCENE_CRDTS, type SceneCrdt } from '../../room/board-scene.ts';
 import { type Hidden, isHidden } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -20,7 +19,11 @@ export interface SceneEnvironment {
   traceIndex(): TraceIndex;
   hidden(): Hidden;
   trueTime(): Milliseconds;
-  loadEngine(name: 'automerge' | 'loro'): Promise<EngineFactory>;
+  readonly engines: {
+    /** Resolves once the engine has arrived, or failed to. One that has failed isn't downloaded again. */
+    load(name: SceneCrdt): Promise<void>;
+    get(name: SceneCrdt): EngineFactory | undefined;
+  };
   /** Runs long work without freezing the page. */
   runInSlices<Result>(steps: Generator<void, Result>): Promise<Result>;
 }
@@ -28,20 +31,14 @@ export interface SceneEnvironment {
 /** What the scene's lead needs to know of the board. It's loaded with the first scene, because it brings the engines. */
 export class SceneWatch {
   readonly #page: SceneEnvironment;
-  readonly #engines = new Map<SceneCrdt, EngineFactory>([
-    ['crdt', LIGHT_ENGINES.crdt],
-    ['yjs', LIGHT_ENGINES.yjs],
-  ]);
-  /** Settles when the libraries have arrived, or failed to. A result goes without those that are missing. */
-  #loading: Promise<unknown> | null = null;
 
   constructor(page: SceneEnvironment) {
     this.#page = page;
   }
 
+  /** Resolves when the libraries have arrived, or failed to. A result goes without those that are missing. */
   loadLibraries(): Promise<unknown> {
-    const load = async (name: 'automerge' | 'loro') => this.#engines.set(name, await this.#page.loadEngine(name));
-    return (this.#loading ??= Promise.allSettled([load('automerge'), load('loro')]));
+    return Promise.all(SCENE_CRDTS.map((name) => this.#page.engines.load(name)));
   }
 
   cast(scene: BoardScene): Cast {
@@ -83,9 +80,8 @@ export class SceneWatch {
     // The observer's list of edits goes on growing while the engines work.
     const evidence = { ...live, edits: [...live.edits] };
     await this.loadLibraries();
-    const crdts = new Map(
-      SCENE_CRDTS.flatMap((name) => (this.#engines.has(name) ? [[name, this.#engines.get(name)!]] : [])),
-    );
+    const { engines } = this.#page;
+    const crdts = new Map(SCENE_CRDTS.flatMap((name) => (engines.get(name) ? [[name, engines.get(name)!]] : [])));
     return act === 'dispute'
       ? { dispute: await this.#page.runInSlices(judgeDispute(scene.disputed!.text, evidence, crdts)) }
       : { [act]: await this.#page.runInSlices(judgeList(scene, act, evidence, crdts)) };

@@ -1,9 +1,11 @@
 import { LogComparisons } from '#client/pages/student/board/comparing/log-comparisons.ts';
 import type { Comparisons } from '#client/pages/student/board/comparing/requests.ts';
+import { EngineCache } from '#client/session/loading/engine-cache.ts';
+import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import type { LoggedEdit } from '#src/protocols/board/log.ts';
 
 function loaded(log: readonly LoggedEdit[]): LogComparisons {
-  const comparisons = new LogComparisons();
+  const comparisons = new LogComparisons(new EngineCache(LIGHT_ENGINES));
   comparisons.add(0, structuredClone(log));
   return comparisons;
 }

@@ -153,8 +153,7 @@ export class BoardSession implements BoardActions {
     if (lifecycle?.state === 'crashed') return { at: 'away', sentence: NO_NODE };
     const problem = tabBoard ? tabBoard.problem : this.#problem;
     if (problem !== null) return { at: 'failed', sentence: problem };
-    const progress = tabBoard?.progress ?? null;
-    return { at: 'fetching', share: progress && progress.received / progress.total };
+    return { at: 'fetching', share: tabBoard?.progress ?? null };
   }
 
   /** Listens to this board instead of the last one. Each incarnation of the node has a new board. */

@@ -9,7 +9,7 @@
 
   /** Loads the engines that these rounds compare. One that can't be loaded is left out of the saved lesson. */
   export async function prepare(rounds: readonly PlayedRound[]): Promise<void> {
-    await Promise.allSettled([...new Set(rounds.flatMap(enginesOf))].map((name) => engines.load(name)));
+    await Promise.all(rounds.flatMap(enginesOf).map((name) => engines.load(name, { isNeeded: true })));
   }
 </script>
 

@@ -6,11 +6,11 @@ import type { Fate } from '#src/protocols/merge/comparison/ledger.ts';
 import { type Merged, mergedOf, Replay } from '#src/protocols/merge/comparison/replay.ts';
 import { plainState } from '#src/protocols/merge/plain-state.ts';
 import { sentence } from '#src/protocols/merge/comparison/sentence.ts';
-import { failureSentence } from '#src/protocols/merge/words.ts';
+import { ENGINE_WORDS, failureSentence } from '#src/protocols/merge/words.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { runInSlices, runToEnd } from '../../../platform/time/slices.ts';
-import type { TabEngines } from './tab-engines.ts';
+import type { EngineCache } from '../../loading/engine-cache.ts';
 
 interface EditReceipt {
   /** The console's name for an edit's id, which scripts rely on. */
@@ -46,9 +46,9 @@ interface ConsoleEngine {
 export class BoardConsole {
   #board: Board;
   #nameOf: (id: NodeId) => string;
-  #engines: TabEngines;
+  #engines: EngineCache;
 
-  constructor(board: Board, engines: TabEngines, nameOf: (id: NodeId) => string) {
+  constructor(board: Board, engines: EngineCache, nameOf: (id: NodeId) => string) {
     this.#board = board;
     this.#nameOf = nameOf;
     this.#engines = engines;
@@ -109,7 +109,7 @@ export class BoardConsole {
   }
 
   *#readInSteps<Reading>(name: BoardEngineName, read: (engine: Merged['engine']) => Reading): Generator<void, Reading> {
-    const missing = this.#engines.whyMissing(name);
+    const missing = whyMissing(this.#engines, name);
     if (missing !== null) throw new Error(missing);
     const { merged } = yield* this.#engine(name);
     const reading = read(merged.engine);
@@ -163,4 +163,14 @@ export class BoardConsole {
   #edit(action: BoardAction): EditReceipt {
     return { intent: this.#board.edit(action).edit, at: trueTime() };
   }
+}
+
+/** A sentence for a board that goes on without this engine. Null unless its download has failed. */
+export function whyMissing(engines: EngineCache, name: BoardEngineName): string | null {
+  const failure = engines.failureOf(name);
+  if (failure === null) return null;
+  const library = ENGINE_WORDS[name].name;
+  return failure.isFinal
+    ? `This browser can’t run ${library}, so your board uses the other ways of merging.`
+    : `This tab’s board goes without ${library}, which could not be loaded: ${failure.failed}. Reload the page to try again.`;
 }

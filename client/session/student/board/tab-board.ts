@@ -5,17 +5,17 @@ import { type Board, boardOf } from '#src/protocols/board/board.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
 import { EditRefused } from '#src/protocols/merge/edit.ts';
+import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import type { BoardCrdt, RoomChoices } from '#src/room/choices.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced, type Timers } from '../../../platform/time/timers.ts';
-import type { DownloadProgress } from '../../../platform/wasm/fetch-bytes.ts';
 import type { RoomConnection } from '../../connection/room-connection.ts';
+import { EngineCache } from '../../loading/engine-cache.ts';
 import { FETCH_AGAIN_MS } from '../../loading/fetch-again.ts';
-import { BoardConsole } from './board-console.ts';
+import { BoardConsole, whyMissing } from './board-console.ts';
 import { trackAuthorClocks, offsetsOf } from './clock-notes.ts';
 import { offeredCrdt } from './crdt-offer.ts';
-import { TabEngines } from './tab-engines.ts';
 
 export interface BoardTab {
   readonly roomConnection: RoomConnection;
@@ -34,7 +34,7 @@ export interface BoardTab {
  */
 export class TabBoard {
   readonly #tab: BoardTab;
-  readonly #engines: TabEngines;
+  readonly #engines: EngineCache;
   #running: { readonly node: Node; readonly board: Board; readonly onWatched: () => void } | null = null;
   /** The engines that were wanted when the board last got its engines, as one text. */
   #inUse = '';
@@ -42,10 +42,12 @@ export class TabBoard {
 
   constructor(tab: BoardTab) {
     this.#tab = tab;
-    this.#engines = new TabEngines(() => {
-      this.#useEngines();
-      this.#retryLater();
-      tab.changed();
+    this.#engines = new EngineCache(OUR_ENGINES_BY_NAME, {
+      onChange: () => {
+        this.#useEngines();
+        this.#retryLater();
+        tab.changed();
+      },
     });
   }
 
@@ -59,9 +61,9 @@ export class TabBoard {
     return this.#tab.lesson?.boardEngines ? 'crdt' : this.#tab.choices.boardCrdt;
   }
 
-  /** Null unless a library is being downloaded. */
-  get progress(): DownloadProgress | null {
-    return this.#engines.progress;
+  /** From 0 to 1. Null unless the board waits for a library that is being downloaded. */
+  get progress(): number | null {
+    return this.#wanted.flatMap((name) => this.#engines.progressOf(name) ?? [])[0] ?? null;
   }
 
   /** A sentence that says why this tab can't have the board. Null if it can. */
@@ -69,12 +71,12 @@ export class TabBoard {
     const failure = this.#engines.failureOf(this.crdt);
     if (failure === null) return null;
     const advice = failure.isFinal ? 'Ask your teacher to choose another CRDT.' : 'Try again when the server is back.';
-    return `This board merges with ${ENGINE_WORDS[this.crdt].name}, which couldn’t be loaded: ${failure.reason}. ${advice}`;
+    return `This board merges with ${ENGINE_WORDS[this.crdt].name}, which couldn’t be loaded: ${failure.failed}. ${advice}`;
   }
 
   /** For each further engine that the board goes without, a sentence that says why. */
   get missingEngines(): readonly string[] {
-    return this.#wanted.flatMap((name) => this.#engines.whyMissing(name) ?? []);
+    return this.#wanted.flatMap((name) => whyMissing(this.#engines, name) ?? []);
   }
 
   /** Adds the board to a node, which may already be running. */

@@ -1,24 +1,23 @@
-import type { WebAssemblyEngine } from '#src/protocols/merge/light-engines.ts';
+import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { callerOf, handleCalls } from '../../../../platform/worker/calls.ts';
 import { site } from '../../../../route.ts';
-import { loadEngine, reasonOf } from '../../../../session/loading/load-engine.ts';
+import { EngineCache } from '../../../../session/loading/engine-cache.ts';
 import { LogComparisons } from './log-comparisons.ts';
 import type { PageCalls, WorkerCalls } from './requests.ts';
 
 const page = callerOf<PageCalls>(self);
-const comparisons = new LogComparisons();
+const engines: EngineCache = new EngineCache(LIGHT_ENGINES, {
+  onChange(name) {
+    const share = engines.progressOf(name);
+    if (share !== null) page('progress', name, share);
+  },
+});
+const comparisons = new LogComparisons(engines);
 
 handleCalls<WorkerCalls>(self, {
   load(name, isShared, reply) {
-    if (comparisons.factories.has(name)) return reply(null);
     Object.assign(site, { isShared });
-    loadEngine(name as WebAssemblyEngine, ({ received, total }) => page('progress', name, received / total)).then(
-      (factory) => {
-        comparisons.factories.set(name, factory);
-        reply(null);
-      },
-      (error: unknown) => reply(reasonOf(error)),
-    );
+    void engines.load(name, { isNeeded: true }).then(() => reply(engines.failureOf(name)?.failed ?? null));
   },
   add: (from, records) => comparisons.add(from, records),
   compare: (request, reply) => reply(comparisons.compare(request)),

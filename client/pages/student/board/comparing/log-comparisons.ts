@@ -4,8 +4,8 @@ import { type Merged, mergedOf, READER, type Replay } from '#src/protocols/merge
 import { fieldOf } from '#src/protocols/merge/edit.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { BoardEngine, type EngineFactory } from '#src/protocols/merge/engines.ts';
-import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import type { LoggedEdit } from '#src/protocols/board/log.ts';
+import type { EngineCache } from '../../../../session/loading/engine-cache.ts';
 import type { ComparisonRequest, LedgerExcerpt, LedgerRequest } from './requests.ts';
 
 /**
@@ -13,10 +13,15 @@ import type { ComparisonRequest, LedgerExcerpt, LedgerRequest } from './requests
  * board's own has. Any other is replayed at each author's node. That takes long, so it runs in a worker.
  */
 export class LogComparisons {
-  readonly factories = new Map(Object.entries(LIGHT_ENGINES) as [EngineName, EngineFactory][]);
+  readonly #engines: EngineCache;
   #records: LoggedEdit[] = [];
   readonly #replays = new Map<EngineName, Replay>();
   readonly #readers = new Map<EngineName, { readonly reader: BoardEngine; count: number }>();
+
+  /** @param engines must have loaded those that a request names */
+  constructor(engines: EngineCache) {
+    this.#engines = engines;
+  }
 
   /** @param from the index of the first of these in the log. From 0 on, they're another board's */
   add(from: number, records: readonly LoggedEdit[]): void {
@@ -39,7 +44,7 @@ export class LogComparisons {
   }
 
   #merged(name: EngineName, running: readonly EngineName[]): Merged {
-    const make = this.factories.get(name)!;
+    const make = this.#engines.get(name)!;
     if (running.includes(name) && !needsAligning(name)) return this.#received(name, make);
     const replay = this.#replays.get(name) ?? replayFor(make, name);
     this.#replays.set(name, replay);

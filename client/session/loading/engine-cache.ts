@@ -1,0 +1,115 @@
+import type { EngineName } from '#src/protocols/merge/engine.ts';
+import type { EngineFactory } from '#src/protocols/merge/engines.ts';
+import type { WebAssemblyEngine } from '#src/protocols/merge/light-engines.ts';
+import type { Timers } from '../../platform/time/timers.ts';
+import { type DownloadProgress, NO_ANSWER_REASON } from '../../platform/wasm/fetch-bytes.ts';
+import { CannotRunHere } from '../../platform/wasm/load-once.ts';
+
+interface LoadFailure {
+  /** Why, in a few words. */
+  readonly failed: string;
+  /** Trying again won't help. */
+  readonly isFinal: boolean;
+}
+
+interface Options {
+  /** Called when a download has made progress, or has ended. */
+  readonly onChange?: (name: EngineName) => void;
+  /** A component passes `SvelteMap`, so that it reacts to what it has read. */
+  readonly mapType?: new <Value>() => Map<EngineName, Value>;
+}
+
+/** The engines whose code a page or a worker has. The others are libraries, which are downloaded when they're asked for. */
+export class EngineCache {
+  readonly #loaded: Map<EngineName, EngineFactory>;
+  readonly #missing: Map<EngineName, { readonly share: number } | LoadFailure>;
+  readonly #downloads = new Map<EngineName, Promise<void>>();
+  readonly #onChange: (name: EngineName) => void;
+
+  /** @param builtIn the engines that the caller has imported itself */
+  constructor(
+    builtIn: { readonly [Name in EngineName]?: EngineFactory },
+    { onChange = () => {}, mapType = Map }: Options = {},
+  ) {
+    this.#loaded = new mapType();
+    this.#missing = new mapType();
+    this.#onChange = onChange;
+    for (const [name, factory] of Object.entries(builtIn)) this.#loaded.set(name as EngineName, factory);
+  }
+
+  /** Undefined until it's loaded. */
+  get(name: EngineName): EngineFactory | undefined {
+    return this.#loaded.get(name);
+  }
+
+  /** From 0 to 1. Null unless its WebAssembly is being downloaded. */
+  progressOf(name: EngineName): number | null {
+    const missing = this.#missing.get(name);
+    return missing && 'share' in missing ? missing.share : null;
+  }
+
+  /** Null unless its last download has failed. */
+  failureOf(name: EngineName): LoadFailure | null {
+    const missing = this.#missing.get(name);
+    return missing && 'failed' in missing ? missing : null;
+  }
+
+  /**
+   * Resolves once the engine is there, or has a failure. Callers share a download that has begun.
+   *
+   * @param isNeeded whether to try again after a failure
+   */
+  load(name: EngineName, { isNeeded = false } = {}): Promise<void> {
+    if (this.#loaded.has(name) || (this.failureOf(name) !== null && !isNeeded)) return Promise.resolve();
+    if (!this.#downloads.has(name)) this.#downloads.set(name, this.#download(name as Library));
+    return this.#downloads.get(name)!;
+  }
+
+  async #download(name: Library): Promise<void> {
+    this.#missing.delete(name);
+    try {
+      const factory = await loadEngine(name, ({ received, total }) => {
+        this.#missing.set(name, { share: received / total });
+        this.#onChange(name);
+      });
+      this.#loaded.set(name, factory);
+      this.#missing.delete(name);
+    } catch (error) {
+      // A TypeError is how a browser says that it didn't get a script.
+      const failed = error instanceof TypeError ? NO_ANSWER_REASON : (error as Error).message;
+      this.#missing.set(name, { failed, isFinal: error instanceof CannotRunHere });
+    }
+    this.#downloads.delete(name);
+    this.#onChange(name);
+  }
+}
+
+type Library = WebAssemblyEngine | 'yjs';
+
+const PAGE_TIMERS: Pick<Timers, 'after'> = {
+  after(ms, act) {
+    const timer = setTimeout(act, ms);
+    return () => clearTimeout(timer);
+  },
+};
+
+async function loadEngine(name: Library, onProgress: (fetched: DownloadProgress) => void): Promise<EngineFactory> {
+  if (name === 'yjs') {
+    const { YjsEngine } = await import('#src/protocols/merge/yjs/yjs-engine.ts');
+    return (world) => new YjsEngine(world);
+  }
+  if (name === 'automerge') {
+    const [{ loadAutomerge }, { AutomergeEngine }] = await Promise.all([
+      import('../../platform/wasm/load-automerge.ts'),
+      import('#src/protocols/merge/automerge/automerge-engine.ts'),
+    ]);
+    const library = await loadAutomerge(PAGE_TIMERS, onProgress);
+    return (world) => new AutomergeEngine(world, library);
+  }
+  const [{ loadLoro }, { LoroEngine }] = await Promise.all([
+    import('../../platform/wasm/load-loro.ts'),
+    import('#src/protocols/merge/loro/loro-engine.ts'),
+  ]);
+  const library = await loadLoro(PAGE_TIMERS, onProgress);
+  return (world) => new LoroEngine(world, library);
+}
