@@ -4,14 +4,13 @@ import { site } from '../../route.ts';
 import { arrive, linkedTo, PAGE_MISSING_TEXT, settled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
 import { studentDevice } from '../../session/connection/device.ts';
+import { FETCH_AGAIN_SOON_MS, retryDownload } from '../../session/loading/fetch-again.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 
 /**
  * The tab is a node before it draws more than the few words in student.html, and the page loads when there's time for
  * it.
  */
-
-const RETRY_MS = 2_000;
 
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'] as const;
 
@@ -22,24 +21,21 @@ function setText(id: 'arriving' | 'links', text: string): void {
 
 /**
  * Loads files that the build has listed in the document, so that they're there even if the server dies. One at a time,
- * so that nothing else has to wait. @returns whether all of them have arrived
+ * so that nothing else has to wait. Rejects if one of them doesn't arrive.
  */
-async function fetchAhead(fileList: 'page' | 'follows'): Promise<boolean> {
+async function fetchAhead(fileList: 'page' | 'follows'): Promise<void> {
   const files = document.querySelector<HTMLMetaElement>(`meta[name="${fileList}"]`);
-  try {
-    for (const path of files?.content.split(' ') ?? []) await download(path);
-    return true;
-  } catch {
-    return false;
-  }
+  for (const path of files?.content.split(' ') ?? []) await download(path);
 }
 
 async function showPage(studentNode: StudentNode): Promise<void> {
-  while (!(await fetchAhead('page'))) {
-    if (studentNode.roomConnection.phase.at === 'inside') setText('arriving', 'This tab is a node');
-    setText('links', PAGE_MISSING_TEXT);
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-  }
+  await retryDownload(studentNode.roomConnection.timers, FETCH_AGAIN_SOON_MS, () =>
+    fetchAhead('page').catch((error: unknown) => {
+      if (studentNode.roomConnection.phase.at === 'inside') setText('arriving', 'This tab is a node');
+      setText('links', PAGE_MISSING_TEXT);
+      throw error;
+    }),
+  );
   (await import('./page.ts')).showStudent(studentNode);
 }
 
@@ -58,7 +54,7 @@ if (route.page === 'student') {
   });
   await showPage(studentNode);
   await settled(studentNode);
-  setTimeout(() => void fetchAhead('follows'), ownTurnInMs(studentNode.peers().length + 1));
+  setTimeout(() => void fetchAhead('follows').catch(() => {}), ownTurnInMs(studentNode.peers().length + 1));
 } else {
   (await import('./page.ts')).showNotFound();
 }

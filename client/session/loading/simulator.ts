@@ -2,19 +2,16 @@ import { type Remote, wrap } from 'comlink';
 import type { Assumptions, Ending } from '#src/lesson/lab-kit/system-models.ts';
 import type { StoryView } from '#src/room/lesson/story.ts';
 import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
-import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
+import { FETCH_AGAIN_SOON_MS } from './fetch-again.ts';
 import type { Tasks } from './simulator-worker.ts';
 
 /** The page's simulator, in a worker. Simulated students share it. If a task throws there, its promise rejects here. */
-
-/** If the worker's script can't be fetched, it's asked for again after this long. */
-const FETCH_AGAIN_MS: Milliseconds = 2_000;
 
 interface PendingTask {
   send(tasks: Remote<Tasks>): void;
@@ -57,7 +54,7 @@ class SimulatorWorker {
     worker.onerror = ({ message }) => {
       if (message) return this.#fail(new Error(message));
       worker.terminate();
-      setTimeout(() => this.#started?.worker === worker && this.#start(), FETCH_AGAIN_MS);
+      setTimeout(() => this.#started?.worker === worker && this.#start(), FETCH_AGAIN_SOON_MS);
     };
     for (const pending of this.#pendingTasks) pending.send(tasks);
   }

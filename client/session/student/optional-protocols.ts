@@ -6,7 +6,7 @@ import type { Node } from '#src/node/runtime/node.ts';
 import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft.ts';
 import type { CodeProblem } from '../../sandbox/protocol-code.ts';
 import type { BoardTab, TabBoard } from './board/tab-board.ts';
-import { FETCH_AGAIN_MS } from '../loading/fetch-again.ts';
+import { FETCH_AGAIN_MS, retryDownload } from '../loading/fetch-again.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { LessonTab, TabLesson } from './tab-lesson.ts';
 
@@ -169,9 +169,7 @@ class LazyProtocol<Parts> {
   loadInBackground(): void {
     if (this.#isRetrying) return;
     this.#isRetrying = true;
-    const { timers } = this.#tab.roomConnection;
-    const attempt = () => void this.fetch().catch(() => timers.after(FETCH_AGAIN_MS, attempt));
-    attempt();
+    void retryDownload(this.#tab.roomConnection.timers, FETCH_AGAIN_MS, () => this.fetch());
   }
 
   addTo(node: Node, protocols: NodeProtocols): void {

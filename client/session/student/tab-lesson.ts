@@ -5,13 +5,12 @@ import type { Board } from '#src/protocols/board/board.ts';
 import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
 import type { KvOutcome } from '#src/protocols/store/commands.ts';
 import { type Lesson, OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
 import { boardEnginesOf, type NodeServices } from '#src/lesson/lab-kit/services.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { Json, NodeId } from '#src/node/vocabulary.ts';
 import { roundWithShownNames } from '#src/room/hidden-text.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { codeInUse } from '../../sandbox/own-code.ts';
@@ -21,6 +20,7 @@ import type { Device } from '../connection/device.ts';
 import type { RoomConnection } from '../connection/room-connection.ts';
 import type { LessonView } from './snapshot/lesson-view.ts';
 import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
+import { FETCH_AGAIN_SOON_MS, retryDownload } from '../loading/fetch-again.ts';
 import { fetchLab } from '../loading/guarded-lab.ts';
 
 export interface LessonTab {
@@ -35,9 +35,6 @@ export interface LessonTab {
   openBoard(): Promise<Board>;
   changed(what?: 'now'): void;
 }
-
-/** Soon, because the class is waiting. A lab is a small file. */
-const FETCH_LAB_AGAIN_MS: Milliseconds = 2_000;
 
 /** The open lab in a student's tab: loads it, runs its protocol on the node, and keeps the student's answer. */
 export class TabLesson {
@@ -56,7 +53,8 @@ export class TabLesson {
   #ownCode: LessonView['ownCode'] = null;
   #roundState: RoundState | null = null;
   #chosen: string | null = null;
-  #cancelFetch: Cancel | null = null;
+  /** How often a lab has been asked for. Only the latest request is retried. */
+  #fetchCount = 0;
   /** By the kind of message: what to do when this node next sends one, such as a crash that the lab has planned. */
   readonly #onceSentCallbacks = new Map<string, () => void>();
 
@@ -203,21 +201,15 @@ export class TabLesson {
     return { name, phase, question, answers, chosen, shown, role, choices, result, own, ownCode: code };
   }
 
+  /** The student's answer only counts once the lab has loaded, so it's asked for again while it's open. */
   async #fetch(name: string): Promise<void> {
-    const lab = await fetchLab(name).catch(() => this.#fetchLater(name));
+    const nth = ++this.#fetchCount;
+    const attempt = async () => (nth === this.#fetchCount && this.#lesson?.lab === name ? fetchLab(name) : null);
+    const lab = await retryDownload(this.#tab.roomConnection.timers, FETCH_AGAIN_SOON_MS, attempt);
     if (lab === null || this.#lesson?.lab !== name) return;
     this.#lab = lab;
     this.#play();
     this.#tab.changed('now');
-  }
-
-  /** The student's answer only counts once the lab has loaded, so it's asked for again while it's open. */
-  #fetchLater(name: string): null {
-    this.#cancelFetch?.();
-    this.#cancelFetch = this.#tab.roomConnection.timers.after(FETCH_LAB_AGAIN_MS, () => {
-      if (this.#lesson?.lab === name) void this.#fetch(name);
-    });
-    return null;
   }
 
   /** The student's changed files for this lab. Null if the node runs the built-in protocol. */

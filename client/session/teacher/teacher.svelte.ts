@@ -16,7 +16,7 @@ import type { Observer } from '../observer/observer.ts';
 import { TaughtRoom } from './taught-room.ts';
 import { fieldReport } from './field-report.ts';
 import { Publisher } from '../publishing/publisher.ts';
-import { FETCH_AGAIN_MS } from '../loading/fetch-again.ts';
+import { FETCH_AGAIN_MS, retryDownload } from '../loading/fetch-again.ts';
 import { relayPlaceOf } from '../connection/relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observer/class-view.svelte.ts';
 import type { LessonActions } from '#src/lesson/observer/lesson-view.ts';
@@ -110,12 +110,8 @@ export class TeacherSession implements TeacherActions {
 
   /** If the server goes just after this page has loaded, the page must still get its lesson back with the server. */
   async #loadLeadsInTheEnd(): Promise<Leads> {
-    const { timers } = this.#observer.roomConnection;
-    for (;;) {
-      const isFetched = await import('./leads.ts').catch(() => false);
-      if (isFetched) return this.#loadLeads();
-      await new Promise<void>((resolve) => timers.after(FETCH_AGAIN_MS, resolve));
-    }
+    await retryDownload(this.#observer.roomConnection.timers, FETCH_AGAIN_MS, () => import('./leads.ts'));
+    return this.#loadLeads();
   }
 
   async #loadLeads(): Promise<Leads> {

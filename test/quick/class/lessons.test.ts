@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { FETCH_AGAIN_MS } from '#client/session/loading/fetch-again.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { TeacherWindow } from '../../support/virtual/virtual-class.ts';
 
@@ -81,4 +82,23 @@ test('the tool that cuts a link mends it again', async () => {
     await room.until(`${links} links`, () => ada.openLinks.length === links, 5_000);
     await room.pass(1_000);
   }
+});
+
+test('RETRY-1 a phone that lacks its board’s CRDT asks for it again, however often the room changes', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  const [student] = await room.join(1, { playsAlong: false });
+  await student.act(({ node }) => node.openBoard());
+  await teacher.order(({ choose }) => choose({ boardCrdt: 'automerge' }));
+  await room.until('the choice', () => student.content.node.choices.boardCrdt === 'automerge');
+  await room.killServer();
+  await room.until('a failed download', () => student.content.node.tabBoard!.problem);
+  await room.server.start();
+  await room.until('the server', () => teacher.shows.server === 'connected');
+
+  for (let change = 0; change < 4; change++) {
+    await teacher.order(({ choose }) => choose({ boardEdition: room.server.roomState.choices.boardEdition + 1 }));
+    await room.pass(FETCH_AGAIN_MS / 2);
+  }
+  expect(student.content.node.board).not.toBeNull();
 });

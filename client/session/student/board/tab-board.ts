@@ -12,7 +12,7 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 import type { RoomConnection } from '../../connection/room-connection.ts';
 import { EngineCache } from '../../loading/engine-cache.ts';
-import { FETCH_AGAIN_MS } from '../../loading/fetch-again.ts';
+import { FETCH_AGAIN_MS, retryDownload } from '../../loading/fetch-again.ts';
 import { BoardConsole, whyMissing } from './board-console.ts';
 import { trackAuthorClocks, offsetsOf } from './clock-notes.ts';
 import { offeredCrdt } from './crdt-offer.ts';
@@ -38,14 +38,13 @@ export class TabBoard {
   #running: { readonly node: Node; readonly board: Board; readonly onWatched: () => void } | null = null;
   /** The engines that were wanted when the board last got its engines, as one text. */
   #inUse = '';
-  #cancelRetry = () => {};
+  #isRetrying = false;
 
   constructor(tab: BoardTab) {
     this.#tab = tab;
     this.#engines = new EngineCache(OUR_ENGINES_BY_NAME, {
       onChange: () => {
         this.#useEngines();
-        this.#retryLater();
         tab.changed();
       },
     });
@@ -145,15 +144,17 @@ export class TabBoard {
   #loadEngines(): void {
     if (this.#useEngines()) return;
     for (const name of this.#wanted) void this.#engines.load(name);
-    this.#retryLater();
+    void this.#openInTheEnd();
   }
 
   /** A simulated student has no button for trying again, and a real one may not press it. */
-  #retryLater(): void {
-    this.#cancelRetry();
-    if (this.#engines.failureOf(this.crdt)?.isFinal !== false) return;
-    const retry = () => void this.#engines.load(this.crdt, { isNeeded: true });
-    this.#cancelRetry = this.#tab.roomConnection.timers.after(FETCH_AGAIN_MS, retry);
+  async #openInTheEnd(): Promise<void> {
+    if (this.#isRetrying) return;
+    this.#isRetrying = true;
+    await retryDownload(this.#tab.roomConnection.timers, FETCH_AGAIN_MS, async () => {
+      if (!this.#engines.failureOf(this.crdt)?.isFinal) await this.open();
+    });
+    this.#isRetrying = false;
   }
 
   /** Returns false, and changes nothing, if the board has to wait for one. */
