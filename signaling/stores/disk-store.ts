@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, parse } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import * as v from 'valibot';
+import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import { type Milliseconds, ROOM_CODE_PATTERN, type RoomCode } from '#src/node/vocabulary.ts';
 import type { Limits } from '../limits/limits.ts';
 import { hasExpired, roomToDelete, type RoomUse, type RoomUses, useOf } from '../rooms/eviction.ts';
@@ -46,15 +47,17 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
     if (record?.house && !record.ended) house = code;
   }
 
-  /** The last pending write to each room's file. The next one waits for it. */
-  const writing = new Map<RoomCode, Promise<void>>();
+  /** The pending writes to each room's file. */
+  const writing = new Map<RoomCode, { readonly queue: TaskQueue; pending: number }>();
   async function inTurn(code: RoomCode, act: () => Promise<void>): Promise<void> {
-    const turn = (writing.get(code) ?? Promise.resolve()).then(act, act);
-    writing.set(code, turn);
+    const writes = writing.get(code) ?? { queue: new TaskQueue(), pending: 0 };
+    writing.set(code, writes);
+    writes.pending += 1;
     try {
-      await turn;
+      await writes.queue.add(act);
     } finally {
-      if (writing.get(code) === turn) writing.delete(code);
+      writes.pending -= 1;
+      if (writes.pending === 0) writing.delete(code);
     }
   }
 
@@ -109,7 +112,7 @@ export async function openDiskStore({ directory, limits, clock, report }: DiskOp
     isAlive: async (other) => other === server,
     watch: () => undefined,
     async close() {
-      await Promise.allSettled(writing.values());
+      await Promise.all([...writing.values()].map(({ queue }) => queue.add(() => {})));
       await release();
     },
   };

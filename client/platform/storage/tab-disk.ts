@@ -1,5 +1,6 @@
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
 import type { Disk, DiskWrite } from '#src/node/runtime/environment.ts';
+import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { IdentityHolder } from '../identity/identity.ts';
 import type { Timers } from '../time/timers.ts';
@@ -40,8 +41,8 @@ export class TabDisk implements Disk {
   #database: Database;
   /** A fencing token: how often the database had been taken over when this tab opened it. */
   #token = 0;
-  /** Settles once the last read or write has ended, including its second try. */
-  #lastUse: Promise<unknown> = Promise.resolve();
+  /** Each read or write is one task, including its second try. */
+  readonly #uses = new TaskQueue();
   readonly #timers: Timers;
   #onLost: (problem: DiskProblem) => void;
   #loaded: [string, Json][] = [];
@@ -165,7 +166,7 @@ export class TabDisk implements Disk {
    * a failure it's opened again, and `act` runs a second time. That must do no harm.
    */
   #use<Result>(act: (database: Database) => Promise<Result>): Promise<Result> {
-    const use = this.#lastUse.then(async () => {
+    return this.#uses.add(async () => {
       try {
         return await act(this.#database);
       } catch (error) {
@@ -174,8 +175,6 @@ export class TabDisk implements Disk {
         return act(this.#database);
       }
     });
-    this.#lastUse = use.catch(() => {});
-    return use;
   }
 
   async #reopen(): Promise<void> {

@@ -1,3 +1,4 @@
+import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** Ways around two faults in Safari's WebRTC. Both are known from its bug reports, and were never seen on a device here. */
@@ -5,7 +6,7 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 /** The first candidate comes within milliseconds. A connection that finds none mustn't hold up the others for long. */
 export const MAX_TURN_MS: Milliseconds = 100;
 
-let lastTurn: Promise<unknown> = Promise.resolve();
+const turns = new TaskQueue();
 
 /**
  * If n connections begin to gather candidates at once, WebKit opens n² sockets (its bug 321225). Gathering begins with
@@ -14,17 +15,18 @@ let lastTurn: Promise<unknown> = Promise.resolve();
  */
 export function gatherInTurn(connection: RTCPeerConnection): void {
   const setLocalDescription = connection.setLocalDescription.bind(connection);
-  connection.setLocalDescription = (description?: RTCLocalSessionDescriptionInit) => {
-    const turn = lastTurn;
-    lastTurn = turn.then(
-      () =>
-        new Promise((resolve) => {
-          connection.addEventListener('icecandidate', resolve);
-          setTimeout(resolve, MAX_TURN_MS);
-        }),
-    );
-    return turn.then(() => setLocalDescription(description));
-  };
+  const firstCandidate = () =>
+    new Promise((resolve) => {
+      connection.addEventListener('icecandidate', resolve);
+      setTimeout(resolve, MAX_TURN_MS);
+    });
+  connection.setLocalDescription = (description?: RTCLocalSessionDescriptionInit) =>
+    new Promise((resolve) => {
+      void turns.add(() => {
+        resolve(setLocalDescription(description));
+        return firstCandidate();
+      });
+    });
 }
 
 /** Some builds throw on `?transport=` in a TURN address. Without it, `turn:` means UDP, and `turns:` means TCP. */

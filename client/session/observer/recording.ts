@@ -14,6 +14,7 @@ import {
   summaryLine,
   TRACE_FILE_VERSION,
 } from '#src/node/trace/file/trace-file.ts';
+import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { diskProblemOf } from '../../platform/storage/disk-problem.ts';
 import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/storage/recording-store.ts';
@@ -74,7 +75,7 @@ export class Recording {
   #problem: string | null = null;
   /** The size of all other recordings on this device. */
   #otherBytes = 0;
-  #saving: Promise<void> = Promise.resolve();
+  readonly #saves = new TaskQueue();
   #timer: Cancel | null = null;
 
   constructor(options: RecordingOptions) {
@@ -183,13 +184,12 @@ export class Recording {
 
   /** Resolves when everything so far is saved, or can't be. */
   save(): Promise<void> {
-    this.#saving = this.#saving.then(() => this.#saveNow());
-    return this.#saving;
+    return this.#saves.add(() => this.#saveNow());
   }
 
   #saveLater(): Cancel {
     return this.#options.timers.after(SAVE_EVERY_MS, () => {
-      void this.save().then(() => {
+      void this.save().finally(() => {
         if (this.#timer !== null) this.#timer = this.#saveLater();
       });
     });

@@ -1,3 +1,4 @@
+import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import { LessonLead } from './lesson/lesson-lead.ts';
 import {
   type ClassPosition,
@@ -12,7 +13,6 @@ import {
 import { PlanLead } from './plan/plan-lead.ts';
 import type { PlanView } from './plan/plan-view.ts';
 import { SceneLead } from './scene/scene-lead.ts';
-import { TaskQueue } from './task-queue.ts';
 import type { TaughtRoom } from './taught-room.ts';
 
 /** What leads a class: through a lab, the board's scene and a plan. It makes the moves that `moves.ts` has chosen. */

@@ -5,6 +5,7 @@ import { someChoicesSchema, type RoomChoices } from '#src/room/choices.ts';
 import type { Hiding } from '#src/room/hiding.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
 import { type NetworkChange, type RoomState, seenBy, UNTOUCHED } from '#src/room/room-state.ts';
+import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import type { Refusal, Settings } from '#src/node/wire/signaling-messages.ts';
@@ -12,7 +13,6 @@ import { trueTime } from '../../platform/time/true-time.ts';
 import type { RoomConnection, TeacherMessage } from '../connection/room-connection.ts';
 import type { Observer } from '../observer/observer.ts';
 import { UndoStack } from './undo-stack.ts';
-import { TaskQueue } from './task-queue.ts';
 
 const NOTHING_TO_UNDO: Refusal = {
   code: 'changed-meanwhile',

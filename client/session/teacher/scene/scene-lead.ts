@@ -6,12 +6,12 @@ import { shownScene } from '#src/room/shown-scene.ts';
 import type { SomeChoices } from '#src/room/choices.ts';
 import type { NetworkChange } from '#src/room/room-state.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
+import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { rulesOf } from '#src/lesson/observer/class-moment.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 import { THINGS } from '../../simulated/words.ts';
 import type { SceneWatch } from '#src/lesson/observer/scene-watch.ts';
-import { TaskQueue } from '../task-queue.ts';
 
 const TICK_MS: Milliseconds = 400;
 

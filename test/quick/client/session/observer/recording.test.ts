@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { importTrace } from '#client/session/replay/import-trace.ts';
 import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#client/session/observer/recording.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
@@ -66,6 +66,18 @@ describe('a recording', () => {
     expect(sut.view().events).toBe(1);
     const accounts = (await read(sut)).told.map(({ told }) => [told.at, told.events]);
     expect(accounts.join(' ')).toBe('10,2 11,1');
+  });
+
+  test('REC-1 a save that throws doesn’t keep later events from being saved', async () => {
+    const changed = vi.fn();
+    const sut = await recorded([], { changed });
+    sut.event(EVENTS[0]!);
+    changed.mockImplementationOnce(() => {
+      throw new Error('a bug in the page');
+    });
+    await expect(sut.save()).rejects.toThrow('a bug in the page');
+    sut.event(EVENTS[1]!);
+    expect((await read(sut)).events).toEqual(EVENTS.slice(0, 2));
   });
 
   test('REC-2 a reloaded page goes on with it, and what is told again is in it once', async () => {
