@@ -1,6 +1,6 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { LabHost, Player } from '../../../lesson/lab-kit/lab.ts';
-import { ORDER_WITHIN_MS, type LabTypes } from './terms.ts';
+import { giveOrder, type LabTypes } from './terms.ts';
 
 /** More rounds take ten times as many messages each. Three are enough for ten members. */
 export const MAX_ROUNDS = 3;
@@ -56,11 +56,7 @@ export function manyTraitors(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (self !== commander) return void host.after((rounds + 1) * ROUND_MS, end);
-      const giveOrder = (attack: boolean) => {
-        host.report({ attacks: attack });
-        say(attack, []);
-      };
-      host.choose('order', [true, false], giveOrder, { withinMs: ORDER_WITHIN_MS, otherwise: () => true });
+      giveOrder(host, [true, false], (attack) => say(attack, []));
     },
     order(from, { attack, path }) {
       const isTrue = from === (path.at(-1) ?? commander) && path.length <= rounds;

@@ -1,7 +1,7 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { LabHost, LabProtocol, Player } from '../../../lesson/lab-kit/lab.ts';
 import { manyTraitors } from './many-traitors.ts';
-import { messages, ORDER_WITHIN_MS, reports, type LabTypes } from './terms.ts';
+import { giveOrder, messages, reports, type LabTypes } from './terms.ts';
 
 /** A node that's silent for this long counts as having said nothing. */
 const ROUND_MS: Milliseconds = 30_000;
@@ -36,11 +36,6 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
     }
   };
 
-  const giveOrder = (attack: boolean) => {
-    host.report({ attacks: attack });
-    say(attack);
-  };
-
   const hear = (lieutenant: NodeId, attack: boolean | null, signature?: string) => {
     if (heard.has(lieutenant)) return;
     heard.set(lieutenant, attack);
@@ -68,8 +63,7 @@ function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (self === commander) {
-        const until = { withinMs: ORDER_WITHIN_MS, otherwise: () => true };
-        host.choose('order', mustLie ? [true] : [true, false], giveOrder, until);
+        giveOrder(host, mustLie ? [true] : [true, false], say);
       } else {
         host.after(ROUND_MS, () => hear(self, null));
         host.after(2 * ROUND_MS, () => lieutenants.forEach((id) => hear(id, null)));

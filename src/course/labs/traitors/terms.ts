@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import { messagesOf, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
+import { messagesOf, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
 /** The algorithm assumes that a loyal commander's order arrives before the lieutenants stop waiting for it. */
 export const ORDER_WITHIN_MS: Milliseconds = 20_000;
@@ -38,3 +38,12 @@ export type LabTypes = {
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
+
+/** The commander picks one of these orders, follows it, and has `say` tell the lieutenants. True means ‘attack’. */
+export function giveOrder(host: LabHost<LabTypes>, orders: readonly boolean[], say: (attack: boolean) => void): void {
+  const give = (attack: boolean) => {
+    host.report({ attacks: attack });
+    say(attack);
+  };
+  host.choose('order', orders, give, { withinMs: ORDER_WITHIN_MS, otherwise: () => true });
+}

@@ -23,7 +23,7 @@ test.each(LABS)('$name: the lines that report something can be highlighted', asy
 test('of two lines that report a field, the one with exactly these fields is highlighted', async () => {
   const code = await codeOf('traitors');
   const lit = (...fields: string[]) => [...linesOf(code, fields)].map((line) => code[line]!.text.trim());
-  // Commanders do this in both files: the one for a single traitor, and the one for many.
-  expect(lit('attacks')).toEqual(Array(2).fill('host.report({ attacks: attack });'));
+  // Both algorithms share the commander's line, and each has its own for the lieutenants.
+  expect(lit('attacks')).toEqual(['host.report({ attacks: attack });']);
   expect(lit('heard', 'attacks')).toEqual(Array(2).fill(expect.stringMatching(/attacks: .*, heard/)));
 });
