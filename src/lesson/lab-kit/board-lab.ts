@@ -18,6 +18,7 @@ export const haveMerged = (all: Writers): boolean =>
 /** The faults from one node to another, by their places in a group of this size. Null for none. */
 export type Faults = (from: number, to: number, size: number) => Rule | null;
 
+/** On which side of a split a place is. If the size is odd, side 0 is the larger one. */
 export const sideOf = (place: number, size: number): 0 | 1 => (2 * place < size ? 0 : 1);
 
 export const ALL_APART: Faults = () => ({ blackhole: true });

@@ -1,10 +1,11 @@
 import { type Concept, type PlayerView, type Story, type StoryBuilder } from '../../../lesson/lab-kit/lab.ts';
+import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
 import { holdings, marked, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
 import { type Diagram, WITH_VERDICT } from '../../../room/lesson/diagram.ts';
 import type { LabTypes } from './sharing.ts';
 
 const lostBy = ({ reported }: PlayerView<LabTypes>) => reported.ownLost ?? 0;
-const side = ({ place, group }: PlayerView<LabTypes>) => 2 * place < group.length;
+const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
 
 /** Somebody whose edits are lost if the last write wins, and somebody who wrote on the other side. */
 export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart }): Story<LabTypes> | string => {

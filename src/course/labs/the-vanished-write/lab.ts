@@ -8,9 +8,10 @@ import {
   type PlayerView,
   type Step,
 } from '../../../lesson/lab-kit/lab.ts';
+import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
 import { haveReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { AHEAD_MS, notebook, sideOf, type LabTypes } from './notebook.ts';
+import { AHEAD_MS, notebook, type LabTypes } from './notebook.ts';
 import { concept, story, labels } from './story.ts';
 
 /** Everyone writes three lines: the captain, who has paid, and how much. */

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
+import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
 import {
   anyOf,
   messagesOf,
@@ -48,7 +49,6 @@ const CAPTAINS = [
   ['Zoe', 'Max'],
   ['Lily', 'Tom'],
 ];
-export const sideOf = (place: number, size: number) => (2 * place < size ? 0 : 1);
 
 /** How fast one clock is: by more than the time between any two writes. */
 export const AHEAD_MS: Milliseconds = 5_000;

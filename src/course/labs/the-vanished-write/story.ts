@@ -1,6 +1,7 @@
 import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
-import { AHEAD_MS, sideOf, type LabTypes } from './notebook.ts';
+import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
+import { AHEAD_MS, type LabTypes } from './notebook.ts';
 import type { Diagram } from '../../../room/lesson/diagram.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { shortened } from '../../../lesson/lab-kit/label.ts';
