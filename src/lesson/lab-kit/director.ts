@@ -49,6 +49,17 @@ export const hasFinished = (lab: AnyLab, settings: object, step: number, group: 
     .every(({ does, until }, ahead) => (ahead === 0 || !does) && until(group));
 
 /**
+ * The groups whose members a round no longer waits for, so that they may sleep. There are none until everybody is
+ * ready, because no step ends before that.
+ */
+export const finishedGroups = (
+  lab: AnyLab,
+  { settings, step }: Pick<Lesson, 'settings' | 'step'>,
+  reports: Pick<RoundReports, 'areReady' | 'groups'>,
+): readonly Group<AnyLabTypes>[] =>
+  reports.areReady ? reports.groups().filter((group) => hasFinished(lab, settings, step, group)) : [];
+
+/**
  * Whether the groups that are left still show what the lab is about. A lab with groups of several sizes compares them,
  * so it needs one of each.
  */

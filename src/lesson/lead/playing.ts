@@ -1,4 +1,4 @@
-import { canMakeItsPoint, hasFinished, nextMove, ordersOf, type Progress, scriptOf } from '../lab-kit/director.ts';
+import { canMakeItsPoint, finishedGroups, nextMove, ordersOf, type Progress, scriptOf } from '../lab-kit/director.ts';
 import { canonicalRules } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import { NOT_PLAYED } from '../../room/lesson/lesson.ts';
@@ -82,8 +82,8 @@ function playersToGiveUp({ lesson, attendance, now }: LeadState, { lab, reports 
     .flat()
     .filter((id) => isOverdue(attendance, id, now) && availabilityOf(attendance, id) !== 'hidden')
     .filter((id) => !reports.gone.includes(id) && !lesson.gone.includes(id));
-  if (overdue.length === 0 || !reports.areReady) return overdue;
-  const finished = reports.groups().filter((group) => hasFinished(lab, lesson.settings, lesson.step, group));
+  if (overdue.length === 0) return overdue;
+  const finished = finishedGroups(lab, lesson, reports);
   return overdue.filter((id) => !finished.some(([{ group }]) => group.includes(id)));
 }
 

@@ -7,7 +7,7 @@ import {
   type Groups,
   type PlayerView,
 } from '../lab-kit/lab.ts';
-import { hasFinished, scriptOf } from '../lab-kit/director.ts';
+import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
 import { brokenProperties } from '../lab-kit/property.ts';
 import { measured } from '../lab-kit/measure.ts';
 import type { RoundState } from '../lab-kit/round.ts';
@@ -60,12 +60,10 @@ export function leadView({
   const isOver = lesson.phase === 'result';
   const isAsleep = (id: NodeId) => nodeOf(id)?.state === 'asleep';
   const namesOf = (ids: readonly NodeId[]) => ids.map((id) => nodeOf(id)?.name ?? formerNameOf?.(id) ?? 'Somebody');
-  // A team that has done its part waits for nobody, and its members may sleep.
-  const isFinished = (group: Group<AnyLabTypes>) =>
-    lesson.question !== null && lesson.step > 0 && hasFinished(lab, lesson.settings, lesson.step, group);
-  const players = (lesson.phase === 'play' ? groups.filter((group) => !isFinished(group)) : [])
-    .flat()
-    .map(({ id }) => id);
+  const isPlaying = lesson.phase === 'play';
+  const finished = isPlaying && lesson.question !== null ? finishedGroups(lab, lesson, notes).flat() : [];
+  const done = new Set(finished.map(({ id }) => id));
+  const players = isPlaying ? groups.flat().flatMap(({ id }) => (done.has(id) ? [] : id)) : [];
   const cast = new Set(lesson.groups.flat());
   const choosers = lesson.phase === 'play' ? notes.open.filter(({ id }) => !isAsleep(id)) : [];
   const open = lesson.phase === 'ask' ? people.filter(({ id }) => !given.has(id)) : [];

@@ -1,4 +1,4 @@
-import { hasFinished, nextMove } from '#src/lesson/lab-kit/director.ts';
+import { finishedGroups, nextMove } from '#src/lesson/lab-kit/director.ts';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { Lesson } from '#src/room/lesson/lesson.ts';
@@ -74,9 +74,7 @@ export function awaitedInRound(
   isQuiet: boolean,
 ): readonly NodeId[] {
   const state = roundStateOf(lab, lesson, events);
-  const finished = state.areReady
-    ? state.groups().filter((group) => hasFinished(lab, lesson.settings, lesson.step, group))
-    : [];
+  const finished = finishedGroups(lab, lesson, state);
   const done = new Set([...state.gone, ...finished.flat().map(({ id }) => id)]);
   const players = absent.filter((id) => lesson.groups.flat().includes(id) && !done.has(id));
   if (players.length === 0) return [];

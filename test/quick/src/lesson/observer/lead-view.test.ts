@@ -41,7 +41,7 @@ test('a round that the teacher ends early confirms no answer, and isn’t in the
   );
 });
 
-test('a team waits for its sleeper, unless it has finished', () => {
+test('a team waits for its sleeper, unless it has finished and everybody is ready', () => {
   const settings = startingSettings(shop) as Lesson['settings'];
   const { groups: finished } = playRound(shop, settings, 1, { nodes: 7, notesLost: 0 });
   const begun = finished.map((group) => group.map((player) => ({ ...player, reported: {} })));
@@ -60,13 +60,14 @@ test('a team waits for its sleeper, unless it has finished', () => {
     settings,
     question,
   };
-  const awaitedBy = (groups: unknown) => {
-    const notes = { groups: () => groups, answers: () => new Map(), areReady: true, open: [] } as unknown as RoundState;
+  const awaitedBy = (groups: unknown, areReady = true) => {
+    const notes = { groups: () => groups, answers: () => new Map(), areReady, open: [] } as unknown as RoundState;
     const { sleepers, cards } = leadView({ lab: shop, lesson, notes, nodes, rounds: [] });
     return [sleepers, cards[0]!.waitingFor];
   };
   expect(awaitedBy(begun)).toEqual([['S0'], ['S0']]);
   expect(awaitedBy(finished)).toEqual([[], []]);
+  expect(awaitedBy(finished, false)).toEqual([['S0'], ['S0']]);
 });
 
 test('the projector names a commander who dawdles, but doesn’t give a traitor away', () => {
