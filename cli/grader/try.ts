@@ -4,15 +4,14 @@ import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, styleText } from 'node:util';
 import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
-import type { CrdtFinding } from '#src/workshop/projects/build-crdt/finding.ts';
 import { gradeRaft, type GradeRaftRequest } from './grade-raft.ts';
 import { pageOf, type ReportSection } from './report/report-page.ts';
 import { plainText } from './report/plain-text.ts';
+import { storyLines } from './report/story-lines.ts';
 import type { StepResult } from './result.ts';
 import { isGradingProcess, type Grading, serveGrading, startGrading } from './submission.ts';
 import { CRDT_FILE, CRDT_PROJECT } from '#src/workshop/student-code/crdt/contract.ts';
-import { NODE_NAMES } from '#src/workshop/projects/build-crdt/meanings.ts';
-import { CRDT_STEPS, LAWS } from '#src/workshop/projects/build-crdt/steps.ts';
+import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { type GradeCrdtRequest, gradeCrdt } from './grade-crdt.ts';
 import { projectOf } from './handed-in/project-of.ts';
 
@@ -98,29 +97,15 @@ function main(): void {
 }
 
 function show(title: string, result: StepResult, seconds: number, isInFull: boolean): void {
-  const { runs, problem, finding, crdtStory, printed } = result;
+  const { runs, problem, finding, printed } = result;
   const took = dim(`${runs} ${runs === 1 ? 'run' : 'runs'}, ${seconds.toFixed(1)} s`);
   const says = problem ?? finding?.says;
   if (says === undefined) return console.log(`${styleText('green', '✓')} ${title}  ${took}`);
   if (!isInFull) return console.log(`${styleText('red', '✗')} ${title}  ${dim(plainText(says))}`);
   console.log(`${styleText('red', '✗')} ${title}  ${took}\n\n  ${styleText('bold', plainText(says))}\n`);
-  if (crdtStory) return showCrdtStory(crdtStory.finding);
-  if (finding === null) return;
-  for (const [i, { at, says: moment }] of finding.story?.moments.entries() ?? [])
-    console.log(`  ${at.toFixed(0).padStart(6)} ms  ${plainText(moment)}  ${dim(finding.lines[i] ?? '')}`);
-  console.log(dim(`\n  This broke the rule ‘${finding.rule}’.`));
+  for (const line of storyLines(result, dim)) console.log(line && `  ${line}`);
   if (printed.length > 0)
     console.log(dim(`\n  Your code printed:\n${printed.map((line) => `  │ ${plainText(line)}`).join('\n')}`));
-}
-
-function showCrdtStory({ events, law, evidence }: CrdtFinding): void {
-  for (const [i, { says, nodes }] of events.entries()) {
-    console.log(`  ${i + 1}. ${plainText(says)}`);
-    for (const { node, shows, state } of nodes)
-      console.log(dim(`     ${plainText(`${NODE_NAMES[node]} shows ${shows}, and its state is ${state}`)}`));
-  }
-  if (law) console.log(`\n  This broke the law ‘${law}’. ${LAWS[law]}`);
-  if (evidence) console.log(`  ${plainText(evidence)}`);
 }
 
 const pageOfFile = (file: string) => `${file.replace(/\.\w+$/, '')}.html`;

@@ -1,7 +1,6 @@
-import { NODE_NAMES } from '#src/workshop/projects/build-crdt/meanings.ts';
-import { LAWS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { hasPassed, type StepResult } from '../result.ts';
 import { plainText } from './plain-text.ts';
+import { storyLines } from './story-lines.ts';
 
 /** Gradescope's `results.json`: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
 export interface GradescopeResults {
@@ -44,23 +43,14 @@ export function gradescopeResults(titles: readonly string[], { results, problem,
         score: (points * Math.floor(100 * (result?.mark ?? 0))) / 100,
         max_score: points,
         status: result && hasPassed(result) ? 'passed' : 'failed',
-        output: (result ? reasonOf(result) : [whyNotPlayed]).map(plainText).join('\n'),
+        output: result ? reasonOf(result) : plainText(whyNotPlayed),
         output_format: 'text',
       };
     }),
   };
 }
 
-function reasonOf({ runs, problem, finding, crdtStory }: StepResult): readonly string[] {
-  if (finding === null) return [problem ?? `All ${runs} runs went well.`];
-  if (crdtStory === undefined) {
-    const moments = finding.story?.moments.map(({ at, says }) => `  ${(at / 1_000).toFixed(1)} s: ${says}`) ?? [];
-    return [finding.says, ...moments, `The check that failed is ‘${finding.rule}’.`];
-  }
-  const { events, law, evidence } = crdtStory.finding;
-  const story = events.map(({ says, nodes }, i) =>
-    [`  ${i + 1}. ${says}`, ...nodes.map(({ node, shows }) => `${NODE_NAMES[node]} shows ${shows}.`)].join(' '),
-  );
-  const brokenLaw = law === null ? '' : `This broke the law ‘${law}’. ${LAWS[law]}`;
-  return [finding.says, ...story, brokenLaw, evidence].filter((line) => line !== '');
+function reasonOf(result: StepResult): string {
+  const says = result.problem ?? result.finding?.says ?? `All ${result.runs} runs went well.`;
+  return [plainText(says), ...storyLines(result)].join('\n');
 }
