@@ -5,6 +5,7 @@ import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 import howLong from '#src/course/labs/how-long/lab.ts';
 import { type AnyLab, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
 import type { RoundState } from '#src/lesson/lab-kit/round.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
@@ -21,7 +22,7 @@ const nodes = ANIMALS.slice(0, CLASS).map((name, i) => ({ id: idOf(i), name, isC
 const nameOf = (id: NodeId) => nodes.find((node) => node.id === id)!.name;
 
 const simulated = (lab: AnyLab) =>
-  playRound(lab, startingSettings(lab), 1, { nodes: CLASS, notesLost: 0, tellsStory: true });
+  playRound(withSystemModels(lab), startingSettings(lab), 1, { nodes: CLASS, notesLost: 0, tellsStory: true });
 
 function played(
   lab: AnyLab,

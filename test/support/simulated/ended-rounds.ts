@@ -7,6 +7,7 @@ import { ReplayedLesson } from '#client/session/replay/replayed-lesson.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import { endRound, hasGroups } from '#src/lesson/observer/round-end.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { ticksOf } from '#client/views/spacetime/clock.ts';
 import type { Progress } from '#src/lesson/lab-kit/director.ts';
 import { type AnyLab, startingSettings, sumOf, textOf } from '#src/lesson/lab-kit/lab.ts';
@@ -73,7 +74,7 @@ export async function endEverywhere(name: string, plan: Plan): Promise<Findings>
   const complainOf = (error: unknown) => complain((error as Error).stack!.split('\n', 2).join(''));
   // The pages catch what a lab throws, and report it like this.
   vi.stubGlobal('reportError', complainOf);
-  const lab = (await fetchLab(name))!;
+  const lab = withSystemModels((await fetchLab(name))!);
   const results: Lesson[] = [];
   let [endings, pictures] = [0, 0];
   try {

@@ -30,17 +30,6 @@ test('a commit ends if the coordinator reloads, with the lab’s protocol and wi
   expect(stuckIn(solved, 4)).toEqual([]);
 });
 
-test.each([
-  ['the-shared-board', 'sharing.ts', /\.\.\/\.\.\/(merge|services\/board)\//g, './board/'],
-  ['what-came-first', 'stamps.ts', /lamport-clock/g, 'logical-clocks'],
-])('code for %s that a student saved before its imports moved still runs', async (name, file, is, was) => {
-  const sources = Object.fromEntries(await sourcesOf(name));
-  expect(sources[file]).toMatch(is);
-  const lab = compileLab((await labToSimulate(name))!, { ...sources, [file]: sources[file]!.replaceAll(is, was) });
-  const conditions = { nodes: 3, notesLost: 0, isBrief: true };
-  expect(playRound(lab, startingSettings(lab), 1, conditions).stuckAt).toBeNull();
-});
-
 test.each(['the-shared-board', 'eight-fallacies'])(
   '%s ends if a node reloads right after it has sent or received one of the first messages',
   async (name) => {

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { countsOf } from '#src/lesson/lead/question.ts';
 import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { LABS } from '#src/course/contents.ts';
 import { type AnyLab, type AnyLabTypes, type Groups, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
@@ -49,7 +50,7 @@ const changed = (reported: ReportedFields, to: (field: string) => ReportedFields
 
 /** Plays a round, which the teacher ends if it takes too long. */
 async function play(name: string, some: Partial<Conditions>) {
-  const lab = (await fetchLab(name))!;
+  const lab = withSystemModels((await fetchLab(name))!);
   const settings = startingSettings(lab);
   const played = playRound(lab, settings, 1, { ...CLASS, ...some });
   const question = { title: lab.title, before: '', ask: '', answers: answersOf(lab) };
