@@ -6,10 +6,10 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, normalizePath, type Plugin, type Rolldown } from 'vite';
-import { bundleTry } from './cli/grader/download/bundle.ts';
+import { bundleTryProgram } from './cli/grader/download/bundle.ts';
 import { BROWSERS, sandboxed } from './client/sandbox/vite-plugin.ts';
 import { zipOf } from './cli/grader/download/zip.ts';
-import { PAGES, stamp } from './cli/setup/build.js';
+import { PAGES, stampPlugin } from './cli/setup/build.js';
 
 /** Builds the pages into `client/dist`. `cli/vite.config.ts` builds the command, and `vite.demo.config.ts` the demo. */
 
@@ -34,9 +34,9 @@ const ELECTIONS = 'src/protocols/consensus.ts';
 const MACS = 'src/room/identity/macs.ts';
 const ELECTED = 'client/pages/student/node/election-parts.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
-const LESSON = 'client/session/student/tab-lesson.ts';
-const OWN_LESSON = 'client/pages/student/lab/OwnLesson.svelte';
-const OWN_WATCH = 'client/pages/student/watch/OwnWatch.svelte';
+const ACTIVITY = 'client/session/student/tab-activity.ts';
+const OWN_ACTIVITY = 'client/pages/student/lab/OwnActivity.svelte';
+const OWN_SERVICE_VIEW = 'client/pages/student/service-views/OwnServiceView.svelte';
 const ANY_LAB = '/lab.ts';
 const OWN_PLAYER = 'client/sandbox/own-player.ts';
 const SANDBOX = 'client/sandbox/sandbox.ts';
@@ -99,7 +99,7 @@ export default defineConfig({
     namesWhatFollows(),
     projectFolders(),
     precompress(),
-    stamp(PAGES),
+    stampPlugin(PAGES),
   ],
   worker: { rolldownOptions: { checks: { pluginTimings: false } } },
   build: {
@@ -147,7 +147,7 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   if (isNeededBy(PAGE, id, modules)) return 'views';
   if (isNeededBy(TELEMETRY, id, modules)) return 'events';
   // Every phone fetches these ahead, so they have nothing else in them.
-  if ([LESSON, OWN_LESSON].some((root) => isNeededBy(root, id, modules))) return 'lesson';
+  if ([ACTIVITY, OWN_ACTIVITY].some((root) => isNeededBy(root, id, modules))) return 'activity';
   if (isNeededBy(BOARD, id, modules)) return 'board';
   if (!/src[\\/]course[\\/]labs[\\/]/.test(id) && isNeededBy(ANY_LAB, id, modules)) return 'lab-kit';
   if (isNeededBy(APPS, id, modules)) return 'documents';
@@ -155,7 +155,7 @@ export function shareOf(id: string, modules: Pick<Rolldown.PluginContext, 'getMo
   if ([OWN_PLAYER, SANDBOX].some((root) => isNeededBy(root, id, modules))) return 'sandbox';
   if (id.replaceAll('\\', '/').endsWith(SOURCES)) return 'sources';
   if (FOR_FEW.test(id.replaceAll('\\', '/'))) return null;
-  return [BOARD_VIEW, CLASS_BOARD, OWN_WATCH].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
+  return [BOARD_VIEW, CLASS_BOARD, OWN_SERVICE_VIEW].some((root) => isNeededBy(root, id, modules)) ? null : 'sight';
 }
 
 /** Directly or indirectly. */
@@ -218,14 +218,14 @@ function projectFolders(): Plugin {
   return {
     name: 'project-folders',
     async generateBundle() {
-      const program = await bundleTry();
+      const program = await bundleTryProgram();
       for (const [project, folder] of folders)
         this.emitFile({ type: 'asset', fileName: `${project}.zip`, source: pack(project, folder, program) });
     },
     configureServer({ middlewares }) {
       for (const [project, folder] of folders)
         middlewares.use(`/${project}.zip`, (_request, response) => {
-          void bundleTry().then((program) => response.end(pack(project, folder, program)));
+          void bundleTryProgram().then((program) => response.end(pack(project, folder, program)));
         });
     },
   };
@@ -272,7 +272,18 @@ function sharedHead(): Plugin {
 
 const FOLLOWS = {
   document: 'student.html',
-  modules: [OWN_LINKS, TELEMETRY, HELP, CONSOLE_HELP, TEACHER_CHANGES, ELECTIONS, MACS, ELECTED, LESSON, OWN_LESSON],
+  modules: [
+    OWN_LINKS,
+    TELEMETRY,
+    HELP,
+    CONSOLE_HELP,
+    TEACHER_CHANGES,
+    ELECTIONS,
+    MACS,
+    ELECTED,
+    ACTIVITY,
+    OWN_ACTIVITY,
+  ],
 };
 
 /**

@@ -5,6 +5,8 @@ import { keyValueModel, registerModel } from '#src/simulator/checkers/models.ts'
 import { parseKeyValueHistory, parseRegisterHistory } from '#src/simulator/checkers/parse-history.ts';
 import { commandLine } from './usage.ts';
 
+/** `netsplit check`: reads a history of operations from a file, and says whether it's linearizable. */
+
 /** The exit codes are for scripts. */
 const EXIT = { linearizable: 0, notLinearizable: 1, unreadable: 2, undecided: 3 };
 
@@ -22,64 +24,64 @@ const MODELS = new Map([
   ['kv', { parse: parseKeyValueHistory, model: keyValueModel }],
 ]);
 
-interface Answer {
+interface CheckOutput {
   readonly exitCode: number;
-  readonly said: string;
+  readonly text: string;
 }
 
-/** `netsplit check`. Everything but a verdict goes to standard error. */
+/** Returns the exit code. Everything but a verdict goes to standard error. */
 export function check(args: readonly string[]): number {
-  const { exitCode, said } = checkFile(args);
-  if (exitCode <= EXIT.notLinearizable) console.log(said);
-  else console.error(said);
+  const { exitCode, text } = checkFile(args);
+  if (exitCode <= EXIT.notLinearizable) console.log(text);
+  else console.error(text);
   return exitCode;
 }
 
 /** @param args the command line: a file and its model */
-export function checkFile(args: readonly string[]): Answer {
-  let commandLineParts;
+export function checkFile(args: readonly string[]): CheckOutput {
+  let parsedArgs;
   try {
-    commandLineParts = parseArgs({
+    parsedArgs = parseArgs({
       args: [...args],
       options: { model: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
       allowPositionals: true,
     });
   } catch (error) {
-    return unreadable(`${(error as Error).message}\n\n${USAGE}`);
+    return inputError(`${(error as Error).message}\n\n${USAGE}`);
   }
-  const { values, positionals } = commandLineParts;
-  if (values.help) return { exitCode: 0, said: USAGE };
+  const { values, positionals } = parsedArgs;
+  if (values.help) return { exitCode: 0, text: USAGE };
   const [file] = positionals;
   if (file === undefined || positionals.length > 1)
-    return unreadable(`Name one file; there are ${positionals.length}.\n\n${USAGE}`);
-  const notation = MODELS.get(values.model ?? '');
-  if (notation === undefined)
-    return unreadable(`Say which model: --model ${[...MODELS.keys()].join(' or ')}.\n\n${USAGE}`);
+    return inputError(`Name one file; there are ${positionals.length}.\n\n${USAGE}`);
+  const chosen = MODELS.get(values.model ?? '');
+  if (chosen === undefined)
+    return inputError(`Say which model: --model ${[...MODELS.keys()].join(' or ')}.\n\n${USAGE}`);
 
-  let text;
+  let fileText;
   try {
-    text = readFileSync(file, 'utf8');
+    fileText = readFileSync(file, 'utf8');
   } catch (error) {
-    return unreadable(`${file} cannot be read: ${(error as Error).message}.`);
+    return inputError(`${file} cannot be read: ${(error as Error).message}.`);
   }
-  const parsed = notation.parse(text);
-  if (!parsed.ok) return unreadable(`${file}, line ${parsed.line}: ${parsed.problem}`);
-  const result = checkLinearizability(parsed.history, notation.model);
+  const parsed = chosen.parse(fileText);
+  if (!parsed.ok) return inputError(`${file}, line ${parsed.line}: ${parsed.problem}`);
+  const result = checkLinearizability(parsed.history, chosen.model);
   switch (result.verdict) {
     case 'linearizable':
-      return { exitCode: EXIT.linearizable, said: result.verdict };
+      return { exitCode: EXIT.linearizable, text: result.verdict };
     case 'not linearizable': {
-      const why = explain(result.witness, notation.model, (line) => `line ${line}`);
-      return { exitCode: EXIT.notLinearizable, said: `${result.verdict}\n${why}` };
+      const explanation = explain(result.witness, chosen.model, (line) => `line ${line}`);
+      return { exitCode: EXIT.notLinearizable, text: `${result.verdict}\n${explanation}` };
     }
     case 'undecided':
       return {
         exitCode: EXIT.undecided,
-        said: 'undecided: too many operations overlap to try all their orders in the memory that a check may take. Check a shorter part of the history.',
+        text: 'undecided: too many operations overlap to try all their orders in the memory that a check may take. Check a shorter part of the history.',
       };
   }
 }
 
-function unreadable(said: string): Answer {
-  return { exitCode: EXIT.unreadable, said };
+function inputError(text: string): CheckOutput {
+  return { exitCode: EXIT.unreadable, text };
 }

@@ -4,17 +4,17 @@ import { fileURLToPath } from 'node:url';
 import { createServer, createServerModuleRunner } from 'vite';
 
 /**
- * `npm run dev`: the server, with live pages. If you change the server, it restarts, and the class reconnects by
- * itself.
+ * `npm run dev`: the signaling server, with Vite serving the pages and reloading them as you edit. If you change the
+ * server's code, it restarts, and open tabs reconnect by themselves.
  */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const options = process.argv.slice(2);
 
-/** @typedef {typeof import('./start.ts')} Run */
+/** @typedef {typeof import('./start.ts')} StartModule */
 
 async function develop() {
-  // Vite's socket needs a separate server, because ours restarts.
+  // Vite's WebSocket for hot reloading needs an HTTP server of its own, because the signaling server restarts.
   const reloadServer = createHttpServer().listen(0);
   await once(reloadServer, 'listening');
   const { port: reloadPort } = /** @type {import('node:net').AddressInfo} */ (reloadServer.address());
@@ -25,7 +25,8 @@ async function develop() {
     plugins: [
       {
         name: 'restart-server',
-        // Vite calls this once it has forgotten the old text. Its watcher's event comes before that.
+        // Vite calls this hook after it has dropped the changed module from its cache. Its watcher's event comes too
+        // early.
         hotUpdate({ modules }) {
           if (this.environment.name === 'ssr' && modules.length > 0) onServerChange();
         },
@@ -33,7 +34,7 @@ async function develop() {
     ],
     server: {
       middlewareMode: true,
-      // Our own server checks the Host header, so Vite needn't.
+      // The signaling server checks the Host header, so Vite needn't.
       allowedHosts: true,
       ws: { server: reloadServer, clientPort: reloadPort },
       fs: { allow: [root] },
@@ -42,9 +43,9 @@ async function develop() {
   const { ssr } = vite.environments;
 
   /** A runner caches modules, so each start needs a new one. */
-  const load = async () => {
+  const loadStartModule = async () => {
     const runner = createServerModuleRunner(/** @type {import('vite').DevEnvironment} */ (ssr), { hmr: false });
-    return /** @type {Run} */ (await runner.import(`${root}cli/start.ts`));
+    return /** @type {StartModule} */ (await runner.import(`${root}cli/start.ts`));
   };
 
   /** @type {import('#signaling/http/web.ts').PageHandler} */
@@ -54,23 +55,23 @@ async function develop() {
     vite.middlewares(request, response, next);
   };
 
-  const run = await load();
-  let server = run.startFromOptions(options, pages);
-  run.stopOnSignal(async () => {
+  const startModule = await loadStartModule();
+  let server = startModule.startFromOptions(options, pages);
+  startModule.stopOnSignal(async () => {
     await (await server).close();
     await vite.close();
     reloadServer.close();
   });
-  await run.announce(await server);
+  await startModule.printLinks(await server);
 
-  /** @param {import('#signaling/server.ts').SignalingServer} old */
-  const startAgain = async (old) => {
-    const changed = await load().catch((error) => {
+  /** @param {import('#signaling/server.ts').SignalingServer} oldServer */
+  const startAgain = async (oldServer) => {
+    const newStartModule = await loadStartModule().catch((error) => {
       console.error('The server goes on as it was, because the new one can’t start:', error);
     });
-    if (!changed) return old;
-    await old.close();
-    const server = await changed.startFromOptions(options, pages, old.port);
+    if (!newStartModule) return oldServer;
+    await oldServer.close();
+    const server = await newStartModule.startFromOptions(options, pages, oldServer.port);
     console.log(`The server has started again at ${server.urls[0]}`);
     return server;
   };
@@ -79,9 +80,9 @@ async function develop() {
   onServerChange = () => {
     if (isRestartQueued) return;
     isRestartQueued = true;
-    server = server.then((old) => {
+    server = server.then((oldServer) => {
       isRestartQueued = false;
-      return startAgain(old);
+      return startAgain(oldServer);
     });
   };
 }

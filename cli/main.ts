@@ -6,17 +6,20 @@ import { commandLine, runCommand, UsageError } from './usage.ts';
 /** The `netsplit` command. It only loads the code of the command that was asked for. */
 
 /** Gets its options, and returns the exit code. */
-type Command = (args: string[]) => number | Promise<number>;
+type Subcommand = (args: string[]) => number | Promise<number>;
 
-const COMMANDS = new Map<string, () => Promise<Command>>([
+const COMMANDS = new Map<string, () => Promise<Subcommand>>([
   ['start', loadStart],
   ['grade', async () => (await import('./grade.ts')).grade],
   ['sim', async () => (await import('./sim.ts')).sim],
   ['check', async () => (await import('./check.ts')).check],
 ]);
 
-/** With NO_RESTART, something else starts the server again: a container, or our own supervisor. */
-async function loadStart(): Promise<Command> {
+/**
+ * Normally the server runs under a supervisor that restarts it. NO_RESTART=1 runs it directly: that is set in a
+ * container, and by the supervisor for its child.
+ */
+async function loadStart(): Promise<Subcommand> {
   if (process.env.NO_RESTART === '1') return (await import('./start.ts')).start;
   return (args) => supervise(fileURLToPath(import.meta.url), args);
 }
@@ -31,7 +34,7 @@ async function netsplit(args: string[]): Promise<number> {
     throw new UsageError(`There’s no command ‘${name}’, only ${names}. For more: ${commandLine('start')} --help`);
   }
   const command = await load();
-  // npm removes this separator. Without npm, it may still be there.
+  // `npm run x -- OPTIONS` removes the `--`. Somebody who runs the command without npm may still type it.
   return command(options[0] === '--' ? options.slice(1) : options);
 }
 

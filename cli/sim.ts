@@ -2,16 +2,28 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
-import { campaign, type Failure, type Simulation } from '#src/simulator/scenarios/campaign.ts';
+import { campaign, type FailedSeed, type Simulation } from '#src/simulator/scenarios/campaign.ts';
 import { LABS, labNamed } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
-import { proveLab, showLab, CLASS_SIZES, MIN_POINT_SHARE, missesOf } from '#src/simulator/rounds/lab-proof.ts';
+import {
+  compareWithTheory,
+  countOutcomesByVariant,
+  CLASS_SIZES,
+  MIN_POINT_SHARE,
+  findFailedClasses,
+} from '#src/simulator/rounds/lab-statistics.ts';
 import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { recordingOf } from '#src/simulator/rounds/recording.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { commandLine, UsageError, wholeNumber } from './usage.ts';
+import { commandLine, UsageError, parseWholeNumber } from './usage.ts';
+
+/**
+ * `netsplit sim`: plays the course's protocols in the deterministic simulator, with many seeds, and prints what fails.
+ * A scenario tests one protocol under random faults. A lab is an experiment that a class plays in rounds, and whose
+ * measurements are compared with theory. A puzzle asks for the fewest changes to a lab's round that reach a goal.
+ */
 
 const USAGE = `${commandLine('sim')} --scenario NAME [--nodes N] [--seed S] [--seeds K]
 
@@ -42,9 +54,9 @@ const MAX_MOVES = 3;
 /** The start time that is written into recordings. It's fixed, so that the same seed gives the same file. */
 const RECORDED_AT = Date.UTC(2026, 2, 2, 10, 42, 7);
 
-const NAMES = [...SIMULATIONS, WITH_AUTOMERGE].map(({ name }) => name).sort();
+const SCENARIO_NAMES = [...SIMULATIONS, WITH_AUTOMERGE].map(({ name }) => name).sort();
 
-/** `netsplit sim`. Returns the exit code. */
+/** Returns the exit code. */
 export async function sim(args: string[]): Promise<number> {
   const { values } = parseArgs({
     args,
@@ -68,95 +80,105 @@ export async function sim(args: string[]): Promise<number> {
     return 0;
   }
   if (values.list) {
-    console.log([...NAMES, ...LABS.map(({ name }) => name)].join('\n'));
+    console.log([...SCENARIO_NAMES, ...LABS.map(({ name }) => name)].join('\n'));
     return 0;
   }
   if (values.puzzles) return solvePuzzles(values.scenario);
-  if (values.points) return countPoints(values);
+  if (values.points) return printPointRates(values);
   const file = values['scenario-file'];
   const lab = LABS.find(({ name }) => name === values.scenario);
-  if (lab && file === undefined) return prove(lab, values);
-  const simulation = await (file === undefined ? named(values.scenario) : load(file));
-  const nodes = wholeNumber('nodes', values.nodes ?? '5', 2, MAX_NODES);
-  const firstSeed = wholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
-  const seeds = wholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
-  const only = values.faults
+  if (lab && file === undefined) return checkLab(lab, values);
+  const simulation = await (file === undefined ? scenarioNamed(values.scenario) : loadScenarioFile(file));
+  const nodes = parseWholeNumber('nodes', values.nodes ?? '5', 2, MAX_NODES);
+  const firstSeed = parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
+  const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
+  const onlyFaults = values.faults
     ?.split(',')
     .filter((text) => text !== '')
-    .map((text) => wholeNumber('faults', text, 0, Number.MAX_SAFE_INTEGER));
+    .map((text) => parseWholeNumber('faults', text, 0, Number.MAX_SAFE_INTEGER));
 
   if (values.history !== undefined) {
     if (simulation.history === undefined) throw new UsageError(`${simulation.name} has no history for a checker`);
-    writeFileSync(values.history, simulation.history(nodes, firstSeed, only));
+    writeFileSync(values.history, simulation.history(nodes, firstSeed, onlyFaults));
   }
 
   if (values.recording !== undefined)
-    writeFileSync(values.recording, recordingOfSeed(simulation, nodes, firstSeed, only));
+    writeFileSync(values.recording, recordingOfSeed(simulation, nodes, firstSeed, onlyFaults));
 
-  const choice = file === undefined ? `--scenario ${simulation.name}` : `--scenario-file ${file}`;
-  const onFailure = ({ seed, violations, faults }: Failure) => {
-    const numbers = faults.map(({ number }) => number).join(',');
-    const command = `${commandLine('sim')} ${choice} --nodes ${nodes} --seed ${seed} --seeds 1 --faults=${numbers}`;
+  const scenarioOption = file === undefined ? `--scenario ${simulation.name}` : `--scenario-file ${file}`;
+  const onFailure = ({ seed, violations, faults }: FailedSeed) => {
+    const faultNumbers = faults.map(({ number }) => number).join(',');
+    const command = `${commandLine('sim')} ${scenarioOption} --nodes ${nodes} --seed ${seed} --seeds 1 --faults=${faultNumbers}`;
     // All the violations are of one rule, so its name is printed once.
-    const [first, ...further] = violations.flatMap(({ text }) => text.split('\n'));
-    console.log(`seed ${seed}: ${violations[0]!.rule}: ${first}; ${command}`);
-    for (const line of further) console.log(`  ${line}`);
+    const [firstLine, ...otherLines] = violations.flatMap(({ text }) => text.split('\n'));
+    console.log(`seed ${seed}: ${violations[0]!.rule}: ${firstLine}; ${command}`);
+    for (const line of otherLines) console.log(`  ${line}`);
     for (const { number, fault } of faults) console.log(`  fault ${number} ${JSON.stringify(fault)}`);
   };
-  const { failed, hash } = campaign({ simulation, nodes, firstSeed, seeds, only, onFailure });
-  console.log(`seeds ${seeds} failed ${failed} hash ${hash}`);
-  return failed === 0 ? 0 : 1;
+  const { failedCount, hash } = campaign({ simulation, nodes, firstSeed, seeds, onlyFaults, onFailure });
+  console.log(`seeds ${seeds} failed ${failedCount} hash ${hash}`);
+  return failedCount === 0 ? 0 : 1;
 }
 
-function recordingOfSeed({ run }: Simulation, nodes: number, seed: number, only?: readonly number[]): string {
-  const untilTheEnd = (onEvent: (event: TraceEvent) => void) => {
-    run(nodes, seed, only, onEvent);
+function recordingOfSeed({ run }: Simulation, nodes: number, seed: number, onlyFaults?: readonly number[]): string {
+  const runToEnd = (onEvent: (event: TraceEvent) => void) => {
+    run(nodes, seed, onlyFaults, onEvent);
+    // This is the time at which the recording ends, so nothing is cut off.
     return Infinity;
   };
-  return recordingOf(untilTheEnd, [], RECORDED_AT);
+  return recordingOf(runToEnd, [], RECORDED_AT);
 }
 
 /** Plays a lab over many seeds, and prints each measure beside what theory expects. Returns the exit code. */
-async function prove(
+async function checkLab(
   { load }: (typeof LABS)[number],
   values: { readonly nodes?: string; readonly seed: string; readonly seeds: string },
 ): Promise<number> {
-  const seeds = wholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
+  const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
   const options = {
-    // By default, groups of three and four in turn leave some nodes over, as in a real class.
-    nodes: wholeNumber('nodes', values.nodes ?? '12', 4, MAX_NODES),
-    firstSeed: wholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
+    // Labs put nodes into groups. With groups of three and four in turn, 12 leaves some over, as in a real class.
+    nodes: parseWholeNumber('nodes', values.nodes ?? '12', 4, MAX_NODES),
+    firstSeed: parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS),
     seeds,
   };
   const lab = withSystemModels((await load()).default);
-  const { measures, problems, hash } = proveLab(lab, options);
-  const figure = (value: number | null) => (value === null ? 'none' : value.toFixed(4));
-  measures.forEach(({ round, measure, value, theory, isOff }, i) => {
-    if (round !== measures[i - 1]?.round) console.log(round);
-    const line = `measure ${measure} value ${figure(value)} theory ${figure(theory)}`;
-    console.log(`  ${line}${isOff ? '  OFF' : ''}`);
+  const { measures, problems, hash } = compareWithTheory(lab, options);
+  const formatValue = (value: number | null) => (value === null ? 'none' : value.toFixed(4));
+  measures.forEach(({ variant, measure, value, theory, differsFromTheory }, i) => {
+    if (variant !== measures[i - 1]?.variant) console.log(variant);
+    const line = `measure ${measure} value ${formatValue(value)} theory ${formatValue(theory)}`;
+    console.log(`  ${line}${differsFromTheory ? '  OFF' : ''}`);
   });
-  let unplayed = 0;
-  for (const { round, rounds, outcomes, right, stories, sentences } of showLab(lab, options)) {
-    if (rounds === 0) {
-      unplayed += 1;
-      console.log(`${round}: no round has ended. Does this lab need more than ${options.nodes} nodes?`);
+  let unplayedCount = 0;
+  for (const { variant, roundCount, outcomes, rightAnswers, storyCount, noStoryReasons } of countOutcomesByVariant(
+    lab,
+    options,
+  )) {
+    if (roundCount === 0) {
+      unplayedCount += 1;
+      console.log(`${variant}: no round has ended. Does this lab need more than ${options.nodes} nodes?`);
       continue;
     }
     const counts = Object.entries(outcomes).sort(([, a], [, b]) => b - a);
-    const shown = counts.map(([said, count]) => `${count} ‘${said}’${right.includes(said) ? ' ✓' : ''}`);
+    const outcomeTexts = counts.map(
+      ([answer, count]) => `${count} ‘${answer}’${rightAnswers.includes(answer) ? ' ✓' : ''}`,
+    );
     console.log(
-      `${round}: of ${rounds} rounds ${stories} tell a story and ${sentences.length} say why not; they show ${shown.join(', ')}`,
+      `${variant}: of ${roundCount} rounds ${storyCount} tell a story and ${noStoryReasons.length} say why not; they show ${outcomeTexts.join(', ')}`,
     );
   }
   for (const problem of problems) console.log(problem);
-  const failed = unplayed + problems.length + measures.filter(({ isOff }) => isOff).length;
+  const failed = unplayedCount + problems.length + measures.filter(({ differsFromTheory }) => differsFromTheory).length;
   console.log(`seeds ${seeds} failed ${failed} hash ${hash}`);
   return failed === 0 ? 0 : 1;
 }
 
-/** Prints a table with a line for each lab and class size. Some labs are known to miss the bar, so that's no failure. */
-async function countPoints(values: {
+/**
+ * Prints, for each lab and class size, how many simulated classes saw the lab make its point: their round showed the
+ * answer that is marked as right, and explained it. Some labs are known to do so too rarely, so the exit code is always
+ * 0.
+ */
+async function printPointRates(values: {
   readonly scenario?: string;
   readonly nodes?: string;
   readonly seed: string;
@@ -164,53 +186,60 @@ async function countPoints(values: {
 }): Promise<number> {
   const labs = LABS.filter(({ name }) => name === (values.scenario ?? name));
   if (labs.length === 0) throw new UsageError(`There are only these labs: ${LABS.map(({ name }) => name).join(', ')}`);
-  const sizes = values.nodes === undefined ? CLASS_SIZES : [wholeNumber('nodes', values.nodes, 4, MAX_NODES)];
-  const firstSeed = wholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
-  const seeds = wholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
-  const width = Math.max(...labs.map(({ name }) => name.length));
+  const classSizes = values.nodes === undefined ? CLASS_SIZES : [parseWholeNumber('nodes', values.nodes, 4, MAX_NODES)];
+  const firstSeed = parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
+  const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
+  const nameWidth = Math.max(...labs.map(({ name }) => name.length));
   for (const { name, load } of labs)
-    for (const nodes of sizes) {
-      const misses = missesOf(withSystemModels((await load()).default), { nodes, firstSeed, seeds });
-      const made = seeds - misses.length;
-      const instead = [...new Set(misses.map(({ saw }) => saw))].map(
-        (text) => `; ${misses.filter(({ saw }) => saw === text).length} saw ${text}`,
+    for (const nodes of classSizes) {
+      const misses = findFailedClasses(withSystemModels((await load()).default), { nodes, firstSeed, seeds });
+      const successCount = seeds - misses.length;
+      const missTexts = [...new Set(misses.map(({ observed }) => observed))].map(
+        (text) => `; ${misses.filter(({ observed }) => observed === text).length} saw ${text}`,
       );
-      const verdict = made < MIN_POINT_SHARE * seeds ? '  LOW' : '';
-      console.log(`${name.padEnd(width)}  ${made} of ${seeds} classes of ${nodes}${verdict}${instead.join('')}`);
+      const verdict = successCount < MIN_POINT_SHARE * seeds ? '  LOW' : '';
+      console.log(
+        `${name.padEnd(nameWidth)}  ${successCount} of ${seeds} classes of ${nodes}${verdict}${missTexts.join('')}`,
+      );
     }
   return 0;
 }
 
-/** @param only the name of a puzzle. If left out, all */
-async function solvePuzzles(only: string | undefined): Promise<number> {
+/**
+ * Checks that each puzzle's own solution works, and is a shortest one. Returns the exit code.
+ *
+ * @param onlyName the name of one puzzle, or undefined for all
+ */
+async function solvePuzzles(onlyName: string | undefined): Promise<number> {
   const names = [...PUZZLES.keys()];
-  if (only !== undefined && !PUZZLES.has(only))
+  if (onlyName !== undefined && !PUZZLES.has(onlyName))
     throw new UsageError(`There are only these puzzles: ${names.join(', ')}`);
   let failed = 0;
-  for (const name of only === undefined ? names : [only]) {
-    const listed = PUZZLES.get(name)!;
-    const [{ default: puzzle }, lab] = [await listed.load(), (await labNamed(listed.lab))!];
-    const found = fewestMoves(puzzle, lab, MAX_MOVES);
-    const isRight = found?.length === puzzle.solution.length && tryPuzzle(puzzle, lab, puzzle.solution).isSolved;
+  for (const name of onlyName === undefined ? names : [onlyName]) {
+    const puzzleEntry = PUZZLES.get(name)!;
+    const [{ default: puzzle }, lab] = [await puzzleEntry.load(), (await labNamed(puzzleEntry.lab))!];
+    const shortestSolution = fewestMoves(puzzle, lab, MAX_MOVES);
+    const isRight =
+      shortestSolution?.length === puzzle.solution.length && tryPuzzle(puzzle, lab, puzzle.solution).isSolved;
     if (!isRight) failed += 1;
     console.log(`${name}: ${puzzle.goal}`);
     console.log(
-      `  ${found ? `moves ${found.length} ${inspect(found, { breakLength: Infinity })}` : 'no solution'}${isRight ? '' : '  OFF'}`,
+      `  ${shortestSolution ? `moves ${shortestSolution.length} ${inspect(shortestSolution, { breakLength: Infinity })}` : 'no solution'}${isRight ? '' : '  OFF'}`,
     );
   }
-  console.log(`puzzles ${only === undefined ? names.length : 1} failed ${failed}`);
+  console.log(`puzzles ${onlyName === undefined ? names.length : 1} failed ${failed}`);
   return failed === 0 ? 0 : 1;
 }
 
-async function named(name: string | undefined): Promise<Simulation> {
-  // Loaded only if it's needed, so that nobody else waits for it.
+async function scenarioNamed(name: string | undefined): Promise<Simulation> {
+  // Automerge is slow to load, so only the scenario that needs it imports it.
   if (name === WITH_AUTOMERGE.name) return WITH_AUTOMERGE.from(await import('@automerge/automerge'));
   const found = SIMULATIONS.find((simulation) => simulation.name === name);
   if (found !== undefined) return found;
-  throw new UsageError(`--scenario must be one of ${[...NAMES, ...LABS.map(({ name }) => name)].join(', ')}`);
+  throw new UsageError(`--scenario must be one of ${[...SCENARIO_NAMES, ...LABS.map(({ name }) => name)].join(', ')}`);
 }
 
-async function load(file: string): Promise<Simulation> {
+async function loadScenarioFile(file: string): Promise<Simulation> {
   if (!existsSync(file)) throw new UsageError(`There’s no file ${file}.`);
   // Node.js 20 can't read TypeScript by itself.
   const { runnerImport } = await import('vite');

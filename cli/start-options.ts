@@ -3,12 +3,14 @@ import * as v from 'valibot';
 import type { SiteIceServer } from '#signaling/relay/credentials.ts';
 import { commandLine } from './usage.ts';
 
+/** Reads the server's options from the command line and the environment. */
+
 export const DEFAULT_PORT = 4000;
 
 /** How many ports are tried, from the default upwards. */
-export const NEXT_PORTS = 10;
+export const PORTS_TO_TRY = 10;
 
-export interface Command {
+export interface StartOptions {
   /** Tried in order. Only one if the user named a port. */
   readonly ports: readonly number[];
   readonly host: string;
@@ -48,10 +50,10 @@ The other commands explain themselves with --help:
               says whether a saved history is linearizable`;
 
 /** Options override the environment. */
-export function parseCommand(
+export function parseStartOptions(
   args: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
-): Command | 'help' | 'version' | { readonly wrong: string } {
+): StartOptions | 'help' | 'version' | { readonly problem: string } {
   let values;
   try {
     ({ values } = parseArgs({
@@ -67,26 +69,26 @@ export function parseCommand(
       strict: true,
     }));
   } catch (error) {
-    const [what] = (error as Error).message.split('. ', 1);
-    return { wrong: `${what}. The options are --port N, --host H, --data DIR and --allowed-hosts NAMES.` };
+    const [firstSentence] = (error as Error).message.split('. ', 1);
+    return { problem: `${firstSentence}. The options are --port N, --host H, --data DIR and --allowed-hosts NAMES.` };
   }
   if (values.help) return 'help';
   if (values.version) return 'version';
   const port = values.port ?? environment.PORT;
   if (port !== undefined && !(/^\d{1,5}$/.test(port) && Number(port) <= 65_535))
-    return { wrong: `The port must be a number from 0 to 65535, not "${port}".` };
+    return { problem: `The port must be a number from 0 to 65535, not "${port}".` };
   const host = values.host ?? environment.HOST ?? '::';
   const data = values.data ?? environment.NETSPLIT_DATA ?? './data';
-  if (host === '' || data === '') return { wrong: 'An option was given without a value.' };
+  if (host === '' || data === '') return { problem: 'An option was given without a value.' };
   const names = (values['allowed-hosts'] ?? environment.ALLOWED_HOSTS ?? '').toLowerCase().split(',');
   const allowedHosts = names.map((name) => name.trim()).filter((name) => name !== '');
-  const wrong = allowedHosts.find((name) => !/^[\w.-]+$/.test(name));
-  if (wrong !== undefined) return { wrong: `An allowed host is a name such as class.example, not "${wrong}".` };
-  const ports = port === undefined ? Array.from({ length: NEXT_PORTS }, (_, i) => DEFAULT_PORT + i) : [Number(port)];
+  const badHost = allowedHosts.find((name) => !/^[\w.-]+$/.test(name));
+  if (badHost !== undefined) return { problem: `An allowed host is a name such as class.example, not "${badHost}".` };
+  const ports = port === undefined ? Array.from({ length: PORTS_TO_TRY }, (_, i) => DEFAULT_PORT + i) : [Number(port)];
   return { ports, host, data, allowedHosts };
 }
 
-export const url = v.pipe(v.string(), v.regex(/^(stuns?|turns?):[^\s]+$/), v.maxLength(256));
+export const iceUrlSchema = v.pipe(v.string(), v.regex(/^(stuns?|turns?):[^\s]+$/), v.maxLength(256));
 
 /** Tabs ask every server in the list, so a few are enough. */
 export const MAX_ICE_SERVERS = 8;
@@ -94,7 +96,7 @@ export const MAX_ICE_SERVERS = 8;
 export const iceServersSchema = v.pipe(
   v.array(
     v.object({
-      urls: v.union([url, v.pipe(v.array(url), v.minLength(1))]),
+      urls: v.union([iceUrlSchema, v.pipe(v.array(iceUrlSchema), v.minLength(1))]),
       username: v.exactOptional(v.string()),
       credential: v.exactOptional(v.string()),
       secret: v.exactOptional(v.string()),

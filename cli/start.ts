@@ -1,31 +1,37 @@
 import { fileURLToPath } from 'node:url';
 import { renderUnicodeCompact } from 'uqr';
 import manifest from '../package.json' with { type: 'json' };
-import { parseCommand, parseIceServers, USAGE } from './start-options.ts';
+import { parseStartOptions, parseIceServers, USAGE } from './start-options.ts';
 import { reportToSupervisor } from './supervise.ts';
 import { ListenError, type SignalingServer, startServer } from '#signaling/server.ts';
 import { StoreError } from '#signaling/stores/store.ts';
 import { DEFAULT_STUN_PORT } from '#signaling/stun/stun-server.ts';
 import type { PageHandler } from '#signaling/http/web.ts';
 
-/** Starts the server in this process, which it keeps alive until a signal or the supervisor ends it. */
+/**
+ * `netsplit start`: runs the signaling server in this process, until a signal or the supervisor (`supervise.ts`) ends
+ * it.
+ */
 export async function start(args: readonly string[]): Promise<number> {
-  // Found through the package's `#client` import, because this code runs from `cli/` in tests, and from `cli/dist/` otherwise.
+  // The built pages are found through the package's `#client` import, because this code runs from `cli/` in tests, and
+  // from `cli/dist/` otherwise.
   const pages = fileURLToPath(new URL('.', import.meta.resolve('#client/dist/index.html')));
   const server = await startFromOptions(args, pages);
   const stop = stopOnSignal(() => server.close());
-  await announce(server);
+  await printLinks(server);
   reportToSupervisor(server.port, stop);
   return 0;
 }
 
-function fail(sentence: string, exitCode: 1 | 2): never {
+const EXIT = { cannotStart: 1, wrongOptions: 2 };
+
+function fail(sentence: string, exitCode: number): never {
   console.error(sentence);
   process.exit(exitCode);
 }
 
 function failToStart(error: unknown): never {
-  if (error instanceof StoreError || error instanceof ListenError) return fail(error.message, 1);
+  if (error instanceof StoreError || error instanceof ListenError) return fail(error.message, EXIT.cannotStart);
   throw error;
 }
 
@@ -33,28 +39,28 @@ function failToStart(error: unknown): never {
  * If the options from the command line or the environment are wrong, prints a sentence and exits.
  *
  * @param pages the folder of the built client, or a handler in its place
- * @param port the port of its last run, where tabs look for it
+ * @param port after a restart, the previous server's port, to which open tabs will reconnect
  */
 export async function startFromOptions(
   args: readonly string[],
   pages: string | PageHandler,
   port?: number,
 ): Promise<SignalingServer> {
-  const command = parseCommand(args, process.env);
-  if (command === 'help') {
+  const options = parseStartOptions(args, process.env);
+  if (options === 'help') {
     console.log(USAGE);
     process.exit(0);
   }
-  if (command === 'version') {
+  if (options === 'version') {
     console.log(manifest.version);
     process.exit(0);
   }
-  if ('wrong' in command) return fail(command.wrong, 2);
+  if ('problem' in options) return fail(options.problem, EXIT.wrongOptions);
   const iceServers = parseIceServers(process.env.ICE_SERVERS);
-  if (typeof iceServers === 'string') return fail(iceServers, 2);
+  if (typeof iceServers === 'string') return fail(iceServers, EXIT.wrongOptions);
   try {
     return await startServer({
-      ...command,
+      ...options,
       ...(port === undefined ? {} : { ports: [port] }),
       iceServers,
       redis: process.env.REDIS_URL || undefined,
@@ -62,20 +68,21 @@ export async function startFromOptions(
       withoutRelay: process.env.NO_RELAY === '1',
       version: manifest.version,
       pages,
-      report: (problem) => console.error(problem),
+      reportProblem: (problem) => console.error(problem),
     });
   } catch (error) {
     return failToStart(error);
   }
 }
 
-export async function announce(server: SignalingServer): Promise<void> {
+/** Prints the links to the server's default room, for students and for the teacher, and a QR code to join. */
+export async function printLinks(server: SignalingServer): Promise<void> {
   if (server.stunPort === null)
     console.error('No UDP port could be opened, so tabs may not find each other on some networks.');
   else if (server.stunPort !== DEFAULT_STUN_PORT)
     console.error(`UDP port ${DEFAULT_STUN_PORT} is taken; tabs are told to use ${server.stunPort}.`);
 
-  const { joinUrls, teachUrl } = await server.house().catch(failToStart);
+  const { joinUrls, teachUrl } = await server.defaultRoomLinks().catch(failToStart);
   const [joinUrl, ...otherUrls] = joinUrls;
   console.log(`Join   ${joinUrl}`);
   for (const other of otherUrls) console.log(`   or  ${other}  if that does not open`);
@@ -90,9 +97,9 @@ export async function announce(server: SignalingServer): Promise<void> {
  */
 export function stopOnSignal(close: () => Promise<void>): () => void {
   let stopped: Promise<void> | undefined;
-  let signals = 0;
+  let signalCount = 0;
   const stop = (): void => void (stopped ??= close().then(() => process.exit(0)));
-  const onSignal = (): void => (++signals > 1 ? process.exit(1) : stop());
+  const onSignal = (): void => (++signalCount > 1 ? process.exit(1) : stop());
   process.on('SIGINT', onSignal).on('SIGTERM', onSignal);
   // When Redis is down, its libraries leave rejected promises behind. That mustn't end any class.
   process.on('unhandledRejection', (error) => console.error(error));

@@ -2,8 +2,8 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 
 /**
- * `netsplit`: runs the server in a process of its own, and starts it again if it crashes or hangs. Rooms and keys are
- * stored, and tabs reconnect by themselves, so the lesson goes on.
+ * The supervisor: runs the signaling server in a child process, and starts it again if it crashes or hangs. Rooms and
+ * keys are stored, and browser tabs reconnect by themselves, so the lesson goes on.
  */
 
 const HEARTBEAT_MS = 250;
@@ -14,22 +14,24 @@ const HEARTBEAT_MS = 250;
  */
 const MAX_MISSED_HEARTBEATS = 12;
 
-/** A minute, for a start on an old laptop that is busy with something else. */
+/** The first heartbeat may take a minute, for a start on an old laptop that is busy with something else. */
 const MAX_MISSED_AT_START = 240;
 
 /** A server that fails this often won't get better by another start. */
 const MAX_FAILURES = 5;
 const FAILURES_WITHIN_MS = 60_000;
 
-/** The server needs half a second to tell its tabs. One that hangs never ends by itself. */
+/**
+ * After this long, a server that was told to stop is killed. It needs half a second to tell its tabs, unless it hangs.
+ */
 const STOP_WITHIN_MS = 1_500;
 
 interface Heartbeat {
-  /** Where it listens, and where the tabs will look for the next one. */
+  /** The server's port. After a restart, the new server must use the same, because tabs reconnect there. */
   readonly port: number;
 }
 
-const GIVING_UP =
+const GIVING_UP_TEXT =
   `It has failed ${MAX_FAILURES} times within a minute, so Netsplit gives up. Tabs that are linked go on without it, ` +
   'and your rooms are kept. Start it again when you have found the cause, and please report the errors above.';
 
@@ -41,12 +43,13 @@ export async function supervise(program: string, args: readonly string[]): Promi
   let server: ChildProcess;
   let port: number | undefined;
   let isStopping = false;
-  let failedAt: number[] = [];
+  let failureTimes: number[] = [];
 
   const stop = (): void => {
     if (isStopping) return void server.kill('SIGKILL');
     isStopping = true;
-    // A message, because a terminal sends Ctrl+C to both processes, and a second signal would cut the goodbye short.
+    // This is a message and no signal: a terminal sends Ctrl+C to both processes, and a second signal would make the
+    // server exit before it has told its tabs.
     server.send('stop', () => undefined);
     setTimeout(stop, STOP_WITHIN_MS).unref();
   };
@@ -56,16 +59,16 @@ export async function supervise(program: string, args: readonly string[]): Promi
     const options = port === undefined ? args : [...args, '--port', String(port)];
     server = fork(program, ['start', ...options], { env: { ...process.env, NO_RESTART: '1' } });
     server.on('message', (heartbeat: Heartbeat) => (port = heartbeat.port));
-    const failure = await failureOf(server);
+    const failure = await waitForFailure(server);
     if (isStopping) return 0;
-    // It has printed its help, or why it can't start.
+    // A server that exits before its first heartbeat has printed its help, or why it can't start.
     if (port === undefined && server.exitCode !== null) return server.exitCode;
 
     const now = performance.now();
-    failedAt = [...failedAt.filter((at) => now - at < FAILURES_WITHIN_MS), now];
+    failureTimes = [...failureTimes.filter((time) => now - time < FAILURES_WITHIN_MS), now];
     const notice = `${new Date().toLocaleTimeString()}: The server ${failure}.`;
-    if (failedAt.length >= MAX_FAILURES) {
-      console.error(`${notice} ${GIVING_UP}`);
+    if (failureTimes.length >= MAX_FAILURES) {
+      console.error(`${notice} ${GIVING_UP_TEXT}`);
       return 1;
     }
     console.error(`${notice} Netsplit starts it again with the same rooms, and tabs reconnect by themselves.`);
@@ -73,11 +76,11 @@ export async function supervise(program: string, args: readonly string[]): Promi
 }
 
 /** Waits until the server has ended, ends it if it hangs, and says which it was. */
-async function failureOf(server: ChildProcess): Promise<string> {
+async function waitForFailure(server: ChildProcess): Promise<string> {
   let heartbeatsLeft = MAX_MISSED_AT_START;
   let hasHung = false;
   server.on('message', () => (heartbeatsLeft = MAX_MISSED_HEARTBEATS));
-  const counting = setInterval(() => {
+  const watchdogTimer = setInterval(() => {
     if (--heartbeatsLeft > 0) return;
     hasHung = true;
     server.kill('SIGKILL');
@@ -86,17 +89,17 @@ async function failureOf(server: ChildProcess): Promise<string> {
     const [exitCode, signal] = await once(server, 'exit');
     return hasHung ? 'stopped responding' : `crashed (${signal ?? `exit code ${exitCode}`})`;
   } finally {
-    clearInterval(counting);
+    clearInterval(watchdogTimer);
   }
 }
 
 /** In the server's process: sends heartbeats to the supervisor, if there is one, and never outlives it. */
 export function reportToSupervisor(port: number, stop: () => void): void {
   if (process.send === undefined) return;
-  const orphaned = () => process.exit(1);
-  if (!process.connected) orphaned();
-  process.on('disconnect', orphaned).on('message', (message) => message === 'stop' && stop());
-  const beat = () => process.send!({ port } satisfies Heartbeat, undefined, undefined, () => undefined);
-  beat();
-  setInterval(beat, HEARTBEAT_MS);
+  const exitAsOrphan = () => process.exit(1);
+  if (!process.connected) exitAsOrphan();
+  process.on('disconnect', exitAsOrphan).on('message', (message) => message === 'stop' && stop());
+  const sendHeartbeat = () => process.send!({ port } satisfies Heartbeat, undefined, undefined, () => undefined);
+  sendHeartbeat();
+  setInterval(sendHeartbeat, HEARTBEAT_MS);
 }

@@ -1,13 +1,21 @@
+/**
+ * What the subcommands of `netsplit` share: reading numbers from options, spelling a command for help texts, and exit
+ * codes.
+ */
+
 /** Wrong options. The command says so without a stack, and ends with exit code 2. */
 export class UsageError extends Error {}
 
-export function wholeNumber(option: string, text: string, min: number, max: number): number {
+export function parseWholeNumber(option: string, text: string, min: number, max: number): number {
   const number = Number(text);
   if (/^\d+$/.test(text) && number >= min && number <= max) return number;
   throw new UsageError(`--${option} must be a whole number from ${min} to ${max}, not '${text}'`);
 }
 
-/** What this user types to run a command, up to its options. That depends on how they started this one. */
+/**
+ * How to type a subcommand, for help texts: `npm run sim --`, `npx netsplit sim` or `netsplit sim`. It's spelt the way
+ * that this process was started.
+ */
 export function commandLine(name: 'start' | 'grade' | 'sim' | 'check'): string {
   const { npm_lifecycle_event: script, npm_package_name: project } = process.env;
   if (script !== 'npx' && project === 'netsplit') return name === 'start' ? 'npm start --' : `npm run ${name} --`;

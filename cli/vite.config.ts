@@ -1,20 +1,24 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type InlineConfig, mergeConfig } from 'vite';
 import { BROWSERS, sandboxed } from '#client/sandbox/vite-plugin.ts';
-import { COMMAND, stamp } from './setup/build.js';
+import { COMMAND, stampPlugin } from './setup/build.js';
 
-/** What programs for Node.js have in common. Their libraries are bundled, so that they start quickly and from anywhere. */
-export function nodeProgram(): InlineConfig {
+/**
+ * The configuration that `netsplit` and the students' `try.mjs` share. Their libraries are bundled, so that they start
+ * quickly and from anywhere.
+ */
+export function nodeProgramConfig(): InlineConfig {
   return {
     root: import.meta.dirname,
     publicDir: false,
-    // The grader draws stories with the pages' own components, and carries the programs that run in QuickJS as text.
+    // `sandboxed` embeds the programs that run in QuickJS as text. Svelte is needed because the grader's reports use
+    // the pages' own components.
     plugins: [sandboxed(), svelte({ configFile: false, compilerOptions: { runes: true, css: 'injected' } })],
     ssr: { noExternal: true },
     build: {
       ssr: true,
       target: 'node20',
-      // The grader's report is a page.
+      // The grader's report is HTML, so its CSS must work in browsers.
       cssTarget: BROWSERS,
       reportCompressedSize: false,
       rolldownOptions: { checks: { pluginTimings: false } },
@@ -24,10 +28,11 @@ export function nodeProgram(): InlineConfig {
 
 /** Builds the `netsplit` command into `cli/dist`. */
 export default defineConfig(() =>
-  mergeConfig(nodeProgram(), {
+  mergeConfig(nodeProgramConfig(), {
     logLevel: 'warn',
-    plugins: [stamp(COMMAND)],
-    // The server needs none of these. Two read files of their own, and a scenario's file must get the same Yjs.
+    plugins: [stampPlugin(COMMAND)],
+    // These can't be bundled, and the server needs none of them. Vite and Automerge read files of their own, and a file
+    // given to `sim --scenario-file` must get the same copy of Yjs as the simulator.
     ssr: { external: ['vite', '@automerge/automerge', 'yjs'] },
     build: {
       sourcemap: true,

@@ -11,38 +11,45 @@ export type PageRoute =
   | { readonly page: 'nowhere' };
 
 /** The teacher's key: 128 bits in hexadecimal. It's in the fragment, so that it never reaches a server's log. */
-const KEY = /^#([0-9a-f]{32})$/;
+const KEY_FRAGMENT = /^#([0-9a-f]{32})$/;
 
 function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageRoute {
   if (pathname === '/') return { page: 'lobby' };
-  const [, typed, teach] = /^\/r\/([^/]+)(\/teach)?\/?$/.exec(pathname) ?? [];
-  const code = typed === undefined ? undefined : parseRoomCode(typed);
+  const [, typedCode, teachSuffix] = /^\/r\/([^/]+)(\/teach)?\/?$/.exec(pathname) ?? [];
+  const code = typedCode === undefined ? undefined : parseRoomCode(typedCode);
   if (code === undefined) return { page: 'nowhere' };
-  if (teach === undefined) return { page: 'student', code };
-  const key = KEY.exec(hash)?.[1];
+  if (teachSuffix === undefined) return { page: 'student', code };
+  const key = KEY_FRAGMENT.exec(hash)?.[1];
   return key === undefined ? { page: 'keyless', code } : { page: 'teacher', code, key };
 }
 
+/** The URLs of the site's pages, which differ between a real server and the demo. */
 export interface Addresses {
-  /** Whether other devices can open these addresses, and join. False in the demo, which has no server. */
-  readonly isShared: boolean;
+  /** Whether a Netsplit server serves the pages, so that other devices can join. The demo is only static files. */
+  readonly hasServer: boolean;
   readonly home: string;
   readonly replay: string;
+  /** The page that tests whether WebRTC works in this network. */
   readonly check: string;
+  /** The playground for merging edits. */
   readonly playground: string;
+  /** The editor for a teacher's plan of a lesson. */
   readonly plan: string;
+  /** The course for somebody who learns alone. */
   readonly learn: string;
-  /** With `#NAME` after it, that puzzle is open. */
+  /** The list of puzzles. Append `#NAME` to open one. */
   readonly puzzles: string;
+  /** The frame in which students' code runs. */
   readonly sandbox: string;
   readonly student: (code: string) => string;
   readonly teacher: (code: string, key: string) => string;
+  /** The editor in which a student writes a lab's protocol, or a project. */
   readonly write: (lab: string) => string;
   /** What students download to build a project in their own editor. */
-  readonly folder: (project: string) => string;
+  readonly projectZip: (project: string) => string;
   readonly routeOf: (address: Pick<Location, 'pathname' | 'hash'>) => PageRoute;
-  /** The lab whose protocol is written on this page. */
-  readonly labOf: (address: Pick<Location, 'pathname' | 'hash'>) => string;
+  /** The inverse of `write`: the name of the lab or project in such an address. */
+  readonly labNameOf: (address: Pick<Location, 'pathname' | 'hash'>) => string;
 }
 
 /** The part of a socket.io socket that a tab uses, so that a server inside the page can stand in for it. */
@@ -60,21 +67,22 @@ export interface TabLink {
 export type LobbyOutcome<Value> =
   { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly problem: string };
 
-export interface RoomOptions {
-  /** False for a room that ends with the page that makes it. */
-  readonly isKept: boolean;
+export interface NewRoomOptions {
+  /** False for a room that is gone once the page that created it closes. */
+  readonly isPersistent: boolean;
 }
 
-/** Adds the replacements for the server's work, for pages that run without one. They're null if there's a server. */
+/** Some pages run the signalling server themselves, and set these two functions. Elsewhere they're null. */
 interface Site extends Addresses {
+  /** Makes a socket to the server inside the page. */
   readonly connect: (() => TabLink) | null;
   readonly createRoom:
-    ((options: RoomOptions) => Promise<LobbyOutcome<{ readonly code: RoomCode; readonly key: string }>>) | null;
+    ((options: NewRoomOptions) => Promise<LobbyOutcome<{ readonly code: RoomCode; readonly key: string }>>) | null;
 }
 
 /** The site's addresses. The demo replaces them before anything else runs (`client/demo/begin.ts`). */
 export const site: Site = {
-  isShared: true,
+  hasServer: true,
   home: '/',
   replay: '/replay',
   check: '/check',
@@ -86,9 +94,9 @@ export const site: Site = {
   student: (code) => `/r/${code}`,
   teacher: (code, key) => `/r/${code}/teach#${key}`,
   write: (lab) => `/write/${lab}`,
-  folder: (project) => `/${project}.zip`,
+  projectZip: (project) => `/${project}.zip`,
   routeOf,
-  labOf: ({ pathname }) => pathname.split('/')[2] ?? '',
+  labNameOf: ({ pathname }) => pathname.split('/')[2] ?? '',
   connect: null,
   createRoom: null,
 };

@@ -6,57 +6,63 @@ import { hostname, networkInterfaces } from 'node:os';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import { lanAddresses, publicOrigins } from './http/addresses.ts';
-import { Connections } from './transport/connections.ts';
-import { type ServerContext, refusal, connectedTabs } from './handlers/server-context.ts';
+import { TcpConnections } from './transport/connections.ts';
+import { type ServerContext, refusalFor, connectedTabs } from './handlers/server-context.ts';
 import { type DiskOptions, openDiskStore } from './stores/disk-store.ts';
 import {
   DEFAULT_LIMITS,
   ERROR_REPORT_RATE,
   KEEP_ALIVE_MS,
-  type Limits,
+  type ServerLimits,
   LISTEN_BACKLOG,
   MAX_HEADER_BYTES,
 } from './limits/limits.ts';
-import { type Census, makeMetrics } from './http/metrics.ts';
+import { type LiveCounts, makeMetrics } from './http/metrics.ts';
 import { type SiteIceServer, siteServersFor } from './relay/credentials.ts';
-import { Relay } from './relay/relay.ts';
+import { TurnRelay } from './relay/relay.ts';
 import { serveTurn } from './relay/tcp.ts';
 import { Rooms } from './rooms/rooms.ts';
-import { SharedRate, Shares } from './limits/shares.ts';
-import { addressOf, makeSocketServer, serveTabs, tabsOf } from './transport/socket-io.ts';
+import { SharedRate, FairShares } from './limits/shares.ts';
+import { addressOf, makeSocketServer, serveTabs, makeTabs } from './transport/socket-io.ts';
 import { sweep } from './handlers/sockets.ts';
 import type { Store } from './stores/store.ts';
 import { DEFAULT_STUN_PORT, startStun } from './stun/stun-server.ts';
-import { Counters } from './counters.ts';
+import { ServerCounters } from './counters.ts';
 import { FairQueue } from './transport/fair-queue.ts';
 import { nativeEd25519 } from './native-ed25519.ts';
 import { notifyTabs } from './handlers/notify.ts';
 import { builtPages, makeWebHandler, type PageHandler } from './http/web.ts';
 
+/**
+ * The signaling server. It serves the pages, keeps a room for each class, and introduces the browser tabs of a room to
+ * each other, so that they can open WebRTC links. This file only puts the parts together.
+ */
+
 export interface ServerOptions {
   /** Tried in order. 0 means any free port. */
   readonly ports: readonly number[];
   readonly host: string;
-  /** More names under which browsers may use it, in lower case. */
+  /** Host names under which browsers may use the server, beside its own. In lower case. */
   readonly allowedHosts?: readonly string[];
   /** The folder for rooms, unless `redis` is set. */
   readonly data: string;
   /** The address of a Redis that several servers share. */
   readonly redis?: string | undefined;
-  /** A proxy serves https for the first of `allowedHosts`, and reports each visitor's address. */
+  /** A proxy serves https for the first of `allowedHosts`, and reports each client's address. */
   readonly behindProxy?: boolean;
   /** The folder of the built client, or a handler in its place. */
   readonly pages: string | PageHandler;
   readonly version?: string;
   readonly stunPort?: number;
-  /** Leaves tabs without a link if they have no direct path. */
+  /** Turns off the built-in TURN relay. Two tabs then get no link if they have no direct path. */
   readonly withoutRelay?: boolean;
+  /** STUN and TURN servers that the school runs itself. */
   readonly iceServers?: readonly SiteIceServer[];
-  readonly limits?: Partial<Limits>;
-  /** True milliseconds since 1970 that never jump. */
+  readonly limits?: Partial<ServerLimits>;
+  /** Milliseconds since 1970. It must never jump. */
   readonly clock?: () => Milliseconds;
   /** Gets a sentence about each problem that the server survived. */
-  readonly report?: (problem: string) => void;
+  readonly reportProblem?: (problem: string) => void;
 }
 
 export type SignalingServer = Awaited<ReturnType<typeof startServer>>;
@@ -64,31 +70,33 @@ export type SignalingServer = Awaited<ReturnType<typeof startServer>>;
 export async function startServer(options: ServerOptions) {
   const limits = { ...DEFAULT_LIMITS, ...options.limits };
   // This clock never jumps. But several servers must agree on the time, so they use the system's clock.
-  const steady = () => performance.timeOrigin + performance.now();
-  const clock = options.clock ?? (options.redis === undefined ? steady : Date.now);
-  const report = options.report ?? (() => undefined);
+  const monotonicClock = () => performance.timeOrigin + performance.now();
+  const clock = options.clock ?? (options.redis === undefined ? monotonicClock : Date.now);
+  const reportProblem = options.reportProblem ?? (() => undefined);
   const startedAt = clock();
   const behindProxy = options.behindProxy ?? false;
-  const counters = new Counters();
-  const errorReports = new TokenBucket(ERROR_REPORT_RATE, startedAt);
-  const caught = (error: unknown): void => {
+  const counters = new ServerCounters();
+  const errorReportBucket = new TokenBucket(ERROR_REPORT_RATE, startedAt);
+  const onError = (error: unknown): void => {
     counters.errors++;
-    if (!errorReports.take(1, clock())) return;
-    report(`Netsplit goes on after an error. Please report it:\n${error instanceof Error ? error.stack : error}`);
+    if (!errorReportBucket.take(1, clock())) return;
+    reportProblem(
+      `Netsplit goes on after an error. Please report it:\n${error instanceof Error ? error.stack : error}`,
+    );
   };
 
-  const store = await openStore(options, { limits, report, clock });
-  const fairQueue = new FairQueue(caught);
+  const store = await openStore(options, { limits, reportProblem, clock });
+  const fairQueue = new FairQueue(onError);
   const rooms = new Rooms({
-    takeTurn: (owner) => fairQueue.take(`rooms of ${owner}`),
+    waitForTurn: (owner) => fairQueue.waitForTurn(`rooms of ${owner}`),
     store,
     limits,
     counters,
     clock,
     randomBytes,
-    report,
-    caught,
-    tell: (before, after) => notifyTabs(context, before, after),
+    reportProblem,
+    onError,
+    onChanged: (before, after) => notifyTabs(context, before, after),
   });
 
   const http = createServer({
@@ -99,9 +107,9 @@ export async function startServer(options: ServerOptions) {
     keepAliveTimeout: KEEP_ALIVE_MS,
   }).setTimeout(limits.requestWithinMs);
   const relay = hasOwnRelay(options)
-    ? new Relay({ limits, clock, hasSeat: (room, id) => rooms.hasSeat(room, id) })
+    ? new TurnRelay({ limits, clock, hasSeat: (room, id) => rooms.hasSeat(room, id) })
     : null;
-  const connections: Connections = new Connections(http, {
+  const connections: TcpConnections = new TcpConnections(http, {
     limits,
     counters,
     fairQueue,
@@ -113,8 +121,8 @@ export async function startServer(options: ServerOptions) {
     host: options.host,
     port: options.stunPort ?? DEFAULT_STUN_PORT,
     clock,
-    caught,
-    count: (outcome) => {
+    onError,
+    countPacket: (outcome) => {
       if (outcome === 'answered') counters.stunAnswered++;
       else counters.stunIgnored++;
     },
@@ -127,58 +135,58 @@ export async function startServer(options: ServerOptions) {
     .replace(/\.local$/, '');
   const ownNames = ['localhost', ownName, `${ownName}.local`, options.host.toLowerCase()];
   const allowedHosts = [...ownNames, ...(options.allowedHosts ?? [])];
-  const addresses = ownAddresses();
+  const localAddresses = ownAddresses();
   let urls: readonly string[] = [];
-  const census = () => takeCensus(context, io.engine.clientsCount);
+  const liveCounts = () => countLive(context, io.engine.clientsCount);
   // Must come before the sockets, because socket.io intercepts its own requests from existing listeners.
   http.on(
     'request',
     makeWebHandler({
       rooms,
       counters,
-      metrics: makeMetrics(counters, census, relay),
+      metrics: makeMetrics(counters, liveCounts, relay),
       pages: typeof options.pages === 'string' ? builtPages(options.pages) : options.pages,
       limits,
       allowedHosts,
       version: options.version ?? '0',
       clock,
       startedAt,
-      census,
+      liveCounts,
       stunPort,
       joinUrls: (origin, code) => context.joinUrls(origin, code),
       isClosing: () => isClosing,
       connections,
-      caught,
+      onError,
     }),
   );
   const io = makeSocketServer(http, { limits, allowedHosts, connections, fairQueue, counters });
   if (store.adapter) io.adapter(store.adapter);
   const context: ServerContext = {
-    tabs: tabsOf(io, connections),
+    tabs: makeTabs(io, connections),
     ed25519: nativeEd25519,
     rooms,
     store,
     counters,
     limits,
     clock,
-    ice(socket, room, id) {
+    iceAdviceFor(socket, room, id) {
       const address = addressOf(socket, behindProxy);
       return {
         stunPort,
         relay: relay && {
           ...relay.credentialsFor(room, id, address),
           instance: relay.instance,
-          isOnThisComputer: addresses.has(address),
+          isOnThisComputer: localAddresses.has(address),
         },
         servers: siteServersFor(options.iceServers ?? [], id),
       };
     },
-    caught,
-    work: new SharedRate(limits.workRate, startedAt),
-    seated: new Shares(),
-    waiting: new Map(),
+    onError,
+    workBudget: new SharedRate(limits.workRate, startedAt),
+    seatedSockets: new FairShares(),
+    waitingSince: new Map(),
     joinUrls: (origin, code) => publicOrigins(origin, urls).map((url) => `${url}/r/${code}`),
-    get closing() {
+    get isClosing() {
       return isClosing;
     },
   };
@@ -190,7 +198,7 @@ export async function startServer(options: ServerOptions) {
     throw error;
   });
   // Accepting a connection can fail, for example if the system has no files left.
-  http.on('error', caught);
+  http.on('error', onError);
   urls = ownUrls(host, port);
   const sweepAll = (): void => {
     try {
@@ -198,10 +206,10 @@ export async function startServer(options: ServerOptions) {
       sweep(context);
       relay?.sweep();
     } catch (error) {
-      caught(error);
+      onError(error);
     }
   };
-  const sweeping = setInterval(sweepAll, limits.sweepEveryMs);
+  const sweepTimer = setInterval(sweepAll, limits.sweepEveryMs);
 
   return {
     port,
@@ -209,14 +217,14 @@ export async function startServer(options: ServerOptions) {
     /** Where others on the network can probably reach it, the most likely first. At least one. */
     urls,
     counters,
-    census,
-    /** The links of the room that the server prints at its start. */
-    async house() {
-      const room = await rooms.house(clock());
+    liveCounts,
+    /** The links for students and for the teacher to the default room, which are printed at the start. */
+    async defaultRoomLinks() {
+      const room = await rooms.defaultRoom(clock());
       // Behind a proxy, nobody can open the server's own addresses.
       const domain = behindProxy ? options.allowedHosts?.[0] : undefined;
       const joinUrls = context.joinUrls(domain && `https://${domain}`, room.code);
-      return { joinUrls, teachUrl: `${joinUrls[0]}/teach#${room.key}` };
+      return { joinUrls, teachUrl: `${joinUrls[0]}/teach#${room.teacherKey}` };
     },
     /** Ends what has timed out. It runs every second by itself. */
     sweep: sweepAll,
@@ -224,74 +232,77 @@ export async function startServer(options: ServerOptions) {
     async close() {
       if (isClosing) return;
       isClosing = true;
-      clearInterval(sweeping);
-      io.local.emit('refused', refusal('closing'));
-      await rooms.settle();
+      clearInterval(sweepTimer);
+      io.local.emit('refused', refusalFor('closing'));
+      await rooms.allSettled();
       const closed = io.close();
       relay?.close();
-      const hanging = setTimeout(() => {
+      const forceCloseTimer = setTimeout(() => {
         connections.closeAll();
         relay?.close();
       }, limits.shutdownMs);
       await closed;
-      clearTimeout(hanging);
+      clearTimeout(forceCloseTimer);
       await stun?.close();
-      await rooms.settle();
+      await rooms.allSettled();
       await store.close();
     },
   };
 }
 
 /**
- * Both ends of a link must reach the same process, which isn't certain with several servers. And our relay can't pass
- * packets to a site's own, so tabs only get one of the two.
+ * Whether the built-in TURN relay runs. Both ends of a link must reach the same process, which isn't certain with
+ * several servers. And it can't pass packets to a school's own TURN server, so tabs only get one of the two.
  */
 function hasOwnRelay({ withoutRelay, redis, iceServers = [] }: ServerOptions): boolean {
   const hasSiteRelay = iceServers.flatMap(({ urls }) => urls).some((url) => url.startsWith('turn'));
   return withoutRelay !== true && redis === undefined && !hasSiteRelay;
 }
 
-/** Asking the system takes a while, and a whole class may join at once. So this is as it was at the start. */
+/**
+ * This machine's IP addresses. They're read once at the start, because that is slow, and a whole class may join at
+ * once.
+ */
 function ownAddresses(): ReadonlySet<string> {
   const addresses = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
   return new Set(addresses.flatMap((address) => [address, `::ffff:${address}`]));
 }
 
 function ownUrls(host: string, port: number): readonly string[] {
-  const everywhere = host === '::' || host === '0.0.0.0';
-  const loopback = host === '127.0.0.1' || host === '::1';
-  const names = everywhere ? lanAddresses(networkInterfaces()) : loopback ? [] : [host];
+  const isWildcard = host === '::' || host === '0.0.0.0';
+  const isLoopback = host === '127.0.0.1' || host === '::1';
+  const names = isWildcard ? lanAddresses(networkInterfaces()) : isLoopback ? [] : [host];
   return (names.length > 0 ? names : ['localhost']).map(
     (name) => `http://${isIP(name) === 6 ? `[${name}]` : name}:${port}`,
   );
 }
 
-/** The numbers of several servers can be added up. */
-function takeCensus(context: ServerContext, sockets: number): Census {
-  const census = {
+/** Only counts tabs that are connected to this server, so the numbers of several servers can be added up. */
+function countLive(context: ServerContext, socketCount: number): LiveCounts {
+  const counts = {
     rooms: 0,
-    sockets,
+    sockets: socketCount,
     nodes: 0,
     observers: 0,
-    attempts: 0,
+    linkAttempts: 0,
   };
-  for (const { room, attempts } of context.rooms.all()) {
+  for (const { room, linkAttempts } of context.rooms.all()) {
     const connected = connectedTabs(context, room);
-    const nodes = connected.filter(({ data }) => room.seat(data.place!.id)?.post === 'node').length;
-    if (connected.length > 0) census.rooms++;
-    census.nodes += nodes;
-    census.observers += connected.length - nodes;
-    census.attempts += attempts.size;
+    const nodes = connected.filter(({ data }) => room.seat(data.seating!.id)?.kind === 'node').length;
+    if (connected.length > 0) counts.rooms++;
+    counts.nodes += nodes;
+    counts.observers += connected.length - nodes;
+    counts.linkAttempts += linkAttempts.size;
   }
-  return census;
+  return counts;
 }
 
-type StoreUse = Omit<DiskOptions, 'directory'>;
+type StoreOptions = Omit<DiskOptions, 'directory'>;
 
-async function openStore({ redis, data }: ServerOptions, use: StoreUse): Promise<Store> {
-  if (redis === undefined) return openDiskStore({ ...use, directory: data });
+async function openStore({ redis, data }: ServerOptions, storeOptions: StoreOptions): Promise<Store> {
+  if (redis === undefined) return openDiskStore({ ...storeOptions, directory: data });
   const { openRedisStore } = await import('./stores/redis-store.ts');
-  return openRedisStore({ ...use, url: redis });
+  return openRedisStore({ ...storeOptions, url: redis });
 }
 
 /** Its message is for the person who started the server. */
@@ -299,7 +310,7 @@ export class ListenError extends Error {
   override readonly name = 'ListenError';
 }
 
-const WITHOUT_IPV6 = new Set(['EAFNOSUPPORT', 'EADDRNOTAVAIL', 'EINVAL']);
+const NO_IPV6_ERROR_CODES = new Set(['EAFNOSUPPORT', 'EADDRNOTAVAIL', 'EINVAL']);
 
 /** `::` also serves IPv4, and becomes `0.0.0.0` without IPv6. */
 async function listen(http: Server, ports: readonly number[], host: string): Promise<{ port: number; host: string }> {
@@ -313,6 +324,7 @@ async function listen(http: Server, ports: readonly number[], host: string): Pro
   );
 }
 
+/** Returns where the server listens, or the code of the error. */
 async function tryPort(http: Server, port: number, host: string): Promise<{ port: number; host: string } | string> {
   try {
     http.listen({ port, host, backlog: LISTEN_BACKLOG });
@@ -320,7 +332,7 @@ async function tryPort(http: Server, port: number, host: string): Promise<{ port
     return { port: (http.address() as AddressInfo).port, host };
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code ?? String(error);
-    if (host === '::' && WITHOUT_IPV6.has(code)) return tryPort(http, port, '0.0.0.0');
+    if (host === '::' && NO_IPV6_ERROR_CODES.has(code)) return tryPort(http, port, '0.0.0.0');
     return code;
   }
 }

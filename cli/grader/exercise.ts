@@ -1,51 +1,68 @@
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
-import { Search } from '#src/simulator/search/search.ts';
-import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
-import { type GradingListener, stoppedAt } from './result.ts';
+import { CounterexampleSearch } from '#src/simulator/search/search.ts';
+import type { ProtocolCode } from '#client/sandbox/requests.ts';
+import { type GradingListener, stoppedResult } from './result.ts';
 import { openLab } from './student-lab.ts';
 
-/** Which exercise to grade, and how. */
+/**
+ * Grades an exercise: a student's own version of the protocol of a lab, which is one of the course's experiments. The
+ * student's code runs in the simulator under faults, and passes if no run breaks what the lab promises.
+ */
+
 export interface GradeExerciseRequest {
   /** The name of a lab. */
   readonly exercise: string;
   /** The files that the student has changed. */
   readonly code: ProtocolCode;
-  /** How many simulated classes play with random faults. */
-  readonly runs: number;
+  /** How many runs have random faults. The runs with faults at chosen messages come on top. */
+  readonly randomRunCount: number;
 }
 
-/** Plays the classes that ‘Try it’ plays in a browser: first with random faults, then with faults at chosen messages. */
+/**
+ * Plays the same runs as the button ‘Try it’ in a browser: first with random faults, then with faults aimed at chosen
+ * messages.
+ */
 export async function gradeExercise(
-  { exercise, code, runs }: GradeExerciseRequest,
+  { exercise, code, randomRunCount }: GradeExerciseRequest,
   listener: GradingListener,
 ): Promise<void> {
-  const builtIn = await labToSimulate(exercise);
-  if (builtIn === null) throw new Error(`There’s no lab ‘${exercise}’.`);
-  let played = 0;
+  const builtInLab = await labToSimulate(exercise);
+  if (builtInLab === null) throw new Error(`There’s no lab ‘${exercise}’.`);
+  let playedCount = 0;
   try {
-    const { lab, sandbox } = await openLab(builtIn, code);
-    const search = new Search(lab, builtIn, () => sandbox.beginRun());
-    const all = runs + search.aimed.runs.length;
-    const playNext = () => (played < runs ? search.playRandom(played) : search.playAimed(played - runs));
-    for (; played < all; played++) {
+    const { lab, sandbox } = await openLab(builtInLab, code);
+    const search = new CounterexampleSearch(lab, builtInLab, () => sandbox.beginRun());
+    const runCount = randomRunCount + search.aimed.runs.length;
+    const playNext = () =>
+      playedCount < randomRunCount ? search.playRandom(playedCount) : search.playAimed(playedCount - randomRunCount);
+    for (; playedCount < runCount; playedCount++) {
       try {
         playNext();
       } catch (error) {
-        throw sandbox.locate(error, playNext);
+        // This repeats the run with tracing, to add the student's source line to the error.
+        throw sandbox.addSourceLine(error, playNext);
       }
-      listener.onProgress(played / all);
+      listener.onProgress(playedCount / runCount);
     }
-    const found = search.shortest(() => null);
-    const finding = found && {
-      // If no named property was broken, the report names the lab's variant instead.
-      rule: found.property ?? found.variant,
-      says: found.says,
-      story: found.story,
+    const violation = search.shortest(() => null);
+    const finding = violation && {
+      // If no named property was broken, the report names the variant of the lab's settings in which it went wrong.
+      rule: violation.property ?? violation.variant,
+      says: violation.description,
+      counterexample: violation.story,
       lines: [],
       seed: 0,
     };
-    listener.onResult({ step: 1, runs: played, mark: found ? 0 : 1, problem: null, finding, printed: [] });
+    // An exercise has only one step, which is passed or not.
+    listener.onResult({
+      step: 1,
+      runs: playedCount,
+      mark: violation ? 0 : 1,
+      problem: null,
+      finding,
+      printedLines: [],
+    });
   } catch (error) {
-    listener.onResult(stoppedAt(1, played, error));
+    listener.onResult(stoppedResult(1, playedCount, error));
   }
 }

@@ -7,10 +7,14 @@ import { UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { BadCode } from '#client/sandbox/script.ts';
 import guest from './guest/crdt.ts?sandboxed';
-import { type GradingListener, type StepResult, stoppedAt } from './result.ts';
-import { dependsOnComputer, Sandbox } from './sandbox/sandbox.ts';
+import { type GradingListener, type StepResult, stoppedResult } from './result.ts';
+import { dependsOnComputer, QuickJsSandbox } from './sandbox/sandbox.ts';
 
-/** Which CRDTs to grade, and how. */
+/**
+ * Grades a student's CRDTs. The project has numbered steps, each for one data type. A step is checked with many
+ * sequences of operations and merges, and the student's functions run in a QuickJS sandbox.
+ */
+
 export interface GradeCrdtRequest {
   /** The text of the student's file. */
   readonly crdt: string;
@@ -20,56 +24,67 @@ export interface GradeCrdtRequest {
   readonly secret: string;
 }
 
-/** Pure functions have nothing to keep apart, so all nodes of a story share one engine. */
-const ONLY_NODE = 'crdt' as NodeId;
+/** The student's functions are pure, so all replicas can share one engine of the sandbox, under this id. */
+const SHARED_NODE_ID = 'crdt' as NodeId;
 
+/** What a call into the sandbox returns: the function's result as JSON, or a sentence about the student's mistake. */
 const replySchema = v.union([v.strictObject({ json: v.string() }), v.strictObject({ mistake: v.string() })]);
 
-/** Plays the stories that the page plays, and reports the result of each step to the listener. */
+/** Runs the same checks as the project's web page, and reports the result of each step to the listener. */
 export async function gradeCrdt(
   { crdt: code, steps, secret }: GradeCrdtRequest,
   listener: GradingListener,
 ): Promise<void> {
-  let current = steps[0]!;
+  let currentStep = steps[0]!;
   // Each step gets a new engine, because one type's trouble mustn't cost another type its mark.
-  const open = async (number: number): Promise<CheckOptions> => {
-    current = number;
-    listener.onProgress(steps.indexOf(number) / steps.length);
-    const sandbox = await Sandbox.open({ guest, code: { [CRDT_FILE]: code }, load: [], nodes: 1 });
-    return { load: () => copyIn(sandbox), problemOf, secret };
+  const openStep = async (step: number): Promise<CheckOptions> => {
+    currentStep = step;
+    listener.onProgress(steps.indexOf(step) / steps.length);
+    const sandbox = await QuickJsSandbox.open({
+      guestScript: guest,
+      code: { [CRDT_FILE]: code },
+      loadArguments: [],
+      maxNodes: 1,
+    });
+    return { load: () => sandboxedCaller(sandbox), problemOf, secret };
   };
   try {
-    for await (const [number, checked] of checkSteps(steps, open)) listener.onResult(resultOf(number, checked));
+    for await (const [step, checked] of checkSteps(steps, openStep)) listener.onResult(stepResultOf(step, checked));
   } catch (error) {
     // The file itself can't be run, so no other step would get any further.
-    listener.onResult(stoppedAt(current, 0, error));
+    listener.onResult(stoppedResult(currentStep, 0, error));
   }
 }
 
-function resultOf(step: number, checked: CheckedStep | null): StepResult {
-  const { needs, type } = CRDT_STEPS[step - 1]!;
-  const result = { step, runs: checked?.stories ?? 0, mark: 0, problem: null, finding: null, printed: [] };
-  if (checked === null) return { ...result, problem: `This step is checked once step ${needs} is passed.` };
+/** @param checked null if the step was skipped, because it builds on a step that has failed */
+function stepResultOf(step: number, checked: CheckedStep | null): StepResult {
+  const { requiredStep, type } = CRDT_STEPS[step - 1]!;
+  const result = { step, runs: checked?.runs ?? 0, mark: 0, problem: null, finding: null, printedLines: [] };
+  if (checked === null) return { ...result, problem: `This step is checked once step ${requiredStep} is passed.` };
   const { finding } = checked;
   if (finding === null) return { ...result, mark: 1 };
   return {
     ...result,
-    finding: { rule: finding.law ?? '', says: finding.says, story: null, lines: [], seed: 0 },
-    crdtStory: { type, finding },
+    finding: { rule: finding.law ?? '', says: finding.says, counterexample: null, lines: [], seed: 0 },
+    crdtCounterexample: { type, finding },
   };
 }
 
-/** A copy of the student's CRDTs whose functions are called in the sandbox. */
-function copyIn(sandbox: Sandbox): CrdtCaller {
+/** Loads a fresh copy of the student's code, and returns a function that calls into it. */
+function sandboxedCaller(sandbox: QuickJsSandbox): CrdtCaller {
   sandbox.beginRun();
-  const enter = sandbox.incarnate(ONLY_NODE, null);
+  const callGuest = sandbox.startNode(SHARED_NODE_ID, null);
   return (type, method, args) => {
-    const reply = enter([type, method, args]);
+    const reply = callGuest([type, method, args]);
     if (!v.is(replySchema, reply)) throw new Error(UNREADABLE);
     return reply;
   };
 }
 
+/**
+ * Turns an error into the student's problem. One that this computer may have caused is thrown again, so it costs no
+ * mark.
+ */
 const problemOf: CheckOptions['problemOf'] = (error) => {
   if (dependsOnComputer(error)) throw error;
   return error instanceof BadCode ? error.problem : { message: (error as Error).message, line: null };

@@ -1,96 +1,122 @@
-import { onlyAddsRules, passesAlso, play } from '#src/workshop/projects/build-raft/play.ts';
-import { type Attempt, findBroken, type Finding, trySteps } from '#src/workshop/projects/build-raft/search.ts';
-import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
-import { type GradingListener, type StepResult, stoppedAt } from './result.ts';
+import { onlyAddsRules, passesAlso, playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
+import {
+  type TryStepsOptions,
+  findViolation,
+  type RaftFinding,
+  trySteps,
+} from '#src/workshop/projects/build-raft/search.ts';
+import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import { type GradingListener, type StepResult, stoppedResult } from './result.ts';
 import { openRaft, type StudentRaft } from './student-raft.ts';
 
-/** Which Raft to grade, and how. */
-export interface GradeRaftRequest extends Required<Pick<Attempt, 'steps' | 'runs' | 'secret' | 'again'>> {
+/**
+ * Grades a student's Raft. The project has numbered steps, which add faults and rules. Each step is checked in many
+ * seeded runs of the simulator, and the student's code runs in a QuickJS sandbox.
+ */
+
+/**
+ * Which Raft to grade, with the steps, the number of runs for each, a secret that seeds them, and an earlier failed run
+ * to play first.
+ */
+export interface GradeRaftRequest extends Required<Pick<TryStepsOptions, 'steps' | 'runs' | 'secret' | 'lastFailure'>> {
   readonly file: string;
   readonly code: string;
-  /** For marks, all runs of all steps count. Otherwise, the first problem ends it. */
-  readonly isGraded: boolean;
+  /**
+   * For marks, all runs of all steps are played. Otherwise, as when a student tests their code, the first problem ends
+   * it.
+   */
+  readonly isForMarks: boolean;
 }
 
-/** How one run went. */
-interface Outcome {
-  readonly isGood: boolean;
-  /** Whether the run lasted long enough to check that the group recovers. */
+interface RunVerdict {
+  readonly isPass: boolean;
+  /** Whether the run lasted long enough to check that the Raft group recovers from its faults (liveness). */
   readonly checksRecovery: boolean;
 }
 
-const MAX_PRINTED = 30;
+const MAX_PRINTED_LINES = 30;
+const MAX_FILE_NAME_LENGTH = 50;
 
 /** Grades one Raft, and reports the result of each step to the listener. */
-export async function gradeRaft(order: GradeRaftRequest, listener: GradingListener): Promise<void> {
+export async function gradeRaft(request: GradeRaftRequest, listener: GradingListener): Promise<void> {
   let student: StudentRaft;
   try {
     // Stack traces only show a file's name reliably if it's a plain one.
-    const file = order.file.replace(/[^\w.-]/g, '_').slice(-50);
-    student = await openRaft(file, order.code);
+    const file = request.file.replace(/[^\w.-]/g, '_').slice(-MAX_FILE_NAME_LENGTH);
+    student = await openRaft(file, request.code);
   } catch (error) {
-    return listener.onResult(stoppedAt(order.steps[0]!, 0, error));
+    return listener.onResult(stoppedResult(request.steps[0]!, 0, error));
   }
   const { raft, sandbox } = student;
-  const { steps, runs, secret, again } = order;
+  const { steps, runs, secret, lastFailure } = request;
 
-  let current = { step: steps[0]!, seed: 0, runs: 0 };
+  let currentRun = { step: steps[0]!, seed: 0, runs: 0 };
   const onRun = (step: number, seed: number) => {
-    current = { step, seed, runs: step === current.step ? current.runs + 1 : 1 };
+    currentRun = { step, seed, runs: step === currentRun.step ? currentRun.runs + 1 : 1 };
     sandbox.beginRun();
   };
   const playRun = (step: number, seed: number) => {
     onRun(step, seed);
-    return play(STEPS[step - 1]!, raft, seed, { secret });
-  };
-
-  /** Plays the failed run again with tracing on, to get the source line of each moment and what the code printed. */
-  const explain = (step: number, finding: Finding | null): Pick<StepResult, 'finding' | 'printed'> => {
-    if (finding === null) return { finding, printed: [] };
-    sandbox.isTracing = true;
-    const traced = findBroken({ raft, secret, onRun, step, seeds: [finding.seed], lineNow: sandbox.lineNow });
-    const { group, nameOf } = playRun(step, finding.seed);
-    sandbox.isTracing = false;
-    const { printed } = sandbox;
-    const withNames = ([id, line]: (typeof printed)[number]) =>
-      group.ids.reduce((text, member) => text.replaceAll(member, nameOf(member)), `${nameOf(id)}: ${line}`);
-    return { finding: traced ?? finding, printed: printed.slice(-MAX_PRINTED).map(withNames) };
+    return playRaftRun(RAFT_STEPS[step - 1]!, raft, seed, { secret });
   };
 
   /**
-   * By step. If a step only adds rules to the one before, that step's runs are judged again instead of played again.
+   * Plays the failed run again with tracing on, to get the source line behind each event, and what the code printed.
    */
-  const outcomes = new Map<number, Outcome[]>();
-  const playAll = (step: number, index: number): Outcome[] => {
-    const next = STEPS[step];
-    const forNext: Outcome[] = [];
-    const own = Array.from({ length: runs }, (_, seed) => {
-      listener.onProgress((index + seed / runs) / steps.length);
-      const run = playRun(step, seed);
-      if (next && onlyAddsRules(STEPS[step - 1]!, next))
-        forNext.push({ isGood: passesAlso(run, next), checksRecovery: run.checksRecovery });
-      return { isGood: run.broken === null, checksRecovery: run.checksRecovery };
+  const explain = (step: number, finding: RaftFinding | null): Pick<StepResult, 'finding' | 'printedLines'> => {
+    if (finding === null) return { finding, printedLines: [] };
+    sandbox.isTracing = true;
+    const traced = findViolation({
+      raft,
+      secret,
+      onRun,
+      step,
+      seeds: [finding.seed],
+      currentSourceLine: sandbox.currentSourceLine,
     });
-    if (forNext.length > 0) outcomes.set(step + 1, forNext);
-    return own;
+    const { group, nameOf } = playRun(step, finding.seed);
+    sandbox.isTracing = false;
+    const { printedLines } = sandbox;
+    const withNames = ([id, line]: (typeof printedLines)[number]) =>
+      group.ids.reduce((text, member) => text.replaceAll(member, nameOf(member)), `${nameOf(id)}: ${line}`);
+    return { finding: traced ?? finding, printedLines: printedLines.slice(-MAX_PRINTED_LINES).map(withNames) };
   };
 
-  const grade = (step: number, index: number): StepResult => {
-    const played = outcomes.get(step) ?? playAll(step, index);
-    const first = played.findIndex(({ isGood }) => !isGood);
-    const finding = first < 0 ? null : findBroken({ raft, secret, onRun, step, seeds: [first] });
-    return { step, runs, mark: markOf(played), problem: null, finding, printed: [] };
+  /**
+   * Verdicts that are known before their step's turn. If a step only adds rules to the one before, that step's runs are
+   * checked against the new rules, which is faster than playing them again.
+   */
+  const verdictsByStep = new Map<number, RunVerdict[]>();
+  const playAll = (step: number, stepIndex: number): RunVerdict[] => {
+    const nextStep = RAFT_STEPS[step];
+    const nextStepVerdicts: RunVerdict[] = [];
+    const verdicts = Array.from({ length: runs }, (_, seed) => {
+      listener.onProgress((stepIndex + seed / runs) / steps.length);
+      const run = playRun(step, seed);
+      if (nextStep && onlyAddsRules(RAFT_STEPS[step - 1]!, nextStep))
+        nextStepVerdicts.push({ isPass: passesAlso(run, nextStep), checksRecovery: run.checksRecovery });
+      return { isPass: run.brokenRule === null, checksRecovery: run.checksRecovery };
+    });
+    if (nextStepVerdicts.length > 0) verdictsByStep.set(step + 1, nextStepVerdicts);
+    return verdicts;
+  };
+
+  const grade = (step: number, stepIndex: number): StepResult => {
+    const verdicts = verdictsByStep.get(step) ?? playAll(step, stepIndex);
+    const firstFailedSeed = verdicts.findIndex(({ isPass }) => !isPass);
+    const finding = firstFailedSeed < 0 ? null : findViolation({ raft, secret, onRun, step, seeds: [firstFailedSeed] });
+    return { step, runs, mark: markOf(verdicts), problem: null, finding, printedLines: [] };
   };
 
   try {
-    if (order.isGraded) for (const [index, step] of steps.entries()) listener.onResult(grade(step, index));
+    if (request.isForMarks) for (const [stepIndex, step] of steps.entries()) listener.onResult(grade(step, stepIndex));
     else
-      for (const tried of trySteps({ raft, secret, onRun, steps, runs, again }))
-        listener.onResult({ ...tried, mark: 0, problem: null, ...explain(tried.step, tried.finding) });
+      for (const stepTrial of trySteps({ raft, secret, onRun, steps, runs, lastFailure }))
+        listener.onResult({ ...stepTrial, mark: 0, problem: null, ...explain(stepTrial.step, stepTrial.finding) });
   } catch (error) {
-    const { step, seed, runs: played } = current;
-    const located = sandbox.locate(error, () => playRun(step, seed));
-    listener.onResult(stoppedAt(step, played, located));
+    const { step, seed, runs: playedCount } = currentRun;
+    const errorWithLine = sandbox.addSourceLine(error, () => playRun(step, seed));
+    listener.onResult(stoppedResult(step, playedCount, errorWithLine));
   }
 }
 
@@ -98,10 +124,10 @@ export async function gradeRaft(order: GradeRaftRequest, listener: GradingListen
  * Code that does nothing breaks no safety rule. So the mark is the pass rate of the runs that check recovery, times the
  * pass rate of the other runs.
  */
-function markOf(played: readonly Outcome[]): number {
-  const shareOf = (checksRecovery: boolean) => {
-    const runs = played.filter((run) => run.checksRecovery === checksRecovery);
-    return runs.length === 0 ? 1 : runs.filter(({ isGood }) => isGood).length / runs.length;
+function markOf(verdicts: readonly RunVerdict[]): number {
+  const passRateOf = (checksRecovery: boolean) => {
+    const runs = verdicts.filter((run) => run.checksRecovery === checksRecovery);
+    return runs.length === 0 ? 1 : runs.filter(({ isPass }) => isPass).length / runs.length;
   };
-  return shareOf(true) * shareOf(false);
+  return passRateOf(true) * passRateOf(false);
 }

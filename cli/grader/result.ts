@@ -1,27 +1,29 @@
-import type { Finding } from '#src/workshop/projects/build-raft/search.ts';
+import type { RaftFinding } from '#src/workshop/projects/build-raft/search.ts';
 import { BadCode } from '#client/sandbox/script.ts';
 import { dependsOnComputer } from './sandbox/sandbox.ts';
 import type { CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
 import type { CrdtFinding } from '#src/workshop/projects/build-crdt/finding.ts';
 
-export interface CrdtStoryProps {
+export interface CrdtCounterexampleProps {
   readonly type: CrdtType;
   readonly finding: CrdtFinding;
 }
 
+/** How a student's code did in one of the numbered steps of its task. */
 export interface StepResult {
   readonly step: number;
+  /** How many runs of the simulation were played. */
   readonly runs: number;
-  /** From 0 to 1, if it's graded. */
+  /** From 0 to 1. It means nothing when students only test their own Raft. */
   readonly mark: number;
-  /** Why the code stopped. Later steps aren't played then. */
+  /** Why the code couldn't run to its end, such as an exception, or why the step was skipped. */
   readonly problem: string | null;
   /** The rule that the code broke, and the run that shows it. */
-  readonly finding: Finding | null;
-  /** A CRDT's finding has a story of its own kind. */
-  readonly crdtStory?: CrdtStoryProps;
+  readonly finding: RaftFinding | null;
+  /** Only for CRDTs: the operations and merges that broke the rule. */
+  readonly crdtCounterexample?: CrdtCounterexampleProps;
   /** What the code printed in the run that broke a rule. */
-  readonly printed: readonly string[];
+  readonly printedLines: readonly string[];
 }
 
 export const hasPassed = (result: StepResult): boolean => result.finding === null && result.problem === null;
@@ -29,14 +31,17 @@ export const hasPassed = (result: StepResult): boolean => result.finding === nul
 /** Receives the results and the progress of grading one submission. */
 export interface GradingListener {
   onResult(result: StepResult): void;
-  /** @param share of all runs, from 0 to 1 */
-  onProgress(share: number): void;
+  /** @param fraction how much of the grading is done, from 0 to 1 */
+  onProgress(fraction: number): void;
 }
 
-/** The result of a step in which the code stopped. Throws the error again if that depends on the computer. */
-export function stoppedAt(step: number, runs: number, error: unknown): StepResult {
+/**
+ * The result of a step in which the student's code threw or hit a limit. If this computer may have caused the error,
+ * it's thrown again, so that the student gets no mark rather than 0.
+ */
+export function stoppedResult(step: number, runs: number, error: unknown): StepResult {
   if (dependsOnComputer(error)) throw error;
-  const place = error instanceof BadCode && error.problem.line !== null ? error.problem : null;
-  const problem = `It stopped${place ? ` at ${place.file}:${place.line}` : ''}: ${(error as Error).message}`;
-  return { step, runs, mark: 0, problem, finding: null, printed: [] };
+  const location = error instanceof BadCode && error.problem.line !== null ? error.problem : null;
+  const problem = `It stopped${location ? ` at ${location.file}:${location.line}` : ''}: ${(error as Error).message}`;
+  return { step, runs, mark: 0, problem, finding: null, printedLines: [] };
 }

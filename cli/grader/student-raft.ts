@@ -2,20 +2,20 @@ import type { Raft } from '#src/protocols/raft/contract.ts';
 import { studentRaft } from '#src/workshop/student-code/raft/calls.ts';
 import { refuseAsync } from '#client/sandbox/script.ts';
 import guest from './guest/raft.ts?sandboxed';
-import { Sandbox } from './sandbox/sandbox.ts';
+import { QuickJsSandbox } from './sandbox/sandbox.ts';
 
-/** The largest group that a run has. */
+/** The largest Raft cluster in any of the grader's runs. */
 const MAX_NODES = 5;
 
 export interface StudentRaft {
   readonly raft: Raft;
-  readonly sandbox: Sandbox;
+  readonly sandbox: QuickJsSandbox;
 }
 
-/** A Raft whose nodes run a student's file in QuickJS. Call `sandbox.beginRun()` before each run. */
+/** A Raft for the simulator whose nodes run a student's file in QuickJS. Call `sandbox.beginRun()` before each run. */
 export async function openRaft(file: string, text: string): Promise<StudentRaft> {
   const code = { [file]: text };
   refuseAsync(code);
-  const sandbox = await Sandbox.open({ guest, code, load: [], nodes: MAX_NODES });
+  const sandbox = await QuickJsSandbox.open({ guestScript: guest, code, loadArguments: [], maxNodes: MAX_NODES });
   return { raft: studentRaft((host) => sandbox.connect(host.self)), sandbox };
 }

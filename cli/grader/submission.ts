@@ -3,9 +3,10 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import type { GradingListener, StepResult } from './result.ts';
 
 /**
- * Each submission is graded in a process of its own, so that nothing it causes can end the others. The process isn't
- * what confines a student's code: `sandbox.ts` does that. Its limits are only a backstop for what the sandbox can't
- * count, such as one endless call of a built-in function. They depend on the computer, so they never lead to a mark.
+ * Each student's submission is graded in a process of its own, so that nothing it causes can end the others. The
+ * process isn't what confines the student's code: `sandbox/sandbox.ts` does that. Its limits are only a backstop for
+ * what the sandbox can't count, such as one endless call of a built-in function. They depend on the computer, so a
+ * submission that hits one gets no mark at all, rather than a low one.
  */
 
 /** The argument that makes a program grade one submission. */
@@ -18,40 +19,49 @@ const MAX_HEAP_MB = 512;
 const STACK_MB = 256;
 
 const CHECK_EVERY_MS = 200;
+const MICROSECONDS_PER_SECOND = 1e6;
 
-interface Job {
-  readonly order: unknown;
-  /** Of processor time. */
-  readonly maxSeconds: number;
+interface GradingJob {
+  readonly request: unknown;
+  readonly maxCpuSeconds: number;
 }
 
-type Report =
+/** What the grading process sends to its parent. */
+type GradingUpdate =
   | { readonly result: StepResult }
   | { readonly progress: number }
-  /** Null, or why grading couldn't be finished. */
+  /** The last update: null if grading is complete, or else why it couldn't be finished. */
   | { readonly end: string | null };
 
 export interface GradingEnd {
   /** Null, or why grading couldn't be finished. An unfinished submission gets no mark. */
-  readonly unfinished: string | null;
-  /** Of processor time. */
-  readonly seconds: number;
+  readonly unfinishedReason: string | null;
+  readonly cpuSeconds: number;
 }
 
-export interface Grading {
+export interface GradingProcess {
   /** Never rejects. */
   readonly end: Promise<GradingEnd>;
   stop(): void;
 }
 
 export interface GradingWatcher {
-  /** @param seconds of processor time since the previous result */
-  onResult(result: StepResult, seconds: number): void;
-  onProgress?(share: number): void;
+  /** @param cpuSeconds the processor time since the previous result */
+  onResult(result: StepResult, cpuSeconds: number): void;
+  onProgress?(fraction: number): void;
 }
 
-/** @param program a file that calls `serveGrading` if `isGradingProcess()` */
-export function startGrading(program: string, order: unknown, maxSeconds: number, watcher: GradingWatcher): Grading {
+/**
+ * Starts a process that grades one submission.
+ *
+ * @param program a file that calls `serveGrading` if `isGradingProcess()`
+ */
+export function startGrading(
+  program: string,
+  request: unknown,
+  maxCpuSeconds: number,
+  watcher: GradingWatcher,
+): GradingProcess {
   const child = fork(program, [GRADING_FLAG], { env: {}, execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
   let isOver = false;
   const stop = () => {
@@ -59,22 +69,22 @@ export function startGrading(program: string, order: unknown, maxSeconds: number
     child.kill('SIGKILL');
   };
   const end = new Promise<GradingEnd>((resolve) => {
-    let [seconds, atLastResult] = [0, 0];
-    const finish = (unfinished: string | null) => {
+    let [cpuSeconds, cpuSecondsAtLastResult] = [0, 0];
+    const finish = (unfinishedReason: string | null) => {
       stop();
-      resolve({ unfinished, seconds });
+      resolve({ unfinishedReason, cpuSeconds });
     };
-    child.on('message', (report: Report & { readonly seconds: number }) => {
+    child.on('message', (update: GradingUpdate & { readonly cpuSeconds: number }) => {
       if (isOver) return;
-      ({ seconds } = report);
-      if ('end' in report) return finish(report.end);
-      if ('progress' in report) return watcher.onProgress?.(report.progress);
-      watcher.onResult(report.result, seconds - atLastResult);
-      atLastResult = seconds;
+      ({ cpuSeconds } = update);
+      if ('end' in update) return finish(update.end);
+      if ('progress' in update) return watcher.onProgress?.(update.progress);
+      watcher.onResult(update.result, cpuSeconds - cpuSecondsAtLastResult);
+      cpuSecondsAtLastResult = cpuSeconds;
     });
     child.on('error', ({ message }) => finish(`The process that judges it failed: ${message}.`));
     child.on('close', (code, signal) => finish(`The process that judged it ended early, with ${signal ?? code}.`));
-    child.once('spawn', () => child.send({ order, maxSeconds } satisfies Job));
+    child.once('spawn', () => child.send({ request, maxCpuSeconds } satisfies GradingJob));
   });
   return { end, stop };
 }
@@ -82,37 +92,39 @@ export function startGrading(program: string, order: unknown, maxSeconds: number
 export const isGradingProcess = (): boolean => !isMainThread || process.argv[2] === GRADING_FLAG;
 
 /**
- * The process's main thread only enforces limits. A worker does the grading, since only a worker's stack size can be
- * set.
+ * The entry point of the grading process. Its main thread only enforces limits. A worker runs the same program again
+ * and does the grading, since only a worker's stack size can be set.
  */
-export async function serveGrading<Order>(
+export async function serveGrading<GradingRequest>(
   program: string,
-  grade: (order: Order, listener: GradingListener) => Promise<void>,
+  grade: (request: GradingRequest, listener: GradingListener) => Promise<void>,
 ): Promise<void> {
-  if (isMainThread) return void process.once('message', (job: Job) => supervise(program, job));
-  const post = (report: Report) => parentPort?.postMessage(report);
-  await grade(workerData as Order, {
+  if (isMainThread) return void process.once('message', (job: GradingJob) => superviseWorker(program, job));
+  const post = (update: GradingUpdate) => parentPort?.postMessage(update);
+  await grade(workerData as GradingRequest, {
     onResult: (result) => post({ result }),
     onProgress: (progress) => post({ progress }),
   });
   post({ end: null });
 }
 
-function supervise(program: string, { order, maxSeconds }: Job): void {
-  const seconds = () => {
+function superviseWorker(program: string, { request, maxCpuSeconds }: GradingJob): void {
+  const cpuSeconds = () => {
     const { user, system } = process.cpuUsage();
-    return (user + system) / 1e6;
+    return (user + system) / MICROSECONDS_PER_SECOND;
   };
-  const send = (report: Report) => process.send?.({ ...report, seconds: seconds() });
+  const send = (update: GradingUpdate) => process.send?.({ ...update, cpuSeconds: cpuSeconds() });
   const resourceLimits = { maxOldGenerationSizeMb: MAX_HEAP_MB, stackSizeMb: STACK_MB };
-  const worker = new Worker(program, { workerData: order, resourceLimits });
+  const worker = new Worker(program, { workerData: request, resourceLimits });
   worker.on('message', send);
   worker.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-    const isFull = code === 'ERR_WORKER_OUT_OF_MEMORY';
-    send({ end: isFull ? `Judging it took more than ${MAX_HEAP_MB} MB of memory.` : `The judge failed: ${message}` });
+    const isOutOfMemory = code === 'ERR_WORKER_OUT_OF_MEMORY';
+    send({
+      end: isOutOfMemory ? `Judging it took more than ${MAX_HEAP_MB} MB of memory.` : `The judge failed: ${message}`,
+    });
   });
   setInterval(() => {
-    if (seconds() > maxSeconds) send({ end: `It took more than ${maxSeconds} s of processor time.` });
+    if (cpuSeconds() > maxCpuSeconds) send({ end: `It took more than ${maxCpuSeconds} s of processor time.` });
   }, CHECK_EVERY_MS);
   // Nobody is waiting for the result any more.
   process.on('disconnect', () => process.exit());

@@ -6,14 +6,14 @@ import { fileURLToPath } from 'node:url';
 import { LaunchError } from './install.js';
 
 /**
- * Builds the pages or the command if their sources have changed. A build replaces its folder `dist` as a whole, so even if
- * two commands start at once, neither sees half a build.
+ * Builds the web pages or the `netsplit` command if their sources have changed. A build replaces its folder `dist` as a
+ * whole, so even if two commands start at once, neither sees half a build.
  *
  * @typedef {object} Build
- * @property {string} name for people
- * @property {string} config Vite's
- * @property {string} folder where its `dist` is
- * @property {readonly string[]} ingredients everything that affects it
+ * @property {string} name what messages call it
+ * @property {string} config the path of its Vite configuration
+ * @property {string} folder the folder that has its `dist`
+ * @property {readonly string[]} inputs all files and folders that affect it
  */
 
 /** @type {Build} */
@@ -21,9 +21,9 @@ export const PAGES = {
   name: 'the pages',
   config: 'vite.config.ts',
   folder: 'client',
-  // Students download a part of the grader, and a learner's page runs the server's rooms as the demo does.
-  // The console shows its guide as its help.
-  ingredients: [
+  // The pages include `try.mjs`, a part of the grader that students download, and the signaling server's rooms for the
+  // demo. The help of the pages' console is docs/console.md.
+  inputs: [
     'client',
     'src',
     'cli/grader',
@@ -40,14 +40,14 @@ export const COMMAND = {
   name: 'the command',
   config: 'cli/vite.config.ts',
   folder: 'cli',
-  ingredients: ['cli', 'client', 'signaling', 'src', 'package.json', 'package-lock.json'],
+  inputs: ['cli', 'client', 'signaling', 'src', 'package.json', 'package-lock.json'],
 };
 
 /** The names of a finished build, `dist`, of builds in progress, `dist.*`, and of the type check's files. */
 const BUILD_OUTPUT = /^dist(\.|$)|^\.svelte-check$/;
 
-/** This file has the hash of a build's ingredients, and is replaced with it. */
-const STAMP = '.ingredients';
+/** The stamp is a file in `dist` with the hash of the inputs from which that build was made. */
+const STAMP_FILE = '.ingredients';
 
 /**
  * A plugin for Vite that writes the stamp, so that `npm run build` saves the next start from building again.
@@ -55,17 +55,17 @@ const STAMP = '.ingredients';
  * @param {Build} build
  * @returns {import('vite').Plugin}
  */
-export function stamp(build) {
+export function stampPlugin(build) {
   let source = '';
   return {
     name: 'stamp',
     apply: 'build',
-    // Before the sources are read: one that is saved during the build makes it stale.
+    // The hash is taken before the sources are read, so a file that is saved during the build makes the build stale.
     buildStart() {
-      source = hashIngredients(fileURLToPath(new URL('../..', import.meta.url)), build);
+      source = hashInputs(fileURLToPath(new URL('../..', import.meta.url)), build);
     },
     generateBundle() {
-      this.emitFile({ type: 'asset', fileName: STAMP, source });
+      this.emitFile({ type: 'asset', fileName: STAMP_FILE, source });
     },
   };
 }
@@ -73,12 +73,12 @@ export function stamp(build) {
 /**
  * Depends only on the files' contents, because a fresh clone changes all their times.
  *
- * @param {string} root of the repository
- * @param {Pick<Build, 'ingredients'>} build
+ * @param {string} root the repository's folder
+ * @param {Pick<Build, 'inputs'>} build
  */
-export function hashIngredients(root, { ingredients }) {
+export function hashInputs(root, { inputs }) {
   const hash = createHash('sha256');
-  for (const ingredient of ingredients) addToHash(hash, root, ingredient);
+  for (const input of inputs) addToHash(hash, root, input);
   return hash.digest('hex');
 }
 
@@ -115,28 +115,28 @@ function listFolder(path) {
 
 /**
  * @param {string} dist the folder of a build
- * @param {string} ingredients as `hashIngredients` gives them
+ * @param {string} inputsHash the result of `hashInputs`
  */
-export function isFresh(dist, ingredients) {
-  const file = join(dist, STAMP);
-  return existsSync(file) && readFileSync(file, 'utf8') === ingredients;
+export function isFresh(dist, inputsHash) {
+  const file = join(dist, STAMP_FILE);
+  return existsSync(file) && readFileSync(file, 'utf8') === inputsHash;
 }
 
 /**
  * Moves a finished build to `dist`, unless another command has just done the same.
  *
  * @param {string} dist
- * @param {string} built the folder of the finished build, next to `dist`
- * @param {string} ingredients
+ * @param {string} newDist the folder of the finished build, next to `dist`
+ * @param {string} inputsHash
  */
-export function takePlace(dist, built, ingredients) {
-  const former = `${built}.former`;
-  if (!isFresh(dist, ingredients)) {
-    moveIfThere(dist, former);
-    moveUnlessTaken(built, dist);
+export function publishBuild(dist, newDist, inputsHash) {
+  const oldDist = `${newDist}.former`;
+  if (!isFresh(dist, inputsHash)) {
+    moveIfThere(dist, oldDist);
+    moveUnlessTaken(newDist, dist);
   }
-  rmSync(built, { recursive: true, force: true });
-  rmSync(former, { recursive: true, force: true });
+  rmSync(newDist, { recursive: true, force: true });
+  rmSync(oldDist, { recursive: true, force: true });
 }
 
 /**
@@ -170,14 +170,14 @@ function moveUnlessTaken(from, to) {
  */
 export function buildIfStale(root, build) {
   const dist = join(root, build.folder, 'dist');
-  const ingredients = hashIngredients(root, build);
-  if (isFresh(dist, ingredients)) return;
+  const inputsHash = hashInputs(root, build);
+  if (isFresh(dist, inputsHash)) return;
   // Standard output belongs to the command, and scripts read it.
   console.error(`Building ${build.name} …`);
-  const built = `${dist}.${process.pid}`;
+  const newDist = `${dist}.${process.pid}`;
   const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js');
   // In a separate process, so that the server doesn't keep the bundler's memory all day.
-  const child = spawnSync(process.execPath, [vite, 'build', '--config', build.config, '--outDir', built], {
+  const child = spawnSync(process.execPath, [vite, 'build', '--config', build.config, '--outDir', newDist], {
     cwd: root,
     // Even a test runner gets the same pages as a class.
     env: { ...process.env, NODE_ENV: 'production' },
@@ -185,10 +185,10 @@ export function buildIfStale(root, build) {
     encoding: 'utf8',
   });
   if (child.status !== 0) {
-    rmSync(built, { recursive: true, force: true });
+    rmSync(newDist, { recursive: true, force: true });
     throw new LaunchError(
       `Building ${build.name} failed:\n${child.stdout}${child.stderr}${child.error?.message ?? ''}`,
     );
   }
-  takePlace(dist, built, ingredients);
+  publishBuild(dist, newDist, inputsHash);
 }

@@ -3,12 +3,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** A fresh clone only needs Node and npm, so this only imports Node's own modules. */
+/**
+ * Installs the npm packages if any are missing. It runs before they're there, so it only imports Node's own modules.
+ */
 
-const FLAGS = {
+const NPM_FLAGS_BY_SCOPE = {
   // Without the second flag, npm also installs TypeScript and tsx, because libraries name them as optional peers.
   product: ['--omit=dev', '--legacy-peer-deps'],
-  // Even if NODE_ENV is 'production'.
+  // Without this flag, npm leaves out devDependencies if NODE_ENV is 'production'.
   all: ['--include=dev'],
 };
 
@@ -18,11 +20,11 @@ export class LaunchError extends Error {}
 /**
  * Runs these steps of the setup. If they fail, says why and ends the process.
  *
- * @param {(root: string) => void} steps get the root of the repository
+ * @param {(root: string) => void} runSteps is called with the repository's folder
  */
-export function setUp(steps) {
+export function setUp(runSteps) {
   try {
-    steps(fileURLToPath(new URL('../..', import.meta.url)));
+    runSteps(fileURLToPath(new URL('../..', import.meta.url)));
   } catch (error) {
     if (!(error instanceof LaunchError)) throw error;
     console.error(error.message);
@@ -48,9 +50,9 @@ export function setUp(steps) {
  * @param {string} needed  for example '>=20.19'
  */
 export function assertNodeVersion(running, needed) {
-  const [majorHere = 0, minorHere = 0] = running.split('.').map(Number);
+  const [runningMajor = 0, runningMinor = 0] = running.split('.').map(Number);
   const [major = 0, minor = 0] = needed.replace('>=', '').split('.').map(Number);
-  if (majorHere > major || (majorHere === major && minorHere >= minor)) return;
+  if (runningMajor > major || (runningMajor === major && runningMinor >= minor)) return;
   throw new LaunchError(
     `Netsplit needs Node ${major}.${minor} or newer; this is Node ${running}. Get it from https://nodejs.org.`,
   );
@@ -67,10 +69,10 @@ export function missingPackages(wanted, installed, scope) {
   const missing = [];
   for (const [path, locked] of Object.entries(wanted)) {
     if (path === '' || (scope === 'product' && locked.dev === true)) continue;
-    const found = installed[path];
-    if (found === undefined) {
+    const installedPackage = installed[path];
+    if (installedPackage === undefined) {
       if (locked.optional !== true && locked.devOptional !== true) missing.push(path);
-    } else if (found.version !== locked.version || found.integrity !== locked.integrity) {
+    } else if (installedPackage.version !== locked.version || installedPackage.integrity !== locked.integrity) {
       missing.push(path);
     }
   }
@@ -78,7 +80,7 @@ export function missingPackages(wanted, installed, scope) {
 }
 
 /**
- * @param {string} root of the repository
+ * @param {string} root the repository's folder
  * @param {Scope} needed
  */
 export function installMissing(root, needed) {
@@ -115,7 +117,7 @@ function readPackages(file) {
  * @param {Scope} scope
  */
 function npmCi(root, scope) {
-  const flags = ['ci', ...FLAGS[scope], '--no-audit', '--no-fund', '--loglevel=error'];
+  const flags = ['ci', ...NPM_FLAGS_BY_SCOPE[scope], '--no-audit', '--no-fund', '--loglevel=error'];
   // Every system starts npm differently. Under `npm start`, this variable has the path of its script.
   const npm = process.env['npm_execpath'];
   const [command, args] = npm?.endsWith('.js') ? [process.execPath, [npm, ...flags]] : ['npm', flags];
@@ -135,14 +137,14 @@ function npmCi(root, scope) {
  */
 export function explainFailure(npmOutput) {
   // If the lock file is wrong, npm also prints its whole usage.
-  const [tail = ''] = npmOutput.trim().split(/\n.*\n.*Clean install a project/);
+  const [npmError = ''] = npmOutput.trim().split(/\n.*\n.*Clean install a project/);
   if (/ENOENT.*npm|spawnSync npm/.test(npmOutput))
-    return `npm was not found. It comes with Node: install Node from https://nodejs.org.\n${tail}`;
+    return `npm was not found. It comes with Node: install Node from https://nodejs.org.\n${npmError}`;
   if (/ENOTFOUND|EAI_AGAIN|ETIMEDOUT|ECONNREFUSED|ECONNRESET|ENETUNREACH|network/i.test(npmOutput))
-    return `The packages could not be fetched: npm does not reach its registry. Connect this computer to the internet once and start again; afterwards no internet is needed.\n${tail}`;
+    return `The packages could not be fetched: npm does not reach its registry. Connect this computer to the internet once and start again; afterwards no internet is needed.\n${npmError}`;
   if (/EACCES|EPERM/.test(npmOutput))
-    return `The packages could not be written: this user may not write here. Start from a folder of your own.\n${tail}`;
+    return `The packages could not be written: this user may not write here. Start from a folder of your own.\n${npmError}`;
   if (/ENOSPC/.test(npmOutput))
-    return `The packages could not be written: the disk is full. Free 500 MB and start again.\n${tail}`;
-  return `npm ci failed. Delete the folder node_modules and start again; if it fails again, npm said why:\n${tail}`;
+    return `The packages could not be written: the disk is full. Free 500 MB and start again.\n${npmError}`;
+  return `npm ci failed. Delete the folder node_modules and start again; if it fails again, npm said why:\n${npmError}`;
 }

@@ -1,37 +1,39 @@
 import type { Channel, ChannelListener, Channels } from '#src/protocols/channels/channels.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 
+/** Gives an app (other software, such as Yjs) channels: message pipes to the neighbours that open the same name. */
 export interface ChannelSource {
   /**
-   * Opens a named channel. `about` is the app's own greeting, which each peer gets when the channel comes up. If it
-   * fails, the error's message says what to do.
+   * Opens a named channel. Each peer gets the `greeting` when the channel to it comes up. If opening fails, the
+   * error's message says what to do.
    */
-  open(name: string, about: Uint8Array, listener: ChannelListener): Channel;
+  open(name: string, greeting: Uint8Array, listener: ChannelListener): Channel;
 }
 
 interface AppChannel {
-  readonly about: Uint8Array;
+  readonly greeting: Uint8Array;
   readonly listener: ChannelListener;
   /** Null while the node is down. */
   channel: Channel | null;
 }
 
 /**
- * The channels of a tab's apps, which outlive its node: the next incarnation opens them again. If an app throws, the
- * node continues.
+ * The channels of a tab's apps, which outlive its node: after a crash, the restarted node opens them again. If an app
+ * throws, the node continues.
  */
 export class AppChannels implements ChannelSource {
   #protocol: Channels | null = null;
   #channels = new Map<string, AppChannel>();
 
-  /** Opens all channels on the protocol of a new incarnation. */
-  begin(protocol: Channels): void {
-    this.end();
+  /** Opens all channels on the `Channels` protocol of a node that has just started. */
+  attach(protocol: Channels): void {
+    this.detach();
     this.#protocol = protocol;
-    for (const [name, entry] of this.#channels) entry.channel = protocol.open(name, entry.about, entry.listener);
+    for (const [name, entry] of this.#channels) entry.channel = protocol.open(name, entry.greeting, entry.listener);
   }
 
-  end(): void {
+  /** Tells the apps that all their peers are down, because this node is. */
+  detach(): void {
     this.#protocol = null;
     for (const entry of this.#channels.values()) {
       const peers = entry.channel?.peers() ?? [];
@@ -40,10 +42,10 @@ export class AppChannels implements ChannelSource {
     }
   }
 
-  open(name: string, about: Uint8Array, listener: ChannelListener): Channel {
+  open(name: string, greeting: Uint8Array, listener: ChannelListener): Channel {
     if (!this.#protocol) throw new Error('The node of this tab has crashed. Restart it, then connect again.');
-    const entry: AppChannel = { about, listener: guardedListener(listener), channel: null };
-    entry.channel = this.#protocol.open(name, about, entry.listener);
+    const entry: AppChannel = { greeting, listener: guardedListener(listener), channel: null };
+    entry.channel = this.#protocol.open(name, greeting, entry.listener);
     this.#channels.set(name, entry);
     return {
       name,
@@ -60,7 +62,7 @@ export class AppChannels implements ChannelSource {
 
 function guardedListener(listener: ChannelListener): ChannelListener {
   return {
-    up: guarded((peer, about) => listener.up(peer, about)),
+    up: guarded((peer, greeting) => listener.up(peer, greeting)),
     down: guarded((peer) => listener.down(peer)),
     message: guarded((peer, bytes) => listener.message(peer, bytes)),
   };

@@ -6,46 +6,48 @@ import { AppChannels } from './app-channels.ts';
 import { NetsplitNetworkAdapter } from './network-adapter.ts';
 import { NetsplitProvider, type NetsplitProviderOptions } from './yjs-provider.ts';
 
-type OwnOptions = Omit<NetsplitProviderOptions, 'channels'>;
+type ProviderOptions = Omit<NetsplitProviderOptions, 'channels'>;
 
-interface Tab {
+/** A tab's node, which is replaced whenever it restarts. */
+interface NodeHolder {
   /** Null while the node is down. */
   readonly node: Node | null;
   subscribe(listener: () => void): Cancel;
 }
 
-const appsByTab = new WeakMap<Tab, OfferedApps>();
+const appsByTab = new WeakMap<NodeHolder, AppToolkit>();
 
-/** Lets other software, such as Yjs, use this tab's mesh. */
-export function appsOf(tab: Tab): OfferedApps {
-  const offered = appsByTab.get(tab) ?? appsOver(channelsOf(tab));
-  appsByTab.set(tab, offered);
-  return offered;
+/** What `netsplit.apps()` returns in the console. With it, Yjs and automerge-repo can sync over this tab's links. */
+export function appsOf(tab: NodeHolder): AppToolkit {
+  const toolkit = appsByTab.get(tab) ?? toolkitOver(channelsOf(tab));
+  appsByTab.set(tab, toolkit);
+  return toolkit;
 }
 
-function channelsOf(tab: Tab): AppChannels {
+/** Channels that move to each new node of the tab. */
+function channelsOf(tab: NodeHolder): AppChannels {
   const appChannels = new AppChannels();
   let node: Node | null = null;
-  const follow = () => {
+  const followNode = () => {
     if (tab.node === node) return;
     node = tab.node;
-    if (node === null) return appChannels.end();
-    const added = node;
-    added.extend(() => appChannels.begin(added.add(channels)));
+    if (node === null) return appChannels.detach();
+    const newNode = node;
+    newNode.extend(() => appChannels.attach(newNode.add(channels)));
   };
-  tab.subscribe(follow);
-  follow();
+  tab.subscribe(followNode);
+  followNode();
   return appChannels;
 }
 
-export type OfferedApps = ReturnType<typeof appsOver>;
+export type AppToolkit = ReturnType<typeof toolkitOver>;
 
-function appsOver(channels: AppChannels) {
+function toolkitOver(channels: AppChannels) {
   return {
     /** The copy of Yjs that providers use by default. */
     Y,
     NetsplitProvider: class extends NetsplitProvider {
-      constructor(name: string, doc: Y.Doc, options: OwnOptions = {}) {
+      constructor(name: string, doc: Y.Doc, options: ProviderOptions = {}) {
         super(name, doc, { ...options, channels });
       }
     },

@@ -11,18 +11,21 @@ interface AdapterEvents {
   close: () => void;
   'peer-candidate': (payload: { peerId: PeerId; peerMetadata: PeerMetadata }) => void;
   'peer-disconnected': (payload: { peerId: PeerId }) => void;
-  message: (payload: Message) => void;
+  message: (payload: RepoMessage) => void;
 }
 
-/** A network adapter for automerge-repo. `Repo` accepts it, but it doesn't need the package. */
+/**
+ * A network adapter that lets automerge-repo sync over the links between tabs. It has the shape that `Repo` expects,
+ * but doesn't import the package. When a channel comes up, each end sends a greeting with its repo's peer id.
+ */
 export class NetsplitNetworkAdapter extends EventEmitter<AdapterEvents> {
   readonly name: string;
   peerId?: PeerId;
   peerMetadata?: PeerMetadata;
   #channels: ChannelSource;
   #channel: Channel | null = null;
-  #peers = new Map<NodeId, PeerId>();
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #peerIdsByNode = new Map<NodeId, PeerId>();
+  #readyTimer: ReturnType<typeof setTimeout> | undefined;
   #isReady = false;
   #resolveReady: () => void = () => {};
   #whenReady = new Promise<void>((resolve) => {
@@ -47,53 +50,53 @@ export class NetsplitNetworkAdapter extends EventEmitter<AdapterEvents> {
     this.disconnect();
     this.peerId = peerId;
     this.peerMetadata = peerMetadata;
-    const about = writeAbout({ peerId, peerMetadata });
-    this.#channel = this.#channels.open(`automerge/${this.name}`, about, {
-      up: (node, aboutBytes) => this.#up(node, aboutBytes),
-      down: (node) => this.#down(node),
+    const greeting = writeGreeting({ peerId, peerMetadata });
+    this.#channel = this.#channels.open(`automerge/${this.name}`, greeting, {
+      up: (node, greetingBytes) => this.#onPeerUp(node, greetingBytes),
+      down: (node) => this.#onPeerDown(node),
       message: (node, bytes) => this.#onMessage(node, bytes),
     });
-    this.#timer = setTimeout(() => this.#becomeReady(), READY_AFTER_MS);
+    this.#readyTimer = setTimeout(() => this.#becomeReady(), READY_AFTER_MS);
   }
 
-  send(message: Message): void {
-    for (const [node, peerId] of this.#peers) if (peerId === message.targetId) this.#sendTo(node, message);
+  send(message: RepoMessage): void {
+    for (const [node, peerId] of this.#peerIdsByNode) if (peerId === message.targetId) this.#sendTo(node, message);
   }
 
   disconnect(): void {
-    clearTimeout(this.#timer);
+    clearTimeout(this.#readyTimer);
     this.#channel?.close();
     this.#channel = null;
-    for (const node of [...this.#peers.keys()]) this.#down(node);
+    for (const node of [...this.#peerIdsByNode.keys()]) this.#onPeerDown(node);
   }
 
-  /** Guarded, because a message that's too large mustn't throw while the repo makes a change. */
-  readonly #sendTo = guarded((node: NodeId, message: Message): void => {
+  /** Sending a message that's too large throws. `guarded` keeps that error from breaking off the repo's change. */
+  readonly #sendTo = guarded((node: NodeId, message: RepoMessage): void => {
     this.#channel?.send(node, writeMessage(message));
   });
 
-  #up(node: NodeId, aboutBytes: Uint8Array): void {
-    const about = readAbout(aboutBytes);
-    if (!about) return;
-    this.#peers.set(node, about.peerId);
-    this.emit('peer-candidate', about);
+  #onPeerUp(node: NodeId, greetingBytes: Uint8Array): void {
+    const greeting = readGreeting(greetingBytes);
+    if (!greeting) return;
+    this.#peerIdsByNode.set(node, greeting.peerId);
+    this.emit('peer-candidate', greeting);
     this.#becomeReady();
   }
 
-  #down(node: NodeId): void {
-    const peerId = this.#peers.get(node);
+  #onPeerDown(node: NodeId): void {
+    const peerId = this.#peerIdsByNode.get(node);
     if (peerId === undefined) return;
-    this.#peers.delete(node);
+    this.#peerIdsByNode.delete(node);
     this.emit('peer-disconnected', { peerId });
   }
 
   #onMessage(node: NodeId, bytes: Uint8Array): void {
     const message = readMessage(bytes);
-    if (message && this.#peers.has(node)) this.emit('message', message);
+    if (message && this.#peerIdsByNode.has(node)) this.emit('message', message);
   }
 
   #becomeReady(): void {
-    clearTimeout(this.#timer);
+    clearTimeout(this.#readyTimer);
     this.#isReady = true;
     this.#resolveReady();
   }
@@ -107,7 +110,7 @@ interface PeerMetadata {
   isEphemeral?: boolean;
 }
 
-interface Message {
+interface RepoMessage {
   type: string;
   senderId: PeerId;
   targetId: PeerId;
@@ -117,25 +120,25 @@ interface Message {
 
 const LENGTH_BYTES = 4;
 
-/** `data` comes last, as raw bytes, because it may be too large for an encoded body. */
-export function writeMessage({ data, ...rest }: Message): Uint8Array {
-  const head = encodeBody(defined({ ...rest, hasData: data !== undefined }));
-  const bytes = new Uint8Array(LENGTH_BYTES + head.length + (data?.length ?? 0));
-  new DataView(bytes.buffer).setUint32(0, head.length);
-  bytes.set(head, LENGTH_BYTES);
-  if (data) bytes.set(data, LENGTH_BYTES + head.length);
+/** The header's length, the header, and then `data` as raw bytes, because it may be too large for `encodeBody`. */
+export function writeMessage({ data, ...rest }: RepoMessage): Uint8Array {
+  const header = encodeBody(withoutUndefined({ ...rest, hasData: data !== undefined }));
+  const bytes = new Uint8Array(LENGTH_BYTES + header.length + (data?.length ?? 0));
+  new DataView(bytes.buffer).setUint32(0, header.length);
+  bytes.set(header, LENGTH_BYTES);
+  if (data) bytes.set(data, LENGTH_BYTES + header.length);
   return bytes;
 }
 
-export function readMessage(bytes: Uint8Array): Message | null {
+export function readMessage(bytes: Uint8Array): RepoMessage | null {
   if (bytes.length < LENGTH_BYTES) return null;
   const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
-  const from = LENGTH_BYTES + length;
-  if (from > bytes.length) return null;
-  const head = decodeBody(bytes.subarray(LENGTH_BYTES, from));
-  if (!head.ok || !isHead(head.value)) return null;
-  const { hasData, ...rest } = head.value;
-  return { ...rest, ...(hasData && { data: bytes.slice(from) }) };
+  const dataOffset = LENGTH_BYTES + length;
+  if (dataOffset > bytes.length) return null;
+  const header = decodeBody(bytes.subarray(LENGTH_BYTES, dataOffset));
+  if (!header.ok || !isHeader(header.value)) return null;
+  const { hasData, ...rest } = header.value;
+  return { ...rest, ...(hasData && { data: bytes.slice(dataOffset) }) };
 }
 
 export interface PeerInfo {
@@ -143,11 +146,11 @@ export interface PeerInfo {
   readonly peerMetadata: PeerMetadata;
 }
 
-function writeAbout({ peerId, peerMetadata }: PeerInfo): Uint8Array {
-  return encodeBody({ peerId, peerMetadata: defined({ ...peerMetadata }) });
+function writeGreeting({ peerId, peerMetadata }: PeerInfo): Uint8Array {
+  return encodeBody({ peerId, peerMetadata: withoutUndefined({ ...peerMetadata }) });
 }
 
-export function readAbout(bytes: Uint8Array): PeerInfo | null {
+export function readGreeting(bytes: Uint8Array): PeerInfo | null {
   const body = decodeBody(bytes);
   if (!body.ok || !isRecord(body.value)) return null;
   const { peerId, peerMetadata } = body.value;
@@ -155,9 +158,9 @@ export function readAbout(bytes: Uint8Array): PeerInfo | null {
   return { peerId: peerId as PeerId, peerMetadata };
 }
 
-type Head = Omit<Message, 'data'> & { readonly hasData: boolean };
+type MessageHeader = Omit<RepoMessage, 'data'> & { readonly hasData: boolean };
 
-function isHead(value: unknown): value is Head {
+function isHeader(value: unknown): value is MessageHeader {
   if (!isRecord(value)) return false;
   const { type, senderId, targetId, hasData } = value;
   return [type, senderId, targetId].every((id) => typeof id === 'string') && hasData !== undefined;
@@ -168,6 +171,6 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 }
 
 /** Leaves out the fields that are undefined, because they can't be encoded. */
-function defined(fields: Record<string, unknown>): Record<string, unknown> {
+function withoutUndefined(fields: Record<string, unknown>): Record<string, unknown> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }

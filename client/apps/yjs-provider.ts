@@ -10,8 +10,8 @@ import { type ChannelSource, guarded } from './app-channels.ts';
 /** How often to sync with one peer, each in turn, to fetch missing updates. A sync costs a few bytes per author. */
 export const RESYNC_MS: Milliseconds = 5_000;
 
-/** Marks awareness states that were removed because a peer has left. Other nodes notice that themselves. */
-const GONE = 'gone';
+/** The origin of awareness changes that remove a peer who has left. They aren't forwarded: others notice it, too. */
+const PEER_LEFT_ORIGIN = 'gone';
 
 type YjsFunctions = Pick<typeof Yjs, 'applyUpdate' | 'encodeStateAsUpdate' | 'encodeStateVector'>;
 
@@ -37,13 +37,16 @@ interface ProviderEvents {
   destroy: () => void;
 }
 
-interface Peer {
+interface PeerState {
   /** The Yjs client id of the peer's document. */
   readonly client: number;
   synced: boolean;
 }
 
-/** A Yjs document on the mesh, with its awareness. APP-1 to APP-5 are in README.md. */
+/**
+ * A Yjs provider that syncs a document and its awareness (cursors and presence) over the links between tabs. It floods
+ * each new update to all neighbours, and regularly syncs with one of them to fetch what it has missed.
+ */
 export class NetsplitProvider extends ObservableV2<ProviderEvents> {
   readonly name: string;
   readonly doc: Yjs.Doc;
@@ -53,11 +56,11 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
   #resyncMs: Milliseconds;
   #ownsAwareness: boolean;
   #channel: Channel | null = null;
-  #peers = new Map<NodeId, Peer>();
-  #resync: ReturnType<typeof setInterval> | undefined;
-  #resyncs = 0;
+  #peers = new Map<NodeId, PeerState>();
+  #resyncTimer: ReturnType<typeof setInterval> | undefined;
+  #resyncCount = 0;
   /** The sender of the message that's being applied. */
-  #from: NodeId | null = null;
+  #currentSender: NodeId | null = null;
   #wasSynced = false;
 
   constructor(name: string, doc: Yjs.Doc, options: NetsplitProviderOptions) {
@@ -69,9 +72,9 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
     this.#resyncMs = options.resyncMs ?? RESYNC_MS;
     this.#ownsAwareness = options.awareness === undefined;
     this.awareness = options.awareness ?? new Awareness(doc);
-    doc.on('update', this.#updated);
-    doc.on('destroy', this.#docDestroyed);
-    this.awareness.on('update', this.#awarenessUpdated);
+    doc.on('update', this.#onDocUpdate);
+    doc.on('destroy', this.#onDocDestroy);
+    this.awareness.on('update', this.#onAwarenessUpdate);
     if (options.connect !== false) this.connect();
   }
 
@@ -90,12 +93,12 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
 
   connect(): void {
     if (this.#channel) return;
-    this.#channel = this.#channels.open(`yjs/${this.name}`, aboutOf(this.doc.clientID), {
-      up: (peer, about) => this.#up(peer, about),
-      down: (peer) => this.#down(peer),
-      message: (peer, bytes) => this.#message(peer, bytes),
+    this.#channel = this.#channels.open(`yjs/${this.name}`, writeGreeting(this.doc.clientID), {
+      up: (peer, greeting) => this.#onPeerUp(peer, greeting),
+      down: (peer) => this.#onPeerDown(peer),
+      message: (peer, bytes) => this.#onMessage(peer, bytes),
     });
-    this.#resync = setInterval(
+    this.#resyncTimer = setInterval(
       guarded(() => this.#resyncNextPeer()),
       this.#resyncMs,
     );
@@ -104,47 +107,47 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
 
   disconnect(): void {
     if (!this.#channel) return;
-    const own = this.awareness.clientID;
-    const update = encodeAwarenessUpdate(this.awareness, [own], new Map());
+    const ownClientId = this.awareness.clientID;
+    const update = encodeAwarenessUpdate(this.awareness, [ownClientId], new Map());
     this.#broadcast({ type: 'awareness', update });
-    clearInterval(this.#resync);
+    clearInterval(this.#resyncTimer);
     this.#channel.close();
     this.#channel = null;
     this.#peers.clear();
     this.#forgetOthers();
-    this.#peersChanged();
+    this.#emitPeers();
     this.emit('status', [{ status: 'disconnected' }]);
   }
 
   override destroy(): void {
     this.disconnect();
-    this.doc.off('update', this.#updated);
-    this.doc.off('destroy', this.#docDestroyed);
-    this.awareness.off('update', this.#awarenessUpdated);
+    this.doc.off('update', this.#onDocUpdate);
+    this.doc.off('destroy', this.#onDocDestroy);
+    this.awareness.off('update', this.#onAwarenessUpdate);
     if (this.#ownsAwareness) this.awareness.destroy();
     this.emit('destroy', []);
     super.destroy();
   }
 
-  #up(peer: NodeId, about: Uint8Array): void {
-    this.#peers.set(peer, { client: clientIn(about), synced: false });
+  #onPeerUp(peer: NodeId, greeting: Uint8Array): void {
+    this.#peers.set(peer, { client: readGreeting(greeting), synced: false });
     this.#requestSync(peer);
-    const known = [...this.awareness.getStates().keys()];
-    const update = encodeAwarenessUpdate(this.awareness, known);
+    const clientIds = [...this.awareness.getStates().keys()];
+    const update = encodeAwarenessUpdate(this.awareness, clientIds);
     this.#send(peer, { type: 'awareness', update });
     // The peer may have removed this node's state. Only a newer one brings it back for everybody.
-    const own = this.awareness.getLocalState();
-    if (own !== null) this.awareness.setLocalState(own);
-    this.#peersChanged();
+    const ownState = this.awareness.getLocalState();
+    if (ownState !== null) this.awareness.setLocalState(ownState);
+    this.#emitPeers();
   }
 
-  #down(peer: NodeId): void {
-    const gone = this.#peers.get(peer);
-    if (!gone) return;
+  #onPeerDown(peer: NodeId): void {
+    const state = this.#peers.get(peer);
+    if (!state) return;
     this.#peers.delete(peer);
-    removeAwarenessStates(this.awareness, [gone.client], GONE);
+    removeAwarenessStates(this.awareness, [state.client], PEER_LEFT_ORIGIN);
     if (this.#peers.size === 0) this.#forgetOthers();
-    this.#peersChanged();
+    this.#emitPeers();
   }
 
   /**
@@ -154,18 +157,18 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
   #forgetOthers(): void {
     const { awareness } = this;
     const others = [...awareness.meta.keys()].filter((client) => client !== awareness.clientID);
-    removeAwarenessStates(awareness, others, GONE);
+    removeAwarenessStates(awareness, others, PEER_LEFT_ORIGIN);
     for (const client of others) awareness.meta.delete(client);
   }
 
-  #message(peer: NodeId, bytes: Uint8Array): void {
-    this.#from = peer;
+  #onMessage(peer: NodeId, bytes: Uint8Array): void {
+    this.#currentSender = peer;
     try {
       this.#apply(peer, readMessage(bytes));
     } catch (error) {
       this.emit('connection-error', [error as Error]);
     } finally {
-      this.#from = null;
+      this.#currentSender = null;
     }
   }
 
@@ -185,20 +188,20 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
     }
   }
 
-  readonly #updated = (update: Uint8Array, origin: unknown): void => {
+  readonly #onDocUpdate = (update: Uint8Array, origin: unknown): void => {
     this.#broadcast({ type: 'update', update }, origin);
   };
 
-  readonly #awarenessUpdated = (
+  readonly #onAwarenessUpdate = (
     { added, updated, removed }: Record<'added' | 'updated' | 'removed', number[]>,
     origin: unknown,
   ): void => {
-    if (origin === GONE || origin === 'timeout') return;
+    if (origin === PEER_LEFT_ORIGIN || origin === 'timeout') return;
     const update = encodeAwarenessUpdate(this.awareness, [...added, ...updated, ...removed]);
     this.#broadcast({ type: 'awareness', update }, origin);
   };
 
-  readonly #docDestroyed = (): void => this.destroy();
+  readonly #onDocDestroy = (): void => this.destroy();
 
   /**
    * Sends to all peers, except the one that the update came from. A change that an app makes in reply to a peer's
@@ -206,7 +209,7 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
    */
   #broadcast(message: YjsMessage, origin: unknown = null): void {
     const bytes = writeMessage(message);
-    const cameFrom = origin === this ? this.#from : null;
+    const cameFrom = origin === this ? this.#currentSender : null;
     for (const peer of this.#channel?.peers() ?? []) if (peer !== cameFrom) this.#sendBytes(peer, bytes);
   }
 
@@ -230,17 +233,17 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
   #resyncNextPeer(): void {
     const peers = this.peers;
     if (peers.length === 0) return;
-    this.#requestSync(peers[this.#resyncs % peers.length]!);
-    this.#resyncs += 1;
+    this.#requestSync(peers[this.#resyncCount % peers.length]!);
+    this.#resyncCount += 1;
   }
 
   #markSynced(peer: NodeId): void {
-    const known = this.#peers.get(peer);
-    if (known) known.synced = true;
+    const state = this.#peers.get(peer);
+    if (state) state.synced = true;
     this.#emitSyncIfChanged();
   }
 
-  #peersChanged(): void {
+  #emitPeers(): void {
     this.emit('peers', [{ peers: this.peers }]);
     this.#emitSyncIfChanged();
   }
@@ -252,14 +255,15 @@ export class NetsplitProvider extends ObservableV2<ProviderEvents> {
   }
 }
 
-function aboutOf(client: number): Uint8Array {
+/** When a channel comes up, each end sends its document's client id. */
+function writeGreeting(client: number): Uint8Array {
   const encoder = encoding.createEncoder();
   encoding.writeVarUint(encoder, client);
   return encoding.toUint8Array(encoder);
 }
 
-function clientIn(about: Uint8Array): number {
-  return decoding.readVarUint(decoding.createDecoder(about));
+function readGreeting(greeting: Uint8Array): number {
+  return decoding.readVarUint(decoding.createDecoder(greeting));
 }
 
 /** Messages in the format of y-protocols, which all Yjs providers use. */
@@ -270,6 +274,7 @@ type YjsMessage =
   | { readonly type: 'step 2' | 'update'; readonly update: Uint8Array }
   | { readonly type: 'awareness'; readonly update: Uint8Array };
 
+/** The numbers that y-protocols gives to its kinds of messages. A sync message's type is its index in `SYNC_TYPES`. */
 const SYNC = 0;
 const AWARENESS = 1;
 const SYNC_TYPES = ['step 1', 'step 2', 'update'] as const;
@@ -292,6 +297,6 @@ export function readMessage(bytes: Uint8Array): YjsMessage {
   if (kind === AWARENESS) return { type: 'awareness', update: decoding.readVarUint8Array(decoder) };
   const type = kind === SYNC ? SYNC_TYPES[decoding.readVarUint(decoder)] : undefined;
   if (type === undefined) throw new Error('A peer sent what is no message of Yjs.');
-  const read = decoding.readVarUint8Array(decoder);
-  return type === 'step 1' ? { type, vector: read } : { type, update: read };
+  const payload = decoding.readVarUint8Array(decoder);
+  return type === 'step 1' ? { type, vector: payload } : { type, update: payload };
 }

@@ -1,5 +1,5 @@
 import { type Addresses, type PageRoute, site } from '../route.ts';
-import { loadClassmates, MAX_CLASSMATES, saveClassmates } from '../session/simulated/settings.ts';
+import { loadSimulatedSettings, MAX_SIMULATED_STUDENTS, saveSimulatedSettings } from '../session/simulated/settings.ts';
 import { parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import '../platform/signaling/rooms-in-page.ts';
 
@@ -31,17 +31,18 @@ function memoryStorage(): Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> {
 const ROOM_FRAGMENT = /^#([^.]+)(?:\.([0-9a-f]{32}))?(?:\.(\d+))?$/;
 
 function routeOf({ pathname, hash }: Pick<Location, 'pathname' | 'hash'>): PageRoute {
-  const [, typed = '', key] = ROOM_FRAGMENT.exec(hash) ?? [];
-  const code = parseRoomCode(typed);
+  const [, typedCode = '', key] = ROOM_FRAGMENT.exec(hash) ?? [];
+  const code = parseRoomCode(typedCode);
   if (code === undefined) return { page: 'nowhere' };
   if (!pathname.endsWith('teacher.html')) return { page: 'student', code };
   return key === undefined ? { page: 'keyless', code } : { page: 'teacher', code, key };
 }
 
 const addresses: Addresses = {
-  isShared: false,
+  hasServer: false,
   home: './index.html',
   replay: './replay.html',
+  // Without a server, there's no network to check.
   check: './index.html',
   playground: './merge.html',
   plan: './plan.html',
@@ -49,11 +50,11 @@ const addresses: Addresses = {
   puzzles: './puzzles.html',
   sandbox: './sandbox.html',
   student: (code) => `./student.html#${code}`,
-  teacher: (code, key) => `./teacher.html#${code}.${key}.${loadClassmates(code as RoomCode)?.count ?? 0}`,
+  teacher: (code, key) => `./teacher.html#${code}.${key}.${loadSimulatedSettings(code as RoomCode)?.count ?? 0}`,
   write: (lab) => `./write.html#${lab}`,
-  folder: (project) => `./${project}.zip`,
+  projectZip: (project) => `./${project}.zip`,
   routeOf,
-  labOf: ({ hash }) => hash.slice(1),
+  labNameOf: ({ hash }) => hash.slice(1),
 };
 
 Object.assign(site, addresses);
@@ -63,8 +64,8 @@ addEventListener('hashchange', () => location.reload());
 
 const route = routeOf(location);
 const [, , , count] = ROOM_FRAGMENT.exec(location.hash) ?? [];
-if (route.page === 'teacher' && count !== undefined && loadClassmates(route.code) === null)
-  saveClassmates(route.code, { count: Math.min(Number(count), MAX_CLASSMATES), alive: true });
+if (route.page === 'teacher' && count !== undefined && loadSimulatedSettings(route.code) === null)
+  saveSimulatedSettings(route.code, { count: Math.min(Number(count), MAX_SIMULATED_STUDENTS), alive: true });
 
 if (route.page === 'teacher' || location.pathname.endsWith('learn.html'))
   // Service workers need https or localhost, and some frames forbid them.

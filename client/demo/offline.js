@@ -1,7 +1,8 @@
 /* global self, caches, clients, fetch */
 
-/** A service worker: after the first class, the demo works without a network. The build writes the list of files. */
+/** A service worker that caches the whole demo, so that it works offline after the first visit to a class. */
 
+// The build replaces the two strings in capitals with the list of all files, and with their version.
 const FILES = ['FILES'];
 const CACHE = `netsplit ${'VERSION'}`;
 
@@ -19,7 +20,7 @@ self.addEventListener('activate', (event) => {
   event.waitUntil(deleteOldCaches());
 });
 
-// The network first, so that a newer demo is seen at once.
+// Tries the network before the cache, so that a newer demo is seen at once.
 self.addEventListener('fetch', (event) => {
   if (event.request.method !== 'GET') return;
   const isFolder = new URL(event.request.url).pathname.endsWith('/');

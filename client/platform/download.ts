@@ -2,14 +2,18 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { randomUnit } from './random.ts';
 
 /**
- * `import()` can't be aborted, so it hangs for as long as its connection does, and some browsers never repeat one that
- * has failed. So the build lets every `import()` wait until its files are in the browser's cache (`vite.config.ts`).
+ * Downloads the page's scripts and styles, with timeouts and retries. `import()` can't be aborted, so it hangs for as
+ * long as its connection does, and some browsers never repeat one that has failed. So the build makes every `import()`
+ * wait until its files are in the browser's cache (`vite.config.ts`).
  */
 
-/** For each attempt, how long no byte may arrive. On a LAN, the first is plenty. A crowded one may need the last. */
+/**
+ * Each attempt is aborted if no byte arrives for this long. A LAN needs far less than the first, a crowded one the
+ * last.
+ */
 export const STALL_TIMEOUTS_MS: readonly Milliseconds[] = [3_000, 6_000, 12_000, 24_000];
 
-/** By address. Failures are forgotten, so that the next call tries again. */
+/** The running and finished downloads, by URL. Failed ones are removed, so that the next call tries again. */
 const downloads = new Map<string, Promise<void>>();
 
 /** Gets a file of the build into the browser's cache. Rejects if all attempts have failed. */
@@ -19,18 +23,22 @@ export function download(address: string): Promise<void> {
   return downloads.get(href)!;
 }
 
-/** At 10 Mbit/s, an access point carries 300 kB in this time. */
-const TURN_MS: Milliseconds = 250;
+/** The download time that is set aside for each student. At 10 Mbit/s, an access point carries 300 kB in this time. */
+const SLOT_MS: Milliseconds = 250;
 
-/** When to fetch what isn't needed yet. A class that did so at one moment would hold up its own links and taps. */
-export function ownTurnInMs(classSize: number): Milliseconds {
-  return randomUnit() * (classSize - 1) * TURN_MS;
+/**
+ * A random delay before fetching what isn't needed yet. If a whole class fetched it at once, the downloads would hold
+ * up the nodes' messages.
+ */
+export function staggerDelayMs(classSize: number): Milliseconds {
+  return randomUnit() * (classSize - 1) * SLOT_MS;
 }
 
 /**
  * The build calls this for each `import()`.
  *
- * @param files the scripts and styles that the module needs, relative to the site or, in the demo, to `importer`
+ * @param files the scripts and styles that the module needs
+ * @param importer the importing script's URL. In the demo, whose base URL isn't `/`, `files` are relative to it.
  */
 export async function importWhenDownloaded<Module>(
   load: () => Promise<Module>,
@@ -39,10 +47,11 @@ export async function importWhenDownloaded<Module>(
 ): Promise<Module> {
   const base = import.meta.env.BASE_URL === '/' ? location.origin : importer;
   const addresses = files.map((file) => new URL(file, base).href);
-  const inDocument = [...document.querySelectorAll('link')].map(({ href }) => href);
-  const missing = addresses.filter((href) => !inDocument.includes(href) || styles.has(href));
-  await Promise.all(missing.map(download));
-  await Promise.all(missing.filter((href) => href.endsWith('.css')).map(applyStyle));
+  const linkedUrls = [...document.querySelectorAll('link')].map(({ href }) => href);
+  // A style sheet that `applyStyle` has added may still be loading, so it's waited for again.
+  const missingUrls = addresses.filter((href) => !linkedUrls.includes(href) || styleLoads.has(href));
+  await Promise.all(missingUrls.map(download));
+  await Promise.all(missingUrls.filter((href) => href.endsWith('.css')).map(applyStyle));
   return load();
 }
 
@@ -69,14 +78,14 @@ async function fetchUntilComplete(href: string): Promise<void> {
   throw new Error(`${href} could not be fetched`);
 }
 
-/** By address. Each resolves once the browser has read that style sheet, so nothing is drawn without its styles. */
-const styles = new Map<string, Promise<unknown>>();
+/** By URL. Each resolves once the browser has read that style sheet, so nothing is drawn without its styles. */
+const styleLoads = new Map<string, Promise<unknown>>();
 
 function applyStyle(href: string): Promise<unknown> {
   const add = (settle: () => void) => {
     const link = { rel: 'stylesheet', crossOrigin: '', href, onload: settle, onerror: settle };
     document.head.append(Object.assign(document.createElement('link'), link));
   };
-  if (!styles.has(href)) styles.set(href, new Promise<void>(add));
-  return styles.get(href)!;
+  if (!styleLoads.has(href)) styleLoads.set(href, new Promise<void>(add));
+  return styleLoads.get(href)!;
 }

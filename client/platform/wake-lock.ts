@@ -1,4 +1,4 @@
-/** Phones and tablets turn off a screen that nobody touches, and that stops their tabs. */
+/** Keeps the screen on. Phones and tablets turn off a screen that nobody touches, and that pauses the tab's node. */
 
 /** A way to keep the screen on. Both calls may be repeated. A browser may refuse to start, or stop it at any time. */
 export interface ScreenKeeper {
@@ -6,10 +6,10 @@ export interface ScreenKeeper {
   stop(): void;
 }
 
-/** Null without a wake lock: it needs https, and iOS 16.4. */
+/** Uses the Screen Wake Lock API. Returns null if the browser lacks it: it needs https, and iOS 16.4. */
 export function wakeLock(onchange: (isOn: boolean) => void): ScreenKeeper | null {
   if (!('wakeLock' in navigator)) return null;
-  /** From the request until the release. */
+  /** Set from the request until the lock is released or refused. */
   let lock: Promise<WakeLockSentinel | void> | null = null;
   const onEnd = (): void => {
     lock = null;

@@ -1,5 +1,5 @@
-// The teacher's page is on the projector, and so is its address. So its key leaves the address before anything is
-// drawn, and stays in the tab: a reload and a duplicate of the tab still have it. stage/main.ts reads it.
+// The teacher's page is on the projector, and so is its address. So this moves the secret key from the address to
+// sessionStorage before anything is drawn. A reloaded or duplicated tab still has it. pages/teacher/main.ts reads it.
 if (/\/teach\/?#[0-9a-f]{32}$/.test(location.pathname + location.hash))
   try {
     sessionStorage.setItem(`netsplit.key ${location.pathname}`, location.hash);

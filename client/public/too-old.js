@@ -1,4 +1,5 @@
-// The oldest browsers that we support were the first with these two. An older one must be able to read this file.
+// Shows a notice in place of the page if the browser is too old. `toSorted` and `:has()` both work in the oldest
+// browsers that we support. This file must only use syntax that older ones can parse.
 if (![].toSorted || !CSS.supports('selector(:has(a))')) {
   const notice =
     '<h1>This browser is too old</h1><p>Netsplit needs iOS 16, Chrome 110 or Firefox 121. Open this page in a newer browser or on another device, or work with a classmate.</p>';

@@ -1,80 +1,93 @@
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import { CRDT_FILE } from '#src/workshop/student-code/crdt/contract.ts';
 import type { Raft } from '#src/protocols/raft/contract.ts';
-import { crdtsIn, type Exports } from '#src/workshop/student-code/crdt/calls.ts';
-import { type Globals, type Module, moduleSourceOf, PROTOCOL_GLOBALS } from '#src/workshop/student-code/globals.ts';
+import { loadCrdts, type CrdtExports } from '#src/workshop/student-code/crdt/calls.ts';
+import {
+  type StudentGlobals,
+  type CompiledModule,
+  moduleSourceOf,
+  PROTOCOL_GLOBALS,
+} from '#src/workshop/student-code/globals.ts';
 import { studentLab } from '#src/workshop/student-code/lab/calls.ts';
 import { labProgram } from '#src/workshop/student-code/lab/host.ts';
 import { outlineOf } from '#src/workshop/student-code/lab/messages.ts';
 import { studentRaft } from '#src/workshop/student-code/raft/calls.ts';
 import { raftProgram } from '#src/workshop/student-code/raft/host.ts';
-import type { Program } from '#src/workshop/student-code/stub.ts';
+import type { StudentProgram } from '#src/workshop/student-code/stub.ts';
 import { connectDirectly } from './direct-transport.ts';
 import { linkLab } from './lab-linker.ts';
 import { countTurn, EndlessLoop, insertTurnCounters, resetLoopGuard } from './loop-guard.ts';
-import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './protocol-code.ts';
+import { type CodeProblem, type ProtocolCode, RAFT_FILE } from './requests.ts';
 import { BadCode, FILE_AND_LINE, refuseAsync, STUDENTS_FOLDER, toScript } from './script.ts';
 
-/** Compiles students' code, with a guard against endless loops. Only call any of this in a sandbox or a test. */
+/** Compiles and runs students' code, with a guard against endless loops. Only call this in a sandbox or a test. */
 
-/** For the page's checks: the lab, with the protocol in `code` instead of its own. */
+/** For simulated runs: the same lab, but with the student's protocol in `code` instead of its own. */
 export function compileLab(builtIn: AnyLab, code: ProtocolCode): AnyLab {
   const load = labLoader(builtIn.name, code);
   resetLoopGuard();
   return studentLab(builtIn, outlineOf(load().messages), () => connectDirectly(load));
 }
 
-/** A lab as it is, from its unchanged files. The sandbox can't import them. */
+/** Loads a lab from the text of its unchanged files, because the sandbox can't import them. */
 export function builtInLab(name: string, files: ProtocolCode): AnyLab {
-  return linkerOf(name, files, toScript)(PROTOCOL_GLOBALS);
+  return labLinkerOf(name, files, toScript)(PROTOCOL_GLOBALS);
 }
 
-/** For the page's checks. */
+/** For simulated runs: a Raft whose nodes each run a fresh copy of the student's file. */
 export function compileRaft(text: string): Raft {
   const load = raftLoader(text);
   return studentRaft(() => connectDirectly(load));
 }
 
 /** Each call of the result runs the file afresh, and returns its exports. */
-export function compileCrdt(text: string): () => Exports {
-  const module = moduleOf(CRDT_FILE, guardedScript(CRDT_FILE, text));
+export function compileCrdt(text: string): () => CrdtExports {
+  const module = evaluateModule(CRDT_FILE, guardedScript(CRDT_FILE, text));
   return () => {
     resetLoopGuard();
-    return crdtsIn(module);
+    return loadCrdts(module);
   };
 }
 
 /** Each call of the result makes a copy of the protocol for one incarnation of one node. */
 export function labLoader(name: string, code: ProtocolCode): () => ReturnType<typeof labProgram> {
   refuseAsync(code);
-  const link = linkerOf(name, code, guardedScript);
+  const link = labLinkerOf(name, code, guardedScript);
   return () => labProgram(link);
 }
 
-export function raftLoader(text: string): () => Program {
+export function raftLoader(text: string): () => StudentProgram {
   refuseAsync({ [RAFT_FILE]: text });
-  const module = moduleOf(RAFT_FILE, guardedScript(RAFT_FILE, text));
+  const module = evaluateModule(RAFT_FILE, guardedScript(RAFT_FILE, text));
   return () => raftProgram(module);
 }
 
-function linkerOf(name: string, code: ProtocolCode, scriptOf: typeof guardedScript): (globals: Globals) => AnyLab {
-  const modules = new Map(Object.entries(code).map(([file, text]) => [file, moduleOf(file, scriptOf(file, text))]));
+function labLinkerOf(
+  name: string,
+  code: ProtocolCode,
+  scriptOf: typeof guardedScript,
+): (globals: StudentGlobals) => AnyLab {
+  const modules = new Map(
+    Object.entries(code).map(([file, text]) => [file, evaluateModule(file, scriptOf(file, text))]),
+  );
   return (globals) => linkLab(name, (file) => modules.get(file), globals);
 }
 
+/** Compiles a file, with a call of `countTurn` in every loop and function. That call throws if there are too many. */
 function guardedScript(file: string, text: string): string {
   return toScript(file, text, (source) => insertTurnCounters(source, 'countTurn'));
 }
 
-function moduleOf(file: string, script: string): Module {
+function evaluateModule(file: string, script: string): CompiledModule {
   const source = `(countTurn) => ${moduleSourceOf(script)}\n//# sourceURL=${STUDENTS_FOLDER}${file}`;
   // reason: running what a student has written is what the sandbox is for.
-  return ((0, eval)(source) as (counter: typeof countTurn) => Module)(countTurn);
+  return ((0, eval)(source) as (counter: typeof countTurn) => CompiledModule)(countTurn);
 }
 
 /** The protocol's line that is running now, such as 'commit.ts:12'. Skips the files that only describe the lab. */
-export function lineNow(): string | null {
+export function currentSourceLine(): string | null {
   const matches = (new Error().stack ?? '').split('\n').flatMap((line) => FILE_AND_LINE.exec(line) ?? []);
+  // Each match takes three places: the whole text, the file and the line.
   for (let i = 0; i < matches.length; i += 3)
     if (!['lab.ts', 'story.ts'].includes(matches[i + 1]!)) return `${matches[i + 1]}:${matches[i + 2]}`;
   return null;
@@ -84,11 +97,11 @@ export function lineNow(): string | null {
 export function problemOf(error: unknown): CodeProblem {
   if (error instanceof BadCode) return error.problem;
   const { message = String(error) } = Object(error) as Error;
-  return { message, ...placeOf(error), ...(error instanceof EndlessLoop && { line: error.line }) };
+  return { message, ...sourceLocationOf(error), ...(error instanceof EndlessLoop && { line: error.line }) };
 }
 
 /** Where the student's code was when this error was made. */
-export function placeOf(error: unknown): Omit<CodeProblem, 'message'> {
+export function sourceLocationOf(error: unknown): Omit<CodeProblem, 'message'> {
   const [, file = null, line] = FILE_AND_LINE.exec((Object(error) as Error).stack ?? '') ?? [];
   return { file, line: line === undefined ? null : Number(line) };
 }

@@ -1,18 +1,24 @@
 import type { Connect } from '#src/workshop/student-code/dispatcher.ts';
-import { copyOf } from '#src/workshop/student-code/json.ts';
-import { type CodeEvent, type Program, Stub } from '#src/workshop/student-code/stub.ts';
+import { jsonCopyOf } from '#src/workshop/student-code/json.ts';
+import { type CodeEvent, type StudentProgram, Stub } from '#src/workshop/student-code/stub.ts';
 import { countTurn, resetLoopGuard } from './loop-guard.ts';
 
-/** The transport of the page's checks. The simulator runs in the same worker as the code, so a call is a function call. */
+/**
+ * Connects a student's code to its simulated node when the page tests it (‘Try it’). The simulator runs in the same
+ * worker as the code, so a call to the node is a plain function call.
+ */
 export const connectDirectly =
-  (load: () => Program): Connect =>
+  (load: () => StudentProgram): Connect =>
   (dispatcher) => {
     // A simulated class begins or a node restarts, so the guard against endless loops counts from 0 again.
     resetLoopGuard();
-    /** Elsewhere, a call is refused when the code has already gone on. So here, catching the error doesn't help either. */
+    /**
+     * The first call that the node has refused. In the grader and in a live class, calls are checked after the code has
+     * gone on, so it can't catch such an error. To behave the same, this is thrown again when the code returns.
+     */
     let refusal: Error | null = null;
     const call = (name: string, args: readonly unknown[]) => {
-      const copies = copyOf(args);
+      const copies = jsonCopyOf(args);
       try {
         return dispatcher.dispatch(name, copies);
       } catch (error) {
@@ -21,11 +27,11 @@ export const connectDirectly =
     };
     const stub = new Stub({ call, post: call }, load());
     return (event) => {
-      // Timers can go on for ever without any loop.
+      // Timers can go on for ever without any loop, so each event counts towards the guard against endless loops.
       countTurn(null);
       try {
         // The code may change what it's given, and the host's fields are shared with other nodes.
-        const result = stub.receive(event[0] === 'create' ? (copyOf(event) as CodeEvent) : event);
+        const result = stub.receive(event[0] === 'create' ? (jsonCopyOf(event) as CodeEvent) : event);
         if (refusal === null) return result;
       } catch (error) {
         if (refusal === null) throw error;

@@ -1,12 +1,17 @@
 import * as valibot from 'valibot';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
-import type { Globals, Module } from '#src/workshop/student-code/globals.ts';
+import type { StudentGlobals, CompiledModule } from '#src/workshop/student-code/globals.ts';
+
+/**
+ * A small module loader for labs. The sandbox can't import files, so a lab's own files arrive as text, and everything
+ * else that they may import is bundled with the sandbox's program.
+ */
 
 /** Files outside its own folder that a lab may import. */
-const SHARED = import.meta.glob<object>(
+const SHARED_MODULES = import.meta.glob<object>(
   [
     '../../src/lesson/lab-kit/{board-lab,board-round,holdings,lab,label,live,property,sources,story,system-models}.ts',
-    '../../src/room/lesson/diagram.ts',
+    '../../src/room/activity/diagram.ts',
     '../../src/node/vocabulary.ts',
     '../../src/node/clocks/{clock-sync,lamport-clock,vector-clock}.ts',
     '../../src/node/network/distribution.ts',
@@ -22,20 +27,25 @@ const SHARED = import.meta.glob<object>(
 /**
  * Runs a lab's `lab.ts`, and everything that it imports.
  *
- * @param moduleOf gives the files of the lab's folder by name
+ * @param name the name of the lab's folder
+ * @param moduleOf gives the compiled files of that folder by name
  */
-export function linkLab(name: string, moduleOf: (file: string) => Module | undefined, globals: Globals): AnyLab {
+export function linkLab(
+  name: string,
+  moduleOf: (file: string) => CompiledModule | undefined,
+  globals: StudentGlobals,
+): AnyLab {
   const folder = `src/course/labs/${name}/`;
-  const loaded = new Map<string, object>();
+  const exportsByPath = new Map<string, object>();
   const load = (path: string): object => {
     if (path === 'valibot') return valibot;
-    const address = resolved(folder + path);
-    const cached = loaded.get(address);
+    const fullPath = normalisedPath(folder + path);
+    const cached = exportsByPath.get(fullPath);
     if (cached) return cached;
-    const module = address.startsWith(folder) ? moduleOf(address.slice(folder.length)) : undefined;
-    const exports = module ? {} : SHARED[`../../${address}`];
+    const module = fullPath.startsWith(folder) ? moduleOf(fullPath.slice(folder.length)) : undefined;
+    const exports = module ? {} : SHARED_MODULES[`../../${fullPath}`];
     if (!exports) throw new Error(`There’s no ‘${path}’ to import.`);
-    loaded.set(address, exports);
+    exportsByPath.set(fullPath, exports);
     module?.(exports, load, globals);
     return exports;
   };
@@ -43,7 +53,7 @@ export function linkLab(name: string, moduleOf: (file: string) => Module | undef
 }
 
 /** The same path without `.` and `..`. QuickJS has no `URL` that could do this. */
-function resolved(path: string): string {
+function normalisedPath(path: string): string {
   const parts: string[] = [];
   for (const part of path.split('/')) {
     if (part === '..') parts.pop();

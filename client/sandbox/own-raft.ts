@@ -1,20 +1,28 @@
 import type { Raft } from '#src/protocols/raft/contract.ts';
 import { studentRaft } from '#src/workshop/student-code/raft/calls.ts';
-import { fitForClass } from '#src/workshop/student-code/raft/in-class.ts';
+import { adaptToClass } from '#src/workshop/student-code/raft/in-class.ts';
 import { type CodeRunner, type ConnectionOptions, PortTransport } from './port-transport.ts';
 
-/** A student's Raft plays in a sandbox in everybody's tab, since nobody else has checked it. */
+/** Lets a live class run on one student's Raft. That code isn't trusted, so every tab runs it in a sandbox. */
 
-interface OwnRaftOptions extends Pick<ConnectionOptions, 'within' | 'onFailed'> {
+interface SandboxedRaftOptions extends Pick<ConnectionOptions, 'runAsStep' | 'onFailed'> {
   readonly sandbox: CodeRunner;
   readonly code: string;
 }
 
-/** @returns a Raft to start in each configuration that this node enters, and a function that removes its sandbox */
-export function ownRaft({ code, sandbox, ...rest }: OwnRaftOptions): { readonly raft: Raft; readonly end: () => void } {
+/** @returns a Raft to start in each configuration that this node enters, and `end`, which removes its sandbox */
+export function sandboxedRaft({ code, sandbox, ...rest }: SandboxedRaftOptions): {
+  readonly raft: Raft;
+  readonly end: () => void;
+} {
   const transport = new PortTransport(sandbox);
   const raft = studentRaft((host) =>
-    transport.connect({ order: () => ({ does: 'play raft', code }), clocks: () => [host.monotonic(), 0], ...rest }),
+    // A Raft can't read the wall clock, so that reading is always 0.
+    transport.connect({
+      createRequest: () => ({ kind: 'play raft', code }),
+      readClocks: () => [host.monotonic(), 0],
+      ...rest,
+    }),
   );
-  return { raft: fitForClass(raft), end: () => transport.remove() };
+  return { raft: adaptToClass(raft), end: () => transport.remove() };
 }

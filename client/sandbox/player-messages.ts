@@ -2,41 +2,46 @@ import * as v from 'valibot';
 import type { Delegation } from '#src/lesson/lab-kit/signatures.ts';
 import type { CodeEvent } from '#src/workshop/student-code/stub.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
-import { problemSchema, type ProtocolCode } from './protocol-code.ts';
+import { problemSchema, type ProtocolCode } from './requests.ts';
 
-/** Messages between a node and the student's code in its sandbox. */
+/** The messages between a node of a live class and the student's code that it runs in a sandbox. */
 
-export interface PlayRequest {
-  readonly does: 'play';
+/** Starts a student's protocol for one round of a lab. */
+export interface PlayLabRequest {
+  readonly kind: 'play';
   readonly lab: string;
   readonly code: ProtocolCode;
   readonly keys: SigningKeys;
 }
 
-/** What the code needs to sign, and to check signatures. The node's own secret key isn't among it. */
+/** What the code needs to sign texts, and to check signatures. The node's own secret key isn't included. */
 export interface SigningKeys {
+  /** A key for this round only, which the node has signed with its own. */
   readonly delegation: Delegation;
   readonly room: RoomCode;
   /** The public key of the room's server. */
   readonly issuerKey: string;
 }
 
-export interface RaftPlayRequest {
-  readonly does: 'play raft';
+/** Starts a student's Raft. */
+export interface PlayRaftRequest {
+  readonly kind: 'play raft';
   readonly code: string;
 }
 
-/** From the node to the sandbox. It carries the node's clock readings, and the sandbox answers it with a `Step`. */
-export interface ToPlayer {
-  readonly clocks: readonly [monotonic: Milliseconds, wall: Milliseconds];
+/** An event from the node to the sandbox, with the node's clock readings. The sandbox answers with a `CodeStep`. */
+export interface NodeEventMessage {
+  readonly clocks: readonly [monotonic: Milliseconds, wallClockMs: Milliseconds];
   readonly event: CodeEvent;
 }
 
 /** Code that calls its host more often is stopped. The busiest built-in protocol makes a tenth as many calls. */
 export const MAX_CALLS_PER_SECOND = 2_000;
 
-/** The same for the length of those calls' JSON, which the node has to parse on the page's thread. */
-export const MAX_JSON_PER_SECOND = 16_000_000;
+/**
+ * Code is also stopped if its calls have more characters of JSON than this, since the page's thread has to parse them.
+ */
+export const MAX_JSON_LENGTH_PER_SECOND = 16_000_000;
 
 /** `args` is a JSON array, and `file` and `line` say where the code made the call. */
 const callSchema = v.object({
@@ -46,13 +51,17 @@ const callSchema = v.object({
   line: problemSchema.entries.line,
 });
 
-/** From the sandbox to the node, after each step: its calls, and what it has thrown after them. */
-export const stepSchema = v.object({
+/**
+ * From the sandbox to the node, after the code has handled one event: the calls that it made, and its error if it
+ * threw.
+ */
+export const codeStepSchema = v.object({
   calls: v.pipe(
-    // The length is checked before anything reads the items.
+    // The length is checked before anything reads the items. One call over the limit passes, so that the node can name
+    // the limit that was broken.
     v.custom<unknown[]>((calls) => Array.isArray(calls) && calls.length <= MAX_CALLS_PER_SECOND + 1),
     v.array(callSchema),
   ),
   problem: v.nullable(problemSchema),
 });
-export type Step = v.InferOutput<typeof stepSchema>;
+export type CodeStep = v.InferOutput<typeof codeStepSchema>;

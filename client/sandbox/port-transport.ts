@@ -4,14 +4,14 @@ import { decode } from '#src/workshop/student-code/json.ts';
 import { UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import {
   MAX_CALLS_PER_SECOND,
-  MAX_JSON_PER_SECOND,
-  type PlayRequest,
-  type RaftPlayRequest,
-  type Step,
-  stepSchema,
-  type ToPlayer,
+  MAX_JSON_LENGTH_PER_SECOND,
+  type PlayLabRequest,
+  type PlayRaftRequest,
+  type CodeStep,
+  codeStepSchema,
+  type NodeEventMessage,
 } from './player-messages.ts';
-import { type CodeProblem, NO_ANSWER } from './protocol-code.ts';
+import { type CodeProblem, NO_ANSWER } from './requests.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /** Code that is still busy with one step after this time is stopped. */
@@ -20,21 +20,25 @@ const STEP_TIMEOUT_MS = 3_000;
 /** An old phone may need this long to load the sandbox. */
 const LOAD_TIMEOUT_MS = 20_000;
 
-/** As much of a sandbox as a node needs. A simulated student's is on another thread. */
+/**
+ * The part of a `Sandbox` that a node needs. A simulated student runs in a worker, and gets a proxy with these methods.
+ */
 export type CodeRunner = Pick<Sandbox, 'start' | 'stop' | 'remove'>;
 
 export interface ConnectionOptions {
   /** Makes the first message to the sandbox, which has the code to run. */
-  readonly order: () => RaftPlayRequest | Promise<PlayRequest>;
-  readonly clocks: () => ToPlayer['clocks'];
-  /** Runs something as a step of the node. */
-  readonly within: (step: () => void) => void;
+  readonly createRequest: () => PlayRaftRequest | Promise<PlayLabRequest>;
+  /** Reads the node's monotonic clock and its wall clock. */
+  readonly readClocks: () => NodeEventMessage['clocks'];
+  /** Runs a function as one step of the node, whose messages leave only after all its writes are stored. */
+  readonly runAsStep: (step: () => void) => void;
   readonly onFailed: (problem: CodeProblem) => void;
 }
 
 /**
- * The transport of a live class, at the node's end: a message port to the code in its sandbox. `guest/port-transport.ts`
- * is the other end. Code that throws, hangs or floods the node is stopped, and the node goes on.
+ * Connects a node of a live class to a student's code in its sandbox, through a message port. The node sends events,
+ * and the code answers each with the calls that it made while handling it: one step. `guest/port-transport.ts` is the
+ * other end. Code that throws, hangs or floods the node is stopped, and the node goes on.
  */
 export class PortTransport {
   readonly #sandbox: CodeRunner;
@@ -45,11 +49,11 @@ export class PortTransport {
   }
 
   /** A sandbox runs one copy of the code, so each connection ends the one before. */
-  connect({ order, clocks, within, onFailed }: ConnectionOptions): Connect {
+  connect({ createRequest, readClocks, runAsStep, onFailed }: ConnectionOptions): Connect {
     return (dispatcher) => {
       let callsThisSecond = { since: 0, count: 0, jsonLength: 0 };
-      /** Steps that the code hasn't finished. The first one is loading. */
-      let unfinishedSteps = 1;
+      /** How many steps the code still has to answer. Loading the code counts as the first. */
+      let unfinishedStepCount = 1;
       let watchdog: ReturnType<typeof setTimeout> | undefined;
       let isOver = false;
 
@@ -63,24 +67,26 @@ export class PortTransport {
         if (isOver) return;
         this.#disconnect();
         this.#sandbox.stop();
-        within(() => onFailed({ message, file, line }));
+        runAsStep(() => onFailed({ message, file, line }));
       };
-      const resetWatchdog = (withinMs = STEP_TIMEOUT_MS) => {
+      const resetWatchdog = (timeoutMs = STEP_TIMEOUT_MS) => {
         clearTimeout(watchdog);
-        if (unfinishedSteps > 0) watchdog = setTimeout(() => fail(NO_ANSWER), withinMs);
+        if (unfinishedStepCount > 0) watchdog = setTimeout(() => fail(NO_ANSWER), timeoutMs);
       };
       /** Counts these calls, and names the limit that they break, if any. */
-      const limitBrokenBy = (calls: Step['calls']) => {
-        const [now] = clocks();
+      const limitBrokenBy = (calls: CodeStep['calls']) => {
+        const [now] = readClocks();
         if (now - callsThisSecond.since > 1_000) callsThisSecond = { since: now, count: 0, jsonLength: 0 };
         callsThisSecond.count += calls.length;
         for (const { args } of calls) callsThisSecond.jsonLength += args.length;
         if (callsThisSecond.count > MAX_CALLS_PER_SECOND) return `${MAX_CALLS_PER_SECOND} calls`;
-        return callsThisSecond.jsonLength > MAX_JSON_PER_SECOND ? `${MAX_JSON_PER_SECOND / 1e6} MB` : null;
+        return callsThisSecond.jsonLength > MAX_JSON_LENGTH_PER_SECOND
+          ? `${MAX_JSON_LENGTH_PER_SECOND / 1e6} MB`
+          : null;
       };
 
       /** One step of the code is one step of the node, as in the simulator, so its messages wait for all its writes. */
-      const carryOut = ({ calls, problem }: Step) => {
+      const applyStep = ({ calls, problem }: CodeStep) => {
         for (const call of calls) {
           if (isOver) return;
           try {
@@ -93,28 +99,28 @@ export class PortTransport {
       };
       const receive = ({ data }: MessageEvent<unknown>) => {
         if (isOver) return;
-        const step = v.safeParse(stepSchema, data);
-        if (unfinishedSteps === 0 || !step.success) return fail(UNREADABLE);
+        const step = v.safeParse(codeStepSchema, data);
+        if (unfinishedStepCount === 0 || !step.success) return fail(UNREADABLE);
         const limit = limitBrokenBy(step.output.calls);
         if (limit !== null) return fail(`It sends too much: more than ${limit} in a second.`);
-        unfinishedSteps -= 1;
+        unfinishedStepCount -= 1;
         resetWatchdog();
-        within(() => carryOut(step.output));
+        runAsStep(() => applyStep(step.output));
       };
 
       resetWatchdog(LOAD_TIMEOUT_MS);
-      const started = Promise.all([this.#sandbox.start(), order()]).then(([port, firstOrder]) => {
+      const portReady = Promise.all([this.#sandbox.start(), createRequest()]).then(([port, firstRequest]) => {
         port.onmessage = receive;
-        port.postMessage(firstOrder);
+        port.postMessage(firstRequest);
         return port;
       });
       return (event) => {
-        const message: ToPlayer = { clocks: clocks(), event };
-        void started.then((port) => {
+        const message: NodeEventMessage = { clocks: readClocks(), event };
+        void portReady.then((port) => {
           if (isOver) return;
           port.postMessage(message);
-          unfinishedSteps += 1;
-          if (unfinishedSteps === 1) resetWatchdog();
+          unfinishedStepCount += 1;
+          if (unfinishedStepCount === 1) resetWatchdog();
         });
       };
     };

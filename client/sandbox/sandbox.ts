@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { UNREADABLE } from '#src/workshop/student-code/mistake.ts';
 import { site } from '../route.ts';
-import { type CodeProblem, type LoadRequest, NO_ANSWER } from './protocol-code.ts';
-import program from './guest/worker.ts?sandboxed';
+import { type CodeProblem, type LoadRequest, NO_ANSWER } from './requests.ts';
+import workerScript from './guest/worker.ts?sandboxed';
 
 /** Code that reports nothing for this long is stopped. */
 const REPORT_TIMEOUT_MS = 8_000;
@@ -10,12 +10,16 @@ const REPORT_TIMEOUT_MS = 8_000;
 /** A busy old phone may need this long before the code can begin. */
 const LOAD_TIMEOUT_MS = 30_000;
 
-/** Runs students' code in a worker, inside a frame without an origin. It can't connect to anything. */
+/**
+ * Runs students' code in a worker, inside an iframe without an origin, so the code can't connect to anything.
+ * `client/public/sandbox.html` is that iframe's page: it starts each script that it's sent, and ends the previous one.
+ */
 export class Sandbox {
   readonly #frame = document.createElement('iframe');
   readonly #frameLoaded: Promise<unknown>;
+  /** Ends the wait for the current worker, whether that is loading or running a request. */
   #stopWaiting: (value?: unknown) => void = () => {};
-  #lastOrderNumber = 0;
+  #lastRequestNumber = 0;
 
   constructor() {
     this.#frame.sandbox.add('allow-scripts');
@@ -25,31 +29,31 @@ export class Sandbox {
     document.body.append(this.#frame);
   }
 
-  /** Stops the previous worker. Resolves once the new one can take orders. */
+  /** Stops the previous worker, and starts a new one. Resolves once that can take requests, or after a timeout. */
   async start(): Promise<MessagePort> {
     await this.#frameLoaded;
     this.#stopWaiting();
     const { port1, port2 } = new MessageChannel();
-    this.#frame.contentWindow!.postMessage(program, '*', [port2]);
+    this.#frame.contentWindow!.postMessage(workerScript, '*', [port2]);
     await new Promise((resolve) => {
       this.#stopWaiting = resolve;
       port1.onmessage = resolve;
-      port1.postMessage({ does: 'load' } satisfies LoadRequest);
+      port1.postMessage({ kind: 'load' } satisfies LoadRequest);
       setTimeout(resolve, LOAD_TIMEOUT_MS);
     });
     return port1;
   }
 
   /**
-   * Gives a new worker one order. `onReport` gets each of its reports, or the problem that stopped it, and returns true
-   * if no more reports are expected.
+   * Sends one request to a new worker. `onReport` gets each of its reports, or the problem that stopped it, and returns
+   * true if no more reports are expected. A report that doesn't fit `schema` stops the worker.
    */
   async run<Report extends object>(
-    order: object,
+    request: object,
     schema: v.GenericSchema,
     onReport: (report: Report | { readonly problem: CodeProblem }) => boolean,
   ): Promise<void> {
-    const orderNumber = (this.#lastOrderNumber += 1);
+    const requestNumber = (this.#lastRequestNumber += 1);
     const port = await this.start();
     await new Promise<void>((resolve) => {
       let watchdog = 0;
@@ -60,7 +64,7 @@ export class Sandbox {
       const end = (message?: string) => {
         clearTimeout(watchdog);
         port.close();
-        if (orderNumber === this.#lastOrderNumber) this.#stopWaiting = () => {};
+        if (requestNumber === this.#lastRequestNumber) this.#stopWaiting = () => {};
         if (message !== undefined) onReport({ problem: { message, file: null, line: null } });
         resolve();
       };
@@ -68,22 +72,22 @@ export class Sandbox {
         end(message);
         this.stop();
       };
-      if (orderNumber !== this.#lastOrderNumber) return end('Stopped.');
+      if (requestNumber !== this.#lastRequestNumber) return end('Stopped.');
       this.#stopWaiting = () => end('Stopped.');
       port.onmessage = ({ data }: MessageEvent<unknown>) => {
         if (!v.is(schema, data)) return fail(UNREADABLE);
         resetWatchdog();
         if (onReport(data as Report)) end();
       };
-      port.postMessage(order);
+      port.postMessage(request);
       resetWatchdog();
     });
   }
 
-  /** Runs an order that has a single answer. Null if the code fails, or takes too long. */
-  async ask<Answer extends object>(order: object, schema: v.GenericSchema): Promise<Answer | null> {
+  /** Runs a request that has a single answer. Null if the code fails, or takes too long. */
+  async ask<Answer extends object>(request: object, schema: v.GenericSchema): Promise<Answer | null> {
     let answer: Answer | null = null;
-    await this.run<Answer>(order, schema, (report) => {
+    await this.run<Answer>(request, schema, (report) => {
       if (!('problem' in report)) answer = report;
       return true;
     });

@@ -1,15 +1,17 @@
 import { transform } from 'sucrase';
 import { CANNOT_WAIT } from '#src/workshop/student-code/mistake.ts';
-import { firstLineWith, unreadable } from './loop-guard.ts';
-import type { CodeProblem, ProtocolCode } from './protocol-code.ts';
+import { firstLineWith, firstUnparsableLine } from './loop-guard.ts';
+import type { CodeProblem, ProtocolCode } from './requests.ts';
 
-/** Marks students' files in stack traces, to tell them from ours. */
+/** Compiles a student's TypeScript to JavaScript, for both the browser's sandbox and the grader. */
+
+/** The prefix of students' files in stack traces, which tells them from ours. */
 export const STUDENTS_FOLDER = 'your-code/';
 
 /** Finds 'your-code/commit.ts:12' in the stack trace of any JavaScript engine, and captures the file and the line. */
 export const FILE_AND_LINE = new RegExp(`${STUDENTS_FOLDER}([\\w./-]{1,100}):(\\d+)`);
 
-/** Thrown if a student's file can't be compiled. */
+/** Thrown for a problem in a student's code, such as a file that can't be compiled. */
 export class BadCode extends Error {
   readonly problem: CodeProblem;
 
@@ -40,9 +42,9 @@ export function toScript(file: string, text: string, instrument = (text: string)
       production: true,
     }).code;
   } catch (error) {
-    // The compiler often notices a mistake lines later.
+    // The compiler often notices a mistake some lines too late, so the editor's parser is asked first.
     const { loc } = error as { loc?: { line: number } };
-    const line = unreadable(text) ?? loc?.line ?? null;
+    const line = firstUnparsableLine(text) ?? loc?.line ?? null;
     throw new BadCode({ message: 'I can’t read this line.', file, line }, { cause: error });
   }
 }

@@ -1,4 +1,4 @@
-/** The text of each lab's files, exactly as in this build. Loaded on demand. */
+/** The source text of each lab's files, exactly as in this build, except its starters and puzzles. Loaded on demand. */
 const SOURCES = import.meta.glob<string>(
   ['../../src/course/labs/*/*.ts', '!../../src/course/labs/*/{starters,puzzle,puzzle-*}.ts'],
   {
@@ -15,6 +15,7 @@ export async function sourcesOf(lab: string): Promise<ReadonlyMap<string, string
   const paths = Object.keys(SOURCES).filter((path) => path.includes(`/labs/${lab}/`));
   const texts = await Promise.all(paths.map((path) => SOURCES[path]!()));
   const files = texts.map((text, i) => [paths[i]!.split('/').at(-1)!, text] as const);
-  const isProtocol = (text: string) => Number(text.includes(': LabProtocol<'));
-  return new Map(files.sort(([, a], [, b]) => isProtocol(b) - isProtocol(a)));
+  // The file that declares the `LabProtocol` is the protocol's main file.
+  const protocolRank = (text: string) => Number(text.includes(': LabProtocol<'));
+  return new Map(files.sort(([, a], [, b]) => protocolRank(b) - protocolRank(a)));
 }

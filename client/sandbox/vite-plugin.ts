@@ -8,8 +8,8 @@ export const BROWSERS = manifest.browserslist.map((query) => query.replace(' >= 
 const SANDBOXED = '?sandboxed';
 
 /**
- * A Vite plugin: `import program from './guest/worker.ts?sandboxed'` gives that module, bundled with all its imports, as one
- * string. Code in the sandbox can't load any files, so it has to arrive in one piece.
+ * A Vite plugin: `import script from './guest/worker.ts?sandboxed'` gives that module, bundled with all its imports, as
+ * one string. Code in the sandbox can't load any files, so it has to arrive in one piece.
  */
 export function sandboxed(): Plugin {
   return {

@@ -6,11 +6,11 @@
    */
   const { frames, children }: { frames: number; children: Snippet } = $props();
 
-  let passed = $state(0);
-  const isShown = $derived(passed >= frames);
+  let frameCount = $state(0);
+  const isShown = $derived(frameCount >= frames);
   $effect(() => {
-    const next = isShown ? Infinity : passed + 1;
-    const frame = requestAnimationFrame(() => (passed = next));
+    const next = isShown ? Infinity : frameCount + 1;
+    const frame = requestAnimationFrame(() => (frameCount = next));
     return () => cancelAnimationFrame(frame);
   });
 </script>

@@ -1,3 +1,4 @@
+<!-- @component A row of buttons of which exactly one is pressed, like tabs. -->
 <script lang="ts" generics="Value extends string">
   interface Props {
     label: string;

@@ -1,17 +1,19 @@
+<!-- @component A button that asks before it acts. The question takes its place, and ‘Keep’ or Escape cancels. -->
 <script lang="ts">
   import { type Snippet, tick } from 'svelte';
   import Button from './Button.svelte';
 
   interface Props {
     label: string;
-    /** For screen readers, if `label` alone isn't clear. */
+    /** The button's name for screen readers, if `label` alone isn't clear. */
     name?: string;
     question: string;
+    /** The text of the button that confirms. */
     confirm: string;
     look?: 'normal' | 'plain';
     disabled?: boolean;
     onconfirm: () => void;
-    /** What can be chosen before confirming. */
+    /** Extra controls, shown between the question and its buttons. */
     children?: Snippet;
   }
   const {
@@ -25,13 +27,13 @@
     children,
   }: Props = $props();
 
-  let asking = $state(false);
+  let isAsking = $state(false);
   let group = $state<HTMLElement>();
 
-  async function setAsking(on: boolean): Promise<void> {
-    asking = on;
+  async function setAsking(shouldAsk: boolean): Promise<void> {
+    isAsking = shouldAsk;
     await tick();
-    group?.querySelector<HTMLElement>(on ? '.keep button' : 'button')?.focus();
+    group?.querySelector<HTMLElement>(shouldAsk ? '.keep button' : 'button')?.focus();
   }
 
   function onKeydown(event: KeyboardEvent): void {
@@ -42,13 +44,13 @@
   }
 
   function onConfirmed(): void {
-    asking = false;
+    isAsking = false;
     onconfirm();
   }
 </script>
 
-<div class="confirm wrap" class:beside={asking} bind:this={group} role="group" aria-label={name}>
-  {#if asking}
+<div class="confirm wrap" class:beside={isAsking} bind:this={group} role="group" aria-label={name}>
+  {#if isAsking}
     <p class="small">{question}</p>
     {@render children?.()}
     <Button look="danger" onclick={onConfirmed} onkeydown={onKeydown}>{confirm}</Button>

@@ -5,8 +5,9 @@
   /** A button that copies a text to the clipboard, without showing it. */
   interface Props {
     text: () => string;
-    /** What to say when it's copied, and if the browser doesn't allow it. */
+    /** The message after copying. */
     copied: string;
+    /** The message if the browser doesn't allow it. */
     refused: string;
     children: Snippet;
   }

@@ -1,3 +1,4 @@
+<!-- @component A modal dialog that is open for as long as it's mounted. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Button from './Button.svelte';

@@ -1,3 +1,4 @@
+<!-- @component A text that turns into an input when it's clicked. Enter or leaving it saves, and Escape cancels. -->
 <script lang="ts">
   import { tick } from 'svelte';
 
@@ -10,15 +11,16 @@
   }
   const { value, label, maxLength, onsave }: Props = $props();
 
+  /** The text in the input. Null unless it's being edited. */
   let draft = $state<string | null>(null);
-  let opener = $state<HTMLButtonElement>();
+  let editButton = $state<HTMLButtonElement>();
 
-  async function finish(save: boolean): Promise<void> {
+  async function finish(shouldSave: boolean): Promise<void> {
     const text = draft?.trim() ?? '';
     draft = null;
-    if (save && text !== '' && text !== value) onsave(text);
+    if (shouldSave && text !== '' && text !== value) onsave(text);
     await tick();
-    opener?.focus();
+    editButton?.focus();
   }
 
   function onKeydown(event: KeyboardEvent): void {
@@ -37,7 +39,7 @@
 {#if draft === null}
   <button
     type="button"
-    bind:this={opener}
+    bind:this={editButton}
     title="{value}: change {label}"
     aria-label="{value}: change {label}"
     onclick={() => (draft = value)}

@@ -13,7 +13,7 @@
 
 <style>
   div {
-    /* It may stand in a grid whose rows were made for something larger. */
+    /* The notice may replace something larger in a grid, and shouldn't stretch to that size. */
     align-self: start;
     gap: var(--gap-2) var(--gap-4);
     padding: var(--gap-4) var(--gap-5);

@@ -2,16 +2,18 @@
   import type { Snippet } from 'svelte';
   import { fitText } from './dom/fit-text.ts';
 
-  /** Text that is as large as its place allows, because nobody scrolls a projector. Sizes inside it are in `em`. */
+  /**
+   * Text at the largest font size that fits its box, because nobody scrolls a projector. Give sizes inside it in `em`.
+   */
   interface Props {
     maxPx: number;
-    /** Whether its content stands at the top of the place, or in its middle. */
+    /** Whether the content is at the top of the box, or in its middle. */
     align?: 'start' | 'center';
     children: Snippet;
   }
   const { maxPx, align = 'center', children }: Props = $props();
 
-  /** 24 pixels on a projector with 1080 lines, where the page is zoomed by half. */
+  /** This makes 24 pixels on a 1080p projector, where the page has a zoom of 1.5. */
   const MIN_PX = 16;
 </script>
 

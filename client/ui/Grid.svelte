@@ -1,61 +1,66 @@
 <script lang="ts" module>
-  interface Head<Id> {
+  /** The header of a row or a column. */
+  interface Header<Id> {
     readonly id: Id;
     readonly name: string;
-    /** Default: the name. */
+    /** The tooltip. Default: the name. */
     readonly title?: string;
   }
 
   interface Cell {
     /** For screen readers, and as a tooltip. */
     readonly label: string;
-    /** Highlighted, because it differs from most others. */
+    /** True if the cell differs from most others. */
     readonly isHighlighted?: boolean;
     readonly isSelected?: boolean;
   }
 
-  interface Row<Id, Shown> extends Head<Id> {
+  interface Row<Id, CellData> extends Header<Id> {
     /** A second line, below the name. */
     readonly words?: string;
     /** Its values may be out of date. */
     readonly isStale?: boolean;
-    /** A line separates it from those above. */
+    /** A line separates this row from those above. */
     readonly startsGroup?: boolean;
-    /** One for each column; null where a node meets itself. */
-    readonly cells: readonly (Shown | null)[];
+    /** One for each column. Null on the diagonal, where a node's row meets its own column. */
+    readonly cells: readonly (CellData | null)[];
   }
 </script>
 
-<script lang="ts" generics="Id extends string, Shown extends Cell">
+<script lang="ts" generics="Id extends string, CellData extends Cell">
   import type { Snippet } from 'svelte';
   import { innerWidth } from 'svelte/reactivity/window';
 
   /** A table with arrow-key navigation. Tab stops at it once, and row and column names stay visible. */
   interface Props {
     label: string;
-    columns: readonly Head<Id>[];
-    rows: readonly Row<Id, Shown>[];
-    /** Below the other rows, and always visible. */
-    totals?: readonly Row<string, Shown>[];
+    columns: readonly Header<Id>[];
+    rows: readonly Row<Id, CellData>[];
+    /** Summary rows, which stay visible below the others. */
+    totals?: readonly Row<string, CellData>[];
     /** Ids of nodes whose rows and columns stand out. */
     selected?: readonly string[];
-    /** With `nodes`, cells are marks with a column for each node, and shrink to fit a whole class. */
+    /**
+     * `words` are texts, and `marks` are centred icons. `nodes` are icons with a column for each node, and shrink to
+     * fit a whole class.
+     */
     cellKind?: 'words' | 'marks' | 'nodes';
     /** Called for a chosen cell. If a row's name was chosen, `column` is null, and the other way round. */
     onchoose?: (row: Id | null, column: Id | null) => void;
     /** Draws a cell. `isRoomy` is true if there's room for words. */
-    mark: Snippet<[cell: Shown, isRoomy: boolean]>;
+    mark: Snippet<[cell: CellData, isRoomy: boolean]>;
   }
   const { label, columns, rows, totals = [], selected = [], ...rest }: Props = $props();
   const { cellKind = 'words', onchoose, mark } = $derived(rest);
   const isSquare = $derived(cellKind === 'nodes');
 
-  /** Up to this many nodes, cells are wide, except on a phone. */
+  /** With up to this many columns of nodes, cells are wide enough for words, except on a phone. */
   const MAX_ROOMY_COLUMNS = 8;
-  /** Above this many, rows are as low as names allow. */
+  /** With more columns than this, rows are only as high as their names. */
   const DENSE_ABOVE_COLUMNS = 16;
-  const narrow = $derived((innerWidth.current ?? Infinity) < 600);
-  const isRoomy = $derived(!isSquare || (columns.length <= MAX_ROOMY_COLUMNS && !narrow));
+  const PHONE_WIDTH_PX = 600;
+  const isNarrow = $derived((innerWidth.current ?? Infinity) < PHONE_WIDTH_PX);
+  const isRoomy = $derived(!isSquare || (columns.length <= MAX_ROOMY_COLUMNS && !isNarrow));
   const isDense = $derived(isSquare && columns.length > DENSE_ABOVE_COLUMNS && !onchoose);
 
   /** The cell that Tab focuses. Names count as row 0 and column 0. */
@@ -66,21 +71,22 @@
   });
   const tabindex = (row: number, column: number): 0 | -1 => (row === tabStop.row && column === tabStop.column ? 0 : -1);
 
-  const STEPS = new Map([
+  /** How many rows down and columns to the right each key moves the focus. */
+  const ARROW_OFFSETS = new Map([
     ['ArrowLeft', [0, -1]],
     ['ArrowRight', [0, 1]],
     ['ArrowUp', [-1, 0]],
     ['ArrowDown', [1, 0]],
   ]);
 
-  function focus({ target }: FocusEvent): void {
+  function onFocusIn({ target }: FocusEvent): void {
     const cell = target instanceof Element && target.closest<HTMLTableCellElement>('td, th');
     const row = cell && cell.closest('tr');
     if (row) focused = { row: row.rowIndex, column: cell.cellIndex };
   }
 
   function onKeydown(event: KeyboardEvent & { currentTarget: HTMLTableElement }): void {
-    const [down, right] = STEPS.get(event.key) ?? [];
+    const [down, right] = ARROW_OFFSETS.get(event.key) ?? [];
     if (down !== undefined && right !== undefined)
       event.currentTarget.rows[tabStop.row + down]?.cells[tabStop.column + right]?.focus();
     else if (event.key === 'Enter' || event.key === ' ') choose();
@@ -88,7 +94,7 @@
     event.preventDefault();
   }
 
-  /** A click has already focused the cell. */
+  /** Reports the focused cell. That also works for a click, which has focused the cell by now. */
   function choose(): void {
     onchoose?.(rows[tabStop.row - 1]?.id ?? null, columns[tabStop.column - 1]?.id ?? null);
   }
@@ -103,7 +109,7 @@
   class:isRoomy
   class:isDense
   class:pressed={onchoose}
-  onfocusin={focus}
+  onfocusin={onFocusIn}
   onkeydown={onKeydown}
   onclick={choose}
 >
@@ -117,10 +123,10 @@
       {/each}
     </tr>
   </thead>
-  {#each [rows, totals] as part, p (p)}
-    <tbody class:totals={p > 0}>
-      {#each part as { id, name, words, title = name, isStale, startsGroup, cells }, i (id)}
-        {@const row = 1 + i + p * rows.length}
+  {#each [rows, totals] as sectionRows, section (section)}
+    <tbody class:totals={section > 0}>
+      {#each sectionRows as { id, name, words, title = name, isStale, startsGroup, cells }, i (id)}
+        {@const row = 1 + i + section * rows.length}
         <tr class:isStale class:startsGroup class:selected={selected.includes(id)}>
           <th role="rowheader" {title} tabindex={tabindex(row, 0)}>
             <span class="clip">{name}</span>
@@ -188,6 +194,7 @@
 
   tr > :first-child {
     position: sticky;
+    /* A scrolling parent sets `--side` to its own padding, so that the names stick to its very edge. */
     left: calc(-1 * var(--side, 0px));
     padding-inline-start: 0;
     background: var(--surface);

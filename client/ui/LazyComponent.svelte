@@ -1,15 +1,16 @@
-<!-- @component Loads a component on demand, and says so while it's loading or if that fails. It's a boundary, too. -->
+<!-- @component Loads a component on demand, inside an error boundary. It says so while loading, or if that fails. -->
 <script lang="ts" generics="Props extends Record<string, unknown>">
   import type { Component } from 'svelte';
   import Boundary from './Boundary.svelte';
 
-  interface Own {
+  interface LazyProps {
     /** What the component is called within a sentence, such as 'the merge lab'. */
     what: string;
+    /** Imports the component. */
     from: () => Promise<{ readonly default: Component<Props> }>;
     props: Props;
   }
-  const { what, from, props }: Own = $props();
+  const { what, from, props }: LazyProps = $props();
 </script>
 
 {#await from()}

@@ -1,26 +1,27 @@
+<!-- @component An input for a number with a unit, and a slider if the field has `stops`: values to snap to. -->
 <script lang="ts" generics="Name extends string">
   import type { Snippet } from 'svelte';
-  import { type NumberFieldSpec, stopOf } from './field.ts';
+  import { type NumberFieldSpec, nearestStopIndex } from './field.ts';
 
   interface Props {
     field: NumberFieldSpec<Name>;
     value: number | undefined;
     disabled?: boolean;
-    /** Not called while dragging. Undefined clears the value. */
+    /** Called when a value is typed or the slider is released. Undefined clears the value. */
     onset: (value: number | undefined) => void;
     /** Replaces the label, for example with a button that uses the number. */
     children?: Snippet;
   }
   const { field, value, disabled = false, onset, children }: Props = $props();
   const id = $props.id();
-  const inUnit = (amount: number): string => String(Number((amount / field.scale).toFixed(3)));
+  const inDisplayUnit = (amount: number): string => String(Number((amount / field.scale).toFixed(3)));
 
   /** The slider's stop while it's being dragged. */
   let draggedStop = $state<number | null>(null);
   let problem = $state('');
-  const stopIndex = $derived(draggedStop ?? stopOf(field.stops, value));
-  const shown = $derived(draggedStop === null ? value : field.stops[draggedStop]);
-  const text = $derived(shown === undefined ? '' : inUnit(shown));
+  const stopIndex = $derived(draggedStop ?? nearestStopIndex(field.stops, value));
+  const shownValue = $derived(draggedStop === null ? value : field.stops[draggedStop]);
+  const text = $derived(shownValue === undefined ? '' : inDisplayUnit(shownValue));
 
   function onRelease(): void {
     const chosen = field.stops[stopIndex];
@@ -32,15 +33,17 @@
   function onTyped({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
     const typed = Number.isNaN(input.valueAsNumber) ? undefined : input.valueAsNumber * field.scale;
     const { min, max, unit } = field;
-    const isOutside = typed !== undefined && (typed < min || typed > max);
-    problem = isOutside ? `It must be between ${inUnit(min)} and ${inUnit(max)} ${unit}. Nothing was changed.` : '';
-    if (isOutside) return;
+    const isOutOfRange = typed !== undefined && (typed < min || typed > max);
+    problem = isOutOfRange
+      ? `It must be between ${inDisplayUnit(min)} and ${inDisplayUnit(max)} ${unit}. Nothing was changed.`
+      : '';
+    if (isOutOfRange) return;
     onset(typed);
     input.value = text;
   }
 </script>
 
-<div class="field" class:empty={shown === undefined} class:without-slider={field.stops.length === 0}>
+<div class="field" class:empty={shownValue === undefined} class:without-slider={field.stops.length === 0}>
   {#if children}
     {@render children()}
   {:else}
@@ -69,6 +72,7 @@
       {disabled}
       onchange={onTyped}
     />
+    <!-- A placeholder that is a word gets no unit. -->
     <span class="unit">{text === '' && Number.isNaN(Number(field.placeholder)) ? '' : field.unit}</span>
   </span>
   {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}

@@ -1,35 +1,36 @@
+<!-- @component A menu for the light or dark theme. It sets `data-theme` on the root, which tokens.css reads. -->
 <script lang="ts">
-  const menu = $props.id();
-  const CHOICES = { system: 'As this device', light: 'Light', dark: 'Dark' };
+  const menuId = $props.id();
+  const THEME_LABELS = { system: 'As this device', light: 'Light', dark: 'Dark' };
   const { dataset } = document.documentElement;
-  let chosen = $state(dataset['theme'] ?? 'system');
+  let currentTheme = $state(dataset['theme'] ?? 'system');
 
-  function choose(choice: string): void {
-    chosen = choice;
-    if (choice === 'system') delete dataset['theme'];
-    else dataset['theme'] = choice;
+  function choose(theme: string): void {
+    currentTheme = theme;
+    if (theme === 'system') delete dataset['theme'];
+    else dataset['theme'] = theme;
     try {
       // public/theme.js reads this before the first paint.
-      if (choice === 'system') localStorage.removeItem('netsplit.theme');
-      else localStorage.setItem('netsplit.theme', choice);
+      if (theme === 'system') localStorage.removeItem('netsplit.theme');
+      else localStorage.setItem('netsplit.theme', theme);
     } catch {
       // Storage may be forbidden or full. Then the choice lasts until the page closes.
     }
   }
 </script>
 
-<button type="button" class="opener" popovertarget={menu} aria-label="Light or dark" title="Light or dark">
+<button type="button" class="opener" popovertarget={menuId} aria-label="Light or dark" title="Light or dark">
   <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true">
     <circle cx="9" cy="9" r="7" />
     <path d="M9 2a7 7 0 0 1 0 14z" />
   </svg>
 </button>
 
-<fieldset id={menu} class="menu" popover>
+<fieldset id={menuId} class="menu" popover>
   <legend class="small dim">Light or dark</legend>
-  {#each Object.entries(CHOICES) as [choice, label] (choice)}
+  {#each Object.entries(THEME_LABELS) as [theme, label] (theme)}
     <label>
-      <input type="radio" name="theme" value={choice} checked={chosen === choice} onchange={() => choose(choice)} />
+      <input type="radio" name="theme" value={theme} checked={currentTheme === theme} onchange={() => choose(theme)} />
       {label}
     </label>
   {/each}

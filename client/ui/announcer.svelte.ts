@@ -2,36 +2,40 @@ import { listOf } from './list.ts';
 
 /** How long a screen reader takes for one sentence. A new one would cut it off. */
 const MIN_GAP_MS = 4000;
-const MAX_NAMED = 3;
+/** With more names than this, a sentence only gives their number. */
+const MAX_NAMES = 3;
 
-/** At most one sentence per MIN_GAP_MS. Put `sentence` into an element with `aria-live="polite"`. */
+/**
+ * Tells screen readers what happens to nodes, such as ‘Ada and Bo joined.’, at most once in `MIN_GAP_MS`. Put
+ * `sentence` into an element with `aria-live="polite"`.
+ */
 export class Announcer {
   sentence = $state('');
-  #waiting = new Map<string, string[]>();
+  #namesByEvent = new Map<string, string[]>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param event for example 'joined'; events of one kind become one sentence */
-  note(name: string, event: string): void {
-    const names = this.#waiting.get(event) ?? [];
+  announce(name: string, event: string): void {
+    const names = this.#namesByEvent.get(event) ?? [];
     names.push(name);
-    this.#waiting.set(event, names);
+    this.#namesByEvent.set(event, names);
     this.#timer ??= setTimeout(() => this.#speak(), this.sentence === '' ? 0 : MIN_GAP_MS);
   }
 
   stop(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.#waiting.clear();
+    this.#namesByEvent.clear();
   }
 
   #speak(): void {
     this.#timer = undefined;
-    this.sentence = [...this.#waiting].map(([event, names]) => `${listed(names)} ${event}.`).join(' ');
-    this.#waiting.clear();
+    this.sentence = [...this.#namesByEvent].map(([event, names]) => `${namesOrCount(names)} ${event}.`).join(' ');
+    this.#namesByEvent.clear();
   }
 }
 
-function listed(names: readonly string[]): string {
-  if (names.length > MAX_NAMED) return `${names.length} nodes`;
+function namesOrCount(names: readonly string[]): string {
+  if (names.length > MAX_NAMES) return `${names.length} nodes`;
   return listOf(names);
 }

@@ -1,10 +1,13 @@
 <script lang="ts">
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
-  import type { Exercise } from '#src/room/choices.ts';
+  import type { Exercise } from '#src/room/protocol-options.ts';
   import LazyComponent from '../ui/LazyComponent.svelte';
 
-  /** The puzzle or the example that a plan has come to, on the projector or on a phone. Each page has its own copy. */
+  /**
+   * The puzzle or the merge example that is the current item of the teacher's lesson plan, on the projector or on a
+   * phone. Each page plays it by itself, so nobody's moves or edits reach the others.
+   */
   const { exercise }: { exercise: Exercise } = $props();
   const { kind, name } = $derived(exercise);
   const loadPuzzle = () => import('./puzzle/Puzzle.svelte');
@@ -35,7 +38,7 @@
     }
   }
 
-  /* A student's page pads all its sections. */
+  /* A student's page pads all its sections, which doesn't suit those of an exercise. */
   div :global(section) {
     padding: 0 !important;
   }

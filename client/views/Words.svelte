@@ -3,15 +3,15 @@
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { getHidden, wordsAttributes } from './hidden-words.ts';
 
-  /** Something short that a student has written, unless the teacher has hidden it. */
+  /** A short text that a student has written, or a placeholder if the teacher has hidden it. */
   interface Props {
-    by: NodeId;
+    author: NodeId;
     text: string;
-    /** Makes it fit to be drawn. */
-    drawn: (text: string) => string;
+    /** Prepares the text for display, for example by shortening it. */
+    format: (text: string) => string;
   }
-  const { by, text, drawn }: Props = $props();
+  const { author, text, format }: Props = $props();
   const hidden = getHidden();
 </script>
 
-<span {...wordsAttributes(hidden(), by, text)}>{drawn(shownWords(hidden(), by, text))}</span>
+<span {...wordsAttributes(hidden(), author, text)}>{format(shownWords(hidden(), author, text))}</span>

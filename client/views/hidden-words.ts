@@ -1,43 +1,51 @@
 import { getContext, setContext } from 'svelte';
-import { NOTHING_HIDDEN } from '#src/room/choices.ts';
+import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { isHidden, PLACEHOLDER, type Hidden, type Phrase } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 
-const KEY = Symbol('hidden');
+/**
+ * A teacher can hide what a student has written, such as an insult. This file hands the list of what is hidden to
+ * components, as a Svelte context, and makes the attributes by which the teacher's page finds students' words.
+ */
 
-/** Tells the parts of a page what the teacher has hidden. Null where no student has written: in an example. */
+const CONTEXT_KEY = Symbol('hidden');
+
+/** Provides the context to all components below. Pass null where no student wrote the words, as in the playground. */
 export function setHidden(read: (() => Hidden) | null): void {
-  setContext(KEY, read);
+  setContext(CONTEXT_KEY, read);
 }
 
+/** Returns a function that reads what is hidden now. Without a context, nothing is. */
 export function getHidden(): () => Hidden {
-  return getContext<(() => Hidden) | null | undefined>(KEY) ?? (() => NOTHING_HIDDEN);
+  return getContext<(() => Hidden) | null | undefined>(CONTEXT_KEY) ?? (() => NOTHING_HIDDEN);
 }
 
-/** Whether the words in this part of the page are those of a real class. */
-export const isInClass = (): boolean => Boolean(getContext(KEY));
+/** Whether the words in this part of the page were written by a class, and so can be hidden. */
+export const isInClass = (): boolean => Boolean(getContext(CONTEXT_KEY));
 
 /** On the teacher's page, a click on an element with these attributes opens `WordsMenu.svelte`. */
 export interface WordsAttributes {
+  /** The node of the student who wrote the words. */
   readonly 'data-by': NodeId;
-  /** Without it, the element is that student's name. */
+  /** The words that the element shows. If this is left out, the element shows the student's name. */
   readonly 'data-words'?: string;
   /** For hidden words: the indexes in `Hidden.words` of the phrases that hide them. */
   readonly 'data-hidden'?: string;
 }
 
-/** The hidden words themselves stay out of the page. */
-export function hiddenMark(hidden: Hidden, by: NodeId, phrases: readonly Phrase[]): WordsAttributes {
+/** The attributes of words that these phrases hide. They hold only indexes, so the words stay out of the DOM. */
+export function hiddenWordsAttributes(hidden: Hidden, author: NodeId, phrases: readonly Phrase[]): WordsAttributes {
   const indexes = new Set(phrases.map((phrase) => hidden.words.indexOf(phrase)));
-  return { 'data-by': by, 'data-words': PLACEHOLDER, 'data-hidden': [...indexes].join(' ') };
+  return { 'data-by': author, 'data-words': PLACEHOLDER, 'data-hidden': [...indexes].join(' ') };
 }
 
-export const phrasesIn = ({ words }: Hidden, by: NodeId, text: string): Phrase[] =>
-  words.filter((phrase) => phrase.by === by && text.includes(phrase.text));
+/** The hidden phrases of this author that occur in the text. */
+export const hiddenPhrasesIn = ({ words }: Hidden, author: NodeId, text: string): Phrase[] =>
+  words.filter((phrase) => phrase.by === author && text.includes(phrase.text));
 
-/** For something that is shown or hidden as a whole. */
-export function wordsAttributes(hidden: Hidden, by: NodeId, text: string): WordsAttributes {
-  return isHidden(hidden, by, text)
-    ? hiddenMark(hidden, by, phrasesIn(hidden, by, text))
-    : { 'data-by': by, 'data-words': text };
+/** The attributes of a text that is shown or hidden as a whole, such as a list item or a rumour. */
+export function wordsAttributes(hidden: Hidden, author: NodeId, text: string): WordsAttributes {
+  return isHidden(hidden, author, text)
+    ? hiddenWordsAttributes(hidden, author, hiddenPhrasesIn(hidden, author, text))
+    : { 'data-by': author, 'data-words': text };
 }

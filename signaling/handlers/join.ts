@@ -2,78 +2,105 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Admission } from '#src/room/control-plane.ts';
-import { seenBy } from '#src/room/room-state.ts';
+import { roomStateFor } from '#src/room/room-state.ts';
 import { challengeOf, issueTicket } from '#src/room/identity/tickets.ts';
 import { idOfKey, isSignedWith, KeyPair, SECRET_KEY_BYTES } from '#src/node/runtime/key-pair.ts';
 import { fromBase64, toBase64 } from '#src/node/wire/base64.ts';
-import type { Answer, Enter, Present } from '#src/node/wire/signaling-messages.ts';
-import { type AnyReply, contain, holderOf, mayWork, type ServerContext, refuse, setPlace } from './server-context.ts';
-import type { Claim, Room } from '../rooms/room.ts';
+import type { ServerReply, EnterRequest, PresenceUpdate } from '#src/node/wire/signaling-messages.ts';
+import {
+  type AnyReply,
+  isolateErrors,
+  holderPathOf,
+  chargeWork,
+  type ServerContext,
+  refuse,
+  setSeating,
+} from './server-context.ts';
+import type { SeatRequest, Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
 
+/**
+ * Handles a browser tab that enters a room, updates its details, leaves, or loses its socket. A seat is a tab's
+ * membership of a room. It outlasts the socket for a while, so that the tab can reconnect.
+ */
+
 /** Gives a tab a seat in a room. The tab and its classmates are only told once the change is stored. */
-export async function enter(context: ServerContext, socket: TabSocket, request: Enter, reply: AnyReply): Promise<void> {
+export async function enter(
+  context: ServerContext,
+  socket: TabSocket,
+  request: EnterRequest,
+  reply: AnyReply,
+): Promise<void> {
   const now = context.clock();
-  if (context.closing) return refuse(context, socket, 'closing', reply);
+  if (context.isClosing) return refuse(context, socket, 'closing', reply);
+  // Undefined if there is no such room, and null if the store can't be read.
   const replica = await context.rooms.find(request.room, now).catch(() => null);
   if (!replica) return refuse(context, socket, replica === null ? 'not-saved' : 'unknown-room', reply);
 
-  const key = keyOf(request, replica.room);
-  const teacher = key === 'right';
-  const holder = holderOf(socket, request.room, teacher);
-  if (!mayWork(context, socket, holder, replica.room)) return refuse(context, socket, 'too-fast', reply);
-  const { seated, limits } = context;
-  const hasSpace = seated.total < limits.connections || socket.data.place || seated.givingWayTo(holder).size > 0;
+  const keyCheck = checkTeacherKey(request, replica.room);
+  const isTeacher = keyCheck === 'right';
+  const holder = holderPathOf(socket, request.room, isTeacher);
+  if (!chargeWork(context, socket, holder, replica.room)) return refuse(context, socket, 'too-fast', reply);
+  const { seatedSockets, limits } = context;
+  // A full server still admits a tab that is seated already, or one for which a heavier user must give up a seat.
+  const hasSpace =
+    seatedSockets.total < limits.connections || socket.data.seating || seatedSockets.evictableFor(holder).size > 0;
   if (!hasSpace) return refuse(context, socket, 'server-full', reply);
 
   const { id } = request;
-  const publicKey = provenKeyOf(context, socket, request);
+  const publicKey = provenPublicKey(context, socket, request);
   if (publicKey === null) return refuse(context, socket, 'bad-signature', reply);
-  const issuer = (replica.issuer ??= issuerOf(context, replica.room));
+  // A ticket is the tab's public key, signed by the room. With it, the tab proves to its peers that it was admitted.
+  const issuer = (replica.ticketIssuer ??= deriveTicketIssuer(context, replica.room));
   const ticket = issueTicket(issuer, publicKey);
-  const claim: Claim = { ...request, ticket, key };
-  // A duplicated tab has the same key as the original. So has one that was reloaded, but its old socket is silent.
-  const { publicKey: seatKey, session, member } = replica.room.seat(id) ?? {};
-  const isSuccessor = request.takesOver === true && request.incarnation >= (member?.incarnation ?? 0);
-  const isCopy = session && session.socket !== socket.id && seatKey === claim.publicKey && !isSuccessor;
-  const repliesOfOriginal = isCopy ? await context.tabs.ask(session.socket, ['there'], limits.answerWithinMs) : [];
+  const seatRequest: SeatRequest = { ...request, ticket, keyCheck };
+  // A duplicated tab has the same key as the original, and so has a reloaded one. To tell them apart, the server asks
+  // the seat's socket whether it's still there: after a reload, it's silent. A tab that claims to be no duplicate skips
+  // this, unless the seat has a later incarnation (a later start of the same node).
+  const { publicKey: seatPublicKey, session, member } = replica.room.seat(id) ?? {};
+  const mayTakeOver = request.takesOver === true && request.incarnation >= (member?.incarnation ?? 0);
+  const mayBeDuplicate =
+    session && session.socketId !== socket.id && seatPublicKey === seatRequest.publicKey && !mayTakeOver;
+  const repliesOfOriginal = mayBeDuplicate
+    ? await context.tabs.ask(session.socketId, ['there'], limits.answerWithinMs)
+    : [];
   if (repliesOfOriginal.length > 0) return refuse(context, socket, 'id-taken', reply);
   if (!socket.connected) return;
 
   const admit = (room: Room) => {
-    const seatedSocket = room.seat(id)?.session?.socket ?? socket.id;
-    // Another tab has taken the seat since we asked.
-    if (seatedSocket !== socket.id && seatedSocket !== session?.socket) return 'again';
-    return room.admit(claim, { server: context.store.server, socket: socket.id }, now);
+    const seatedSocketId = room.seat(id)?.session?.socketId ?? socket.id;
+    // Another tab has taken the seat since the check for a duplicate, so that check must be repeated.
+    if (seatedSocketId !== socket.id && seatedSocketId !== session?.socketId) return 'retry';
+    return room.admit(seatRequest, { serverId: context.store.serverId, socketId: socket.id }, now);
   };
   replica.change(admit, {
-    refused: () => refuse(context, socket, 'not-saved', reply),
-    done(refusal, room) {
-      if (refusal === 'again') return contain(context, socket, () => enter(context, socket, request, reply));
+    onRefused: () => refuse(context, socket, 'not-saved', reply),
+    onDone(refusal, room) {
+      if (refusal === 'retry') return isolateErrors(context, socket, () => enter(context, socket, request, reply));
       if (refusal) return refuse(context, socket, refusal, reply);
-      // It was removed at the same moment. It will try again, and learn why.
+      // A later change in the same write has taken the seat away. The tab will reconnect, and then learn why.
       const seat = room.seat(id);
-      if (seat?.session?.socket !== socket.id) return void socket.disconnect(true);
-      const place = socket.data.place;
-      if (place && (place.replica !== replica || place.id !== id)) leave(context, socket);
-      setPlace(context, socket, { replica, id, post: seat.post, teacher, holder });
+      if (seat?.session?.socketId !== socket.id) return void socket.disconnect(true);
+      const seating = socket.data.seating;
+      if (seating && (seating.replica !== replica || seating.id !== id)) leave(context, socket);
+      setSeating(context, socket, { replica, id, kind: seat.kind, isTeacher, holder });
       reply({
         ok: true,
         room: room.info(),
         members: room.members(),
         ticket,
         issuerKey: toBase64(issuer.publicKey),
-        removed: room.removed,
-        ice: context.ice(socket, room.code, id),
+        removed: room.removedIds,
+        ice: context.iceAdviceFor(socket, room.code, id),
         joinUrls: context.joinUrls(context.tabs.originOf(socket), room.code),
-        network: teacher ? room.network : seenBy(id, room.network),
-      } satisfies Answer<Admission>);
+        roomState: isTeacher ? room.roomState : roomStateFor(id, room.roomState),
+      } satisfies ServerReply<Admission>);
     },
   });
 }
 
-/** Null unless the id follows from this key, and the key has signed this connection's challenge. */
-function provenKeyOf({ ed25519 }: ServerContext, socket: TabSocket, request: Enter): Uint8Array | null {
+/** The tab's public key. Null unless its id is derived from that key, and it has signed this socket's challenge. */
+function provenPublicKey({ ed25519 }: ServerContext, socket: TabSocket, request: EnterRequest): Uint8Array | null {
   // The schema has checked that both are base64.
   const publicKey = fromBase64(request.publicKey)!;
   const signature = fromBase64(request.signature)!;
@@ -81,50 +108,62 @@ function provenKeyOf({ ed25519 }: ServerContext, socket: TabSocket, request: Ent
   return isSignedWith(publicKey, challengeOf(request.room, socket.id), signature, ed25519) ? publicKey : null;
 }
 
-/** A room's keys follow from the teacher's key, so they are the same after a restart, and on every server. */
-function issuerOf({ ed25519 }: ServerContext, { key, code }: Room): KeyPair {
+/**
+ * The key pair that signs a room's tickets. It's derived from the teacher's key, so it's the same after a restart, and
+ * on every server.
+ */
+function deriveTicketIssuer({ ed25519 }: ServerContext, { teacherKey, code }: Room): KeyPair {
   const purpose = utf8ToBytes('netsplit tickets');
-  return new KeyPair(hkdf(sha512, utf8ToBytes(key), utf8ToBytes(code), purpose, SECRET_KEY_BYTES), ed25519);
+  return new KeyPair(hkdf(sha512, utf8ToBytes(teacherKey), utf8ToBytes(code), purpose, SECRET_KEY_BYTES), ed25519);
 }
 
-function keyOf({ key }: Enter, room: Room): Claim['key'] {
+function checkTeacherKey({ key }: EnterRequest, room: Room): SeatRequest['keyCheck'] {
   if (key === undefined) return 'none';
-  return sameInConstantTime(key, room.key) ? 'right' : 'wrong';
+  return sameInConstantTime(key, room.teacherKey) ? 'right' : 'wrong';
 }
 
-/** The time it takes doesn't reveal where they differ. */
+/** The running time doesn't reveal where the two strings differ, so a key can't be guessed by timing. */
 function sameInConstantTime(a: string, b: string): boolean {
   let difference = a.length ^ b.length;
   for (let i = 0; i < a.length; i++) difference |= a.charCodeAt(i) ^ b.charCodeAt(i);
   return difference === 0;
 }
 
-/** A tab announces its new name or the state of its plug. A teacher's page also reports nodes without links. */
-export function present(context: ServerContext, socket: TabSocket, change: Present, reply: AnyReply): void {
-  const place = socket.data.place;
-  if (!place) return refuse(context, socket, 'not-entered', reply);
-  if ((change.unlinked || change.asleep) && !place.teacher) return refuse(context, socket, 'not-teacher', reply);
-  place.replica.change((room) => room.describe(place.id, change), {
-    done: (refusal) => (refusal ? refuse(context, socket, refusal, reply) : reply({ ok: true })),
-    refused: () => refuse(context, socket, 'not-saved', reply),
+/**
+ * A tab announces its new name, or whether its simulated network cable is plugged in. A teacher's page also reports
+ * which nodes it has no link to, and which are asleep.
+ */
+export function updatePresence(
+  context: ServerContext,
+  socket: TabSocket,
+  change: PresenceUpdate,
+  reply: AnyReply,
+): void {
+  const seating = socket.data.seating;
+  if (!seating) return refuse(context, socket, 'not-entered', reply);
+  if ((change.unlinked || change.asleep) && !seating.isTeacher) return refuse(context, socket, 'not-teacher', reply);
+  seating.replica.change((room) => room.updateMember(seating.id, change), {
+    onDone: (refusal) => (refusal ? refuse(context, socket, refusal, reply) : reply({ ok: true })),
+    onRefused: () => refuse(context, socket, 'not-saved', reply),
   });
 }
 
+/** The tab leaves on purpose, so its seat is freed at once. */
 export function leave(context: ServerContext, socket: TabSocket): void {
-  const place = socket.data.place;
-  if (!place) return;
-  const { replica, id } = place;
-  setPlace(context, socket, undefined);
+  const seating = socket.data.seating;
+  if (!seating) return;
+  const { replica, id } = seating;
+  setSeating(context, socket, undefined);
   void socket.leave(replica.room.code);
   replica.change((room) => {
-    if (room.seat(id)?.session?.socket === socket.id) room.leave(id);
+    if (room.seat(id)?.session?.socketId === socket.id) room.leave(id);
   });
 }
 
 /** The socket closed without a `leave`, so the seat is kept for a while. */
-export function lose(context: ServerContext, socket: TabSocket): void {
-  const place = socket.data.place;
-  setPlace(context, socket, undefined);
-  if (!place || context.closing) return;
-  place.replica.change((room) => room.lose(place.id, socket.id, context.clock()));
+export function handleDisconnect(context: ServerContext, socket: TabSocket): void {
+  const seating = socket.data.seating;
+  setSeating(context, socket, undefined);
+  if (!seating || context.isClosing) return;
+  seating.replica.change((room) => room.markDisconnected(seating.id, socket.id, context.clock()));
 }

@@ -1,33 +1,39 @@
 import * as v from 'valibot';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
-import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
+import { activitySchema } from '#src/room/activity/activity-schema.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
-import { networkChangeSchema } from '#src/room/room-schemas.ts';
+import { roomChangeSchema } from '#src/room/room-schemas.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 import {
   enterSchema,
   presentSchema,
-  type Relay,
+  type RelayRequest,
   relaySchema,
   removeSchema,
   settingsSchema,
   type Signal,
   unplugSchema,
 } from '#src/node/wire/signaling-messages.ts';
-import { type AnyReply, contain, mayWork, type ServerContext, refuse } from './server-context.ts';
-import { charge, COSTS, RULES_UNIT, SIGNAL_UNIT, WORK } from '../limits/limits.ts';
-import { enter, leave, present } from './join.ts';
+import { type AnyReply, isolateErrors, chargeWork, type ServerContext, refuse } from './server-context.ts';
+import { chargeWithDebt, TOKEN_COSTS, RULES_PER_CHARGE, SDP_LENGTH_PER_CHARGE, WORK_COSTS } from '../limits/limits.ts';
+import { enter, leave, updatePresence } from './join.ts';
 import type { Room } from '../rooms/room.ts';
 import type { TabSocket } from './tabs.ts';
-import { act, end, network, remove, settings } from './teaching.ts';
+import { forwardOrder, changeRoomState, endRoom, removeNodes, changeSettings } from './teaching.ts';
 import { unplug } from './unplug.ts';
 import { memorySizeOf } from '../rooms/memory-size.ts';
 
 /**
- * Checks and handles the arguments of one event, or returns what is wrong with them. A reply must be the last argument.
+ * The entry point for every event that a browser tab sends to the server. It charges the event to the rate limits,
+ * validates it, and calls its handler. WebRTC signals are forwarded right here.
  */
-type Reader = (context: ServerContext, socket: TabSocket, args: readonly unknown[]) => Rejection | undefined;
+
+/**
+ * Validates one event's arguments and handles it, or returns what is wrong with them. The last argument is the callback
+ * for the reply, if the event has one.
+ */
+type EventHandler = (context: ServerContext, socket: TabSocket, args: readonly unknown[]) => Rejection | undefined;
 
 interface Rejection {
   readonly code: RefusalCode;
@@ -39,15 +45,18 @@ const OTHER_VERSION: Rejection = {
   message: 'This page is from another version of Netsplit than the server. Reload it.',
 };
 
-/** Loose, because the other choices have been checked already. */
+/** The object is loose, because the room's other options have been validated already. */
 const trustedChoicesSchema = v.looseObject({
-  lesson: v.nullish(lessonSchema),
+  lesson: v.nullish(activitySchema),
   boardScene: v.nullish(boardSceneSchema),
 });
 
-/** Tabs trust the lesson and the board's scene, so they're checked here. */
+/**
+ * Tabs use the open activity (a lab or a question) and the shared board's scene without validating them, and the schema
+ * of a room change doesn't look into either. So the server validates them here.
+ */
 const checkedChangeSchema = v.pipe(
-  networkChangeSchema,
+  roomChangeSchema,
   v.rawTransform(({ dataset: { value: change }, addIssue, NEVER }) => {
     if (change.do !== 'choose') return change;
     const result = v.safeParse(trustedChoicesSchema, change.choices, { abortEarly: true });
@@ -58,20 +67,20 @@ const checkedChangeSchema = v.pipe(
 );
 
 /** Every event except `signal`. A Map, because the names come from outside. */
-const readers = new Map<unknown, Reader>([
-  ['enter', withPayload(enterSchema, enter, rejectionOfEntry)],
-  ['present', withPayload(presentSchema, present)],
+const eventHandlers = new Map<unknown, EventHandler>([
+  ['enter', withPayload(enterSchema, enter, rejectionOfEnter)],
+  ['present', withPayload(presentSchema, updatePresence)],
   ['unplug', withPayload(unplugSchema, unplug)],
-  ['settings', withPayload(settingsSchema, settings)],
-  ['remove', withPayload(removeSchema, remove)],
-  ['network', withPayload(checkedChangeSchema, network, rejectionOfOrder)],
-  ['act', withPayload(nodeOrderSchema, act, rejectionOfOrder)],
+  ['settings', withPayload(settingsSchema, changeSettings)],
+  ['remove', withPayload(removeSchema, removeNodes)],
+  ['network', withPayload(checkedChangeSchema, changeRoomState, rejectionOfTeacherRequest)],
+  ['act', withPayload(nodeOrderSchema, forwardOrder, rejectionOfTeacherRequest)],
   [
     'end',
     (context, socket, args) => {
       const [reply] = args;
       if (!isReply(reply)) return MALFORMED;
-      end(context, socket, undefined, reply);
+      endRoom(context, socket, undefined, reply);
       return undefined;
     },
   ],
@@ -87,24 +96,27 @@ const readers = new Map<unknown, Reader>([
 
 function withPayload<Payload>(
   schema: v.GenericSchema<unknown, Payload>,
-  act: (context: ServerContext, socket: TabSocket, payload: Payload, reply: AnyReply) => void | Promise<void>,
-  wrong: (issue: v.BaseIssue<unknown>) => Rejection = () => MALFORMED,
-): Reader {
+  handlePayload: (context: ServerContext, socket: TabSocket, payload: Payload, reply: AnyReply) => void | Promise<void>,
+  rejectionFor: (issue: v.BaseIssue<unknown>) => Rejection = () => MALFORMED,
+): EventHandler {
   return (context, socket, args) => {
     const [payload, reply] = args;
     if (!isReply(reply)) return MALFORMED;
     const result = v.safeParse(schema, payload, { abortEarly: true });
-    if (!result.success) return wrong(result.issues[0]);
-    contain(context, socket, () => act(context, socket, result.output, reply));
+    if (!result.success) return rejectionFor(result.issues[0]);
+    isolateErrors(context, socket, () => handlePayload(context, socket, result.output, reply));
     return undefined;
   };
 }
 
-function rejectionOfEntry(issue: v.BaseIssue<unknown>): Rejection {
+function rejectionOfEnter(issue: v.BaseIssue<unknown>): Rejection {
   return v.getDotPath(issue) === 'version' ? OTHER_VERSION : MALFORMED;
 }
 
-function rejectionOfOrder(issue: v.BaseIssue<unknown>): Rejection {
+/**
+ * An unknown kind of request is malformed. For any other issue, the teacher gets a sentence that says what is wrong.
+ */
+function rejectionOfTeacherRequest(issue: v.BaseIssue<unknown>): Rejection {
   return issue.type === 'variant' ? MALFORMED : refusalOf(issue);
 }
 
@@ -113,102 +125,114 @@ function isReply(value: unknown): value is AnyReply {
 }
 
 export function receive(context: ServerContext, socket: TabSocket, event: unknown, args: readonly unknown[]): void {
-  // The rest of a batch whose first message got the socket disconnected.
+  // Events that arrived together are still delivered after an earlier one got the socket disconnected.
   if (!socket.connected) return;
-  context.counters.messages++;
-  contain(context, socket, () => handle(context, socket, event, args));
+  context.counters.messagesReceived++;
+  isolateErrors(context, socket, () => handle(context, socket, event, args));
 }
 
 function handle(context: ServerContext, socket: TabSocket, event: unknown, args: readonly unknown[]): void {
   if (event === 'signal' && args.length === 1) {
-    const read = readRelay(args[0]);
-    const isBad = typeof read === 'string';
-    if (!pay(context, socket, isBad ? COSTS.bad : signalCost(read.signal))) return;
-    if (isBad) refuse(context, socket, read);
-    else relay(context, socket, read);
+    const parsed = parseSignalMessage(args[0]);
+    const isMalformed = typeof parsed === 'string';
+    if (!chargeSocket(context, socket, isMalformed ? TOKEN_COSTS.malformed : signalCost(parsed.signal))) return;
+    if (isMalformed) refuse(context, socket, parsed);
+    else forwardSignal(context, socket, parsed);
     return;
   }
-  const last = args.at(-1);
-  const reply = isReply(last) ? last : undefined;
-  const reader = readers.get(event);
-  if (!pay(context, socket, reader ? COSTS.told * sizeOf(socket, event, args) : COSTS.bad, reply)) return;
-  const { place } = socket.data;
-  // Entering pays by itself, once it has found its room. Leaving is never refused.
-  if (reader && place && event !== 'enter' && event !== 'leave') {
-    const { room } = place.replica;
-    if (!mayWork(context, socket, place.holder, room, extraWorkOf(event, args[0], room)))
+  const lastArgument = args.at(-1);
+  const reply = isReply(lastArgument) ? lastArgument : undefined;
+  const handler = eventHandlers.get(event);
+  if (
+    !chargeSocket(
+      context,
+      socket,
+      handler ? TOKEN_COSTS.event * costFactorOf(socket, event, args) : TOKEN_COSTS.malformed,
+      reply,
+    )
+  )
+    return;
+  const { seating } = socket.data;
+  // `enter` charges the server's work budget itself, once it has found its room. `leave` is never refused.
+  if (handler && seating && event !== 'enter' && event !== 'leave') {
+    const { room } = seating.replica;
+    if (!chargeWork(context, socket, seating.holder, room, extraWorkUnits(event, args[0], room)))
       return refuse(context, socket, 'too-fast', reply);
   }
-  const wrong = reader ? reader(context, socket, args) : MALFORMED;
-  if (wrong) refuse(context, socket, wrong.code, reply, wrong.message);
+  const rejection = handler ? handler(context, socket, args) : MALFORMED;
+  if (rejection) refuse(context, socket, rejection.code, reply, rejection.message);
 }
 
 /**
- * How many messages an event counts as. Every tab gets the room's whole state, so thousands of link rules count as
- * several.
+ * How many times the usual tokens an event costs. Every tab gets the room's whole state, so a change costs more if
+ * there are thousands of link rules (simulated delays, losses and cuts).
  */
-function sizeOf(socket: TabSocket, event: unknown, [change]: readonly unknown[]): number {
+function costFactorOf(socket: TabSocket, event: unknown, [change]: readonly unknown[]): number {
   if (event !== 'network') return 1;
-  const ruleCount = socket.data.place?.replica.room.network.rules.length ?? 0;
+  const ruleCount = socket.data.seating?.replica.room.roomState.rules.length ?? 0;
   const { rules } = (change ?? {}) as { readonly rules?: unknown };
-  return 1 + Math.floor((ruleCount + (Array.isArray(rules) ? rules.length : 0)) / RULES_UNIT);
+  return 1 + Math.floor((ruleCount + (Array.isArray(rules) ? rules.length : 0)) / RULES_PER_CHARGE);
 }
 
 /**
- * What an event costs beyond a plain change, in the units of WORK. A new state goes to every tab, and so does each
- * removed id.
+ * What an event costs beyond a plain change, in the units of WORK_COSTS. A new room state goes to every tab, and so
+ * does each removed id.
  */
-function extraWorkOf(event: unknown, payload: unknown, { seatCount, weight }: Room): number {
+function extraWorkUnits(event: unknown, payload: unknown, { seatCount, stateBytes }: Room): number {
   if (event === 'remove') {
     const { ids } = (payload ?? {}) as { readonly ids?: unknown };
-    return Array.isArray(ids) ? ids.length * seatCount * WORK.message : 0;
+    return Array.isArray(ids) ? ids.length * seatCount * WORK_COSTS.message : 0;
   }
   if (event !== 'network' && event !== 'unplug') return 0;
-  const added = memorySizeOf(payload);
-  return added * WORK.documentByte + (weight + added) * seatCount * WORK.sentByte;
+  const payloadBytes = memorySizeOf(payload);
+  return payloadBytes * WORK_COSTS.stateByte + (stateBytes + payloadBytes) * seatCount * WORK_COSTS.sentByte;
 }
 
-/** A tab that sends too fast is refused. If it continues, it's disconnected. */
-function pay(context: ServerContext, socket: TabSocket, cost: number, reply?: AnyReply): boolean {
-  const outcome = charge(socket.data.tokens, cost, context.clock());
+/**
+ * Takes `cost` from the socket's token bucket, and returns whether the event may be handled. A tab that sends too fast
+ * is refused. If it continues, it's disconnected.
+ */
+function chargeSocket(context: ServerContext, socket: TabSocket, cost: number, reply?: AnyReply): boolean {
+  const outcome = chargeWithDebt(socket.data.tokens, cost, context.clock());
   if (outcome === 'granted') return true;
   refuse(context, socket, 'too-fast', reply);
   if (outcome === 'abused') {
-    context.counters.abusersCut++;
-    context.tabs.cut(socket);
+    context.counters.floodersDropped++;
+    context.tabs.drop(socket);
   }
   return false;
 }
 
-const FIRST_ISSUE = { abortEarly: true } as const;
+const STOP_AT_FIRST_ISSUE = { abortEarly: true } as const;
 
-function readRelay(payload: unknown): Relay | 'bad-message' | 'too-large' {
-  const result = v.safeParse(relaySchema, payload, FIRST_ISSUE);
+function parseSignalMessage(payload: unknown): RelayRequest | 'bad-message' | 'too-large' {
+  const result = v.safeParse(relaySchema, payload, STOP_AT_FIRST_ISSUE);
   if (result.success) return result.output;
   return result.issues[0].type === 'max_length' ? 'too-large' : 'bad-message';
 }
 
 function signalCost(signal: Signal): number {
-  if (signal.type !== 'offer' && signal.type !== 'answer') return COSTS.signal;
-  return COSTS.signal * (1 + Math.floor(signal.sdp.length / SIGNAL_UNIT));
+  if (signal.type !== 'offer' && signal.type !== 'answer') return TOKEN_COSTS.signal;
+  return TOKEN_COSTS.signal * (1 + Math.floor(signal.sdp.length / SDP_LENGTH_PER_CHARGE));
 }
 
 /**
- * Forwards a WebRTC signal, which is the server's busiest path. Signals of outdated attempts are dropped here, unless
- * the receiver is on another server. Then the tab drops them.
+ * Forwards a WebRTC signal, which is the server's busiest path. Signals of outdated connection attempts are dropped
+ * here, unless the receiver is on another server. In that case the receiving tab drops them.
  */
-function relay(context: ServerContext, socket: TabSocket, { to, nonce, signal, from }: Relay): void {
-  const place = socket.data.place;
-  if (!place) return refuse(context, socket, 'not-entered');
-  const { replica, id } = place;
+function forwardSignal(context: ServerContext, socket: TabSocket, { to, nonce, signal, from }: RelayRequest): void {
+  const seating = socket.data.seating;
+  if (!seating) return refuse(context, socket, 'not-entered');
+  const { replica, id } = seating;
   if (from !== undefined && from !== id) return refuse(context, socket, 'not-you');
   const session = to === id ? null : replica.room.seat(to)?.session;
-  const target = session && context.tabs.find(session.socket);
-  if (!session || (session.server === context.store.server && !target)) return refuse(context, socket, 'unknown-node');
+  const target = session && context.tabs.find(session.socketId);
+  if (!session || (session.serverId === context.store.serverId && !target))
+    return refuse(context, socket, 'unknown-node');
   if (replica.isCut(id, to)) return refuse(context, socket, 'link-cut');
   const forwarded = { from: id, nonce, signal };
-  if (!target) context.tabs.sendToOtherServer(session.socket, ['signal', forwarded]);
-  else if (replica.attempts.isCurrent(id, to, nonce, signal.type)) target.emit('signal', forwarded);
+  if (!target) context.tabs.sendToOtherServer(session.socketId, ['signal', forwarded]);
+  else if (replica.linkAttempts.isCurrent(id, to, nonce, signal.type)) target.emit('signal', forwarded);
   else return refuse(context, socket, 'stale-nonce');
   context.counters.signalsRelayed++;
 }

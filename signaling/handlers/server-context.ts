@@ -2,53 +2,61 @@ import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/node/wire/refusals.ts';
 import type { IceAdvice, Refusal } from '#src/node/wire/signaling-messages.ts';
-import { type Limits, WORK } from '../limits/limits.ts';
+import { type ServerLimits, WORK_COSTS } from '../limits/limits.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Rooms } from '../rooms/rooms.ts';
-import type { Holder, SharedRate, Shares } from '../limits/shares.ts';
+import type { HolderPath, SharedRate, FairShares } from '../limits/shares.ts';
 import type { Store } from '../stores/store.ts';
 import type { Seat } from '../rooms/stored-room.ts';
-import type { Place, Tabs, TabSocket } from './tabs.ts';
-import type { Counters } from '../counters.ts';
+import type { Seating, Tabs, TabSocket } from './tabs.ts';
+import type { ServerCounters } from '../counters.ts';
 
-/** What every handler needs. The real server and the server inside a page each make one. */
+/**
+ * What every handler of the signaling server needs. The Node.js server makes one, and so does the server that runs
+ * inside a browser page for the demo.
+ */
 export interface ServerContext {
   readonly tabs: Tabs;
   readonly rooms: Rooms;
   readonly store: Store;
-  readonly counters: Counters;
-  readonly limits: Limits;
+  readonly counters: ServerCounters;
+  readonly limits: ServerLimits;
   readonly ed25519: Ed25519;
   readonly clock: () => Milliseconds;
   /** The STUN and TURN servers for this tab, with credentials that are personal and expire. */
-  ice(socket: TabSocket, room: RoomCode, id: NodeId): IceAdvice;
-  /** Gets an error that has ended only one connection or one change. */
-  readonly caught: (error: unknown) => void;
-  /** What all changes of all rooms may cost together. */
-  readonly work: SharedRate;
-  /** The sockets that have a place in a room. */
-  readonly seated: Shares<TabSocket>;
-  /** Since when each socket hasn't joined a room. The longest waiting is first. */
-  readonly waiting: Map<TabSocket, Milliseconds>;
+  iceAdviceFor(socket: TabSocket, room: RoomCode, id: NodeId): IceAdvice;
+  /** Called with an unexpected error that the server survives, because it only ends one connection or one change. */
+  readonly onError: (error: unknown) => void;
+  /** Limits the processor time that changes of all rooms take together, in the units of WORK_COSTS. */
+  readonly workBudget: SharedRate;
+  /** The sockets whose tabs have a seat (a membership) in a room, counted for fair sharing. */
+  readonly seatedSockets: FairShares<TabSocket>;
+  /** The sockets that haven't entered a room, and since when. The one that has waited longest is first. */
+  readonly waitingSince: Map<TabSocket, Milliseconds>;
+  /** The links with which students join this room, the most likely to work first. */
   joinUrls(origin: string | undefined, code: string): readonly string[];
-  readonly closing: boolean;
+  readonly isClosing: boolean;
 }
 
 /** Sends the answer to a tab's request. `src/node/wire/signaling-messages.ts` has the exact type for each event. */
 export type AnyReply = (answer: object) => void;
 
-const refusals = new Map(
+const refusalsByCode = new Map(
   (Object.entries(REFUSALS) as [RefusalCode, string][]).map(([code, message]) => [
     code,
     Object.freeze({ code, message }),
   ]),
 );
 
-export function refusal(code: RefusalCode): Refusal {
-  return refusals.get(code)!;
+export function refusalFor(code: RefusalCode): Refusal {
+  return refusalsByCode.get(code)!;
 }
 
-/** @param message replaces the usual sentence for this code, to name a field or a node */
+/**
+ * Tells a tab that its request was refused: through `reply` if there is one, and otherwise with an event.
+ *
+ * @param message replaces the usual sentence for this code, to name a field or a node
+ */
 export function refuse(
   { counters }: Pick<ServerContext, 'counters'>,
   socket: TabSocket,
@@ -56,17 +64,17 @@ export function refuse(
   reply?: AnyReply,
   message?: string,
 ): void {
-  counters.refuse(code);
-  const sent = message === undefined ? refusal(code) : { code, message };
-  if (reply) reply({ ok: false, refusal: sent });
-  else socket.emit('refused', sent);
+  counters.countRefusal(code);
+  const refusalToSend = message === undefined ? refusalFor(code) : { code, message };
+  if (reply) reply({ ok: false, refusal: refusalToSend });
+  else socket.emit('refused', refusalToSend);
 }
 
 /** If the handler throws, now or later, that ends only this tab's connection. */
-export function contain(context: ServerContext, socket: TabSocket, handler: () => void | Promise<void>): void {
+export function isolateErrors(context: ServerContext, socket: TabSocket, handler: () => void | Promise<void>): void {
   const fail = (error: unknown): void => {
-    context.caught(error);
-    context.tabs.cut(socket);
+    context.onError(error);
+    context.tabs.drop(socket);
   };
   try {
     handler()?.catch(fail);
@@ -76,55 +84,62 @@ export function contain(context: ServerContext, socket: TabSocket, handler: () =
 }
 
 /**
- * Under whose fair share a tab counts: its subscriber's, then its room's. A room's teachers count apart from its
- * students, so they're never the largest holder, who loses connections first.
+ * Whose fair share a tab uses: that of its IP prefix, and within that, its room's. A room's teachers count apart from
+ * its students, so they're never the largest holder, which is the first to lose connections.
  */
-export function holderOf(socket: TabSocket, room: RoomCode, teacher: boolean): Holder {
-  return [socket.data.subscriber, teacher ? `${room} teachers` : room];
+export function holderPathOf(socket: TabSocket, room: RoomCode, isTeacher: boolean): HolderPath {
+  return [socket.data.ipPrefix, isTeacher ? `${room} teachers` : room];
 }
 
 /**
- * Charges the cost of a change of this room, and returns false if the server has no time for it. A busy server only
- * serves holders that are within their share.
+ * Charges a change of this room to the work budget, and returns false if the server has no time for it. A busy server
+ * only serves holders that are within their fair share.
  */
-export function mayWork(context: ServerContext, socket: TabSocket, holder: Holder, room: Room, more = 0): boolean {
-  const { limits, work, clock } = context;
-  const cost = WORK.change + room.seatCount * WORK.message + room.weight * WORK.documentByte + more;
-  return work.take([...holder, socket.id], Math.min(cost, limits.workRate.burst), clock());
+export function chargeWork(
+  context: ServerContext,
+  socket: TabSocket,
+  holder: HolderPath,
+  room: Room,
+  extraUnits = 0,
+): boolean {
+  const { limits, workBudget, clock } = context;
+  const cost =
+    WORK_COSTS.change + room.seatCount * WORK_COSTS.message + room.stateBytes * WORK_COSTS.stateByte + extraUnits;
+  return workBudget.take([...holder, socket.id], Math.min(cost, limits.workRate.burst), clock());
 }
 
 /**
  * Records whether a socket has a seat, or is still waiting to join. If too many have seats, the holder with the most
  * loses its newest connection.
  */
-export function setPlace(context: ServerContext, socket: TabSocket, place: Place | undefined): void {
-  const { seated, waiting, tabs, counters, limits } = context;
-  socket.data.place = place;
-  seated.delete(socket);
-  waiting.delete(socket);
+export function setSeating(context: ServerContext, socket: TabSocket, seating: Seating | undefined): void {
+  const { seatedSockets, waitingSince, tabs, counters, limits } = context;
+  socket.data.seating = seating;
+  seatedSockets.delete(socket);
+  waitingSince.delete(socket);
   if (!socket.connected) return;
-  if (place) seated.set(socket, place.holder);
-  else waiting.set(socket, context.clock());
-  tabs.moved(socket);
-  if (seated.total <= limits.connections) return;
-  counters.gaveWay.seats++;
-  tabs.cut([...seated.largest()].at(-1)!);
+  if (seating) seatedSockets.set(socket, seating.holder);
+  else waitingSince.set(socket, context.clock());
+  tabs.onSeatingChanged(socket);
+  if (seatedSockets.total <= limits.connections) return;
+  counters.evictions.seats++;
+  tabs.drop([...seatedSockets.itemsOfLargestHolder()].at(-1)!);
 }
 
-/** If the tab gets a reason, it won't return by itself. */
-export function disconnectTab(context: ServerContext, socket: TabSocket, why: RefusalCode | undefined): void {
-  setPlace(context, socket, undefined);
-  if (why) socket.emit('out', refusal(why));
+/** A tab that is given a reason stays out. Without one, it reconnects by itself. */
+export function disconnectTab(context: ServerContext, socket: TabSocket, reason: RefusalCode | undefined): void {
+  setSeating(context, socket, undefined);
+  if (reason) socket.emit('out', refusalFor(reason));
   socket.disconnect(true);
 }
 
 /** The tab with this seat, if it's connected to this server. */
-export function seatedAt({ tabs }: ServerContext, { code }: Room, seat: Seat): TabSocket | undefined {
-  const socket = tabs.find(seat.session?.socket ?? '');
-  const place = socket?.data.place;
-  return place?.id === seat.id && place.replica.room.code === code ? socket : undefined;
+export function socketOfSeat({ tabs }: ServerContext, { code }: Room, seat: Seat): TabSocket | undefined {
+  const socket = tabs.find(seat.session?.socketId ?? '');
+  const seating = socket?.data.seating;
+  return seating?.id === seat.id && seating.replica.room.code === code ? socket : undefined;
 }
 
 export function connectedTabs(context: ServerContext, room: Room): TabSocket[] {
-  return [...room.seats()].flatMap((seat) => seatedAt(context, room, seat) ?? []);
+  return [...room.seats()].flatMap((seat) => socketOfSeat(context, room, seat) ?? []);
 }

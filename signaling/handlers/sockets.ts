@@ -1,36 +1,47 @@
-import { type ServerContext, seatedAt, setPlace } from './server-context.ts';
-import type { Replica } from '../rooms/rooms.ts';
+import { type ServerContext, socketOfSeat, setSeating } from './server-context.ts';
+import type { RoomReplica } from '../rooms/rooms.ts';
 import type { Seat } from '../rooms/stored-room.ts';
-import { type TabSocket, Visitor } from './tabs.ts';
+import { type TabSocket, SocketData } from './tabs.ts';
 
-export function welcome(context: ServerContext, socket: TabSocket, subscriber: string): void {
-  socket.data = new Visitor(subscriber, context.limits.socketRate, context.clock());
-  setPlace(context, socket, undefined);
+/**
+ * What the server does with sockets apart from their events: it sets up new ones, and regularly ends what has timed
+ * out.
+ */
+
+export function registerSocket(context: ServerContext, socket: TabSocket, ipPrefix: string): void {
+  socket.data = new SocketData(ipPrefix, context.limits.socketRate, context.clock());
+  setSeating(context, socket, undefined);
 }
 
-/** Disconnects sockets that don't join, frees the seats of absent tabs, and puts pulled plugs back. */
+/**
+ * Runs every second. Disconnects sockets that haven't entered a room in time, frees the seats (memberships) of tabs
+ * that have been away too long, and plugs nodes in again that a classmate unplugged for a while.
+ */
 export function sweep(context: ServerContext): void {
   const now = context.clock();
-  for (const [socket, since] of context.waiting) {
+  for (const [socket, since] of context.waitingSince) {
     if (now - since < context.limits.enterWithinMs) break;
-    context.waiting.delete(socket);
+    context.waitingSince.delete(socket);
     socket.disconnect(true);
   }
   for (const replica of context.rooms.all()) {
-    if (replica.room.expired(now).length > 0) replica.change((room) => room.expire(now));
-    if (replica.room.duePulls(now).length > 0) replica.change((room) => room.endPulls(now));
-    for (const seat of replica.room.seats()) loseIfDead(context, replica, seat).catch(context.caught);
+    if (replica.room.expiredSeatIds(now).length > 0) replica.change((room) => room.freeExpiredSeats(now));
+    if (replica.room.expiredPulls(now).length > 0) replica.change((room) => room.endExpiredPulls(now));
+    for (const seat of replica.room.seats()) markDisconnectedIfDead(context, replica, seat).catch(context.onError);
   }
-  context.rooms.forgetIdle(now);
+  context.rooms.unloadIdle(now);
 }
 
-/** A tab is disconnected if its server has crashed, or if it left while the room couldn't be written. */
-async function loseIfDead(context: ServerContext, replica: Replica, seat: Seat): Promise<void> {
+/**
+ * A seat may still name a socket that is gone: its server has crashed, or the socket closed while the room couldn't be
+ * written.
+ */
+async function markDisconnectedIfDead(context: ServerContext, replica: RoomReplica, seat: Seat): Promise<void> {
   const { id, session } = seat;
   if (!session) return;
-  const lives =
-    session.server === context.store.server
-      ? seatedAt(context, replica.room, seat) !== undefined
-      : await context.store.isAlive(session.server);
-  if (!lives) replica.change((room) => room.lose(id, session.socket, context.clock()));
+  const isConnected =
+    session.serverId === context.store.serverId
+      ? socketOfSeat(context, replica.room, seat) !== undefined
+      : await context.store.isAlive(session.serverId);
+  if (!isConnected) replica.change((room) => room.markDisconnected(id, session.socketId, context.clock()));
 }

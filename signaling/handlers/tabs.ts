@@ -2,65 +2,81 @@ import type { ServerToTab } from '#src/room/control-plane.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { type Rate, TokenBucket } from '#src/node/network/token-bucket.ts';
-import type { Replica } from '../rooms/rooms.ts';
-import type { Holder } from '../limits/shares.ts';
-import type { Post } from '../rooms/stored-room.ts';
+import type { RoomReplica } from '../rooms/rooms.ts';
+import type { HolderPath } from '../limits/shares.ts';
+import type { SeatKind } from '../rooms/stored-room.ts';
 
-/** Messages are carried by socket.io (`socket-io.ts`), or by the browser itself in a page (`in-page/`). */
+/**
+ * How the server's handlers reach browser tabs, whatever carries the messages: socket.io (`transport/socket-io.ts`), or
+ * function calls if the server runs inside a page (`in-page/tabs.ts`).
+ */
 export interface Tabs {
   /** Only finds tabs connected to this server. */
-  find(id: string): TabSocket | undefined;
+  find(socketId: string): TabSocket | undefined;
   /** Sends a message to a room's tabs on this server. */
-  tell<Event extends keyof ServerToTab>(room: RoomCode, message: Message<Event>, except?: readonly string[]): void;
+  broadcast<Event extends keyof ServerToTab>(
+    room: RoomCode,
+    message: ServerMessage<Event>,
+    exceptSocketIds?: readonly string[],
+  ): void;
   /** Sends a message to these tabs of this server, and encodes it only once. */
-  tellEach<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: Message<Event>): void;
+  multicast<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: ServerMessage<Event>): void;
   /** Sends a message to a tab on another server. */
-  sendToOtherServer<Event extends keyof ServerToTab>(id: string, message: Message<Event>): void;
+  sendToOtherServer<Event extends keyof ServerToTab>(socketId: string, message: ServerMessage<Event>): void;
   /**
    * Asks a tab on any server. Returns its reply as the only item, or nothing if it didn't reply in time, or has gone.
    */
-  ask(id: string, question: Question, withinMs: Milliseconds): Promise<readonly unknown[]>;
+  ask(socketId: string, request: TabRequest, timeoutMs: Milliseconds): Promise<readonly unknown[]>;
   /** Closes a tab's connection at once, without sending what is still queued for it. */
-  cut(socket: TabSocket): void;
+  drop(socket: TabSocket): void;
   /** The tab has taken or left a seat, which changes the limits of its connection. */
-  moved(socket: TabSocket): void;
+  onSeatingChanged(socket: TabSocket): void;
+  /** The Origin header with which the tab connected. */
   originOf(socket: TabSocket): string | undefined;
 }
 
-export type Message<Event extends keyof ServerToTab> = readonly [Event, ...Parameters<ServerToTab[Event]>];
-/** What the server asks a tab: whether it is still open, or to carry out a teacher’s order. */
-export type Question = readonly ['there'] | readonly ['act', NodeOrder];
+/** An event's name, followed by its arguments. */
+export type ServerMessage<Event extends keyof ServerToTab> = readonly [Event, ...Parameters<ServerToTab[Event]>];
+/**
+ * What the server can ask of a tab: `there` checks that it's still open, and `act` is a teacher's order, such as to
+ * crash.
+ */
+export type TabRequest = readonly ['there'] | readonly ['act', NodeOrder];
 
+/** The server's end of one tab's connection: the part of socket.io's `Socket` that the handlers use. */
 export interface TabSocket {
   readonly id: string;
   readonly connected: boolean;
-  data: Visitor;
-  emit<Event extends keyof ServerToTab>(...message: Message<Event>): unknown;
+  data: SocketData;
+  emit<Event extends keyof ServerToTab>(...message: ServerMessage<Event>): unknown;
   join(room: RoomCode): unknown;
   leave(room: RoomCode): unknown;
-  /** Sends what still waits first. */
+  /** Sends what is still queued, and then closes the connection. */
   disconnect(close: true): unknown;
 }
 
-/** The seat that a connection has in a room. */
-export interface Place {
-  readonly replica: Replica;
+/** Which room a connection has entered, and as whom. */
+export interface Seating {
+  /** This server's copy of the room. */
+  readonly replica: RoomReplica;
   readonly id: NodeId;
-  readonly post: Post;
-  readonly teacher: boolean;
-  readonly holder: Holder;
+  readonly kind: SeatKind;
+  readonly isTeacher: boolean;
+  /** Whose fair share of the server's resources this connection uses. */
+  readonly holder: HolderPath;
 }
 
 /** What the server knows about one connection. It's kept small, because there are thousands. */
-export class Visitor {
-  /** Its IPv4 address or IPv6 network: see `subscriberOf`. */
-  readonly subscriber: string;
+export class SocketData {
+  /** The tab's IPv4 address, or the first 64 bits of its IPv6 address. Limits count for each of these. */
+  readonly ipPrefix: string;
+  /** Limits the rate of the tab's events. */
   readonly tokens: TokenBucket;
-  /** Only `setPlace` changes it. */
-  place: Place | undefined;
+  /** Undefined while the tab is in no room. Only `setSeating` changes it. */
+  seating: Seating | undefined;
 
-  constructor(subscriber: string, rate: Rate, now: Milliseconds) {
-    this.subscriber = subscriber;
+  constructor(ipPrefix: string, rate: Rate, now: Milliseconds) {
+    this.ipPrefix = ipPrefix;
     this.tokens = new TokenBucket(rate, now);
   }
 }

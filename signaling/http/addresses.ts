@@ -3,12 +3,17 @@ import { isIP } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
 import { ipv6Bytes } from '../stun/stun-message.ts';
 
+/**
+ * IP addresses and host names: where the server can be reached, which names it accepts, and where a request comes from.
+ */
+
 /** Bridges, tunnels and the like. No student's tab is on them. */
 const VIRTUAL_INTERFACE = /^(docker|br-|veth|virbr|vmnet|vboxnet|vethernet|utun|tun|tap|wg|zt|tailscale)/i;
 
-/** The most common private addresses in schools first. */
-const PRIVATE = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./];
+/** The private ranges of RFC 1918, the most common in schools first. */
+const PRIVATE_RANGES = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./];
 const SELF_ASSIGNED = /^169\.254\./;
+/** A lower rank is preferred, so this puts virtual interfaces after all physical ones. */
 const RANK_OF_VIRTUAL = 10;
 
 /** An IP address as URLs write it, with IPv6 in brackets. */
@@ -26,57 +31,67 @@ export function lanAddresses(
   for (const [name, addresses = []] of Object.entries(interfaces)) {
     for (const { address, family, internal } of addresses) {
       if (internal || family !== 'IPv4' || SELF_ASSIGNED.test(address)) continue;
-      const likelihood = PRIVATE.findIndex((range) => range.test(address));
-      const rank = likelihood < 0 ? PRIVATE.length : likelihood;
+      const rangeIndex = PRIVATE_RANGES.findIndex((range) => range.test(address));
+      const rank = rangeIndex < 0 ? PRIVATE_RANGES.length : rangeIndex;
       candidates.push({ address, rank: VIRTUAL_INTERFACE.test(name) ? RANK_OF_VIRTUAL : rank });
     }
   }
-  const likely = candidates.filter(({ rank }) => rank < RANK_OF_VIRTUAL);
-  return (likely.length > 0 ? likely : candidates).sort((a, b) => a.rank - b.rank).map(({ address }) => address);
+  const physical = candidates.filter(({ rank }) => rank < RANK_OF_VIRTUAL);
+  return (physical.length > 0 ? physical : candidates).sort((a, b) => a.rank - b.rank).map(({ address }) => address);
 }
 
 /**
- * Where others can open the pages, the most likely first: where this page was opened. If that only works on this
- * machine, it's the machine's other addresses. Public domain names have no alternatives.
+ * The origins at which others can open the pages, the most likely first. That's the origin of the page that asks,
+ * unless it's a loopback address. The machine's own origins follow, but not after a foreign one, such as a proxy's
+ * domain.
  */
-export function publicOrigins(origin: string | undefined, own: readonly string[]): readonly string[] {
-  const asked = origin && URL.canParse(origin) ? new URL(origin) : null;
-  if (!asked?.host || LOOPBACK.test(asked.hostname)) return own;
-  return own.includes(asked.origin) ? [asked.origin, ...own.filter((other) => other !== asked.origin)] : [asked.origin];
+export function publicOrigins(origin: string | undefined, ownOrigins: readonly string[]): readonly string[] {
+  const pageUrl = origin && URL.canParse(origin) ? new URL(origin) : null;
+  if (!pageUrl?.host || LOOPBACK.test(pageUrl.hostname)) return ownOrigins;
+  return ownOrigins.includes(pageUrl.origin)
+    ? [pageUrl.origin, ...ownOrigins.filter((other) => other !== pageUrl.origin)]
+    : [pageUrl.origin];
 }
 
-/** Browsers send the page's origin. Tools don't. */
-export function sameOrigin(origin: string | undefined, host: string | undefined): boolean {
+/** A request without an Origin header passes, because it can't be another website's WebSocket or POST. */
+export function isSameOrigin(origin: string | undefined, host: string | undefined): boolean {
   if (origin === undefined) return true;
   return URL.canParse(origin) && new URL(origin).host === host?.toLowerCase();
 }
 
 /**
- * Any website can rename itself to this machine's address (DNS rebinding), but then its own name is still in the Host
- * header.
+ * Guards against DNS rebinding: any website can point its own name at this machine, but that name is then still in the
+ * Host header. Plain IP addresses are always allowed.
  */
-export function isAllowedHost(host: string | undefined, allowed: readonly string[]): boolean {
+export function isAllowedHost(host: string | undefined, allowedHosts: readonly string[]): boolean {
   if (host === undefined || !URL.canParse(`http://${host}`)) return false;
   const { hostname } = new URL(`http://${host}`);
-  return IP_ADDRESS.test(hostname) || allowed.includes(hostname);
+  return IP_ADDRESS.test(hostname) || allowedHosts.includes(hostname);
 }
 
-/** Where a request comes from. Visitors can forge all forwarded addresses but the last one, which the proxy saw. */
-export function visitorAddress(headers: IncomingHttpHeaders, remote: string | undefined, behindProxy: boolean): string {
+/**
+ * The IP address that a request comes from. A client can forge every entry of X-Forwarded-For but the last, which the
+ * proxy adds.
+ */
+export function clientAddress(
+  headers: IncomingHttpHeaders,
+  socketAddress: string | undefined,
+  behindProxy: boolean,
+): string {
   const forwarded = behindProxy ? String(headers['x-forwarded-for'] ?? '') : '';
-  return forwarded.split(',').at(-1)?.trim() || (remote ?? '');
+  return forwarded.split(',').at(-1)?.trim() || (socketAddress ?? '');
 }
 
-/** Some proxies add the visitor's port, which is another one for each connection. */
+/** Some proxies add the client's port, which differs for each connection. */
 const WITH_PORT = /^\[(.+)\](?::\d+)?$|^([\d.]+):\d+$/;
 
 /**
- * Limits count for each subscriber: an IPv4 address, or an IPv6 network of 64 bits, because one household has all of
- * that. Everything that is no address counts as one subscriber.
+ * The unit for which limits count: a whole IPv4 address, or the first 64 bits of an IPv6 address, because one household
+ * gets a whole /64. Anything that isn't an address shares the prefix 'unknown'.
  */
-export function subscriberOf(visitor: string): string {
-  const [, ipv6, ipv4] = WITH_PORT.exec(visitor) ?? [];
-  const address = (ipv6 ?? ipv4 ?? visitor).replace(/^::ffff:(?=[\d.]+$)/i, '');
+export function ipPrefixOf(addressAndPort: string): string {
+  const [, ipv6, ipv4] = WITH_PORT.exec(addressAndPort) ?? [];
+  const address = (ipv6 ?? ipv4 ?? addressAndPort).replace(/^::ffff:(?=[\d.]+$)/i, '');
   if (isIP(address) === 4) return address;
   return (isIP(address) === 6 && ipv6Bytes(address)?.toString('hex', 0, 8)) || 'unknown';
 }

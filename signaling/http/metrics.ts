@@ -1,25 +1,28 @@
 import { collectDefaultMetrics, Counter, Gauge, Registry } from 'prom-client';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
-import type { Relay } from '../relay/relay.ts';
-import type { Counters } from '../counters.ts';
+import type { TurnRelay } from '../relay/relay.ts';
+import type { ServerCounters } from '../counters.ts';
 
-/** Paths from outside never become labels in metrics. */
+/** The server's metrics for Prometheus, as served at /metrics. */
+
+/** Requests are labelled with these names, never with their paths, which clients choose. `nowhere` is a 404. */
 export type RouteName = 'health' | 'metrics' | 'create-room' | 'room' | 'page' | 'asset' | 'nowhere';
 
 /** What this server holds at the moment. */
-export interface Census {
+export interface LiveCounts {
   readonly rooms: number;
-  /** Attempts of two tabs to connect, whose nonces are remembered. */
-  readonly attempts: number;
+  /** Attempts of two tabs to open a WebRTC link, whose nonces the server remembers. */
+  readonly linkAttempts: number;
   readonly sockets: number;
-  /** Only those connected to this server. */
+  /** Students' tabs that are connected to this server. */
   readonly nodes: number;
+  /** Teachers' pages, and students who watch the whole class. */
   readonly observers: number;
 }
 
 export type Metrics = ReturnType<typeof makeMetrics>;
 
-export function makeMetrics(counters: Counters, census: () => Census, relay: Relay | null) {
+export function makeMetrics(counters: ServerCounters, liveCounts: () => LiveCounts, relay: TurnRelay | null) {
   const registry = new Registry();
   const registers = [registry];
   collectDefaultMetrics({ register: registry });
@@ -33,6 +36,7 @@ export function makeMetrics(counters: Counters, census: () => Census, relay: Rel
         this.set(read());
       },
     });
+  // The totals are kept elsewhere. A Prometheus counter can't be set, so each scrape resets it and adds the total.
   const counter = (name: string, help: string, read: () => number) =>
     new Counter({
       name,
@@ -43,7 +47,7 @@ export function makeMetrics(counters: Counters, census: () => Census, relay: Rel
         this.inc(read());
       },
     });
-  const counterBy = (label: string, name: string, help: string, read: () => Readonly<Record<string, number>>) =>
+  const labelledCounter = (label: string, name: string, help: string, read: () => Readonly<Record<string, number>>) =>
     new Counter({
       name,
       help,
@@ -55,39 +59,43 @@ export function makeMetrics(counters: Counters, census: () => Census, relay: Rel
       },
     });
 
-  gauge('netsplit_rooms', 'Rooms with somebody in them', () => census().rooms);
-  gauge('netsplit_sockets', 'Open sockets of tabs', () => census().sockets);
-  gauge('netsplit_attempts', 'Connection attempts remembered', () => census().attempts);
+  gauge('netsplit_rooms', 'Rooms with somebody in them', () => liveCounts().rooms);
+  gauge('netsplit_sockets', 'Open sockets of tabs', () => liveCounts().sockets);
+  gauge('netsplit_attempts', 'Connection attempts remembered', () => liveCounts().linkAttempts);
   new Gauge({
     name: 'netsplit_members',
     help: 'Members of all rooms by role, without those away',
     labelNames: ['role'],
     registers,
     collect() {
-      const { nodes, observers } = census();
+      const { nodes, observers } = liveCounts();
       this.set({ role: 'node' }, nodes);
       this.set({ role: 'observer' }, observers);
     },
   });
-  counter('netsplit_messages_total', 'Messages from tabs, good and bad', () => counters.messages);
+  counter('netsplit_messages_total', 'Messages from tabs, good and bad', () => counters.messagesReceived);
   counter('netsplit_signals_relayed_total', 'Signals relayed', () => counters.signalsRelayed);
-  counter('netsplit_network_changes_total', 'Changes to the faults in networks', () => counters.networkChanges);
-  counter('netsplit_acts_total', 'Acts passed on to nodes', () => counters.actsPassedOn);
-  counter('netsplit_abusers_cut_total', 'Sockets cut for flooding', () => counters.abusersCut);
-  counter('netsplit_slow_readers_cut_total', 'Sockets cut because they did not read', () => counters.slowReadersCut);
+  counter('netsplit_network_changes_total', 'Changes to the faults in networks', () => counters.roomChanges);
+  counter('netsplit_acts_total', 'Acts passed on to nodes', () => counters.ordersForwarded);
+  counter('netsplit_abusers_cut_total', 'Sockets cut for flooding', () => counters.floodersDropped);
+  counter(
+    'netsplit_slow_readers_cut_total',
+    'Sockets cut because they did not read',
+    () => counters.slowReadersDropped,
+  );
   counter('netsplit_errors_total', 'Errors that ended one connection or one change', () => counters.errors);
-  counterBy(
+  labelledCounter(
     'pool',
     'netsplit_gave_way_total',
     'What the largest holder of a full pool has lost',
-    () => counters.gaveWay,
+    () => counters.evictions,
   );
-  counterBy('code', 'netsplit_refusals_total', 'Refusals by code', () =>
+  labelledCounter('code', 'netsplit_refusals_total', 'Refusals by code', () =>
     Object.fromEntries(
       (Object.keys(REFUSALS) as RefusalCode[]).map((code) => [code, counters.refusals.get(code) ?? 0]),
     ),
   );
-  counterBy('outcome', 'netsplit_stun_packets_total', 'UDP packets at the STUN port by outcome', () => ({
+  labelledCounter('outcome', 'netsplit_stun_packets_total', 'UDP packets at the STUN port by outcome', () => ({
     answered: counters.stunAnswered,
     ignored: counters.stunIgnored,
   }));
@@ -96,17 +104,17 @@ export function makeMetrics(counters: Counters, census: () => Census, relay: Rel
     gauge(
       'netsplit_relay_allocations',
       'Allocations at the relay: one or two for each end of a link',
-      () => relay.allocations,
+      () => relay.allocationCount,
     );
     counter('netsplit_relay_packets_total', 'Packets that the relay has passed on', () => counts.packets);
     counter('netsplit_relay_bytes_total', 'Bytes that the relay has passed on', () => counts.bytes);
-    counterBy(
+    labelledCounter(
       'cause',
       'netsplit_relay_dropped_total',
       'Packets that were sent too fast, or read too slowly',
       () => counts.dropped,
     );
-    counterBy(
+    labelledCounter(
       'cause',
       'netsplit_relay_refused_total',
       'Requests for which a quota or credentials were missing',
@@ -126,6 +134,6 @@ export function makeMetrics(counters: Counters, census: () => Census, relay: Rel
   return {
     contentType: registry.contentType,
     countRequest: (route: RouteName, status: number) => requests.inc({ route, status }),
-    text: () => (collecting ??= registry.metrics().finally(() => (collecting = null))),
+    render: () => (collecting ??= registry.metrics().finally(() => (collecting = null))),
   };
 }

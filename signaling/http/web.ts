@@ -5,32 +5,38 @@ import { join, sep } from 'node:path';
 import { lookup } from 'mrmime';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/node/wire/refusals.ts';
-import { isAllowedHost, sameOrigin } from './addresses.ts';
-import type { Connections } from '../transport/connections.ts';
-import { AddressBuckets, type Limits } from '../limits/limits.ts';
-import type { Census, Metrics, RouteName } from './metrics.ts';
-import type { Counters } from '../counters.ts';
+import { isAllowedHost, isSameOrigin } from './addresses.ts';
+import type { TcpConnections } from '../transport/connections.ts';
+import { AddressBuckets, type ServerLimits } from '../limits/limits.ts';
+import type { LiveCounts, Metrics, RouteName } from './metrics.ts';
+import type { ServerCounters } from '../counters.ts';
 import type { Rooms } from '../rooms/rooms.ts';
+
+/**
+ * Answers the server's plain HTTP requests: /health, /metrics, the API that creates and describes rooms, and the pages'
+ * files.
+ */
 
 export interface WebOptions {
   readonly rooms: Rooms;
-  readonly counters: Counters;
+  readonly counters: ServerCounters;
   readonly metrics: Metrics;
   readonly pages: PageHandler;
-  readonly limits: Limits;
+  readonly limits: ServerLimits;
   readonly allowedHosts: readonly string[];
   readonly version: string;
   readonly clock: () => Milliseconds;
   readonly startedAt: Milliseconds;
-  census(): Census;
+  liveCounts(): LiveCounts;
   readonly stunPort: number | null;
+  /** The links with which students join this room, the most likely to work first. */
   joinUrls(origin: string | undefined, code: string): readonly string[];
   isClosing(): boolean;
-  readonly connections: Connections;
-  readonly caught: (error: unknown) => void;
+  readonly connections: TcpConnections;
+  readonly onError: (error: unknown) => void;
 }
 
-type Handler = (request: IncomingMessage, response: ServerResponse, path: string) => void | Promise<void>;
+type RouteHandler = (request: IncomingMessage, response: ServerResponse, path: string) => void | Promise<void>;
 
 const NOT_BUILT = 'The pages of Netsplit have not been built. Start the server with "npm start", which builds them.\n';
 const NOT_FOUND = 'There is nothing here. The lobby is at /\n';
@@ -39,21 +45,21 @@ const NOT_FOUND = 'There is nothing here. The lobby is at /\n';
  * The answer to a request under a host name that is not allowed. It speaks to students, and to the person who runs the
  * server.
  */
-const refusedName = (
+const refusedHostText = (
   host: string,
 ) => `Netsplit can't be used under the name ${host}. Ask your teacher for another address.
 
 If this is your server, and the name is its own, allow it: start with the option --allowed-hosts ${host}
 `;
 
-/** Programs that watch the server may use any name for it. */
-const FOR_ANY_NAME: ReadonlySet<RouteName> = new Set(['health', 'metrics']);
+/** Monitoring may reach the server under any host name. */
+const ROUTES_FOR_ANY_HOST: ReadonlySet<RouteName> = new Set(['health', 'metrics']);
 
 export function makeWebHandler(options: WebOptions): RequestListener {
-  const creators = new AddressBuckets(options.limits.roomsPerAddress);
-  const handlers: Record<RouteName, Handler> = {
+  const roomCreationBuckets = new AddressBuckets(options.limits.roomsPerAddress);
+  const handlers: Record<RouteName, RouteHandler> = {
     health: (_request, response) => {
-      const { rooms, nodes, observers } = options.census();
+      const { rooms, nodes, observers } = options.liveCounts();
       sendJson(response, 200, {
         ok: true,
         version: options.version,
@@ -65,7 +71,7 @@ export function makeWebHandler(options: WebOptions): RequestListener {
     },
 
     metrics: async (_request, response) =>
-      send(response, 200, options.metrics.contentType, await options.metrics.text()),
+      send(response, 200, options.metrics.contentType, await options.metrics.render()),
 
     'create-room': createRoom,
 
@@ -77,55 +83,56 @@ export function makeWebHandler(options: WebOptions): RequestListener {
   };
 
   return (request, response) => {
-    if (!options.connections.admit(request, response)) return;
-    answer(request, response).catch((error: unknown) => {
-      options.caught(error);
+    if (!options.connections.admitRequest(request, response)) return;
+    respond(request, response).catch((error: unknown) => {
+      options.onError(error);
       response.destroy();
     });
   };
 
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const [path = ''] = (request.url ?? '').split('?', 1);
     const route = findRoute(request.method ?? '', path);
     setSecurityHeaders(request, response);
     response.once('finish', () => options.metrics.countRequest(route, response.statusCode));
     const { host = '' } = request.headers;
-    if (FOR_ANY_NAME.has(route) || isAllowedHost(host, options.allowedHosts))
+    if (ROUTES_FOR_ANY_HOST.has(route) || isAllowedHost(host, options.allowedHosts))
       await handlers[route](request, response, path);
-    else send(response, 403, 'text/plain; charset=utf-8', refusedName(host.replace(/:\d+$/, '')));
+    else send(response, 403, 'text/plain; charset=utf-8', refusedHostText(host.replace(/:\d+$/, '')));
   }
 
   function servePage(request: IncomingMessage, response: ServerResponse, path: string): void {
-    request.url = documentOf(path) ?? request.url ?? '/';
+    request.url = htmlFileFor(path) ?? request.url ?? '/';
     options.pages(request, response, () => handlers.nowhere(request, response, path));
   }
 
   async function createRoom(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { origin, host } = request.headers;
-    if (!sameOrigin(origin, host))
+    if (!isSameOrigin(origin, host))
       return send(response, 403, 'text/plain; charset=utf-8', 'Open this from its own page.\n');
     if (options.isClosing()) return sendRefusal(response, 503, 'closing');
-    const [subscriber] = options.connections.of(request).holder;
-    if (!creators.take(subscriber, options.clock())) return sendRefusal(response, 429, 'too-fast');
-    const room = await options.rooms.create(options.clock(), subscriber).catch(() => null);
+    const [ipPrefix] = options.connections.connectionOf(request).holder;
+    if (!roomCreationBuckets.take(ipPrefix, options.clock())) return sendRefusal(response, 429, 'too-fast');
+    const room = await options.rooms.create(options.clock(), ipPrefix).catch(() => null);
     if (room === null) return sendRefusal(response, 503, 'not-saved');
     if (room === 'full') return sendRefusal(response, 503, 'too-many-rooms');
     const [joinUrl] = options.joinUrls(origin, room.code);
-    const { code, key } = room;
-    sendJson(response, 201, { code, key, joinUrl, teachUrl: `${joinUrl}/teach#${key}` });
+    const { code, teacherKey } = room;
+    sendJson(response, 201, { code, key: teacherKey, joinUrl, teachUrl: `${joinUrl}/teach#${teacherKey}` });
   }
 
   async function describeRoom(response: ServerResponse, code: RoomCode | undefined): Promise<void> {
-    const found = code && (await options.rooms.find(code, options.clock()).catch(() => null));
-    if (found === null) return sendRefusal(response, 503, 'not-saved');
-    if (!found) return sendRefusal(response, 404, 'unknown-room');
-    const { full, ended } = found.room;
-    const { name, locked } = found.room.info();
+    // Undefined if there is no such room, and null if the store can't be read.
+    const replica = code && (await options.rooms.find(code, options.clock()).catch(() => null));
+    if (replica === null) return sendRefusal(response, 503, 'not-saved');
+    if (!replica) return sendRefusal(response, 404, 'unknown-room');
+    const { full, ended } = replica.room;
+    const { name, locked } = replica.room.info();
     sendJson(response, 200, { code, name, locked, full, ended });
   }
 
   function sendRefusal(response: ServerResponse, status: number, code: RefusalCode): void {
-    options.counters.refuse(code);
+    options.counters.countRefusal(code);
     sendJson(response, status, { code, message: REFUSALS[code] });
   }
 }
@@ -136,7 +143,7 @@ function findRoute(method: string, path: string): RouteName {
   if (path === '/health') return 'health';
   if (path === '/metrics') return 'metrics';
   if (path.startsWith('/rooms/')) return 'room';
-  return documentOf(path) ? 'page' : 'asset';
+  return htmlFileFor(path) ? 'page' : 'asset';
 }
 
 function sendJson(response: ServerResponse, status: number, body: object): void {
@@ -149,10 +156,11 @@ function send(response: ServerResponse, status: number, type: string, body: stri
   response.writeHead(status).end(body);
 }
 
-const HASHED_FILES = '/assets/';
+/** These files have a hash of their contents in their names, so browsers may keep them. All others are revalidated. */
+const HASHED_FILES_PREFIX = '/assets/';
 const CACHE_FOR_EVER = 'public, max-age=31536000, immutable';
 
-const DOCUMENTS: readonly (readonly [RegExp, string])[] = [
+const HTML_FILE_BY_ROUTE: readonly (readonly [RegExp, string])[] = [
   [/^\/$/, '/index.html'],
   [/^\/check(\/[\w-]{1,32})?\/?$/, '/index.html'],
   [/^\/replay\/?$/, '/replay.html'],
@@ -165,13 +173,16 @@ const DOCUMENTS: readonly (readonly [RegExp, string])[] = [
   [/^\/r\/[\w-]{1,32}\/teach\/?$/, '/teacher.html'],
 ];
 
-function documentOf(path: string): string | undefined {
-  return DOCUMENTS.find(([pattern]) => pattern.test(path))?.[1];
+function htmlFileFor(path: string): string | undefined {
+  return HTML_FILE_BY_ROUTE.find(([pattern]) => pattern.test(path))?.[1];
 }
 
 export type PageHandler = (request: IncomingMessage, response: ServerResponse, next: () => void) => void;
 
-/** The build has compressed copies, so the server never has to compress. */
+/**
+ * Each content encoding with its file suffix, the best first. The build has compressed copies, so the server never
+ * compresses.
+ */
 const ENCODINGS = [
   ['br', '.br'],
   ['gzip', '.gz'],
@@ -186,11 +197,11 @@ export function builtPages(directory: string): PageHandler {
   return (request, response, next) => {
     if (files.size === 0) return send(response, 503, 'text/plain; charset=utf-8', NOT_BUILT);
     const [path = ''] = request.url!.split('?', 1);
-    const accepted = String(request.headers['accept-encoding']);
-    const encoding = ENCODINGS.find(([name, suffix]) => accepted.includes(name) && files.has(path + suffix));
+    const acceptedEncodings = String(request.headers['accept-encoding']);
+    const encoding = ENCODINGS.find(([name, suffix]) => acceptedEncodings.includes(name) && files.has(path + suffix));
     const file = files.get(encoding ? path + encoding[1] : path);
     if (!file) return next();
-    response.setHeader('Cache-Control', path.startsWith(HASHED_FILES) ? CACHE_FOR_EVER : 'no-cache');
+    response.setHeader('Cache-Control', path.startsWith(HASHED_FILES_PREFIX) ? CACHE_FOR_EVER : 'no-cache');
     response.setHeader('ETag', file.etag);
     response.setHeader('Vary', 'Accept-Encoding');
     if (request.headers['if-none-match'] === file.etag) return void response.writeHead(304).end();
@@ -206,7 +217,7 @@ interface PageFile {
   readonly etag: string;
 }
 
-/** By path. Empty if there's no build. */
+/** The build's files by their URL path. Empty if there's no build. */
 function readFiles(directory: string): ReadonlyMap<string, PageFile> {
   const files = new Map<string, PageFile>();
   if (!existsSync(join(directory, 'index.html'))) return files;
@@ -221,30 +232,33 @@ function readFiles(directory: string): ReadonlyMap<string, PageFile> {
 }
 
 /** A Host header that is safe to copy into the Content-Security-Policy: nothing in it can end a directive. */
-const HOST = /^[\w.-]+(:\d+)?$|^\[[\da-f:]+\](:\d+)?$/i;
+const SAFE_HOST = /^[\w.-]+(:\d+)?$|^\[[\da-f:]+\](:\d+)?$/i;
 
-/** Students' code runs in this page. Its own policy lets it compile code, but not reach anything. */
-const SANDBOX = '/sandbox.html';
+/**
+ * Students' code runs in this page. It has a policy of its own in its HTML, which lets it compile code but make no
+ * requests.
+ */
+const SANDBOX_PATH = '/sandbox.html';
 
 function setSecurityHeaders({ headers, url }: IncomingMessage, response: ServerResponse): void {
   response.setHeader('X-Content-Type-Options', 'nosniff');
   response.setHeader('Referrer-Policy', 'no-referrer');
-  if (url?.split('?')[0] === SANDBOX)
+  if (url?.split('?')[0] === SANDBOX_PATH)
     return void response.setHeader('Content-Security-Policy', "sandbox allow-scripts; frame-ancestors 'self'");
   // In Safari before 16, 'self' doesn't include WebSockets.
-  const sockets = HOST.test(headers.host ?? '') ? ` ws://${headers.host} wss://${headers.host}` : '';
+  const socketSources = SAFE_HOST.test(headers.host ?? '') ? ` ws://${headers.host} wss://${headers.host}` : '';
   response.setHeader(
     'Content-Security-Policy',
     [
       "default-src 'none'",
-      // The shared board's Automerge is WebAssembly.
+      // The class's shared text editor can use Automerge, which is WebAssembly.
       "script-src 'self' 'wasm-unsafe-eval'",
       "style-src 'self'",
       "img-src 'self' data:",
       "font-src 'self'",
       // The silent video that keeps a phone's screen on.
       'media-src data:',
-      `connect-src 'self'${sockets}`,
+      `connect-src 'self'${socketSources}`,
       "worker-src 'self'",
       "frame-src 'self'",
       "manifest-src 'self'",

@@ -1,37 +1,42 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { Limits } from '../limits/limits.ts';
+import type { ServerLimits } from '../limits/limits.ts';
 import type { Room } from '../rooms/room.ts';
 import type { Store } from '../stores/store.ts';
 import { parseStoredRoom, type StoredRoom } from '../rooms/stored-room.ts';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
-import type { Channel } from './channel.ts';
+import type { PageChannel } from './channel.ts';
 
-interface Kept {
+/**
+ * Stores for the signaling server that runs inside a browser page, as in the demo: one in IndexedDB, and one in memory.
+ */
+
+interface RoomRow {
   readonly room: StoredRoom;
   readonly version: number;
   readonly writtenAt: Milliseconds;
 }
 
 interface Schema extends DBSchema {
-  rooms: { key: string; value: Kept };
-  /** The room that is opened at the start. */
+  rooms: { key: string; value: RoomRow };
+  /** Has one entry: the code of the default room (see `Store`). */
   house: { key: 'code'; value: RoomCode };
 }
 
-/** A page answers at once, even a hidden one. After this, it's closed or frozen. */
-const ALIVE_MS: Milliseconds = 2_000;
+/** An open page answers at once, even if it's hidden. One that is silent for this long is closed or frozen. */
+const ALIVE_TIMEOUT_MS: Milliseconds = 2_000;
 
 export interface BrowserStoreOptions {
-  /** Pages that open the same name share their rooms. */
+  /** The database's name. Pages that use the same name share their rooms. */
   readonly name: string;
-  readonly channel: Channel;
-  readonly limits: Pick<Limits, 'rooms' | 'forgetRoomAfterMs'>;
+  readonly channel: PageChannel;
+  readonly limits: Pick<ServerLimits, 'rooms' | 'forgetRoomAfterMs'>;
   readonly clock: () => Milliseconds;
 }
 
 /**
- * Stores rooms in the browser. Its pages share them, as servers share a Redis. It's never full, because the
- * oldest room is deleted. Rejects if the browser blocks storage.
+ * Stores rooms in IndexedDB. All pages of the browser share them, as several servers share a Redis, and each page
+ * counts as a server. The store is never full, because it deletes the oldest room. Rejects if the browser blocks
+ * storage.
  */
 export async function openBrowserStore(options: BrowserStoreOptions): Promise<Store> {
   const { name, channel, limits, clock } = options;
@@ -41,59 +46,61 @@ export async function openBrowserStore(options: BrowserStoreOptions): Promise<St
       database.createObjectStore('house');
     },
   });
-  await forgetOld(db, clock() - limits.forgetRoomAfterMs);
+  await deleteOldRooms(db, clock() - limits.forgetRoomAfterMs);
   return {
-    server: channel.page,
+    serverId: channel.pageId,
     async read(code) {
-      const kept = await db.get('rooms', code);
-      return kept && { version: kept.version, room: parseStoredRoom(code, kept.room) };
+      const row = await db.get('rooms', code);
+      return row && { version: row.version, room: parseStoredRoom(code, row.room) };
     },
     async write(room: Room, version) {
       const { store, done } = db.transaction('rooms', 'readwrite', { durability: 'strict' });
-      const kept = await store.get(room.code);
-      if (kept && kept.version > version) return 'outdated';
-      if (!kept && (await store.count()) >= limits.rooms) {
-        // By its key, because the room itself may have another format.
-        const times = (await store.getAll()).map(({ writtenAt }) => writtenAt);
+      const row = await store.get(room.code);
+      if (row && row.version > version) return 'outdated';
+      if (!row && (await store.count()) >= limits.rooms) {
+        // The code comes from the row's key, because another version of Netsplit may have stored the room in another
+        // format.
+        const writeTimes = (await store.getAll()).map(({ writtenAt }) => writtenAt);
         const codes = await store.getAllKeys();
-        await store.delete(codes[times.indexOf(Math.min(...times))]!);
+        await store.delete(codes[writeTimes.indexOf(Math.min(...writeTimes))]!);
       }
-      const next = { room: room.stored(), version: version + 1, writtenAt: clock() };
-      await store.put(next, room.code);
+      const newRow = { room: room.toStored(), version: version + 1, writtenAt: clock() };
+      await store.put(newRow, room.code);
       await done;
-      channel.tellWritten(room.code);
+      channel.announceWrite(room.code);
       return 'written';
     },
-    house: () => db.get('house', 'code'),
-    setHouse: async (code) => void (await db.put('house', code, 'code')),
-    isAlive: async (server) => server === channel.page || (await channel.ask(server, ['there'], ALIVE_MS)).length > 0,
-    watch: (written) => void (channel.onWritten = (code) => written(parseRoomCode(code))),
+    defaultRoomCode: () => db.get('house', 'code'),
+    setDefaultRoomCode: async (code) => void (await db.put('house', code, 'code')),
+    isAlive: async (server) =>
+      server === channel.pageId || (await channel.ask(server, ['there'], ALIVE_TIMEOUT_MS)).length > 0,
+    watch: (onWritten) => void (channel.onWritten = (code) => onWritten(parseRoomCode(code))),
     close: async () => db.close(),
   };
 }
 
-async function forgetOld(db: IDBPDatabase<Schema>, before: Milliseconds): Promise<void> {
+async function deleteOldRooms(db: IDBPDatabase<Schema>, writtenBefore: Milliseconds): Promise<void> {
   const { store, done } = db.transaction('rooms', 'readwrite');
-  for (let at = await store.openCursor(); at; at = await at.continue())
-    if (at.value.writtenAt < before) await at.delete();
+  for (let cursor = await store.openCursor(); cursor; cursor = await cursor.continue())
+    if (cursor.value.writtenAt < writtenBefore) await cursor.delete();
   await done;
 }
 
 /** For pages without storage, such as one in another site's frame. */
-export function makeMemoryStore(server: string): Store {
+export function makeMemoryStore(serverId: string): Store {
   const rooms = new Map<RoomCode, { readonly room: StoredRoom; readonly version: number }>();
-  let house: RoomCode | undefined;
+  let defaultRoomCode: RoomCode | undefined;
   return {
-    server,
+    serverId,
     read: async (code) => rooms.get(code),
     async write(room, version) {
       if ((rooms.get(room.code)?.version ?? 0) > version) return 'outdated';
-      rooms.set(room.code, { room: room.stored(), version: version + 1 });
+      rooms.set(room.code, { room: room.toStored(), version: version + 1 });
       return 'written';
     },
-    house: async () => house,
-    setHouse: async (code) => void (house = code),
-    isAlive: async (other) => other === server,
+    defaultRoomCode: async () => defaultRoomCode,
+    setDefaultRoomCode: async (code) => void (defaultRoomCode = code),
+    isAlive: async (otherServerId) => otherServerId === serverId,
     watch: () => {},
     close: async () => {},
   };

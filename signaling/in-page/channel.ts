@@ -1,38 +1,42 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** Messages between the tabs of one browser. Servers send each other the same ones through Redis. */
+/** Messages between the pages of one browser. Real servers tell each other the same things through Redis. */
 type ChannelMessage =
-  // `written` has the code of a room that was changed, and `closed` the id of a page that is closing.
-  | { readonly written: string }
-  | { readonly closed: string }
-  /** For a tab's connection, or for a page. It has a number if it needs an answer. */
-  | { readonly to: string; readonly message: readonly unknown[]; readonly number?: string }
-  | { readonly answers: string; readonly with: unknown };
+  | { readonly writtenRoomCode: string }
+  | { readonly closedPageId: string }
+  /** `to` is the id of a tab's connection, or of a page. A message has a `requestId` if it needs an answer. */
+  | { readonly to: string; readonly message: readonly unknown[]; readonly requestId?: string }
+  | { readonly replyTo: string; readonly answer: unknown };
 
-export class Channel {
+/**
+ * In the demo, each page of a browser runs its own signaling server. This connects those servers, over a
+ * BroadcastChannel.
+ */
+export class PageChannel {
   /** This page's id. The ids of its connections start with it. */
-  readonly page: string;
+  readonly pageId: string;
   onWritten: (code: string) => void = () => {};
-  onClosed: (page: string) => void = () => {};
+  onClosed: (pageId: string) => void = () => {};
+  /** Called with every message for a connection, including those of other pages. */
   deliver: (to: string, message: readonly unknown[]) => void = () => {};
-  readonly #channel: BroadcastChannel;
-  readonly #asked = new Map<string, (answer: unknown) => void>();
-  #questions = 0;
+  readonly #broadcastChannel: BroadcastChannel;
+  readonly #replyHandlers = new Map<string, (answer: unknown) => void>();
+  #requestCount = 0;
 
-  constructor(name: string, page: string) {
-    this.page = page;
-    this.#channel = new BroadcastChannel(name);
-    this.#channel.onmessage = ({ data }: MessageEvent<ChannelMessage>) => this.#hear(data);
+  constructor(name: string, pageId: string) {
+    this.pageId = pageId;
+    this.#broadcastChannel = new BroadcastChannel(name);
+    this.#broadcastChannel.onmessage = ({ data }: MessageEvent<ChannelMessage>) => this.#receive(data);
   }
 
   /** Tells the other pages that this one is closing. */
   close(): void {
-    this.#post({ closed: this.page });
-    this.#channel.close();
+    this.#post({ closedPageId: this.pageId });
+    this.#broadcastChannel.close();
   }
 
-  tellWritten(code: string): void {
-    this.#post({ written: code });
+  announceWrite(code: string): void {
+    this.#post({ writtenRoomCode: code });
   }
 
   send(to: string, message: readonly unknown[]): void {
@@ -40,31 +44,32 @@ export class Channel {
   }
 
   /** Resolves to a list with the answer, empty if none came in time. */
-  ask(to: string, message: readonly unknown[], withinMs: Milliseconds): Promise<readonly unknown[]> {
-    const number = `${this.page}.${++this.#questions}`;
+  ask(to: string, message: readonly unknown[], timeoutMs: Milliseconds): Promise<readonly unknown[]> {
+    const requestId = `${this.pageId}.${++this.#requestCount}`;
     return new Promise((resolve) => {
       const settle = (answers: readonly unknown[]) => {
         clearTimeout(timeout);
-        this.#asked.delete(number);
+        this.#replyHandlers.delete(requestId);
         resolve(answers);
       };
-      const timeout = setTimeout(() => settle([]), withinMs);
-      this.#asked.set(number, (answer) => settle([answer]));
-      this.#post({ to, message, number });
+      const timeout = setTimeout(() => settle([]), timeoutMs);
+      this.#replyHandlers.set(requestId, (answer) => settle([answer]));
+      this.#post({ to, message, requestId });
     });
   }
 
   #post(message: ChannelMessage): void {
-    this.#channel.postMessage(message);
+    this.#broadcastChannel.postMessage(message);
   }
 
-  #hear(received: ChannelMessage): void {
-    if ('written' in received) return this.onWritten(received.written);
-    if ('closed' in received) return this.onClosed(received.closed);
-    if ('answers' in received) return this.#asked.get(received.answers)?.(received.with);
-    const { to, message, number } = received;
-    const reply = (answer: unknown) => this.#post({ answers: number!, with: answer });
-    if (to === this.page) reply(true);
-    else this.deliver(to, number === undefined ? message : [...message, reply]);
+  #receive(received: ChannelMessage): void {
+    if ('writtenRoomCode' in received) return this.onWritten(received.writtenRoomCode);
+    if ('closedPageId' in received) return this.onClosed(received.closedPageId);
+    if ('replyTo' in received) return this.#replyHandlers.get(received.replyTo)?.(received.answer);
+    const { to, message, requestId } = received;
+    const reply = (answer: unknown) => this.#post({ replyTo: requestId!, answer });
+    // The only request to a page itself is whether it's still open.
+    if (to === this.pageId) reply(true);
+    else this.deliver(to, requestId === undefined ? message : [...message, reply]);
   }
 }

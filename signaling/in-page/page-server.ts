@@ -1,85 +1,91 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { ServerContext } from '../handlers/server-context.ts';
-import { DEFAULT_LIMITS, type Limits } from '../limits/limits.ts';
+import { DEFAULT_LIMITS, type ServerLimits } from '../limits/limits.ts';
 import { receive } from '../handlers/messages.ts';
-import { lose } from '../handlers/join.ts';
+import { handleDisconnect } from '../handlers/join.ts';
 import { Room } from '../rooms/room.ts';
 import { Rooms } from '../rooms/rooms.ts';
-import { SharedRate, Shares } from '../limits/shares.ts';
-import { sweep, welcome } from '../handlers/sockets.ts';
+import { SharedRate, FairShares } from '../limits/shares.ts';
+import { sweep, registerSocket } from '../handlers/sockets.ts';
 import { newRoom } from '../rooms/stored-room.ts';
 import type { Store } from '../stores/store.ts';
-import { Counters } from '../counters.ts';
+import { ServerCounters } from '../counters.ts';
 import { notifyTabs } from '../handlers/notify.ts';
 import { portableEd25519 } from '#src/node/runtime/key-pair.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import { makeMemoryStore, openBrowserStore } from './browser-store.ts';
-import { Channel } from './channel.ts';
+import { PageChannel } from './channel.ts';
 import { PageTabs } from './tabs.ts';
 
+/**
+ * The signaling server without Node.js: the same rooms and handlers, inside a browser page. The demo and ‘Learn on your
+ * own’ use it, because they have no real server.
+ */
+
 /** A browser stores few rooms, and deletes them after a month. */
-const LIMITS: Limits = { ...DEFAULT_LIMITS, rooms: 50, forgetRoomAfterMs: 30 * 24 * 3_600_000 };
+const LIMITS: ServerLimits = { ...DEFAULT_LIMITS, rooms: 50, forgetRoomAfterMs: 30 * 24 * 3_600_000 };
 
 /**
- * Of the database and the broadcast channel. It includes the path, because another copy of the demo on the same site
- * has its own rooms.
+ * The name of the database and of the broadcast channel. It includes the path, because another copy of the demo on the
+ * same site has its own rooms.
  */
-const NAME = `netsplit ${new URL('.', location.href).pathname}`;
+const STORAGE_NAME = `netsplit ${new URL('.', location.href).pathname}`;
 
 export interface PageServerOptions {
-  /** False for a room that ends with this page. */
-  readonly isKept: boolean;
-  /** The room that this page's address names, if it's a teacher's page. */
-  readonly taught: { readonly code: RoomCode; readonly key: string } | null;
+  /** Whether rooms are stored in the browser. Otherwise they're only in memory, and end with this page. */
+  readonly isPersistent: boolean;
+  /** On a teacher's page, the room code and the teacher's key from the page's URL. Null on any other page. */
+  readonly teachersRoom: { readonly code: RoomCode; readonly key: string } | null;
   readonly joinUrlOf: (code: string) => string;
   readonly randomBytes: (count: number) => Uint8Array;
 }
 
 /** Runs the signaling server in this page. Every page of the browser does so, and they share their rooms. */
-export async function startServer({ isKept, taught, joinUrlOf, randomBytes }: PageServerOptions) {
+export async function startPageServer({ isPersistent, teachersRoom, joinUrlOf, randomBytes }: PageServerOptions) {
   const clock = () => performance.timeOrigin + performance.now();
-  const channel = new Channel(NAME, bytesToHex(randomBytes(8)));
-  const options = { name: NAME, channel, limits: LIMITS, clock };
-  const kept = isKept ? await openBrowserStore(options).catch(() => null) : null;
-  const store = kept ?? makeMemoryStore(channel.page);
+  const channel = new PageChannel(STORAGE_NAME, bytesToHex(randomBytes(8)));
+  const options = { name: STORAGE_NAME, channel, limits: LIMITS, clock };
+  const browserStore = isPersistent ? await openBrowserStore(options).catch(() => null) : null;
+  const store = browserStore ?? makeMemoryStore(channel.pageId);
   const { tabs, rooms } = serveRooms({ channel, store, limits: LIMITS, clock, joinUrlOf, randomBytes });
   // A page that closes has no time to write that its nodes have left, so the others do.
-  channel.onClosed = (page) => {
+  channel.onClosed = (pageId) => {
     for (const replica of rooms.all())
       replica.change((room) => {
-        for (const { id, session } of [...room.seats()]) if (session?.server === page) room.leave(id);
+        for (const { id, session } of [...room.seats()]) if (session?.serverId === pageId) room.leave(id);
       });
   };
   addEventListener('pagehide', () => channel.close());
   // After ‘Back’, the page may come from the browser's cache, with its channel closed.
   addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
-  // Without storage, the previous page could only pass on the new room in the address, so create it again.
-  if (!kept && taught) await store.write(new Room(newRoom(taught.code, taught.key, false, clock()), LIMITS), 0);
+  // Without storage, the room was lost with the page that created it. Only its code and key came along in the URL.
+  if (!browserStore && teachersRoom)
+    await store.write(new Room(newRoom(teachersRoom.code, teachersRoom.key, false, clock()), LIMITS), 0);
   return { tabs, rooms, clock };
 }
 
 interface ServingOptions extends Pick<PageServerOptions, 'joinUrlOf' | 'randomBytes'> {
-  readonly channel: Channel;
+  readonly channel: PageChannel;
   readonly store: Store;
-  readonly limits: Limits;
+  readonly limits: ServerLimits;
   readonly clock: () => Milliseconds;
 }
 
 /** The server's rooms and handlers, without its network. Tabs connect through `tabs.accept`. */
 export function serveRooms({ channel, store, limits, clock, joinUrlOf, randomBytes }: ServingOptions) {
   const tabs = new PageTabs(channel);
-  const counters = new Counters();
+  const counters = new ServerCounters();
   const rooms = new Rooms({
-    // Changes never wait for their turn here: a page that is closing must still store its last ones.
-    takeTurn: async () => {},
+    // Changes never queue for processor time here, because a page that is closing must still store its last ones.
+    waitForTurn: async () => {},
     store,
     limits,
     counters,
     clock,
     randomBytes,
-    report: reportError,
-    caught: (error) => reportError(error),
-    tell: (before, after) => notifyTabs(context, before, after),
+    reportProblem: reportError,
+    onError: (error) => reportError(error),
+    onChanged: (before, after) => notifyTabs(context, before, after),
   });
   const context: ServerContext = {
     tabs,
@@ -88,19 +94,19 @@ export function serveRooms({ channel, store, limits, clock, joinUrlOf, randomByt
     limits,
     clock,
     counters,
-    caught: (error) => reportError(error),
-    waiting: new Map(),
+    onError: (error) => reportError(error),
+    waitingSince: new Map(),
     ed25519: portableEd25519,
-    ice: () => ({ stunPort: null, relay: null, servers: [] }),
-    work: new SharedRate(limits.workRate, clock()),
-    seated: new Shares(),
+    iceAdviceFor: () => ({ stunPort: null, relay: null, servers: [] }),
+    workBudget: new SharedRate(limits.workRate, clock()),
+    seatedSockets: new FairShares(),
     joinUrls: (_origin, code) => [joinUrlOf(code)],
-    closing: false,
+    isClosing: false,
   };
   tabs.handlers = {
-    connected: (socket) => welcome(context, socket, 'this page'),
+    connected: (socket) => registerSocket(context, socket, 'this page'),
     received: (socket, event, args) => receive(context, socket, event, args),
-    lost: (socket) => lose(context, socket),
+    lost: (socket) => handleDisconnect(context, socket),
   };
   setInterval(() => sweep(context), limits.sweepEveryMs);
   return { tabs, rooms };

@@ -1,9 +1,13 @@
-import type { Message, Question, Tabs, TabSocket, Visitor } from '../handlers/tabs.ts';
+import type { ServerMessage, TabRequest, Tabs, TabSocket, SocketData } from '../handlers/tabs.ts';
 import type { ServerToTab } from '#src/room/control-plane.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { Channel } from './channel.ts';
+import type { PageChannel } from './channel.ts';
 
-/** Connections between tabs and the server in the same page. Other pages are reached through the channel. */
+/**
+ * Takes the place of socket.io when the signaling server runs inside a browser page, as in the demo. Both ends of a
+ * connection are then in the same page. The page's own client is called a tab here, as on the real server. Tabs in
+ * other pages are reached through a BroadcastChannel.
+ */
 
 /**
  * How long the server waits for a tab in another page to say that it's still open. After a reload, the node's former
@@ -12,34 +16,34 @@ import type { Channel } from './channel.ts';
 const PRESENCE_TIMEOUT_MS: Milliseconds = 300;
 
 type Listener = (...args: unknown[]) => void;
-type Answered = (timedOut: Error | null, answer?: unknown) => void;
+type ReplyCallback = (timeoutError: Error | null, answer?: unknown) => void;
 
 /** Copies a value, as if it had been sent. Neither end can change the other's. */
-const copied = <Value>(value: Value): Value =>
+const jsonCopy = <Value>(value: Value): Value =>
   typeof value === 'function' || value === undefined ? value : (JSON.parse(JSON.stringify(value)) as Value);
 
-/** Adds a reply function as the last argument. If it isn't called in time, `answered` gets an error. */
-function withReply(args: readonly unknown[], ms: Milliseconds, answered: Answered): unknown[] {
-  const timeout = setTimeout(() => answered(new Error('no answer')), ms);
+/** Adds a reply function as the last argument. If that isn't called in time, `onReply` gets an error. */
+function withReply(args: readonly unknown[], timeoutMs: Milliseconds, onReply: ReplyCallback): unknown[] {
+  const timeout = setTimeout(() => onReply(new Error('no answer')), timeoutMs);
   const reply = (answer: unknown) => {
     clearTimeout(timeout);
-    queueMicrotask(() => answered(null, copied(answer)));
+    queueMicrotask(() => onReply(null, jsonCopy(answer)));
   };
   return [...args, reply];
 }
 
-export interface Handlers {
+export interface SocketHandlers {
   readonly connected: (socket: PageSocket) => void;
   readonly received: (socket: PageSocket, event: string, args: readonly unknown[]) => void;
   readonly lost: (socket: PageSocket) => void;
 }
 
 /** The tab's end of a connection. It has the methods of socket.io's client that the pages use. */
-export class PageLink {
+export class PageClientSocket {
   connected = false;
   readonly #server: Promise<PageTabs>;
   readonly #listeners = new Map<string, Listener>();
-  #isWanted = false;
+  #wantsConnection = false;
   #socket: PageSocket | null = null;
 
   constructor(server: Promise<PageTabs>) {
@@ -55,22 +59,22 @@ export class PageLink {
   }
 
   connect(): void {
-    if (this.#isWanted) return;
-    this.#isWanted = true;
+    if (this.#wantsConnection) return;
+    this.#wantsConnection = true;
     this.#server.then(
       (tabs) => {
-        if (!this.#isWanted || this.connected) return;
+        if (!this.#wantsConnection || this.connected) return;
         this.#socket = tabs.accept(this);
         this.connected = true;
-        this.hear('connect');
+        this.dispatch('connect');
       },
-      (error: unknown) => this.hear('connect_error', error),
+      (error: unknown) => this.dispatch('connect_error', error),
     );
   }
 
   disconnect(): void {
-    this.#isWanted = false;
-    this.#socket?.lose();
+    this.#wantsConnection = false;
+    this.#socket?.handleClose();
     this.#end('io client disconnect');
   }
 
@@ -78,20 +82,20 @@ export class PageLink {
     this.#socket?.receive(event, args);
   }
 
-  timeout(ms: Milliseconds) {
+  timeout(timeoutMs: Milliseconds) {
     return {
       emit: (event: string, ...args: unknown[]) =>
-        this.emit(event, ...withReply(args.slice(0, -1), ms, args.at(-1) as Answered)),
+        this.emit(event, ...withReply(args.slice(0, -1), timeoutMs, args.at(-1) as ReplyCallback)),
     };
   }
 
-  hear(event: string, ...args: unknown[]): void {
+  dispatch(event: string, ...args: unknown[]): void {
     this.#listeners.get(event)?.(...args);
   }
 
-  /** The server has closed it. */
+  /** Called when the server has closed the connection. */
   close(): void {
-    this.#isWanted = false;
+    this.#wantsConnection = false;
     this.#end('io server disconnect');
   }
 
@@ -99,35 +103,35 @@ export class PageLink {
     this.#socket = null;
     if (!this.connected) return;
     this.connected = false;
-    this.hear('disconnect', reason);
+    this.dispatch('disconnect', reason);
   }
 }
 
 /** What the server needs of a tab's end. */
-export type TabEnd = Pick<PageLink, 'connected' | 'hear' | 'close'>;
+export type TabEnd = Pick<PageClientSocket, 'connected' | 'dispatch' | 'close'>;
 
 /** The server's end of a connection. */
 class PageSocket implements TabSocket {
   readonly id: string;
   readonly rooms = new Set<string>();
-  data!: Visitor;
+  data!: SocketData;
   connected = true;
-  readonly #link: TabEnd;
-  readonly #handlers: Handlers;
+  readonly #tabEnd: TabEnd;
+  readonly #handlers: SocketHandlers;
 
-  constructor(id: string, link: TabEnd, handlers: Handlers) {
+  constructor(id: string, tabEnd: TabEnd, handlers: SocketHandlers) {
     this.id = id;
-    this.#link = link;
+    this.#tabEnd = tabEnd;
     this.#handlers = handlers;
   }
 
-  emit<Event extends keyof ServerToTab>(...message: Message<Event>): void {
-    this.pass(message);
+  emit<Event extends keyof ServerToTab>(...message: ServerMessage<Event>): void {
+    this.deliver(message);
   }
 
-  pass(message: readonly unknown[]): void {
-    const [event, ...args] = message.map(copied) as [string, ...unknown[]];
-    queueMicrotask(() => this.#link.connected && this.#link.hear(event, ...args));
+  deliver(message: readonly unknown[]): void {
+    const [event, ...args] = message.map(jsonCopy) as [string, ...unknown[]];
+    queueMicrotask(() => this.#tabEnd.connected && this.#tabEnd.dispatch(event, ...args));
   }
 
   join(room: string): void {
@@ -139,42 +143,43 @@ class PageSocket implements TabSocket {
   }
 
   disconnect(): void {
-    this.lose();
-    queueMicrotask(() => this.#link.close());
+    this.handleClose();
+    queueMicrotask(() => this.#tabEnd.close());
   }
 
   /** Synchronous, so that the last messages of a closing page still arrive. */
   receive(event: string, args: readonly unknown[]): void {
-    if (this.connected) this.#handlers.received(this, event, args.map(copied));
+    if (this.connected) this.#handlers.received(this, event, args.map(jsonCopy));
   }
 
-  lose(): void {
+  handleClose(): void {
     if (!this.connected) return;
     this.connected = false;
     this.#handlers.lost(this);
   }
 }
 
+/** All connections of this page's server. */
 export class PageTabs implements Tabs {
   /** Set before the first tab connects. */
-  handlers!: Handlers;
-  readonly #channel: Channel;
+  handlers!: SocketHandlers;
+  readonly #channel: PageChannel;
   readonly #sockets = new Map<string, PageSocket>();
-  #accepted = 0;
+  #connectionCount = 0;
 
-  constructor(channel: Channel) {
+  constructor(channel: PageChannel) {
     this.#channel = channel;
-    channel.deliver = (to, message) => this.#sockets.get(to)?.pass(message);
+    channel.deliver = (to, message) => this.#sockets.get(to)?.deliver(message);
   }
 
-  accept(link: TabEnd): PageSocket {
+  accept(tabEnd: TabEnd): PageSocket {
     const { connected, received, lost } = this.handlers;
     const forget = (socket: PageSocket) => {
       this.#sockets.delete(socket.id);
       lost(socket);
     };
-    const id = `${this.#channel.page}.${++this.#accepted}`;
-    const socket = new PageSocket(id, link, { connected, received, lost: forget });
+    const id = `${this.#channel.pageId}.${++this.#connectionCount}`;
+    const socket = new PageSocket(id, tabEnd, { connected, received, lost: forget });
     this.#sockets.set(id, socket);
     connected(socket);
     return socket;
@@ -184,32 +189,36 @@ export class PageTabs implements Tabs {
     return this.#sockets.get(id);
   }
 
-  tell<Event extends keyof ServerToTab>(room: string, message: Message<Event>, except: readonly string[] = []): void {
+  broadcast<Event extends keyof ServerToTab>(
+    room: string,
+    message: ServerMessage<Event>,
+    exceptSocketIds: readonly string[] = [],
+  ): void {
     for (const socket of this.#sockets.values())
-      if (socket.rooms.has(room) && !except.includes(socket.id)) socket.pass(message);
+      if (socket.rooms.has(room) && !exceptSocketIds.includes(socket.id)) socket.deliver(message);
   }
 
-  tellEach<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: Message<Event>): void {
+  multicast<Event extends keyof ServerToTab>(sockets: readonly TabSocket[], message: ServerMessage<Event>): void {
     for (const socket of sockets) socket.emit(...message);
   }
 
-  sendToOtherServer<Event extends keyof ServerToTab>(id: string, message: Message<Event>): void {
+  sendToOtherServer<Event extends keyof ServerToTab>(id: string, message: ServerMessage<Event>): void {
     this.#channel.send(id, message);
   }
 
-  ask(id: string, question: Question, withinMs: Milliseconds): Promise<readonly unknown[]> {
+  ask(id: string, request: TabRequest, timeoutMs: Milliseconds): Promise<readonly unknown[]> {
     const socket = this.#sockets.get(id);
-    if (!socket) return this.#channel.ask(id, question, question[0] === 'there' ? PRESENCE_TIMEOUT_MS : withinMs);
+    if (!socket) return this.#channel.ask(id, request, request[0] === 'there' ? PRESENCE_TIMEOUT_MS : timeoutMs);
     return new Promise((resolve) =>
-      socket.pass(withReply(question, withinMs, (timedOut, answer) => resolve(timedOut ? [] : [answer]))),
+      socket.deliver(withReply(request, timeoutMs, (timeoutError, answer) => resolve(timeoutError ? [] : [answer]))),
     );
   }
 
-  cut(socket: TabSocket): void {
+  drop(socket: TabSocket): void {
     socket.disconnect(true);
   }
 
   // Both ends are in the same page, so no message is too large, and none has to wait.
-  moved(): void {}
+  onSeatingChanged(): void {}
   originOf = () => undefined;
 }

@@ -2,46 +2,50 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Rate } from '#src/node/network/token-bucket.ts';
 
 /**
- * Fair shares of a limited resource, such as connections or memory. Anybody may use what is free. When nothing
- * is, the largest holder gives way (max-min fairness).
+ * Hierarchical fair sharing of a limited resource, such as connections or memory. Anybody may use what is free. When
+ * nothing is, the holder that has the most must give some up (max-min fairness).
  */
 
 /**
- * Names a holder from the outside in, such as a subscriber, one of its rooms, and a tab in that room. Shares are
- * compared level by level, so more rooms or tabs get a subscriber nothing. All holders of a pool have as many names.
+ * Names a user of the resource by a path, such as an IP prefix, one of its rooms, and a tab in that room. Shares are
+ * compared level by level, so an IP prefix gains nothing by opening more rooms or tabs. All paths for one resource have
+ * the same length.
  */
-export type Holder = readonly string[];
+export type HolderPath = readonly string[];
 
-/** What one holder has, together with all holders inside it. */
+/** A node in the tree of holders. Its amount includes those of its children. */
 class Account<Item> {
   amount = 0;
-  readonly inner = new Map<string, Account<Item>>();
-  /** Only the innermost accounts have items. The oldest is first. */
+  readonly children = new Map<string, Account<Item>>();
+  /** Only the leaves have items. The oldest is first. */
   readonly items = new Set<Item>();
 }
 
 interface Holding<Item> {
-  readonly holder: Holder;
-  /** From the whole pool's to the innermost. */
+  readonly holder: HolderPath;
+  /** The accounts along the holder's path, from the root to the leaf. */
   readonly accounts: readonly Account<Item>[];
   amount: number;
 }
 
-const NOTHING: ReadonlySet<never> = new Set();
+const NO_ITEMS: ReadonlySet<never> = new Set();
 
 /** Counts what is held until it's given back, such as sockets, or bytes in queues. */
-export class Shares<Item> {
-  readonly #pool = new Account<Item>();
+export class FairShares<Item> {
+  readonly #root = new Account<Item>();
   readonly #holdings = new Map<Item, Holding<Item>>();
 
   get total(): number {
-    return this.#pool.amount;
+    return this.#root.amount;
   }
 
-  /** With the same array as before, this only changes the amount, which is quick. */
-  set(item: Item, holder: Holder, amount = 1): void {
-    const known = this.#holdings.get(item);
-    const holding = known?.holder === holder ? known : this.#open(item, holder);
+  /**
+   * Adds an item, or updates it. If `holder` is the very same array as last time, only the amount changes, which is
+   * quick.
+   */
+  set(item: Item, holder: HolderPath, amount = 1): void {
+    const existing = this.#holdings.get(item);
+    const holding = existing?.holder === holder ? existing : this.#addHolding(item, holder);
     for (const account of holding.accounts) account.amount += amount - holding.amount;
     holding.amount = amount;
   }
@@ -54,39 +58,39 @@ export class Shares<Item> {
     for (const account of accounts) account.amount -= amount;
     accounts.at(-1)!.items.delete(item);
     for (let level = holder.length; level > 0; level--) {
-      const { inner, items } = accounts[level]!;
-      if (inner.size + items.size === 0) accounts[level - 1]!.inner.delete(holder[level - 1]!);
+      const { children, items } = accounts[level]!;
+      if (children.size + items.size === 0) accounts[level - 1]!.children.delete(holder[level - 1]!);
     }
   }
 
-  /** The items of the largest holder, the oldest first. */
-  largest(): ReadonlySet<Item> {
-    return itemsOfLargest(this.#pool);
+  /** Follows the largest account at each level, and returns the items of that leaf, the oldest first. */
+  itemsOfLargestHolder(): ReadonlySet<Item> {
+    return itemsOfLargest(this.#root);
   }
 
   /**
-   * The items of the holder that gives way if `newcomer` wants one more, the oldest first. There are none if the
-   * newcomer would then have more than that holder, because the two would take turns forever.
+   * The items of the holder that must give one up if `newcomer` wants one more, the oldest first. There are none if the
+   * newcomer would then have more than that holder, because the two would evict each other forever.
    */
-  givingWayTo(newcomer: Holder): ReadonlySet<Item> {
-    let shared = this.#pool;
+  evictableFor(newcomer: HolderPath): ReadonlySet<Item> {
+    let parent = this.#root;
     for (const name of newcomer) {
-      const own = shared.inner.get(name);
-      const largest = largestIn(shared);
-      if (largest && largest.amount > (own?.amount ?? 0) + 1) return itemsOfLargest(largest);
-      if (!own) break;
-      shared = own;
+      const newcomersAccount = parent.children.get(name);
+      const largest = largestChildOf(parent);
+      if (largest && largest.amount > (newcomersAccount?.amount ?? 0) + 1) return itemsOfLargest(largest);
+      if (!newcomersAccount) break;
+      parent = newcomersAccount;
     }
-    return NOTHING;
+    return NO_ITEMS;
   }
 
-  #open(item: Item, holder: Holder): Holding<Item> {
+  #addHolding(item: Item, holder: HolderPath): Holding<Item> {
     this.delete(item);
-    const accounts = [this.#pool];
+    const accounts = [this.#root];
     for (const name of holder) {
-      const { inner } = accounts.at(-1)!;
-      if (!inner.has(name)) inner.set(name, new Account());
-      accounts.push(inner.get(name)!);
+      const { children } = accounts.at(-1)!;
+      if (!children.has(name)) children.set(name, new Account());
+      accounts.push(children.get(name)!);
     }
     accounts.at(-1)!.items.add(item);
     const holding = { holder, accounts, amount: 0 };
@@ -95,79 +99,82 @@ export class Shares<Item> {
   }
 }
 
-function largestIn<Item>({ inner }: Account<Item>): Account<Item> | undefined {
+function largestChildOf<Item>({ children }: Account<Item>): Account<Item> | undefined {
   let largest: Account<Item> | undefined;
-  for (const account of inner.values()) if (!largest || account.amount > largest.amount) largest = account;
+  for (const account of children.values()) if (!largest || account.amount > largest.amount) largest = account;
   return largest;
 }
 
 function itemsOfLargest<Item>(account: Account<Item>): ReadonlySet<Item> {
-  const largest = largestIn(account);
+  const largest = largestChildOf(account);
   return largest ? itemsOfLargest(largest) : account.items;
 }
 
 /** A holder that has asked for nothing for this long no longer makes the others' shares smaller. */
 const ACTIVE_FOR_MS: Milliseconds = 5_000;
 
+/** A node in the tree of holders that share a rate. */
 class Spender {
-  readonly inner = new Map<string, Spender>();
+  readonly children = new Map<string, Spender>();
   /** The tokens it has used of its own share. This falls at the rate at which that share is refilled. */
-  spent = 0;
-  askedAt: Milliseconds;
+  spentTokens = 0;
+  lastRequestAt: Milliseconds;
 
   constructor(now: Milliseconds) {
-    this.askedAt = now;
+    this.lastRequestAt = now;
   }
 }
 
 /**
- * A token bucket for everybody, such as for the relay's bytes. A holder that stays within its share is never refused.
- * If it finds the bucket empty, the bucket goes into debt, which those who want more than their share have to wait out.
+ * A token bucket that many holders share, such as for the relay's bytes. A holder that stays within its share is never
+ * refused. If it finds the bucket empty, the bucket goes into debt, and holders that want more than their share must
+ * wait until that is paid off.
  */
 export class SharedRate {
   readonly #rate: Rate;
-  readonly #all: Spender;
-  #forgottenAt: Milliseconds;
+  readonly #root: Spender;
+  #lastCleanupAt: Milliseconds;
 
   constructor(rate: Rate, now: Milliseconds) {
     this.#rate = rate;
-    this.#all = new Spender(now);
-    this.#forgottenAt = now;
+    this.#root = new Spender(now);
+    this.#lastCleanupAt = now;
   }
 
-  take(holder: Holder, cost: number, now: Milliseconds): boolean {
-    if (now - this.#forgottenAt > ACTIVE_FOR_MS) {
-      this.#forgottenAt = now;
-      forgetIdle(this.#all, now);
+  take(holder: HolderPath, cost: number, now: Milliseconds): boolean {
+    if (now - this.#lastCleanupAt > ACTIVE_FOR_MS) {
+      this.#lastCleanupAt = now;
+      forgetIdle(this.#root, now);
     }
     const { burst } = this.#rate;
-    const all = this.#all;
-    let own = all;
+    const root = this.#root;
+    let spender = root;
     let share = 1;
-    this.#refill(all, share, now);
+    this.#refill(root, share, now);
     for (const name of holder) {
-      const { inner } = own;
-      if (!inner.has(name)) inner.set(name, new Spender(now));
-      own = inner.get(name)!;
-      share /= inner.size;
-      this.#refill(own, share, now);
+      const { children } = spender;
+      if (!children.has(name)) children.set(name, new Spender(now));
+      spender = children.get(name)!;
+      share /= children.size;
+      this.#refill(spender, share, now);
     }
-    if (all.spent + cost > burst && own.spent + cost > burst * share) return false;
-    all.spent = Math.min(2 * burst, all.spent + cost);
-    own.spent = Math.min(burst * share, own.spent + cost);
+    if (root.spentTokens + cost > burst && spender.spentTokens + cost > burst * share) return false;
+    // The debt is limited to one burst.
+    root.spentTokens = Math.min(2 * burst, root.spentTokens + cost);
+    spender.spentTokens = Math.min(burst * share, spender.spentTokens + cost);
     return true;
   }
 
   #refill(spender: Spender, share: number, now: Milliseconds): void {
-    const earned = (Math.max(0, now - spender.askedAt) / 1_000) * this.#rate.perSecond * share;
-    spender.spent = Math.max(0, spender.spent - earned);
-    spender.askedAt = now;
+    const earned = (Math.max(0, now - spender.lastRequestAt) / 1_000) * this.#rate.perSecond * share;
+    spender.spentTokens = Math.max(0, spender.spentTokens - earned);
+    spender.lastRequestAt = now;
   }
 }
 
-function forgetIdle({ inner }: Spender, now: Milliseconds): void {
-  for (const [name, spender] of inner) {
-    if (now - spender.askedAt > ACTIVE_FOR_MS) inner.delete(name);
+function forgetIdle({ children }: Spender, now: Milliseconds): void {
+  for (const [name, spender] of children) {
+    if (now - spender.lastRequestAt > ACTIVE_FOR_MS) children.delete(name);
     else forgetIdle(spender, now);
   }
 }

@@ -2,66 +2,67 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Endpoint } from '../stun/stun-message.ts';
 
 /** Reserved for documentation (RFC 5737). No socket is ever opened for such an address. */
-const NETWORK = '203.0.113.';
+const ADDRESS_PREFIX = '203.0.113.';
 
-/** More than a room has seats. */
+/** The addresses of a /24 network. That's more than a room has tabs. */
 const MAX_HOSTS = 254;
 
 /** Browsers refuse many lower ports. All ports are even, because some clients ask for that. */
 const FIRST_PORT = 49_152;
-const PORTS = 8_192;
+const PORT_COUNT = 8_192;
 
-export const nameOf = ({ address, port }: Endpoint): string => `${address}:${port}`;
+export const endpointKeyOf = ({ address, port }: Endpoint): string => `${address}:${port}`;
 
 /** Whether the relay could have handed out this address. No real machine has such an address. */
-export const isRelayed = ({ address }: Endpoint): boolean => address.startsWith(NETWORK);
+export const isRelayAddress = ({ address }: Endpoint): boolean => address.startsWith(ADDRESS_PREFIX);
 
 /**
- * The relayed addresses of one room: an IP address for each tab, and a port for each of its allocations. They only mean
- * something in this object. That's why a packet reaches a tab of the same room, or nobody.
+ * The made-up addresses that the TURN relay hands out in one room (one class): an IP address for each browser tab, and
+ * a port for each of its allocations. They only mean something in this object, so a packet reaches a tab of the same
+ * room, or nobody.
  */
 export class RoomNetwork<Allocation> {
   readonly #hosts = new Map<NodeId, { readonly address: string; lastPortIndex: number }>();
   readonly #allocations = new Map<string, Allocation>();
 
-  get tabs(): readonly NodeId[] {
+  get tabIds(): readonly NodeId[] {
     return [...this.#hosts.keys()];
   }
 
   /** Undefined if none is left. Ports are used in rotation, so that late packets don't reach the next link. */
-  freeEndpoint(id: NodeId): Endpoint | undefined {
+  nextFreeEndpoint(id: NodeId): Endpoint | undefined {
     const host = this.#hosts.get(id) ?? this.#addHost(id);
     if (host === undefined) return undefined;
-    for (let tried = 0; tried < PORTS; tried++) {
-      host.lastPortIndex = (host.lastPortIndex + 1) % PORTS;
+    for (let tries = 0; tries < PORT_COUNT; tries++) {
+      host.lastPortIndex = (host.lastPortIndex + 1) % PORT_COUNT;
       const endpoint = { address: host.address, port: FIRST_PORT + 2 * host.lastPortIndex };
-      if (!this.#allocations.has(nameOf(endpoint))) return endpoint;
+      if (!this.#allocations.has(endpointKeyOf(endpoint))) return endpoint;
     }
     return undefined;
   }
 
-  at(name: string): Allocation | undefined {
-    return this.#allocations.get(name);
+  allocationAt(endpointKey: string): Allocation | undefined {
+    return this.#allocations.get(endpointKey);
   }
 
-  add(name: string, allocation: Allocation): void {
-    this.#allocations.set(name, allocation);
+  add(endpointKey: string, allocation: Allocation): void {
+    this.#allocations.set(endpointKey, allocation);
   }
 
-  remove(name: string): void {
-    this.#allocations.delete(name);
+  remove(endpointKey: string): void {
+    this.#allocations.delete(endpointKey);
   }
 
-  /** Its allocations must have been removed. */
+  /** Frees the tab's address. The caller must have removed the tab's allocations first. */
   removeTab(id: NodeId): void {
     this.#hosts.delete(id);
   }
 
   #addHost(id: NodeId) {
-    const taken = new Set([...this.#hosts.values()].map(({ address }) => address));
+    const takenAddresses = new Set([...this.#hosts.values()].map(({ address }) => address));
     for (let number = 1; number <= MAX_HOSTS; number++) {
-      const host = { address: `${NETWORK}${number}`, lastPortIndex: 0 };
-      if (taken.has(host.address)) continue;
+      const host = { address: `${ADDRESS_PREFIX}${number}`, lastPortIndex: 0 };
+      if (takenAddresses.has(host.address)) continue;
       this.#hosts.set(id, host);
       return host;
     }

@@ -1,34 +1,34 @@
-import type { Connection, Connections } from '../transport/connections.ts';
+import type { TcpConnection, TcpConnections } from '../transport/connections.ts';
 import {
-  type Limits,
+  type ServerLimits,
   MAX_PACKETS_WITHOUT_ALLOCATION,
   MAX_RELAY_BACKLOG_BYTES,
   MAX_RELAYED_BYTES,
 } from '../limits/limits.ts';
-import { HEADER_BYTES, padded } from '../stun/stun-message.ts';
-import { CHANNEL_HEADER_BYTES, type Client, isChannelData, type Relay } from './relay.ts';
+import { HEADER_BYTES, paddedLength } from '../stun/stun-message.ts';
+import { CHANNEL_HEADER_BYTES, type TurnClient, isChannelData, type TurnRelay } from './relay.ts';
 
-/** Serves TURN over TCP at the port of the pages, so that the relay can be reached wherever they load. */
+/** Serves TURN over TCP at the same port as HTTP, so that any browser that can load the pages can reach the relay. */
 
-export interface SharedPort {
-  readonly relay: Relay;
-  readonly connections: Connections;
-  readonly limits: Limits;
+export interface TurnOverTcpOptions {
+  readonly relay: TurnRelay;
+  readonly connections: TcpConnections;
+  readonly limits: ServerLimits;
 }
 
-/** TCP has no packets, so each message's header says where it ends. Undefined until that has arrived. */
+/** The length of the first message in the stream, from its header. Undefined until enough of that has arrived. */
 export function frameLength(stream: Buffer): number | undefined {
   if (stream.length < CHANNEL_HEADER_BYTES) return undefined;
-  return (isChannelData(stream[0]!) ? CHANNEL_HEADER_BYTES : HEADER_BYTES) + padded(stream.readUInt16BE(2));
+  return (isChannelData(stream[0]!) ? CHANNEL_HEADER_BYTES : HEADER_BYTES) + paddedLength(stream.readUInt16BE(2));
 }
 
 let connectionCount = 0;
 
-/** Without an allocation, a connection gets a few seconds and a few packets. Anything but TURN closes it. */
-export function serveTurn(connection: Connection, { relay, connections, limits }: SharedPort): void {
+/** A connection must make an allocation within a few seconds and a few packets. Anything but TURN closes it. */
+export function serveTurn(connection: TcpConnection, { relay, connections, limits }: TurnOverTcpOptions): void {
   const socket = connection.tcp;
   connection.protocol = 'turn';
-  const client: Client = {
+  const client: TurnClient = {
     name: `tcp ${++connectionCount}`,
     send(packet) {
       if (socket.writableLength > MAX_RELAY_BACKLOG_BYTES) relay.counts.dropped.backlog++;
@@ -46,10 +46,10 @@ export function serveTurn(connection: Connection, { relay, connections, limits }
     if (!hadAllocation) packetsLeft--;
     if (packetsLeft < 0 || !relay.receive(client, packet)) return void socket.destroy();
     if (hadAllocation === relay.hasAllocation(client)) return;
-    // It has given its allocation back, and the response is on its way. No quota counts this connection any more.
+    // The client has released its allocation. No quota counts this connection any more, so it mustn't stay open.
     if (hadAllocation) return void socket.destroy();
     clearTimeout(deadline);
-    connections.handOver(connection);
+    connections.markRelayed(connection);
   }
 
   socket.on('data', (bytes: Buffer) => {

@@ -2,22 +2,24 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Signal } from '#src/node/wire/signaling-messages.ts';
 
 /**
- * Drops signals of older connection attempts. An offer starts an attempt between two tabs, and its answer and
- * candidates must have the same nonce. Without a known attempt, all signals pass, because tabs also signal through each
- * other. A knock, 'never mind' and 'cut' change nothing: otherwise one that crosses an offer would invalidate the answer.
- *
- * The lower id has the record, so n members have at most n²/2 nonces.
+ * Remembers the current attempt of each pair of tabs to open a WebRTC link, so that the server can drop the signals of
+ * older attempts. An offer starts an attempt, and its answer and ICE candidates must have the same nonce. If no attempt
+ * is known, all signals pass, because the offer may have gone through another tab instead of the server.
  */
-export class Attempts {
+export class LinkAttempts {
+  /** Each pair's current nonce, by the pair's lower id and then its higher one. */
   #nonces = new Map<NodeId, Map<NodeId, string>>();
 
   get size(): number {
     let size = 0;
-    for (const { size: nonces } of this.#nonces.values()) size += nonces;
+    for (const { size: count } of this.#nonces.values()) size += count;
     return size;
   }
 
+  /** Whether this signal should be forwarded. An offer always is, and becomes the pair's current attempt. */
   isCurrent(from: NodeId, to: NodeId, nonce: string, type: Signal['type']): boolean {
+    // These ask for an offer, withdraw a request, or decline one. They start no attempt: if one of them crossed an
+    // offer, it would invalidate the answer.
     if (type === 'knock' || type === 'never-mind' || type === 'cut') return true;
     const [lower, higher] = from < to ? [from, to] : [to, from];
     const nonces = this.#nonces.get(lower);
@@ -27,7 +29,10 @@ export class Attempts {
     return true;
   }
 
-  /** While a tab is disconnected, it signals through peers, so what was recorded here is outdated. */
+  /**
+   * Call this when a tab's socket changes. A tab without a socket signals through its peers, so the nonces here are
+   * outdated.
+   */
   forget(id: NodeId): void {
     this.#nonces.delete(id);
     for (const nonces of this.#nonces.values()) nonces.delete(id);

@@ -1,64 +1,86 @@
 import { applyChange, type ChangeResult, withPulls } from '#src/room/change.ts';
-import { type NetworkChange, type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
-import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { type RoomChange, type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import { freeName, problemWithName } from '#src/room/identity/names.ts';
-import { objectionToPull, PULLS_REMEMBERED_MS } from '#src/room/plugs/pull-rules.ts';
+import { objectionToPull, PULL_WINDOW_MS } from '#src/room/plugs/pull-rules.ts';
 import { type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { type RefusalCode, REFUSALS } from '#src/node/wire/refusals.ts';
-import { MAX_CAPACITY, MAX_ONLOOKERS, MAX_TEACHERS } from '#src/node/wire/signaling-limits.ts';
-import type { Enter, Member, Present, Refusal, RoomInfo, Settings } from '#src/node/wire/signaling-messages.ts';
-import type { Limits } from '../limits/limits.ts';
-import type { Post, RoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
+import { MAX_CAPACITY, MAX_STUDENT_OBSERVERS, MAX_TEACHERS } from '#src/node/wire/signaling-limits.ts';
+import type {
+  EnterRequest,
+  RoomMember,
+  PresenceUpdate,
+  Refusal,
+  RoomInfo,
+  SettingsUpdate,
+} from '#src/node/wire/signaling-messages.ts';
+import type { ServerLimits } from '../limits/limits.ts';
+import type { SeatKind, ServerRoomRecord, Seat, Session, StoredRoom } from './stored-room.ts';
 import { memorySizeOf } from './memory-size.ts';
 
-/** A tab's request for a seat. Its signature and the teacher's key have already been checked. */
-export interface Claim extends Pick<Enter, 'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged'> {
+/** A tab's request for a seat. Its signature has already been verified. */
+export interface SeatRequest extends Pick<
+  EnterRequest,
+  'id' | 'publicKey' | 'incarnation' | 'name' | 'role' | 'plugged'
+> {
+  /** The tab's public key, signed by the room. It proves to other tabs that this one was admitted. */
   readonly ticket: string;
-  readonly key: 'none' | 'right' | 'wrong';
+  /** Whether the tab has sent the teacher's key, and whether that was correct. */
+  readonly keyCheck: 'none' | 'right' | 'wrong';
 }
 
-/** Each kind of observer has its own seats, so watching students never lock their teacher out. */
-const MAX_SEATS = { observer: MAX_TEACHERS, onlooker: MAX_ONLOOKERS } as const;
+/**
+ * An `observer` is a teacher's page, and an `onlooker` is a student who watches the whole class. Each kind has its own
+ * seats, so watching students never lock their teacher out.
+ */
+const MAX_OBSERVER_SEATS = { observer: MAX_TEACHERS, onlooker: MAX_STUDENT_OBSERVERS } as const;
 
-function postOf({ role, key }: Pick<Claim, 'role' | 'key'>): Post {
+function seatKindOf({ role, keyCheck }: Pick<SeatRequest, 'role' | 'keyCheck'>): SeatKind {
   if (role === 'node') return 'node';
-  return key === 'right' ? 'observer' : 'onlooker';
+  return keyCheck === 'right' ? 'observer' : 'onlooker';
 }
 
 /** Caches the size of each state. A state is never changed, and many copies of a room share it. */
-const weights = new WeakMap<RoomState, number>();
+const stateBytesCache = new WeakMap<RoomState, number>();
 
-/** One class. Changes are made to a copy, which counts once it's written. README.md has the rules. */
+/**
+ * The rules of one room, in which one class meets: who is admitted, who has a seat, and what the teacher has set up. A
+ * seat is a browser tab's membership, which outlasts its socket for a while. This class does no I/O: `rooms.ts` changes
+ * a copy, and uses that once it's stored.
+ */
 export class Room {
-  /** What has changed since this copy was made. `presence` is only who is connected, which a restart may forget. */
-  changed: 'nothing' | 'presence' | 'record' = 'nothing';
-  #record: RoomRecord;
+  /**
+   * What has changed since this copy was made. `presence` is only who is connected, which a restart may forget.
+   * `record` is something that must survive a restart.
+   */
+  changeKind: 'nothing' | 'presence' | 'record' = 'nothing';
+  #record: ServerRoomRecord;
   #seats: Map<NodeId, Seat>;
-  #gone: readonly NodeId[];
-  #limits: Limits;
+  #departedIds: readonly NodeId[];
+  #limits: ServerLimits;
 
-  constructor({ record, seats, gone }: StoredRoom, limits: Limits) {
+  constructor({ record, seats, departedIds }: StoredRoom, limits: ServerLimits) {
     this.#record = record;
     this.#seats = new Map(seats.map((seat) => [seat.id, seat]));
-    this.#gone = gone;
+    this.#departedIds = departedIds;
     this.#limits = limits;
   }
 
   copy(): Room {
-    return new Room(this.stored(), this.#limits);
+    return new Room(this.toStored(), this.#limits);
   }
 
-  stored(): StoredRoom {
-    return { record: this.#record, seats: [...this.#seats.values()], gone: [...this.#gone] };
+  toStored(): StoredRoom {
+    return { record: this.#record, seats: [...this.#seats.values()], departedIds: [...this.#departedIds] };
   }
 
   get code(): RoomCode {
     return this.#record.code;
   }
 
-  get key(): string {
-    return this.#record.key;
+  get teacherKey(): string {
+    return this.#record.teacherKey;
   }
 
   get ended(): boolean {
@@ -66,34 +88,38 @@ export class Room {
   }
 
   /** The state that every tab gets: link rules, faults, and what the class is doing. */
-  get network(): RoomState {
-    return this.#record.network;
+  get roomState(): RoomState {
+    return this.#record.roomState;
   }
 
+  /** A short hash of the IP prefix from which the room was created. */
   get owner(): string {
     return this.#record.owner;
   }
 
   /** The bytes that its state takes in memory. */
-  get weight(): number {
-    const weight = weights.get(this.network) ?? memorySizeOf(this.network);
-    weights.set(this.network, weight);
-    return weight;
+  get stateBytes(): number {
+    const stateBytes = stateBytesCache.get(this.roomState) ?? memorySizeOf(this.roomState);
+    stateBytesCache.set(this.roomState, stateBytes);
+    return stateBytes;
   }
 
   get seatCount(): number {
     return this.#seats.size;
   }
 
-  /** There's no seat for another node, not even that of one without links. */
+  /** There's no seat for another node, and none can be freed by evicting a node that has no links. */
   get full(): boolean {
-    const taken = this.count('node');
-    return taken >= this.#record.capacity && !(taken === this.#record.capacity && this.#longestUnlinked());
+    const nodeCount = this.countSeats('node');
+    return nodeCount >= this.#record.capacity && !(nodeCount === this.#record.capacity && this.#longestUnlinked());
   }
 
-  /** Nodes that have left or were removed, the latest last. Those whose seats expired may still be in the mesh. */
-  get gone(): readonly NodeId[] {
-    return this.#gone;
+  /**
+   * Nodes that have left or were removed, the latest last. A node whose seat has only timed out isn't listed, because
+   * it may still be linked to its peers.
+   */
+  get departedIds(): readonly NodeId[] {
+    return this.#departedIds;
   }
 
   info(): RoomInfo {
@@ -109,169 +135,182 @@ export class Room {
     return this.#seats.get(id);
   }
 
-  members(): Member[] {
+  members(): RoomMember[] {
     return [...this.#seats.values()].flatMap(({ member }) => member ?? []);
   }
 
-  count(...posts: readonly Post[]): number {
+  countSeats(...kinds: readonly SeatKind[]): number {
     let count = 0;
-    for (const { post } of this.#seats.values()) if (posts.includes(post)) count++;
+    for (const { kind } of this.#seats.values()) if (kinds.includes(kind)) count++;
     return count;
   }
 
-  /** With their names. A node that isn't back yet has its id instead. */
-  nodes(): ReadonlyMap<NodeId, string> {
-    const nodes = new Map<NodeId, string>();
-    for (const { id, post, member } of this.#seats.values()) if (post === 'node') nodes.set(id, member?.name ?? id);
-    return nodes;
+  /**
+   * The names of all seated nodes. A node that hasn't reconnected since the server restarted has its id as its name.
+   */
+  nodeNames(): ReadonlyMap<NodeId, string> {
+    const names = new Map<NodeId, string>();
+    for (const { id, kind, member } of this.#seats.values()) if (kind === 'node') names.set(id, member?.name ?? id);
+    return names;
   }
 
   #otherNames(id: NodeId): string[] {
-    return [...this.nodes()].flatMap(([other, name]) => (other === id ? [] : [name]));
+    return [...this.nodeNames()].flatMap(([other, name]) => (other === id ? [] : [name]));
   }
 
-  /** The latest last. */
-  get removed(): readonly NodeId[] {
-    return this.#record.removed;
+  /** The nodes that the teacher has removed, the latest last. They can't return. */
+  get removedIds(): readonly NodeId[] {
+    return this.#record.removedIds;
   }
 
   isRemoved(id: NodeId): boolean {
-    return this.#record.removed.includes(id);
+    return this.#record.removedIds.includes(id);
   }
 
   /** Gives the tab its seat, in place of an older connection with the same id. Returns why it was refused, or null. */
-  admit(claim: Claim, session: Session, now: Milliseconds): RefusalCode | null {
-    const refusal = this.#reasonToRefuse(claim);
+  admit(request: SeatRequest, session: Session, now: Milliseconds): RefusalCode | null {
+    const refusal = this.#reasonToRefuse(request);
     if (refusal) return refusal;
-    this.#freeSeatFor(claim);
-    const { id, publicKey, ticket, role, incarnation, plugged } = claim;
-    const post = postOf(claim);
-    const name = post === 'node' ? freeName(claim.name, this.#otherNames(id)) : claim.name;
-    if (this.#seats.get(id)?.post !== post) this.#remember({ id, publicKey, seatedAs: post }, now);
-    else if (now - this.#record.lastUsedAt > this.#limits.noteUseEveryMs) this.#updateRecord({ lastUsedAt: now });
-    const teaches = post === 'observer' ? { teaches: true } : {};
+    this.#makeSpaceFor(request);
+    const { id, publicKey, ticket, role, incarnation, plugged } = request;
+    const kind = seatKindOf(request);
+    const name = kind === 'node' ? freeName(request.name, this.#otherNames(id)) : request.name;
+    if (this.#seats.get(id)?.kind !== kind) this.#remember({ id, publicKey, seatedAs: kind }, now);
+    else if (now - this.#record.lastUsedAt > this.#limits.recordUseEveryMs) this.#updateRecord({ lastUsedAt: now });
+    const teaches = kind === 'observer' ? { teaches: true } : {};
     const member = { id, name, role, incarnation, plugged, present: true, ticket, ...teaches };
-    this.#gone = this.#gone.filter((other) => other !== id);
-    this.#seat({ id, publicKey, post, member, session, awaySince: now });
+    this.#departedIds = this.#departedIds.filter((other) => other !== id);
+    this.#putSeat({ id, publicKey, kind, member, session, awaySince: now });
     return null;
   }
 
-  #reasonToRefuse(claim: Claim): RefusalCode | null {
-    const { ended, godView, locked, known, capacity } = this.#record;
+  #reasonToRefuse(request: SeatRequest): RefusalCode | null {
+    const { ended, godView, locked, admitted, capacity } = this.#record;
     if (ended) return 'room-ended';
-    const post = postOf(claim);
-    if (claim.key === 'wrong') return 'wrong-key';
-    if (post === 'onlooker' && !godView) return 'god-view-off';
-    if (this.isRemoved(claim.id)) return 'removed';
+    const kind = seatKindOf(request);
+    if (request.keyCheck === 'wrong') return 'wrong-key';
+    if (kind === 'onlooker' && !godView) return 'god-view-off';
+    if (this.isRemoved(request.id)) return 'removed';
     // Two keys can have the same id. It stays with the first one, even while that tab reloads.
-    const person = known.find(({ id }) => id === claim.id);
-    if (person && person.publicKey !== claim.publicKey) return 'id-taken';
-    if (this.#seats.get(claim.id)?.post === post) return null;
-    const { mayReturnAs = post } = person ?? { mayReturnAs: null };
-    if (locked && mayReturnAs !== post && claim.key !== 'right') return 'room-locked';
-    // Otherwise, two tabs without links would take each other's seat forever.
-    const needsSpace = person?.hasYielded && this.count('node') >= capacity;
-    if (post === 'node') return this.full || needsSpace ? 'room-full' : null;
-    const here = [...this.#seats.values()].filter((other) => other.post === post && other.session);
-    return here.length >= MAX_SEATS[post] ? 'too-many-observers' : null;
+    const tab = admitted.find(({ id }) => id === request.id);
+    if (tab && tab.publicKey !== request.publicKey) return 'id-taken';
+    if (this.#seats.get(request.id)?.kind === kind) return null;
+    // A locked room refuses unknown tabs. A known tab without `mayReturnAs` was admitted after the lock's list was
+    // made.
+    const { mayReturnAs = kind } = tab ?? { mayReturnAs: null };
+    if (locked && mayReturnAs !== kind && request.keyCheck !== 'right') return 'room-locked';
+    // A tab that was evicted may not evict another. Otherwise, two tabs without links would take each other's seat
+    // forever.
+    const mustWaitForFreeSeat = tab?.wasEvicted && this.countSeats('node') >= capacity;
+    if (kind === 'node') return this.full || mustWaitForFreeSeat ? 'room-full' : null;
+    const connectedSeats = [...this.#seats.values()].filter((other) => other.kind === kind && other.session);
+    return connectedSeats.length >= MAX_OBSERVER_SEATS[kind] ? 'too-many-observers' : null;
   }
 
   /** If all seats are taken, frees that of a node without links, or of a disconnected observer. */
-  #freeSeatFor(claim: Claim): void {
-    const post = postOf(claim);
-    if (this.#seats.get(claim.id)?.post === post) return;
-    if (this.count(post) < (post === 'node' ? this.#record.capacity : MAX_SEATS[post])) return;
-    const away = [...this.#seats.values()].find((seat) => seat.post === post && !seat.session);
-    const id = post === 'node' ? this.#longestUnlinked() : away?.id;
+  #makeSpaceFor(request: SeatRequest): void {
+    const kind = seatKindOf(request);
+    if (this.#seats.get(request.id)?.kind === kind) return;
+    if (this.countSeats(kind) < (kind === 'node' ? this.#record.capacity : MAX_OBSERVER_SEATS[kind])) return;
+    const disconnectedSeat = [...this.#seats.values()].find((seat) => seat.kind === kind && !seat.session);
+    const id = kind === 'node' ? this.#longestUnlinked() : disconnectedSeat?.id;
     if (!id) return;
     this.leave(id);
-    const known = this.#record.known.map((person) => (person.id === id ? { ...person, hasYielded: true } : person));
-    this.#updateRecord({ known });
+    const admitted = this.#record.admitted.map((tab) => (tab.id === id ? { ...tab, wasEvicted: true } : tab));
+    this.#updateRecord({ admitted });
   }
 
-  /** Undefined unless all teacher's pages agree. One that was just opened hasn't had the time to link to everybody. */
+  /**
+   * The node that the teacher has had no WebRTC link to for the longest time. Undefined unless all teacher's pages
+   * report it, because a page that was just opened hasn't had the time to link to everybody.
+   */
   #longestUnlinked(): NodeId | undefined {
-    const pages = [...this.#seats.values()].filter(({ post, session }) => post === 'observer' && session);
+    const teacherSeats = [...this.#seats.values()].filter(({ kind, session }) => kind === 'observer' && session);
     const isUnlinked = (id: NodeId) =>
-      this.#seats.get(id)?.post === 'node' && pages.every(({ unlinked }) => unlinked?.includes(id));
-    return pages[0]?.unlinked?.find(isUnlinked);
+      this.#seats.get(id)?.kind === 'node' && teacherSeats.every(({ unlinked }) => unlinked?.includes(id));
+    return teacherSeats[0]?.unlinked?.find(isUnlinked);
   }
 
-  #remember(person: Omit<RoomRecord['known'][number], 'joinedAt'>, now: Milliseconds): void {
-    const { joinedAt = now, mayReturnAs } = this.#record.known.find(({ id }) => id === person.id) ?? {};
-    const known = [...this.#record.known.filter(({ id }) => id !== person.id), { ...person, joinedAt, mayReturnAs }];
-    const oldest = known.findIndex(({ seatedAs }) => seatedAs === null);
-    if (known.length > this.#limits.acquaintances && oldest >= 0) known.splice(oldest, 1);
-    this.#updateRecord({ known, lastUsedAt: now });
+  /** Records an admitted tab. If the list is too long, this forgets the oldest tab that has no seat. */
+  #remember(tab: Omit<ServerRoomRecord['admitted'][number], 'joinedAt'>, now: Milliseconds): void {
+    const { joinedAt = now, mayReturnAs } = this.#record.admitted.find(({ id }) => id === tab.id) ?? {};
+    const admitted = [...this.#record.admitted.filter(({ id }) => id !== tab.id), { ...tab, joinedAt, mayReturnAs }];
+    const oldestSeatless = admitted.findIndex(({ seatedAs }) => seatedAs === null);
+    if (admitted.length > this.#limits.rememberedTabs && oldestSeatless >= 0) admitted.splice(oldestSeatless, 1);
+    this.#updateRecord({ admitted, lastUsedAt: now });
   }
 
-  /** Updates a member's name or plug. Returns why the name was refused, or null. */
-  describe(id: NodeId, change: Present): RefusalCode | null {
+  /**
+   * Updates a member's name or its simulated network plug, or a teacher's lists of unlinked and sleeping nodes. Returns
+   * why the name was refused, or null.
+   */
+  updateMember(id: NodeId, change: PresenceUpdate): RefusalCode | null {
     const seat = this.#seats.get(id);
     if (!seat?.member) return null;
     const { name = seat.member.name, plugged = seat.member.plugged } = change;
     const { unlinked = seat.unlinked, asleep = seat.asleep } = change;
     const isSameMember = name === seat.member.name && plugged === seat.member.plugged;
     if (isSameMember && unlinked === seat.unlinked && asleep === seat.asleep) return null;
-    const problem = seat.post === 'node' ? problemWithName(name, this.#otherNames(id)) : null;
-    if (problem === null) this.#seat({ ...seat, member: { ...seat.member, name, plugged }, unlinked, asleep });
+    const problem = seat.kind === 'node' ? problemWithName(name, this.#otherNames(id)) : null;
+    if (problem === null) this.#putSeat({ ...seat, member: { ...seat.member, name, plugged }, unlinked, asleep });
     return problem;
   }
 
   /** The socket closed without a `leave`. Keeps the seat for a while, unless another socket has taken it over. */
-  lose(id: NodeId, socket: string, now: Milliseconds): void {
+  markDisconnected(id: NodeId, socketId: string, now: Milliseconds): void {
     const seat = this.#seats.get(id);
-    if (seat?.session?.socket !== socket) return;
+    if (seat?.session?.socketId !== socketId) return;
     const member = seat.member && { ...seat.member, present: false };
-    this.#seat({ ...seat, member, session: null, awaySince: now });
+    this.#putSeat({ ...seat, member, session: null, awaySince: now });
   }
 
   leave(id: NodeId): void {
-    if (this.#free(id)) this.#markGone(id);
+    if (this.#freeSeat(id)) this.#markDeparted(id);
   }
 
-  /** `expire` frees the seats of these nodes. */
-  expired(now: Milliseconds): NodeId[] {
+  /** The tabs that have been disconnected for too long. Those that a teacher's page reports as asleep get more time. */
+  expiredSeatIds(now: Milliseconds): NodeId[] {
     const { awayGraceMs, sleepGraceMs } = this.#limits;
     const seats = [...this.#seats.values()];
     // In a full room, somebody who is awake may be waiting for the seat.
-    const hasSpace = this.count('node') < this.#record.capacity;
-    const sleepers = new Set(hasSpace ? seats.flatMap(({ session, asleep = [] }) => (session ? asleep : [])) : []);
+    const hasSpace = this.countSeats('node') < this.#record.capacity;
+    const sleepingIds = new Set(hasSpace ? seats.flatMap(({ session, asleep = [] }) => (session ? asleep : [])) : []);
     return seats
       .filter(
-        ({ id, session, awaySince }) => !session && now - awaySince >= (sleepers.has(id) ? sleepGraceMs : awayGraceMs),
+        ({ id, session, awaySince }) =>
+          !session && now - awaySince >= (sleepingIds.has(id) ? sleepGraceMs : awayGraceMs),
       )
       .map(({ id }) => id);
   }
 
-  expire(now: Milliseconds): void {
-    for (const id of this.expired(now)) this.#free(id);
+  freeExpiredSeats(now: Milliseconds): void {
+    for (const id of this.expiredSeatIds(now)) this.#freeSeat(id);
   }
 
-  /** If students may no longer watch the whole class, their seats are freed. */
-  set(settings: Settings): void {
-    const was = this.#record;
-    const { name = was.name, locked = was.locked } = settings;
-    const { capacity = was.capacity, godView = was.godView } = settings;
+  /** `godView` lets students watch the whole class. If it's off, those who do lose their seats. */
+  applySettings(settings: SettingsUpdate): void {
+    const old = this.#record;
+    const { name = old.name, locked = old.locked } = settings;
+    const { capacity = old.capacity, godView = old.godView } = settings;
     this.#updateRecord({ name, locked, capacity, godView });
-    if (settings.locked) this.closeLock(settings.listed);
+    if (settings.locked) this.refreshLockList(settings.listed);
     if (this.#record.godView) return;
-    for (const { id, post } of [...this.#seats.values()]) if (post === 'onlooker') this.leave(id);
+    for (const { id, kind } of [...this.#seats.values()]) if (kind === 'onlooker') this.leave(id);
   }
 
   /**
-   * From now on, a locked room only admits those whom the teacher can see at this moment. So nobody can keep spare ids
-   * for later.
+   * Draws up the list of tabs that a locked room lets back in: those that the teacher can see at this moment. So nobody
+   * can keep spare ids for later.
    *
    * @param listed the nodes on the teacher's page. A sleeping phone is there even after it has lost its seat.
    */
-  closeLock(listed: readonly NodeId[] = []): void {
+  refreshLockList(listed: readonly NodeId[] = []): void {
     if (!this.#record.locked) return;
-    const known = this.#record.known.map((person) => {
-      const mayReturnAs = person.seatedAs ?? (listed.includes(person.id) ? 'node' : null);
-      return { ...person, mayReturnAs };
+    const admitted = this.#record.admitted.map((tab) => {
+      const mayReturnAs = tab.seatedAs ?? (listed.includes(tab.id) ? 'node' : null);
+      return { ...tab, mayReturnAs };
     });
-    this.#updateRecord({ known });
+    this.#updateRecord({ admitted });
   }
 
   /**
@@ -281,95 +320,100 @@ export class Room {
    */
   remove(id: NodeId): boolean {
     if (this.isRemoved(id)) return false;
-    this.#free(id);
-    this.#markGone(id);
+    this.#freeSeat(id);
+    this.#markDeparted(id);
     this.#updateRecord({
-      known: this.#record.known.filter((person) => person.id !== id),
-      removed: [...this.#record.removed, id].slice(-this.#limits.removals),
+      admitted: this.#record.admitted.filter((tab) => tab.id !== id),
+      removedIds: [...this.#record.removedIds, id].slice(-this.#limits.rememberedRemovals),
     });
     return true;
   }
 
   end(): void {
     this.#seats.clear();
-    this.#updateRecord({ ended: true, known: [], removed: [], recentPulls: [], network: UNTOUCHED });
+    this.#updateRecord({ ended: true, admitted: [], removedIds: [], recentPulls: [], roomState: INITIAL_ROOM_STATE });
   }
 
-  applyNetworkChange(change: NetworkChange, now: Milliseconds): ChangeResult {
-    const changed = applyChange(this.network, change, this.nodes(), now);
-    if (changed.ok && changed.roomState !== this.network) this.#updateRecord({ network: changed.roomState });
-    return changed;
+  applyRoomChange(change: RoomChange, now: Milliseconds): ChangeResult {
+    const result = applyChange(this.roomState, change, this.nodeNames(), now);
+    if (result.ok && result.roomState !== this.roomState) this.#updateRecord({ roomState: result.roomState });
+    return result;
   }
 
-  /** Frees the memory of its state. The class and its other settings stay. */
-  dropLessonAndRules(now: Milliseconds): void {
-    const { network } = this;
-    const version = network.version + 1;
-    const { turn, number } = network.choices.lesson ?? NO_LESSON;
-    const choices = { ...network.choices, lesson: { ...NO_LESSON, turn: turn + 1, number } };
+  /** Shrinks the room's state when the server is short of memory. The members and all other settings stay. */
+  dropActivityAndRules(now: Milliseconds): void {
+    const { roomState } = this;
+    const version = roomState.version + 1;
+    // The activity's `turn` is its version, which every change of it must raise.
+    const { turn, number } = roomState.choices.lesson ?? NO_ACTIVITY;
+    const choices = { ...roomState.choices, lesson: { ...NO_ACTIVITY, turn: turn + 1, number } };
     const title = 'loses the lab and the link rules, because the server is short of memory';
-    this.#updateRecord({ network: { ...network, version, editedIn: version, rules: [], choices, title, at: now } });
+    this.#updateRecord({ roomState: { ...roomState, version, editedIn: version, rules: [], choices, title, at: now } });
   }
 
-  /** @returns why it was refused, or null */
-  pullPlug(by: NodeId, id: NodeId, now: Milliseconds): Refusal | null {
-    const [puller, victim] = [this.#seats.get(by)?.member, this.#seats.get(id)?.member];
+  /**
+   * One student pulls another's simulated network plug, which takes the victim offline for PULL_MS.
+   *
+   * @returns why it was refused, or null
+   */
+  pullPlug(pullerId: NodeId, victimId: NodeId, now: Milliseconds): Refusal | null {
+    const [puller, victim] = [this.#seats.get(pullerId)?.member, this.#seats.get(victimId)?.member];
     if (puller?.role !== 'node') return { code: 'not-allowed', message: 'Only a node can pull a classmate’s plug.' };
     if (victim?.role !== 'node' || !victim.present) return { code: 'unknown-node', message: REFUSALS['unknown-node'] };
-    const { network, known, recentPulls } = this.#record;
-    const recent = recentPulls.filter(({ at }) => now - at < PULLS_REMEMBERED_MS);
+    const { roomState, admitted, recentPulls } = this.#record;
+    const recent = recentPulls.filter(({ at }) => now - at < PULL_WINDOW_MS);
     const refusal = objectionToPull(
       {
-        puller: { id: by, joinedAt: known.find((person) => person.id === by)?.joinedAt ?? 0 },
+        puller: { id: pullerId, joinedAt: admitted.find((tab) => tab.id === pullerId)?.joinedAt ?? 0 },
         victim,
-        choices: network.choices,
-        classSize: this.count('node'),
-        current: network.pulls,
+        choices: roomState.choices,
+        classSize: this.countSeats('node'),
+        current: roomState.pulls,
         recent,
       },
       now,
     );
     if (refusal) return refusal;
-    const pull = { id, by, byName: puller.name, at: now };
+    const pull = { id: victimId, by: pullerId, byName: puller.name, at: now };
     this.#updateRecord({
-      network: withPulls(network, [...network.pulls, pull], `lets ${puller.name} unplug ${victim.name}`, now),
+      roomState: withPulls(roomState, [...roomState.pulls, pull], `lets ${puller.name} unplug ${victim.name}`, now),
       recentPulls: [...recent, pull],
     });
     return null;
   }
 
-  /** `endPulls` puts these plugs back in. */
-  duePulls(now: Milliseconds): Pull[] {
-    return this.network.pulls.filter(({ at }) => now - at >= PULL_MS);
+  /** The pulled plugs whose time is up. */
+  expiredPulls(now: Milliseconds): Pull[] {
+    return this.roomState.pulls.filter(({ at }) => now - at >= PULL_MS);
   }
 
-  endPulls(now: Milliseconds): void {
-    for (const due of this.duePulls(now)) {
-      const name = this.#seats.get(due.id)?.member?.name ?? 'a node';
-      const rest = this.network.pulls.filter((pull) => pull !== due);
-      this.#updateRecord({ network: withPulls(this.network, rest, `lets ${name}’s plug go back in`, now) });
+  endExpiredPulls(now: Milliseconds): void {
+    for (const expired of this.expiredPulls(now)) {
+      const name = this.#seats.get(expired.id)?.member?.name ?? 'a node';
+      const otherPulls = this.roomState.pulls.filter((pull) => pull !== expired);
+      this.#updateRecord({ roomState: withPulls(this.roomState, otherPulls, `lets ${name}’s plug go back in`, now) });
     }
   }
 
-  #seat(seat: Seat): void {
+  #putSeat(seat: Seat): void {
     this.#seats.set(seat.id, seat);
-    if (this.changed === 'nothing') this.changed = 'presence';
+    if (this.changeKind === 'nothing') this.changeKind = 'presence';
   }
 
-  #free(id: NodeId): boolean {
+  #freeSeat(id: NodeId): boolean {
     if (!this.#seats.delete(id)) return false;
-    const known = this.#record.known.map((person) => (person.id === id ? { ...person, seatedAs: null } : person));
-    this.#updateRecord({ known });
+    const admitted = this.#record.admitted.map((tab) => (tab.id === id ? { ...tab, seatedAs: null } : tab));
+    this.#updateRecord({ admitted });
     return true;
   }
 
-  /** Remembers only the latest, because every tab has been told about the others. */
-  #markGone(id: NodeId): void {
-    this.#gone = [...this.#gone.filter((other) => other !== id), id].slice(-MAX_CAPACITY);
+  /** Only the latest departures are kept, because every tab has been told about the earlier ones. */
+  #markDeparted(id: NodeId): void {
+    this.#departedIds = [...this.#departedIds.filter((other) => other !== id), id].slice(-MAX_CAPACITY);
   }
 
-  #updateRecord(some: Partial<RoomRecord>): void {
-    this.#record = { ...this.#record, ...some };
-    this.changed = 'record';
+  #updateRecord(fields: Partial<ServerRoomRecord>): void {
+    this.#record = { ...this.#record, ...fields };
+    this.changeKind = 'record';
   }
 }

@@ -1,89 +1,110 @@
 import * as v from 'valibot';
-import { roomChoicesSchema } from '#src/room/choices.ts';
+import { protocolOptionsSchema } from '#src/room/protocol-options.ts';
 import { roomStateSchema } from '#src/room/room-schemas.ts';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
-import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
+import { activitySchema } from '#src/room/activity/activity-schema.ts';
 import { pullSchema } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { memberSchema, nameSchema, nodeIdSchema, roomCodeSchema } from '#src/node/wire/signaling-messages.ts';
 
 /**
- * The kind of a seat. An `observer` has the teacher's key, and an `onlooker` is a student who watches the whole class.
+ * What is stored of a room, in which one class meets, and the schemas that check it when it's read. A seat is a browser
+ * tab's membership of the room.
  */
-const postSchema = v.picklist(['node', 'observer', 'onlooker']);
-export type Post = v.InferOutput<typeof postSchema>;
+
+/**
+ * A `node` is a student's tab in the mesh, an `observer` is a page with the teacher's key, and an `onlooker` is a
+ * student who watches the whole class.
+ */
+const seatKindSchema = v.picklist(['node', 'observer', 'onlooker']);
+export type SeatKind = v.InferOutput<typeof seatKindSchema>;
 
 export const DEFAULT_ROOM_NAME = 'Our class';
 
-/** Raise it with every change of what is stored of a room, including its state and its lesson. */
-export const ROOM_FORMAT = 1;
+/** Raise it with every change of what is stored of a room, including its state and its open activity. */
+export const ROOM_FORMAT = 2;
 
-/** Tabs trust the lesson and the board's scene, which a state's own schema doesn't look into. */
+/**
+ * Tabs use the open activity and the shared board's scene without validating them, and the state's own schema doesn't
+ * look into either. So this one does.
+ */
 const storedStateSchema = v.strictObject({
   ...roomStateSchema.entries,
   choices: v.strictObject({
-    ...roomChoicesSchema.entries,
-    lesson: v.nullable(lessonSchema),
+    ...protocolOptionsSchema.entries,
+    lesson: v.nullable(activitySchema),
     boardScene: v.nullable(boardSceneSchema),
   }),
 });
 
-/** The part of a room that survives a restart. Tabs send students' names when they return. */
+/** The part of a room that survives a restart. It has no students' names: tabs send those again when they reconnect. */
 export const roomRecordSchema = v.strictObject({
   format: v.literal(ROOM_FORMAT),
   code: roomCodeSchema,
-  key: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)),
+  teacherKey: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)),
   name: nameSchema,
   locked: v.boolean(),
   /** Whether students may watch the whole class. */
   godView: v.boolean(),
-  network: storedStateSchema,
+  /** The state that every tab gets: link rules, faults, and what the class is doing. */
+  roomState: storedStateSchema,
   capacity: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_CAPACITY)),
   ended: v.boolean(),
-  /** Created by the server itself, and printed at its start. */
-  house: v.boolean(),
-  /** Stands for the subscriber who has made it (`ownerOf`). */
+  /** Whether it's the default room, which the server creates by itself and whose links it prints at its start. */
+  isDefault: v.boolean(),
+  /** A short hash of the IP prefix from which the room was created. Limits count for each owner. */
   owner: v.string(),
-  removed: v.array(nodeIdSchema),
-  /** Everybody who was let in, the oldest first, and the kind of seat they have now. */
-  known: v.array(
+  /** The nodes that the teacher has removed, the latest last. They can't return. */
+  removedIds: v.array(nodeIdSchema),
+  /** The tabs that have been admitted, the oldest first. */
+  admitted: v.array(
     v.strictObject({
       id: nodeIdSchema,
       /** In base64. */
       publicKey: v.string(),
-      seatedAs: v.nullable(postSchema),
-      /** It lost its seat because nobody was linked to it. */
-      hasYielded: v.optional(v.boolean()),
+      /** The kind of seat that it has now, or null if it has none. */
+      seatedAs: v.nullable(seatKindSchema),
+      /** It lost its seat to a newcomer in a full room, because it had no links or was a disconnected observer. */
+      wasEvicted: v.optional(v.boolean()),
       /** When it was first let in. */
       joinedAt: v.number(),
-      /** What it was in the class when the lock last closed, or null if it wasn't there. Until then, it's missing. */
-      mayReturnAs: v.optional(v.nullable(postSchema)),
+      /**
+       * The kind of seat to which it may return while the room is locked, or null if it may not. It's missing until the
+       * room is locked for the first time after this tab's admission.
+       */
+      mayReturnAs: v.optional(v.nullable(seatKindSchema)),
     }),
   ),
-  /** The plugs that students have pulled lately, the oldest first. Their limits outlast a reload and a restart. */
+  /**
+   * When students have recently unplugged classmates, the oldest first. It's stored, so that the limits on how often
+   * they may do so outlast a reload and a restart.
+   */
   recentPulls: v.array(pullSchema),
   createdAt: v.number(),
   lastUsedAt: v.number(),
 });
-export type RoomRecord = v.InferOutput<typeof roomRecordSchema>;
+export type ServerRoomRecord = v.InferOutput<typeof roomRecordSchema>;
 
-const sessionSchema = v.strictObject({ server: v.string(), socket: v.string() });
+/** Where a seated tab is connected. */
+const sessionSchema = v.strictObject({ serverId: v.string(), socketId: v.string() });
 export type Session = v.InferOutput<typeof sessionSchema>;
 
-/** It belongs to the tab that has the secret key. */
+/** A seat belongs to the tab that has the secret key for `publicKey`. */
 const seatSchema = v.strictObject({
   id: nodeIdSchema,
   publicKey: v.string(),
-  post: postSchema,
-  /** Null after a restart, until its tab returns. */
+  kind: seatKindSchema,
+  /** What other tabs are told about this one. Null after a restart of the server, until the tab reconnects. */
   member: v.nullable(memberSchema),
   /** Null while its tab is disconnected. */
   session: v.nullable(sessionSchema),
+  /** When its tab disconnected. It only means something while `session` is null. */
   awaySince: v.number(),
-  /** Only a teacher's page has these: the nodes that it has long had no link to, the longest first. */
+  /** Only on a teacher's seat: the nodes to which that page has long had no WebRTC link, the longest first. */
   unlinked: v.optional(v.array(nodeIdSchema)),
+  /** Only on a teacher's seat: the nodes whose devices are asleep. They keep their seats longer. */
   asleep: v.optional(v.array(nodeIdSchema)),
 });
 export type Seat = v.InferOutput<typeof seatSchema>;
@@ -92,20 +113,23 @@ const storedRoomSchema = v.strictObject({
   record: roomRecordSchema,
   seats: v.array(seatSchema),
   /** Nodes that have left or were removed, the latest last. */
-  gone: v.array(nodeIdSchema),
+  departedIds: v.array(nodeIdSchema),
 });
 export type StoredRoom = v.InferOutput<typeof storedRoomSchema>;
 
 /** Its message is a sentence for the person who runs the server. */
-export class OtherRoomFormat extends Error {
+export class RoomFormatError extends Error {
   constructor(code: RoomCode) {
     super(`Room ${code} can't be opened, because another version of Netsplit stored it. Create a new room.`);
   }
 }
 
-/** Throws `OtherRoomFormat`. Call it before the schema, which would take such a record for a damaged one. */
+/**
+ * Throws `RoomFormatError` if another version stored the record. Call it before the schema, which would call that
+ * damage.
+ */
 export function assertRoomFormat(code: RoomCode, record: unknown): void {
-  if (!v.is(v.object({ format: v.literal(ROOM_FORMAT) }), record)) throw new OtherRoomFormat(code);
+  if (!v.is(v.object({ format: v.literal(ROOM_FORMAT) }), record)) throw new RoomFormatError(code);
 }
 
 /** Throws if it has another format, or is damaged. */
@@ -116,36 +140,36 @@ export function parseStoredRoom(code: RoomCode, stored: unknown): StoredRoom {
 
 export function newRoom(
   code: RoomCode,
-  key: string,
-  house: boolean,
+  teacherKey: string,
+  isDefault: boolean,
   now: Milliseconds,
   owner: string = code,
 ): StoredRoom {
-  const record: RoomRecord = {
+  const record: ServerRoomRecord = {
     format: ROOM_FORMAT,
     code,
-    key,
-    house,
+    teacherKey,
+    isDefault,
     owner,
     name: DEFAULT_ROOM_NAME,
     locked: false,
     godView: false,
     ended: false,
-    network: UNTOUCHED,
+    roomState: INITIAL_ROOM_STATE,
     capacity: MAX_CAPACITY,
-    removed: [],
-    known: [],
+    removedIds: [],
+    admitted: [],
     recentPulls: [],
     createdAt: now,
     lastUsedAt: now,
   };
-  return { record, seats: [], gone: [] };
+  return { record, seats: [], departedIds: [] };
 }
 
-/** Keeps all seats, as if their tabs had disconnected at `since`. */
-export function afterRestart(record: RoomRecord, since: Milliseconds): StoredRoom {
-  const seats = record.known.flatMap(({ id, publicKey, seatedAs }) =>
-    seatedAs ? { id, publicKey, post: seatedAs, member: null, session: null, awaySince: since } : [],
+/** Rebuilds a room from its record. All seats are kept, as if their tabs had disconnected at the restart. */
+export function afterRestart(record: ServerRoomRecord, restartedAt: Milliseconds): StoredRoom {
+  const seats = record.admitted.flatMap(({ id, publicKey, seatedAs }) =>
+    seatedAs ? { id, publicKey, kind: seatedAs, member: null, session: null, awaySince: restartedAt } : [],
   );
-  return { record, seats, gone: [] };
+  return { record, seats, departedIds: [] };
 }

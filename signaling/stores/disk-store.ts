@@ -8,122 +8,132 @@ import { setTimeout as delay } from 'node:timers/promises';
 import * as v from 'valibot';
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import { type Milliseconds, ROOM_CODE_PATTERN, type RoomCode } from '#src/node/vocabulary.ts';
-import type { Limits } from '../limits/limits.ts';
-import { hasExpired, roomToDelete, type RoomUse, type RoomUses, useOf } from '../rooms/eviction.ts';
+import type { ServerLimits } from '../limits/limits.ts';
+import { hasExpired, roomToDelete, type RoomUsage, type UsageByRoom, usageOf } from '../rooms/eviction.ts';
 import { type Store, StoreError } from './store.ts';
 import {
   afterRestart,
   assertRoomFormat,
-  OtherRoomFormat,
-  type RoomRecord,
+  RoomFormatError,
+  type ServerRoomRecord,
   roomRecordSchema,
 } from '../rooms/stored-room.ts';
 
 export interface DiskOptions {
   readonly directory: string;
-  readonly limits: Limits;
+  readonly limits: ServerLimits;
   readonly clock: () => Milliseconds;
-  readonly report: (problem: string) => void;
+  readonly reportProblem: (problem: string) => void;
 }
 
-/** Each room has a file of its own: `rooms/CODE.json`. Only the server's memory knows who is connected. */
-export async function openDiskStore({ directory, limits, clock, report }: DiskOptions): Promise<Store> {
-  const { folder, names, release } = await openLocked(directory);
+/**
+ * The store of a single server. Each room has a file of its own, `rooms/CODE.json`. Who is connected is only kept in
+ * the server's memory.
+ */
+export async function openDiskStore({ directory, limits, clock, reportProblem }: DiskOptions): Promise<Store> {
+  const { folder, fileNames, releaseLock } = await lockRoomsFolder(directory);
   const fileOf = (code: RoomCode) => join(folder, `${code}.json`);
-  const server = randomUUID();
-  const now = clock();
-  /** Every code with a file. Null if that can't be read, so that no new room gets the code. */
-  const rooms = new Map<RoomCode, RoomUse | null>();
-  let house: RoomCode | undefined;
+  const serverId = randomUUID();
+  const openedAt = clock();
+  /**
+   * Has every room code with a file. Null if the file can't be read: the code stays here, so that no new room gets it.
+   */
+  const usageByCode = new Map<RoomCode, RoomUsage | null>();
+  let defaultRoomCode: RoomCode | undefined;
 
-  for (const name of names) {
-    // A crash has interrupted this write, so nobody was told about it.
+  for (const name of fileNames) {
+    // A draft is left over from a write that a crash interrupted. Nobody was told of that change, so it can go.
     if (name.endsWith(DRAFT_SUFFIX)) await rm(join(folder, name));
     const code = parse(name).name as RoomCode;
     if (name !== `${code}.json` || !ROOM_CODE_PATTERN.test(code)) continue;
-    const record = await readRecord(fileOf(code), code).catch(({ message }: Error) => void report(message));
-    if (record && hasExpired(record, limits, now)) await rm(fileOf(code));
-    else rooms.set(code, record ? useOf(record) : null);
-    if (record?.house && !record.ended) house = code;
+    const record = await readRecord(fileOf(code), code).catch(({ message }: Error) => void reportProblem(message));
+    if (record && hasExpired(record, limits, openedAt)) await rm(fileOf(code));
+    else usageByCode.set(code, record ? usageOf(record) : null);
+    if (record?.isDefault && !record.ended) defaultRoomCode = code;
   }
 
   /** The pending writes to each room's file. */
-  const writing = new Map<RoomCode, { readonly queue: TaskQueue; pending: number }>();
-  async function inTurn(code: RoomCode, act: () => Promise<void>): Promise<void> {
-    const writes = writing.get(code) ?? { queue: new TaskQueue(), pending: 0 };
-    writing.set(code, writes);
-    writes.pending += 1;
+  const writeQueues = new Map<RoomCode, { readonly queue: TaskQueue; pendingCount: number }>();
+  async function enqueueWrite(code: RoomCode, write: () => Promise<void>): Promise<void> {
+    const writes = writeQueues.get(code) ?? { queue: new TaskQueue(), pendingCount: 0 };
+    writeQueues.set(code, writes);
+    writes.pendingCount += 1;
     try {
-      await writes.queue.add(act);
+      await writes.queue.add(write);
     } finally {
-      writes.pending -= 1;
-      if (writes.pending === 0) writing.delete(code);
+      writes.pendingCount -= 1;
+      if (writes.pendingCount === 0) writeQueues.delete(code);
     }
   }
 
   async function remove(code: RoomCode): Promise<void> {
-    rooms.delete(code);
-    await inTurn(code, () => rm(fileOf(code), { force: true }));
+    usageByCode.delete(code);
+    await enqueueWrite(code, () => rm(fileOf(code), { force: true }));
   }
 
-  function usesOf(isWanted: (code: RoomCode) => boolean): RoomUses {
-    return new Map([...rooms].flatMap(([code, use]) => (use && isWanted(code) ? [[code, use] as const] : [])));
+  function usagesWhere(isWanted: (code: RoomCode) => boolean): UsageByRoom {
+    return new Map(
+      [...usageByCode].flatMap(([code, usage]) => (usage && isWanted(code) ? [[code, usage] as const] : [])),
+    );
   }
 
   /** A room that is being written may be in use again. */
-  const deletable = () =>
+  const findDeletableRoom = () =>
     roomToDelete(
-      usesOf((code) => !writing.has(code)),
+      usagesWhere((code) => !writeQueues.has(code)),
       limits,
       clock(),
     );
 
   return {
-    server,
+    serverId,
     async read(code) {
-      if (!rooms.has(code)) return undefined;
-      return { room: afterRestart(await readRecord(fileOf(code), code), now), version: 1 };
+      if (!usageByCode.has(code)) return undefined;
+      // No other server writes here, so versions needn't be stored. Any version above 0 says that the room exists.
+      return { room: afterRestart(await readRecord(fileOf(code), code), openedAt), version: 1 };
     },
     async write(room, version) {
-      if (room.changed !== 'record' && version > 0) return 'written';
+      // Only the record is stored. A change of who is connected needs no write.
+      if (room.changeKind !== 'record' && version > 0) return 'written';
       const { code } = room;
-      const { record } = room.stored();
-      const isNew = !rooms.has(code);
+      const { record } = room.toStored();
+      const isNew = !usageByCode.has(code);
       if (version === 0 && !isNew) return 'outdated';
-      const roomToReplace = isNew && rooms.size >= limits.rooms ? deletable() : null;
+      // Null if there is space. Undefined if there is none, and no room can be deleted.
+      const roomToReplace = isNew && usageByCode.size >= limits.rooms ? findDeletableRoom() : null;
       if (roomToReplace === undefined) return 'full';
       // Somebody may join an expired room that has just been deleted. Then it's back.
-      if (isNew) rooms.set(code, useOf(record));
-      const writes = inTurn(code, async () => {
+      if (isNew) usageByCode.set(code, usageOf(record));
+      const fileWritten = enqueueWrite(code, async () => {
         await replaceFile(fileOf(code), JSON.stringify(record));
-        rooms.set(code, useOf(record));
+        usageByCode.set(code, usageOf(record));
       });
       try {
-        await Promise.all([writes, roomToReplace && remove(roomToReplace)]);
+        await Promise.all([fileWritten, roomToReplace && remove(roomToReplace)]);
       } catch (error) {
-        if (isNew) rooms.delete(code);
+        if (isNew) usageByCode.delete(code);
         throw error;
       }
       return 'written';
     },
-    uses: async () => usesOf(() => true),
-    house: async () => house,
-    setHouse: async (code) => void (house = code),
-    isAlive: async (other) => other === server,
+    usages: async () => usagesWhere(() => true),
+    defaultRoomCode: async () => defaultRoomCode,
+    setDefaultRoomCode: async (code) => void (defaultRoomCode = code),
+    isAlive: async (otherServerId) => otherServerId === serverId,
     watch: () => undefined,
     async close() {
-      await Promise.all([...writing.values()].map(({ queue }) => queue.add(() => {})));
-      await release();
+      await Promise.all([...writeQueues.values()].map(({ queue }) => queue.add(() => {})));
+      await releaseLock();
     },
   };
 }
 
-async function openLocked(directory: string) {
+async function lockRoomsFolder(directory: string) {
   const folder = join(directory, 'rooms');
   try {
     await makeFolder(folder);
-    const release = await lockDirectory(await realpath(directory));
-    if (release) return { folder, names: await readdir(folder), release };
+    const releaseLock = await lockDirectory(await realpath(directory));
+    if (releaseLock) return { folder, fileNames: await readdir(folder), releaseLock };
   } catch (error) {
     throw new StoreError(
       `The data directory ${directory} cannot be used (${(error as Error).message}). Give another with --data DIR.`,
@@ -149,20 +159,20 @@ async function makeFolder(path: string): Promise<void> {
 }
 
 /** Rejects with a sentence for the person who runs the server. */
-async function readRecord(path: string, code: RoomCode): Promise<RoomRecord> {
-  let why: string;
+async function readRecord(path: string, code: RoomCode): Promise<ServerRoomRecord> {
+  let reason: string;
   try {
     const stored: unknown = JSON.parse(await readFile(path, 'utf8'));
     assertRoomFormat(code, stored);
     const result = v.safeParse(roomRecordSchema, stored, { abortEarly: true });
     if (result.success && result.output.code === code) return result.output;
-    why = `its ${result.success ? 'code' : (v.getDotPath(result.issues[0]) ?? 'record')} is wrong`;
+    reason = `its ${result.success ? 'code' : (v.getDotPath(result.issues[0]) ?? 'record')} is wrong`;
   } catch (error) {
-    if (error instanceof OtherRoomFormat) throw error;
-    why = (error as Error).message;
+    if (error instanceof RoomFormatError) throw error;
+    reason = (error as Error).message;
   }
   throw new Error(
-    `Room ${code} can't be opened, because ${path} is damaged (${why}). ` +
+    `Room ${code} can't be opened, because ${path} is damaged (${reason}). ` +
       'Replace the file with a copy from your backup and start Netsplit again, or create a new room.',
   );
 }
@@ -174,7 +184,7 @@ async function replaceFile(path: string, text: string): Promise<void> {
   const draft = path + DRAFT_SUFFIX;
   await writeFile(draft, text, { flush: true, mode: 0o600 });
   await renameWithRetry(draft, path);
-  // Windows can't open a folder, and keeps its names by itself.
+  // Syncing the folder makes the rename durable. Windows can't open a folder, so there this is left to the file system.
   if (process.platform === 'win32') return;
   const folder = await open(dirname(path));
   try {
@@ -199,11 +209,13 @@ async function renameWithRetry(from: string, to: string): Promise<void> {
 }
 
 /** The lowest limit for a socket's path on our systems is 104 bytes, including the final zero. */
-const MAX_SOCKET_PATH = 103;
+const MAX_SOCKET_PATH_BYTES = 103;
 
 /**
  * Locks a data directory by listening on a local socket in it. Unlike a file with a process id, this lock can't outlive
- * its process: after a crash, nobody answers there. Undefined if another process has it.
+ * its process: after a crash, nobody answers there.
+ *
+ * @returns a function that releases the lock, or undefined if another process has it
  */
 async function lockDirectory(directory: string): Promise<(() => Promise<void>) | undefined> {
   const path = socketPath(directory);
@@ -216,7 +228,7 @@ async function lockDirectory(directory: string): Promise<(() => Promise<void>) |
       return () => new Promise<void>((done) => server.close(() => done()));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
-      if (attempt !== 'first' || (await answers(path))) return undefined;
+      if (attempt !== 'first' || (await isListening(path))) return undefined;
       await rm(path, { force: true });
     }
   }
@@ -226,11 +238,11 @@ async function lockDirectory(directory: string): Promise<(() => Promise<void>) |
 function socketPath(directory: string): string {
   const name = `netsplit-${createHash('sha256').update(directory).digest('hex').slice(0, 16)}`;
   if (process.platform === 'win32') return `\\\\.\\pipe\\${name}`;
-  const inside = join(directory, 'lock.sock');
-  return Buffer.byteLength(inside) <= MAX_SOCKET_PATH ? inside : join(tmpdir(), `${name}.sock`);
+  const pathInDirectory = join(directory, 'lock.sock');
+  return Buffer.byteLength(pathInDirectory) <= MAX_SOCKET_PATH_BYTES ? pathInDirectory : join(tmpdir(), `${name}.sock`);
 }
 
-async function answers(path: string): Promise<boolean> {
+async function isListening(path: string): Promise<boolean> {
   const socket = connect(path);
   try {
     await once(socket, 'connect');

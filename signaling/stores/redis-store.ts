@@ -4,12 +4,14 @@ import { createAdapter } from '@socket.io/redis-streams-adapter';
 import * as v from 'valibot';
 import { type Milliseconds, parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import type { DiskOptions } from './disk-store.ts';
-import { roomToDelete, type RoomUses, roomUseSchema, useOf } from '../rooms/eviction.ts';
+import { roomToDelete, type UsageByRoom, roomUsageSchema, usageOf } from '../rooms/eviction.ts';
 import { type Store, StoreError } from './store.ts';
 import { parseStoredRoom, ROOM_FORMAT } from '../rooms/stored-room.ts';
 
+/** Keeps rooms in a Redis, so that several signaling servers can share them. */
+
 /** A server that is silent for this long counts as crashed. */
-const ALIVE_MS: Milliseconds = 5_000;
+const SERVER_TTL_MS: Milliseconds = 5_000;
 const HEARTBEAT_MS: Milliseconds = 1_000;
 
 /** Redis restarts within a second or two, and tabs wait for it. */
@@ -17,35 +19,38 @@ const RECONNECT_MS: Milliseconds = 250;
 const CONNECT_WITHIN_MS: Milliseconds = 5_000;
 const ANSWER_WITHIN_MS: Milliseconds = 2_000;
 /** How long a message to another server waits while Redis is down: longer than any tab's attempt to connect. */
-const MESSAGE_WAITS_MS: Milliseconds = 60_000;
+const MESSAGE_TIMEOUT_MS: Milliseconds = 60_000;
 
-const WRITTEN = 'netsplit:written';
-/** Has the code of the room that servers print at their start. */
-const HOUSE = 'netsplit:house';
+const WRITTEN_CHANNEL = 'netsplit:written';
+/** Has the code of the default room, whose links the servers print at their start. */
+const DEFAULT_ROOM_KEY = 'netsplit:house';
 /**
- * A Redis hash with a `RoomUse` for each room, from which a full store chooses what to delete. Rooms of another format
- * aren't in it, and expire by themselves.
+ * A Redis hash with a `RoomUsage` for each room, from which a full store chooses what to delete. Rooms of another
+ * format aren't in it, and expire by themselves.
  */
-const USES = `netsplit:uses:${ROOM_FORMAT}`;
+const USAGES_KEY = `netsplit:uses:${ROOM_FORMAT}`;
 const roomKey = (code: RoomCode): string => `netsplit:room:${code}`;
-const serverKey = (server: string): string => `netsplit:server:${server}`;
+const serverKey = (serverId: string): string => `netsplit:server:${serverId}`;
 
 /**
- * Writes a room, unless another server has written a newer version, and notifies all servers. Redis runs all of a
- * script or nothing. If it has lost its latest writes, the next server that writes restores them.
+ * A compare-and-set: writes a room unless another server has written a newer version, and notifies all servers. An
+ * older version is overwritten, so if Redis has lost its latest writes, the next server that writes restores them.
+ *
+ * KEYS: the room's key, and USAGES_KEY. ARGV: the version that the change was based on, the room as JSON, its time to
+ * live in ms, the notification, the room's code, and its usage as JSON.
  */
-const WRITE = `
+const WRITE_SCRIPT = `
 local version = tonumber(redis.call('HGET', KEYS[1], 'version') or '0')
 if version > tonumber(ARGV[1]) then return 0 end
 redis.call('HSET', KEYS[1], 'version', ARGV[1] + 1, 'room', ARGV[2])
 redis.call('HSET', KEYS[2], ARGV[5], ARGV[6])
 redis.call('PEXPIRE', KEYS[1], ARGV[3])
-redis.call('PUBLISH', '${WRITTEN}', ARGV[4])
+redis.call('PUBLISH', '${WRITTEN_CHANNEL}', ARGV[4])
 return 1`;
 
 type RedisOptions = Omit<DiskOptions, 'directory' | 'clock'> & { readonly url: string };
 
-const REFUSALS_OF_REDIS: readonly (readonly [RegExp, string])[] = [
+const ADVICE_BY_REDIS_ERROR: readonly (readonly [RegExp, string])[] = [
   [/^OOM/, 'it is full. Raise its maxmemory'],
   [/^READONLY/, 'it is a copy that takes no writes. Name the primary'],
   [/^(NOAUTH|WRONGPASS)/, 'it wants a password. Write it as redis://:PASSWORD@HOST:PORT'],
@@ -54,84 +59,92 @@ const REFUSALS_OF_REDIS: readonly (readonly [RegExp, string])[] = [
 /** Never shows the address's password. */
 function explainFailure(url: string, { message }: Error): string {
   const host = URL.canParse(url) ? new URL(url).host : url;
-  const [, why = message] = REFUSALS_OF_REDIS.find(([pattern]) => pattern.test(message)) ?? [];
-  return `The Redis of REDIS_URL, ${host}, cannot be used: ${why}. Without REDIS_URL rooms are kept on this disk.`;
+  const [, reason = message] = ADVICE_BY_REDIS_ERROR.find(([pattern]) => pattern.test(message)) ?? [];
+  return `The Redis of REDIS_URL, ${host}, cannot be used: ${reason}. Without REDIS_URL rooms are kept on this disk.`;
 }
 
-type Client = Awaited<ReturnType<typeof connect>>;
+type RedisClient = Awaited<ReturnType<typeof connect>>;
 
 /** Its commands fail immediately while Redis is down. */
-async function connect(url: string, report: RedisOptions['report']) {
-  let isOpen = false;
-  let isAway = false;
+async function connect(url: string, reportProblem: RedisOptions['reportProblem']) {
+  let hasConnected = false;
+  let isDown = false;
   const client = createClient({
     url,
     disableOfflineQueue: true,
     commandOptions: { timeout: ANSWER_WITHIN_MS, rejectInFlight: true },
     socket: {
       connectTimeout: CONNECT_WITHIN_MS,
-      reconnectStrategy: (_tries, cause) => (isOpen ? RECONNECT_MS : cause),
+      reconnectStrategy: (_tries, cause) => (hasConnected ? RECONNECT_MS : cause),
     },
   });
-  client.on('ready', () => (isAway = false));
+  client.on('ready', () => (isDown = false));
   client.on('error', ({ message }: Error) => {
-    if (isOpen && !isAway)
-      report(`Redis does not answer (${message}). Classes go on; changes of rooms are refused until it is back.`);
-    isAway = true;
+    if (hasConnected && !isDown)
+      reportProblem(
+        `Redis does not answer (${message}). Classes go on; changes of rooms are refused until it is back.`,
+      );
+    isDown = true;
   });
   await client.connect();
-  isOpen = true;
+  hasConnected = true;
   return client;
 }
 
 /** Several servers share this Redis, which also connects their sockets. */
-export async function openRedisStore({ url, limits, report }: RedisOptions): Promise<Store> {
-  const server = randomUUID();
-  const beat = (): Promise<unknown> => client.set(serverKey(server), '1', { PX: ALIVE_MS });
-  let client: Client;
+export async function openRedisStore({ url, limits, reportProblem }: RedisOptions): Promise<Store> {
+  const serverId = randomUUID();
+  const sendHeartbeat = (): Promise<unknown> => client.set(serverKey(serverId), '1', { PX: SERVER_TTL_MS });
+  let client: RedisClient;
   try {
-    client = await connect(url, report);
-    await beat();
+    client = await connect(url, reportProblem);
+    await sendHeartbeat();
   } catch (error) {
     throw new StoreError(explainFailure(url, error as Error));
   }
   const subscriber = client.duplicate();
   // While Redis is down, messages wait here instead of getting lost.
-  const messenger = client.duplicate({
+  const adapterClient = client.duplicate({
     disableOfflineQueue: false,
     commandsQueueMaxLength: 10_000,
-    commandOptions: { timeout: MESSAGE_WAITS_MS },
+    commandOptions: { timeout: MESSAGE_TIMEOUT_MS },
   });
-  for (const each of [subscriber, messenger]) each.on('error', () => undefined);
-  await Promise.all([subscriber.connect(), messenger.connect()]);
+  for (const connection of [subscriber, adapterClient]) connection.on('error', () => undefined);
+  await Promise.all([subscriber.connect(), adapterClient.connect()]);
 
-  /** After Redis restarts, the other servers need a moment to report that they're running. */
-  let trustedFrom = 0;
-  client.on('ready', () => (trustedFrom = performance.now() + ALIVE_MS));
+  /** After Redis restarts, all servers count as alive for a while, until they've had time to send a heartbeat. */
+  let assumeAliveUntil = 0;
+  client.on('ready', () => (assumeAliveUntil = performance.now() + SERVER_TTL_MS));
+  /** Caches until the next heartbeat whether each server's key exists (1) or not (0). */
   const aliveChecks = new Map<string, Promise<number>>();
-  const beating = setInterval(() => {
+  const heartbeatTimer = setInterval(() => {
     aliveChecks.clear();
-    void beat().catch(() => undefined);
+    void sendHeartbeat().catch(() => undefined);
   }, HEARTBEAT_MS);
 
-  async function uses(): Promise<RoomUses> {
-    const all = Object.entries(await client.hGetAll(USES));
-    return new Map(all.map(([code, use]) => [code as RoomCode, v.parse(roomUseSchema, JSON.parse(use))]));
+  async function readUsages(): Promise<UsageByRoom> {
+    const entries = Object.entries(await client.hGetAll(USAGES_KEY));
+    return new Map(
+      entries.map(([code, usageJson]) => [code as RoomCode, v.parse(roomUsageSchema, JSON.parse(usageJson))]),
+    );
   }
 
-  /** Rooms that are made at the same moment can exceed the limit by their number. */
+  /**
+   * Deletes an ended or expired room if the store is full. It isn't atomic, so concurrent creations can exceed the
+   * limit.
+   */
   async function makeSpace(): Promise<boolean> {
-    if ((await client.hLen(USES)) < limits.sharedRooms) return true;
-    const former = roomToDelete(await uses(), limits, Date.now());
-    if (former === undefined) return false;
-    await client.del(roomKey(former));
-    return (await client.hDel(USES, former)) === 1;
+    if ((await client.hLen(USAGES_KEY)) < limits.redisRooms) return true;
+    const codeToDelete = roomToDelete(await readUsages(), limits, Date.now());
+    if (codeToDelete === undefined) return false;
+    await client.del(roomKey(codeToDelete));
+    return (await client.hDel(USAGES_KEY, codeToDelete)) === 1;
   }
 
   return {
-    server,
-    uses,
-    adapter: createAdapter(messenger, { streamName: 'netsplit:messages', blockTimeInMs: HEARTBEAT_MS }),
+    serverId,
+    usages: readUsages,
+    adapter: createAdapter(adapterClient, { streamName: 'netsplit:messages', blockTimeInMs: HEARTBEAT_MS }),
     async read(code) {
       const { version, room } = await client.hGetAll(roomKey(code));
       if (version === undefined || room === undefined) return undefined;
@@ -139,40 +152,41 @@ export async function openRedisStore({ url, limits, report }: RedisOptions): Pro
     },
     async write(room, version) {
       if (version === 0 && !(await makeSpace())) return 'full';
-      const stored = room.stored();
-      const written = await client.eval(WRITE, {
-        keys: [roomKey(room.code), USES],
+      const stored = room.toStored();
+      const written = await client.eval(WRITE_SCRIPT, {
+        keys: [roomKey(room.code), USAGES_KEY],
         arguments: [
           String(version),
           JSON.stringify(stored),
           String(limits.forgetRoomAfterMs),
-          `${server} ${room.code}`,
+          `${serverId} ${room.code}`,
           room.code,
-          JSON.stringify(useOf(stored.record)),
+          JSON.stringify(usageOf(stored.record)),
         ],
       });
       return written === 1 ? 'written' : 'outdated';
     },
-    house: async () => parseRoomCode((await client.get(HOUSE)) ?? ''),
-    setHouse: async (code) => void (await client.set(HOUSE, code)),
-    async isAlive(other) {
-      if (performance.now() < trustedFrom) return true;
-      const exists = aliveChecks.get(other) ?? client.exists(serverKey(other)).catch(() => 1);
-      aliveChecks.set(other, exists);
+    defaultRoomCode: async () => parseRoomCode((await client.get(DEFAULT_ROOM_KEY)) ?? ''),
+    setDefaultRoomCode: async (code) => void (await client.set(DEFAULT_ROOM_KEY, code)),
+    async isAlive(otherServerId) {
+      if (performance.now() < assumeAliveUntil) return true;
+      // If Redis doesn't answer, the other server counts as alive.
+      const exists = aliveChecks.get(otherServerId) ?? client.exists(serverKey(otherServerId)).catch(() => 1);
+      aliveChecks.set(otherServerId, exists);
       return (await exists) === 1;
     },
-    async watch(written) {
-      // Notifications are lost while a connection is down, and the two don't return at the same time.
-      for (const each of [client, subscriber]) each.on('ready', () => written());
-      await subscriber.subscribe(WRITTEN, (message) => {
-        const [from, code = ''] = message.split(' ');
-        if (from !== server) written(parseRoomCode(code));
+    async watch(onWritten) {
+      // Notifications are lost while a connection is down, so any room may have changed when either of the two returns.
+      for (const connection of [client, subscriber]) connection.on('ready', () => onWritten());
+      await subscriber.subscribe(WRITTEN_CHANNEL, (message) => {
+        const [writerId, code = ''] = message.split(' ');
+        if (writerId !== serverId) onWritten(parseRoomCode(code));
       });
     },
     async close() {
-      clearInterval(beating);
-      await client.del(serverKey(server)).catch(() => undefined);
-      for (const each of [client, subscriber, messenger]) each.destroy();
+      clearInterval(heartbeatTimer);
+      await client.del(serverKey(serverId)).catch(() => undefined);
+      for (const connection of [client, subscriber, adapterClient]) connection.destroy();
     },
   };
 }

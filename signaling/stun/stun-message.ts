@@ -3,8 +3,14 @@ import { crc32 } from 'node:zlib';
 
 /** Reads and writes the messages of STUN (RFC 8489). TURN (RFC 8656) uses the same format. */
 
+/** The header has the type (2 bytes), the length of the attributes (2), the magic cookie (4) and the transaction id. */
 export const HEADER_BYTES = 20;
+export const TRANSACTION_BYTES = 12;
 const MAGIC_COOKIE = 0x2112a442;
+
+/** An attribute begins with its type and its length. */
+const ATTRIBUTE_HEADER_BYTES = 4;
+const FINGERPRINT_ATTRIBUTE_BYTES = 8;
 
 /** A message's type is its method plus its class. */
 export const METHOD = {
@@ -42,14 +48,28 @@ export const ATTRIBUTE = {
 } as const;
 
 /** A receiver may ignore the attributes from here on. It must refuse lower ones that it doesn't know. */
-const FIRST_OPTIONAL = 0x8000;
+const FIRST_OPTIONAL_ATTRIBUTE = 0x8000;
 
 const FINGERPRINT_XOR = 0x5354554e;
 const INTEGRITY_BYTES = 20;
 export const FAMILY_IPV4 = 1;
 const FAMILY_IPV6 = 2;
 
-const ERRORS = {
+export const ERROR = {
+  badRequest: 400,
+  unauthenticated: 401,
+  forbidden: 403,
+  unknownAttribute: 420,
+  allocationMismatch: 437,
+  staleNonce: 438,
+  unsupportedAddressFamily: 440,
+  wrongCredentials: 441,
+  unsupportedTransport: 442,
+  quotaReached: 486,
+  insufficientCapacity: 508,
+} as const;
+
+const REASON_PHRASES = {
   400: 'Bad Request',
   401: 'Unauthenticated',
   403: 'Forbidden',
@@ -62,7 +82,7 @@ const ERRORS = {
   486: 'Allocation Quota Reached',
   508: 'Insufficient Capacity',
 } as const;
-export type ErrorCode = keyof typeof ERRORS;
+export type ErrorCode = keyof typeof REASON_PHRASES;
 
 export interface Attribute {
   readonly type: number;
@@ -71,11 +91,12 @@ export interface Attribute {
 
 export interface StunMessage {
   readonly type: number;
-  readonly transaction: Buffer;
-  /** Without those that follow the integrity check, because anybody could have added them. */
+  readonly transactionId: Buffer;
+  /** Attributes that follow MESSAGE-INTEGRITY are left out, because anybody could have added them. */
   readonly attributes: readonly Attribute[];
-  readonly integrity: { readonly covered: Buffer; readonly value: Buffer } | null;
-  /** Its sender shares a port with other protocols, and needs a fingerprint in the response. */
+  /** The MESSAGE-INTEGRITY attribute, with the bytes that its HMAC covers. */
+  readonly integrity: { readonly coveredBytes: Buffer; readonly value: Buffer } | null;
+  /** A sender adds FINGERPRINT if it shares a port with other protocols. It then needs one in the response, too. */
   readonly hasFingerprint: boolean;
 }
 
@@ -85,7 +106,7 @@ export interface Endpoint {
   readonly port: number;
 }
 
-export const padded = (length: number): number => Math.ceil(length / 4) * 4;
+export const paddedLength = (length: number): number => Math.ceil(length / 4) * 4;
 
 /** @returns undefined if the packet isn't STUN, or is damaged. The message shares the packet's memory. */
 export function decode(packet: Buffer): StunMessage | undefined {
@@ -100,48 +121,48 @@ export function decode(packet: Buffer): StunMessage | undefined {
   while (start < packet.length) {
     const type = packet.readUInt16BE(start);
     const size = packet.readUInt16BE(start + 2);
-    const end = start + 4 + padded(size);
+    const end = start + ATTRIBUTE_HEADER_BYTES + paddedLength(size);
     if (end > packet.length) return undefined;
-    const value = packet.subarray(start + 4, start + 4 + size);
+    const value = packet.subarray(start + ATTRIBUTE_HEADER_BYTES, start + ATTRIBUTE_HEADER_BYTES + size);
     if (type === ATTRIBUTE.fingerprint) {
       hasFingerprint = end === packet.length && value.equals(fingerprintOf(packet.subarray(0, start)));
       if (!hasFingerprint) return undefined;
     } else if (integrity === null) {
-      if (type === ATTRIBUTE.messageIntegrity) integrity = { covered: packet.subarray(0, start), value };
+      if (type === ATTRIBUTE.messageIntegrity) integrity = { coveredBytes: packet.subarray(0, start), value };
       else attributes.push({ type, value });
     }
     start = end;
   }
-  const transaction = packet.subarray(8, HEADER_BYTES);
-  return { type: packet.readUInt16BE(0), transaction, attributes, integrity, hasFingerprint };
+  const transactionId = packet.subarray(8, HEADER_BYTES);
+  return { type: packet.readUInt16BE(0), transactionId, attributes, integrity, hasFingerprint };
 }
 
-export function find(message: StunMessage, wanted: number): Buffer | undefined {
-  return message.attributes.find(({ type }) => type === wanted)?.value;
+export function findAttribute(message: StunMessage, wantedType: number): Buffer | undefined {
+  return message.attributes.find(({ type }) => type === wantedType)?.value;
 }
 
 export function hasIntegrity({ integrity }: StunMessage, key: Buffer): boolean {
   if (integrity?.value.length !== INTEGRITY_BYTES) return false;
-  return timingSafeEqual(integrity.value, integrityOf(integrity.covered, key));
+  return timingSafeEqual(integrity.value, integrityOf(integrity.coveredBytes, key));
 }
 
-/** @param key adds an integrity check */
+/** @param key if it's given, the message gets a MESSAGE-INTEGRITY attribute */
 export function encode(message: Omit<StunMessage, 'integrity'>, key?: Buffer): Buffer {
-  const { type, transaction, attributes, hasFingerprint } = message;
-  const header = [uint16(type), uint16(0), uint32(MAGIC_COOKIE), transaction];
+  const { type, transactionId, attributes, hasFingerprint } = message;
+  const header = [uint16(type), uint16(0), uint32(MAGIC_COOKIE), transactionId];
   let packet = Buffer.concat([...header, ...attributes.map(encodeAttribute)]);
   const append = (type: number, value: Buffer) => Buffer.concat([packet, encodeAttribute({ type, value })]);
   if (key !== undefined) packet = append(ATTRIBUTE.messageIntegrity, integrityOf(packet, key));
   // The fingerprint covers the header, whose length already counts the fingerprint.
-  packet.writeUInt16BE(packet.length - HEADER_BYTES + (hasFingerprint ? 8 : 0), 2);
+  packet.writeUInt16BE(packet.length - HEADER_BYTES + (hasFingerprint ? FINGERPRINT_ATTRIBUTE_BYTES : 0), 2);
   return hasFingerprint ? append(ATTRIBUTE.fingerprint, fingerprintOf(packet)) : packet;
 }
 
 function encodeAttribute({ type, value }: Attribute): Buffer {
-  const bytes = Buffer.alloc(4 + padded(value.length));
+  const bytes = Buffer.alloc(ATTRIBUTE_HEADER_BYTES + paddedLength(value.length));
   bytes.writeUInt16BE(type, 0);
   bytes.writeUInt16BE(value.length, 2);
-  value.copy(bytes, 4);
+  value.copy(bytes, ATTRIBUTE_HEADER_BYTES);
   return bytes;
 }
 
@@ -155,28 +176,31 @@ export function errorResponse(
   details: readonly Attribute[] = [],
   key?: Buffer,
 ): Buffer {
-  const value = Buffer.concat([Buffer.from([0, 0, Math.floor(code / 100), code % 100]), Buffer.from(ERRORS[code])]);
+  const value = Buffer.concat([
+    Buffer.from([0, 0, Math.floor(code / 100), code % 100]),
+    Buffer.from(REASON_PHRASES[code]),
+  ]);
   const attributes = [{ type: ATTRIBUTE.errorCode, value }, ...details];
   return encode({ ...request, type: request.type + CLASS.error, attributes }, key);
 }
 
 /** @returns error 420 if the request has a required attribute that isn't among the known ones */
-export function unknownAttributesError(request: StunMessage, known: ReadonlySet<number>, key?: Buffer) {
-  const unknown = request.attributes.filter(({ type }) => type < FIRST_OPTIONAL && !known.has(type));
+export function unknownAttributesError(request: StunMessage, knownTypes: ReadonlySet<number>, key?: Buffer) {
+  const unknown = request.attributes.filter(({ type }) => type < FIRST_OPTIONAL_ATTRIBUTE && !knownTypes.has(type));
   if (unknown.length === 0) return undefined;
   const value = Buffer.concat(unknown.map(({ type }) => uint16(type)));
-  return errorResponse(request, 420, [{ type: ATTRIBUTE.unknownAttributes, value }], key);
+  return errorResponse(request, ERROR.unknownAttribute, [{ type: ATTRIBUTE.unknownAttributes, value }], key);
 }
 
 /** The header's length counts as if the message ended with the integrity check. */
-function integrityOf(covered: Buffer, key: Buffer): Buffer {
-  const header = Buffer.from(covered.subarray(0, HEADER_BYTES));
-  header.writeUInt16BE(covered.length - HEADER_BYTES + 4 + INTEGRITY_BYTES, 2);
-  return createHmac('sha1', key).update(header).update(covered.subarray(HEADER_BYTES)).digest();
+function integrityOf(coveredBytes: Buffer, key: Buffer): Buffer {
+  const header = Buffer.from(coveredBytes.subarray(0, HEADER_BYTES));
+  header.writeUInt16BE(coveredBytes.length - HEADER_BYTES + ATTRIBUTE_HEADER_BYTES + INTEGRITY_BYTES, 2);
+  return createHmac('sha1', key).update(header).update(coveredBytes.subarray(HEADER_BYTES)).digest();
 }
 
-function fingerprintOf(covered: Buffer): Buffer {
-  return uint32((crc32(covered) ^ FINGERPRINT_XOR) >>> 0);
+function fingerprintOf(coveredBytes: Buffer): Buffer {
+  return uint32((crc32(coveredBytes) ^ FINGERPRINT_XOR) >>> 0);
 }
 
 export function uint16(value: number): Buffer {
@@ -189,11 +213,11 @@ export function uint32(value: number): Buffer {
   return bytes;
 }
 
-/** XORed, because some routers rewrite addresses they recognise. Undefined if it's no address. */
-export function encodeXorAddress({ address, port }: Endpoint, transaction: Buffer): Buffer | undefined {
+/** Addresses are XORed, because some routers rewrite those they recognise. Undefined if `address` isn't a valid one. */
+export function encodeXorAddress({ address, port }: Endpoint, transactionId: Buffer): Buffer | undefined {
   const bytes = address.includes(':') ? ipv6Bytes(address) : Buffer.from(address.split('.').map(Number));
   if (bytes?.length !== 4 && bytes?.length !== 16) return undefined;
-  const mask = Buffer.concat([uint32(MAGIC_COOKIE), transaction]);
+  const mask = Buffer.concat([uint32(MAGIC_COOKIE), transactionId]);
   const family = uint16(bytes.length === 4 ? FAMILY_IPV4 : FAMILY_IPV6);
   return Buffer.concat([family, uint16(port ^ (MAGIC_COOKIE >>> 16)), bytes.map((byte, i) => byte ^ mask[i]!)]);
 }
@@ -205,18 +229,18 @@ export function decodeXorAddress(value: Buffer | undefined): Endpoint | undefine
   return { address, port: value.readUInt16BE(2) ^ (MAGIC_COOKIE >>> 16) };
 }
 
-/** IPv6-only sockets report hexadecimal groups. */
+/** The 16 bytes of an IPv6 address. It only reads hexadecimal groups, which is what IPv6-only sockets report. */
 export function ipv6Bytes(address: string): Buffer | undefined {
   const [text = ''] = address.split('%');
   const [head = '', tail] = text.split('::');
-  const before = groups(head);
-  const after = tail === undefined ? [] : groups(tail);
-  const missing = tail === undefined ? 0 : Math.max(0, 8 - before.length - after.length);
-  const all = [...before, ...Array<number>(missing).fill(0), ...after];
-  if (all.length !== 8 || all.some(Number.isNaN)) return undefined;
-  return Buffer.concat(all.map(uint16));
+  const before = hexGroups(head);
+  const after = tail === undefined ? [] : hexGroups(tail);
+  const omittedGroupCount = tail === undefined ? 0 : Math.max(0, 8 - before.length - after.length);
+  const allGroups = [...before, ...Array<number>(omittedGroupCount).fill(0), ...after];
+  if (allGroups.length !== 8 || allGroups.some(Number.isNaN)) return undefined;
+  return Buffer.concat(allGroups.map(uint16));
 }
 
-function groups(text: string): number[] {
+function hexGroups(text: string): number[] {
   return text === '' ? [] : text.split(':').map((group) => Number(`0x${group}`));
 }

@@ -2,9 +2,9 @@ import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
-import { subscriberOf } from '../http/addresses.ts';
+import { ipPrefixOf } from '../http/addresses.ts';
 import { AddressBuckets, MAX_STUN_BYTES, STUN_RATE, STUN_RATE_PER_ADDRESS } from '../limits/limits.ts';
-import type { Client, Relay } from '../relay/relay.ts';
+import type { TurnClient, TurnRelay } from '../relay/relay.ts';
 import {
   ATTRIBUTE,
   decode,
@@ -13,6 +13,8 @@ import {
   successResponse,
   unknownAttributesError,
 } from './stun-message.ts';
+
+/** A STUN server over UDP, from which a browser tab learns its own address. It passes TURN packets on to the relay. */
 
 export const DEFAULT_STUN_PORT = 3478;
 
@@ -31,11 +33,11 @@ export interface StunOptions {
   /** 0 for any. If it's taken, another is used. */
   readonly port: number;
   readonly clock: () => number;
-  count(outcome: 'answered' | 'ignored'): void;
-  /** Gets what a packet has made the server throw. */
-  readonly caught: (error: unknown) => void;
+  countPacket(outcome: 'answered' | 'ignored'): void;
+  /** Called with anything that is thrown while a packet is handled. */
+  readonly onError: (error: unknown) => void;
   /** Gets the packets of TURN, which use the same port. */
-  readonly relay?: Relay | null;
+  readonly relay?: TurnRelay | null;
 }
 
 /** @returns null if no UDP port could be opened */
@@ -48,7 +50,9 @@ export async function startStun(options: StunOptions): Promise<StunServer | null
   return null;
 }
 
-/** One port for IPv4 and IPv6, or only IPv4 if the machine has nothing else. */
+/**
+ * Binds the same port for IPv4 and IPv6, or only for IPv4 if the machine has no IPv6. Null if the port can't be had.
+ */
 async function bindFamilies(host: string, port: number): Promise<Socket[] | null> {
   if (isIP(host) === 4 && host !== '0.0.0.0') return listOrNull(await bind('udp4', host, port));
   if (isIP(host) === 6 && host !== '::') return listOrNull(await bind('udp6', host, port));
@@ -66,6 +70,7 @@ function listOrNull(socket: Socket | string): Socket[] | null {
   return typeof socket === 'string' ? null : [socket];
 }
 
+/** Returns the socket, or the code of the error. */
 async function bind(type: 'udp4' | 'udp6', address: string, port: number): Promise<Socket | string> {
   const socket = createSocket({ type, ipv6Only: type === 'udp6' });
   try {
@@ -78,27 +83,27 @@ async function bind(type: 'udp4' | 'udp6', address: string, port: number): Promi
   }
 }
 
-function serve(sockets: readonly Socket[], { clock, count, caught, relay }: StunOptions): StunServer {
-  const bucket = new TokenBucket(STUN_RATE, clock());
-  const senders = new AddressBuckets(STUN_RATE_PER_ADDRESS);
+function serve(sockets: readonly Socket[], { clock, countPacket, onError, relay }: StunOptions): StunServer {
+  const serverBucket = new TokenBucket(STUN_RATE, clock());
+  const senderBuckets = new AddressBuckets(STUN_RATE_PER_ADDRESS);
 
   function receive(socket: Socket, packet: Buffer, { address, port }: RemoteInfo): void {
     // Only a forged packet comes from port 0, and Node throws if it's to send there.
-    if (port === 0) return count('ignored');
-    const client: Client = {
+    if (port === 0) return countPacket('ignored');
+    const client: TurnClient = {
       name: `udp ${address} ${port}`,
       // If sending fails, the tab retries.
       send: (reply) => socket.send(reply, port, address, () => undefined),
     };
-    // The relay's own quotas limit those that it knows.
-    const isKnown = relay?.hasAllocation(client) === true;
-    if (isKnown && relay.receive(client, packet)) return;
+    // A client with an allocation is limited by the relay's quotas instead of the rates below.
+    const hasAllocation = relay?.hasAllocation(client) === true;
+    if (hasAllocation && relay.receive(client, packet)) return;
     const now = clock();
-    if (packet.length > MAX_STUN_BYTES || !senders.take(subscriberOf(address), now) || !bucket.take(1, now))
-      return count('ignored');
+    if (packet.length > MAX_STUN_BYTES || !senderBuckets.take(ipPrefixOf(address), now) || !serverBucket.take(1, now))
+      return countPacket('ignored');
     const answer = answerStun(packet, address, port);
     if (answer) client.send(answer);
-    count(answer || (!isKnown && relay?.receive(client, packet)) ? 'answered' : 'ignored');
+    countPacket(answer || (!hasAllocation && relay?.receive(client, packet)) ? 'answered' : 'ignored');
   }
 
   for (const socket of sockets) {
@@ -106,11 +111,11 @@ function serve(sockets: readonly Socket[], { clock, count, caught, relay }: Stun
       try {
         receive(socket, packet, sender);
       } catch (error) {
-        caught(error);
+        onError(error);
       }
     });
     // Network errors about earlier replies can be ignored.
-    socket.on('error', () => count('ignored'));
+    socket.on('error', () => countPacket('ignored'));
   }
   return {
     port: sockets[0]!.address().port,
@@ -145,8 +150,8 @@ const KNOWN_ATTRIBUTES: ReadonlySet<number> = new Set([
 export function answerStun(packet: Buffer, address: string, port: number): Buffer | undefined {
   const request = decode(packet);
   if (request?.type !== METHOD.binding) return undefined;
-  const unknown = unknownAttributesError(request, KNOWN_ATTRIBUTES);
-  if (unknown) return unknown;
-  const value = encodeXorAddress({ address, port }, request.transaction);
+  const unknownAttributesResponse = unknownAttributesError(request, KNOWN_ATTRIBUTES);
+  if (unknownAttributesResponse) return unknownAttributesResponse;
+  const value = encodeXorAddress({ address, port }, request.transactionId);
   return value && successResponse(request, [{ type: ATTRIBUTE.xorMappedAddress, value }]);
 }

@@ -1,15 +1,16 @@
 import { TokenBucket } from '#src/node/network/token-bucket.ts';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket as TcpSocket } from 'node:net';
-import { subscriberOf, visitorAddress } from '../http/addresses.ts';
-import { type Limits, MAX_REQUEST_BYTES, PIECE_OVERHEAD_BYTES } from '../limits/limits.ts';
-import { type Holder, Shares } from '../limits/shares.ts';
-import type { Counters } from '../counters.ts';
+import { ipPrefixOf, clientAddress } from '../http/addresses.ts';
+import { type ServerLimits, MAX_REQUEST_BYTES, PIECE_OVERHEAD_BYTES } from '../limits/limits.ts';
+import { type HolderPath, FairShares } from '../limits/shares.ts';
+import type { ServerCounters } from '../counters.ts';
 import type { FairQueue } from './fair-queue.ts';
 
 /**
- * All TCP connections, below HTTP, WebSockets and TURN. Those protocols don't read for themselves: they're fed a slice
- * at a time, when it's that connection's turn.
+ * All TCP connections of the server, below HTTP, WebSockets and TURN. Those protocols don't read for themselves:
+ * they're fed a slice at a time, when it's that connection's turn. A connection is a guest until its browser tab has a
+ * seat (a membership) in a room.
  *
  * Invariants:
  * - No parser gets more of one message than the connection may send.
@@ -23,130 +24,138 @@ import type { FairQueue } from './fair-queue.ts';
  */
 const SLICE_BYTES = 2_048;
 
-/** The group of all connections that have no seat in a room. */
-const GUESTS = '';
+/** Takes the place of the room in a guest's `holder`. */
+const GUEST_GROUP = '';
 
 export interface ConnectionsOptions {
-  readonly limits: Limits;
-  readonly counters: Counters;
+  readonly limits: ServerLimits;
+  readonly counters: ServerCounters;
   readonly fairQueue: FairQueue;
   readonly behindProxy: boolean;
-  /** Gets the connections that begin with a zero. A request of HTTP begins with a letter. */
-  readonly serveTurn: ((connection: Connection) => void) | null;
+  /** Gets the connections whose first byte is zero, as in TURN's Allocate request. HTTP begins with a letter. */
+  readonly serveTurn: ((connection: TcpConnection) => void) | null;
 }
 
-export class Connection {
+export class TcpConnection {
   readonly tcp: TcpSocket;
-  /** Under whose fair share it counts: its subscriber, and its room or GUESTS. */
+  /** Whose fair share it uses: its IP prefix (see `ipPrefixOf`), and its room or GUEST_GROUP. */
   holder: readonly [string, string];
   maxMessageBytes = MAX_REQUEST_BYTES;
-  /** Responses of HTTP are the pages' files, which are in memory anyway. So they don't count as waiting. */
+  /** HTTP responses are the pages' files, which are in memory anyway, so they don't count as backlog. */
   protocol: 'http' | 'websocket' | 'turn' = 'http';
-  /** Bytes that a library has queued for it, and not yet written. */
+  /** Bytes that socket.io has queued for it, and not yet written. */
   queuedBytes = 0;
-  /** What the parser has of a message that isn't complete yet. */
-  readonly unfinished = { bytes: 0, pieces: 0 };
-  readonly rate: TokenBucket;
+  /** How much of an incomplete message the parser holds, and in how many slices it came. */
+  readonly partialMessage = { bytes: 0, pieces: 0 };
+  readonly byteBucket: TokenBucket;
   readonly readSlice: () => void;
   /** A request of HTTP has arrived, and its response has not been sent yet. */
   isAnswering = false;
 
-  constructor(tcp: TcpSocket, { byteRate }: Limits, readSlice: () => void) {
+  constructor(tcp: TcpSocket, { byteRate }: ServerLimits, readSlice: () => void) {
     this.readSlice = readSlice;
     this.tcp = tcp;
-    this.holder = [subscriberOf(tcp.remoteAddress ?? ''), GUESTS];
-    this.rate = new TokenBucket(byteRate, performance.now());
+    this.holder = [ipPrefixOf(tcp.remoteAddress ?? ''), GUEST_GROUP];
+    this.byteBucket = new TokenBucket(byteRate, performance.now());
   }
 
   /** Its protocol calls this after each whole request, packet or message. */
   finishedMessage(): void {
-    this.unfinished.bytes = 0;
-    this.unfinished.pieces = 0;
+    this.partialMessage.bytes = 0;
+    this.partialMessage.pieces = 0;
   }
 
+  /** The bytes that wait to be sent. */
   get backlogBytes(): number {
     return this.protocol === 'http' ? 0 : this.queuedBytes + this.tcp.writableLength;
   }
 
+  /** The memory that it holds, in both directions. */
   get bufferedBytes(): number {
-    const { bytes, pieces } = this.unfinished;
+    const { bytes, pieces } = this.partialMessage;
     return this.tcp.readableLength + bytes + pieces * PIECE_OVERHEAD_BYTES + this.backlogBytes;
   }
 }
 
-export class Connections {
+export class TcpConnections {
   readonly #options: ConnectionsOptions;
-  readonly #byTcp = new WeakMap<object, Connection>();
-  readonly #open = new Set<Connection>();
-  /** Those that the relay's limits count. */
-  readonly #relayed = new Set<Connection>();
-  readonly #guests = new Shares<Connection>();
-  readonly #buffers = new Shares<Connection>();
+  readonly #byTcp = new WeakMap<object, TcpConnection>();
+  readonly #open = new Set<TcpConnection>();
+  /** Connections with a TURN allocation. The relay's quotas limit their number. */
+  readonly #relayed = new Set<TcpConnection>();
+  readonly #guests = new FairShares<TcpConnection>();
+  readonly #buffers = new FairShares<TcpConnection>();
 
   constructor(http: Server, options: ConnectionsOptions) {
     this.#options = options;
-    // The http server must listen itself, or Node doesn't enforce its timeouts. So its own listener is called later.
+    // The HTTP server must own the listening socket, or Node doesn't enforce its timeouts. So its handler is taken off
+    // here, and only called once a connection turns out to be HTTP.
     const serveHttp = http.listeners('connection')[0] as (this: Server, socket: TcpSocket) => void;
     http.removeListener('connection', serveHttp);
     http.on('connection', (tcp) => this.#accept(tcp, () => serveHttp.call(http, tcp)));
   }
 
-  of(request: IncomingMessage): Connection {
+  connectionOf(request: IncomingMessage): TcpConnection {
     return this.#byTcp.get(request.socket)!;
   }
 
   /**
-   * The head of a request has arrived. Behind a proxy, only that says whose connection this is.
+   * Call this when a request's headers have arrived. Behind a proxy, only they say whose connection this is.
    *
    * @param response none for an upgrade, after which no request may follow
-   * @returns false if that has ended the connection: no browser asks before it has its last answer, and answers that
+   * @returns false if the connection has ended. A pipelined request ends it: no browser sends those, and responses that
    *   nobody reads would pile up
    */
-  admit(request: IncomingMessage, response?: ServerResponse): boolean {
-    const connection = this.of(request);
-    if (connection.isAnswering) this.cut(connection);
+  admitRequest(request: IncomingMessage, response?: ServerResponse): boolean {
+    const connection = this.connectionOf(request);
+    if (connection.isAnswering) this.drop(connection);
     if (connection.tcp.destroyed) return false;
     connection.isAnswering = true;
     response?.once('finish', () => (connection.isAnswering = false));
     connection.finishedMessage();
-    const address = visitorAddress(request.headers, request.socket.remoteAddress, this.#options.behindProxy);
-    const subscriber = subscriberOf(address);
-    if (subscriber !== connection.holder[0]) this.move(connection, [subscriber]);
+    const address = clientAddress(request.headers, request.socket.remoteAddress, this.#options.behindProxy);
+    const ipPrefix = ipPrefixOf(address);
+    if (ipPrefix !== connection.holder[0]) this.setHolder(connection, [ipPrefix]);
     return true;
   }
 
-  /** With a group, it has a seat in a room. Without one, it's a guest. */
-  move(connection: Connection, [subscriber = '', group = GUESTS]: Holder): void {
+  /** The path's second name is the room in which the tab has a seat. Without it, the connection is a guest. */
+  setHolder(connection: TcpConnection, [ipPrefix = '', group = GUEST_GROUP]: HolderPath): void {
     if (!this.#open.has(connection)) return;
-    connection.holder = [subscriber, group];
-    if (group === GUESTS) this.#guests.set(connection, connection.holder);
+    connection.holder = [ipPrefix, group];
+    if (group === GUEST_GROUP) this.#guests.set(connection, connection.holder);
     else this.#guests.delete(connection);
   }
 
-  /** It carries a relayed link, so the relay limits how many of its kind there are. */
-  handOver(connection: Connection): void {
+  /** The connection has got a TURN allocation, so from now on the relay's quotas count it. */
+  markRelayed(connection: TcpConnection): void {
     this.#guests.delete(connection);
     this.#relayed.add(connection);
   }
 
-  /** Call this when more waits in a connection. It may end this one, or those of a larger holder. */
-  measure(connection: Connection): void {
+  /**
+   * Call this when a connection's buffers have grown. It may drop this connection, or those of the holder that buffers
+   * the most.
+   */
+  enforceBufferLimits(connection: TcpConnection): void {
     if (!this.#open.has(connection)) return;
     const { limits, counters } = this.#options;
     if (connection.backlogBytes > limits.backlogBytes) {
-      counters.slowReadersCut++;
-      return this.cut(connection);
+      counters.slowReadersDropped++;
+      return this.drop(connection);
     }
     this.#buffers.set(connection, connection.holder, connection.bufferedBytes);
     while (this.#buffers.total > limits.bufferedBytes) {
-      const fullest = [...this.#buffers.largest()].reduce((a, b) => (b.bufferedBytes > a.bufferedBytes ? b : a));
-      counters.gaveWay.buffers++;
-      this.cut(fullest);
+      const fullest = [...this.#buffers.itemsOfLargestHolder()].reduce((a, b) =>
+        b.bufferedBytes > a.bufferedBytes ? b : a,
+      );
+      counters.evictions.buffers++;
+      this.drop(fullest);
     }
   }
 
-  /** Ends it without sending what still waits. A tab then reconnects by itself. */
-  cut(connection: Connection): void {
+  /** Closes the connection without sending what is still queued. A tab then reconnects by itself. */
+  drop(connection: TcpConnection): void {
     this.#open.delete(connection);
     this.#relayed.delete(connection);
     this.#guests.delete(connection);
@@ -154,85 +163,86 @@ export class Connections {
     connection.tcp.destroy();
   }
 
-  /** Notes which backlogs have shrunk, and goes on with connections that had to wait for their rate. */
+  /** Measures all buffers again, since some have shrunk, and resumes connections that had used up their byte rate. */
   sweep(): void {
     for (const connection of this.#open) {
-      this.measure(connection);
+      this.enforceBufferLimits(connection);
       if (connection.tcp.readableLength > 0) this.#enqueue(connection);
     }
   }
 
   /** Node doesn't close connections that have become WebSockets. */
   closeAll(): void {
-    for (const connection of this.#open) this.cut(connection);
+    for (const connection of this.#open) this.drop(connection);
   }
 
   #accept(tcp: TcpSocket, serveHttp: () => void): void {
     const { limits, counters, fairQueue, serveTurn } = this.#options;
-    const connection: Connection = new Connection(tcp, limits, () => this.#readSlice(connection));
-    const cut = (): void => this.cut(connection);
-    fairQueue.accepted();
+    const connection: TcpConnection = new TcpConnection(tcp, limits, () => this.#readSlice(connection));
+    const drop = (): void => this.drop(connection);
+    fairQueue.onConnectionAccepted();
     this.#byTcp.set(tcp, connection);
     this.#open.add(connection);
     this.#guests.set(connection, connection.holder);
     // This listener stays. The libraries add and remove their own, and an error that nobody hears ends the process.
-    tcp.on('error', cut);
+    tcp.on('error', drop);
     tcp.once('close', () => {
-      cut();
-      // Otherwise, ws would parse all that is left at once.
+      drop();
+      // Discards unread data, because the library `ws` would parse all of it at once.
       tcp.removeAllListeners('data').read();
     });
-    tcp.setTimeout(limits.requestWithinMs, cut);
+    tcp.setTimeout(limits.requestWithinMs, drop);
     tcp.once('readable', () => {
-      const first = tcp.read(1) as Buffer | null;
-      if (first === null || tcp.destroyed) return cut();
-      tcp.unshift(first);
-      tcp.setTimeout(0, cut);
-      if (first[0] === 0 && serveTurn) serveTurn(connection);
+      const firstByte = tcp.read(1) as Buffer | null;
+      if (firstByte === null || tcp.destroyed) return drop();
+      tcp.unshift(firstByte);
+      tcp.setTimeout(0, drop);
+      if (firstByte[0] === 0 && serveTurn) serveTurn(connection);
       else serveHttp();
-      // With this listener, a stream only emits the data that we read.
+      // While a stream has a 'readable' listener, it only emits the data that `#readSlice` reads.
       tcp.on('readable', () => this.#enqueue(connection));
       this.#enqueue(connection);
     });
 
-    // Tabs with a seat have a lower limit of their own, so there is always a guest.
+    // With too many connections, the holder with the most guests loses its oldest. There always is a guest, because
+    // seated tabs have a lower limit of their own.
     if (this.#open.size - this.#relayed.size <= limits.connections + limits.spareConnections) return;
-    const [oldest] = this.#guests.largest();
-    counters.gaveWay.connections++;
-    this.cut(oldest!);
+    const [oldest] = this.#guests.itemsOfLargestHolder();
+    counters.evictions.connections++;
+    this.drop(oldest!);
   }
 
-  /** A subscriber has several queues, so that its requests and short messages don't wait behind its long ones. */
-  #enqueue(connection: Connection): void {
-    this.measure(connection);
+  /** Each IP prefix has several queues, so that its requests and short messages don't wait behind its long ones. */
+  #enqueue(connection: TcpConnection): void {
+    this.enforceBufferLimits(connection);
     const { holder, protocol, tcp, readSlice } = connection;
-    const length = tcp.readableLength > SLICE_BYTES ? 'long' : 'short';
-    this.#options.fairQueue.add(`${holder[0]} ${protocol} ${length}`, readSlice);
+    const sizeClass = tcp.readableLength > SLICE_BYTES ? 'long' : 'short';
+    this.#options.fairQueue.add(`${holder[0]} ${protocol} ${sizeClass}`, readSlice);
   }
 
-  #readSlice(connection: Connection): void {
-    const { tcp, unfinished, maxMessageBytes, rate } = connection;
+  #readSlice(connection: TcpConnection): void {
+    const { tcp, partialMessage, maxMessageBytes, byteBucket } = connection;
     if (tcp.destroyed) return;
     if (tcp.readableLength > 0) {
-      const bytes = Math.min(tcp.readableLength, SLICE_BYTES, maxMessageBytes - unfinished.bytes);
+      const bytes = Math.min(tcp.readableLength, SLICE_BYTES, maxMessageBytes - partialMessage.bytes);
       if (bytes <= 0) {
-        this.#options.counters.refuse('too-large');
-        return this.cut(connection);
+        this.#options.counters.countRefusal('too-large');
+        return this.drop(connection);
       }
       // Until the next sweep, TCP slows the sender down.
-      if (!rate.take(bytes, performance.now())) return;
-      unfinished.bytes += bytes;
-      unfinished.pieces++;
+      if (!byteBucket.take(bytes, performance.now())) return;
+      partialMessage.bytes += bytes;
+      partialMessage.pieces++;
       try {
         tcp.read(bytes);
       } catch (error) {
-        this.cut(connection);
+        this.drop(connection);
         throw error;
       }
     }
     if (tcp.readableLength > 0) return this.#enqueue(connection);
     // Reading an empty stream asks for more, or emits its end.
     tcp.read();
-    this.measure(connection);
+    this.enforceBufferLimits(connection);
   }
 }

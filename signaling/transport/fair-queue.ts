@@ -1,4 +1,4 @@
-import { setImmediate as nextLoop } from 'node:timers/promises';
+import { setImmediate as nextEventLoopTurn } from 'node:timers/promises';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** After this much work, the event loop gets a turn to accept connections, read, write and run its timers. */
@@ -17,55 +17,59 @@ interface Queue {
 }
 
 /**
- * Shares the server's one thread. Work that others cause is cut into tasks, which wait in named queues. All queues that
- * have work get the same time, however many tasks they have, and however long these are (deficit round robin).
+ * Shares the server's one thread fairly, by deficit round robin. Work that clients cause is cut into tasks, which wait
+ * in named queues. All queues that have work get the same time, however many tasks they have, and however long these
+ * are.
  */
 export class FairQueue {
-  readonly #caught: (error: unknown) => void;
-  /** The first is next. */
+  readonly #onError: (error: unknown) => void;
+  /** The queues by name, in the order of their turns. */
   readonly #queues = new Map<string, Queue>();
   #isWorking = false;
   #hasAccepted = false;
 
-  constructor(caught: (error: unknown) => void) {
-    this.#caught = caught;
+  constructor(onError: (error: unknown) => void) {
+    this.#onError = onError;
   }
 
   /** A task that already waits in this queue keeps its place. */
-  add(name: string, task: () => void): void {
-    const queue = this.#queues.get(name) ?? { tasks: new Set(), creditMs: 0 };
+  add(queueName: string, task: () => void): void {
+    const queue = this.#queues.get(queueName) ?? { tasks: new Set(), creditMs: 0 };
     queue.tasks.add(task);
-    this.#queues.set(name, queue);
+    this.#queues.set(queueName, queue);
     if (!this.#isWorking) void this.#work();
   }
 
   /** Resolves when it's this queue's turn. The code that follows the `await` is the task. */
-  take(name: string): Promise<void> {
-    return new Promise((resolve) => this.add(name, resolve));
+  waitForTurn(queueName: string): Promise<void> {
+    return new Promise((resolve) => this.add(queueName, resolve));
   }
 
-  /** A connection has arrived, and more may be waiting. */
-  accepted(): void {
+  /**
+   * Call this for each new TCP connection. More may be waiting, so the event loop gets another round before work
+   * resumes.
+   */
+  onConnectionAccepted(): void {
     this.#hasAccepted = true;
   }
 
   async #work(): Promise<void> {
     this.#isWorking = true;
-    let until = 0;
+    let deadline = 0;
     // A queue that is added again goes to the end, where this loop finds it.
-    for (const [name, queue] of this.#queues) {
+    for (const [queueName, queue] of this.#queues) {
       queue.creditMs += QUANTUM_MS;
       for (const task of queue.tasks) {
         if (queue.creditMs <= 0) break;
-        if (performance.now() > until) {
+        if (performance.now() > deadline) {
           await this.#letEventLoopRun();
-          until = performance.now() + WORK_FOR_MS;
+          deadline = performance.now() + WORK_FOR_MS;
         }
         queue.tasks.delete(task);
         queue.creditMs -= await this.#run(task);
       }
-      this.#queues.delete(name);
-      if (queue.tasks.size > 0 || queue.creditMs < 0) this.#queues.set(name, queue);
+      this.#queues.delete(queueName);
+      if (queue.tasks.size > 0 || queue.creditMs < 0) this.#queues.set(queueName, queue);
     }
     this.#isWorking = false;
   }
@@ -76,18 +80,18 @@ export class FairQueue {
     try {
       task();
     } catch (error) {
-      this.#caught(error);
+      this.#onError(error);
     }
-    // socket.io calls our handlers at the next tick, and their time counts, too.
+    // socket.io calls the server's handlers at the next tick, and their time must count for this task, too.
     await new Promise((resolve) => process.nextTick(resolve));
     return performance.now() - startedAt;
   }
 
   async #letEventLoopRun(): Promise<void> {
-    const until = performance.now() + ACCEPT_FOR_MS;
+    const deadline = performance.now() + ACCEPT_FOR_MS;
     do {
       this.#hasAccepted = false;
-      await nextLoop();
-    } while (this.#hasAccepted && performance.now() < until);
+      await nextEventLoopTurn();
+    } while (this.#hasAccepted && performance.now() < deadline);
   }
 }

@@ -1,25 +1,29 @@
-import { Decoder as UsualDecoder, Encoder as UsualEncoder, type Packet, PacketType } from 'socket.io-parser';
+import { Decoder as StandardDecoder, Encoder as StandardEncoder, type Packet, PacketType } from 'socket.io-parser';
 import type { RoomState } from '#src/room/room-state.ts';
 import { isJson } from '#src/node/wire/schema.ts';
 
-/** The server's parser for socket.io. It speaks the usual protocol, but only takes the part of it that tabs use. */
-
-const CONNECT = /^0(\{\})?$/;
-
 /**
- * The first digit is the packet's type: 1 disconnects, 2 is an event and 3 a reply. Only the main namespace is allowed,
- * and no binary attachments.
+ * The server's parser for socket.io. It speaks the standard protocol, but only accepts the part of it that Netsplit's
+ * pages use.
  */
-const AFTER_CONNECT = /^(1$|[23]\d{0,15}\[)/;
+
+/** A connection's first packet: type 0, for the main namespace, without credentials. */
+const CONNECT_PACKET = /^0(\{\})?$/;
 
 /**
- * Our events have one argument at most. A few more get a named refusal. Thousands would overflow the stack when they're
- * passed on.
+ * The first digit is the packet's type: 1 disconnects, 2 is an event and 3 a reply. Further digits are the id that
+ * pairs a reply with its event. Only the main namespace is allowed, and no binary attachments.
+ */
+const PACKET_AFTER_CONNECT = /^(1$|[23]\d{0,15}\[)/;
+
+/**
+ * Netsplit's events have one argument at most. A few more are left to the handlers. Thousands would overflow the stack
+ * when they're spread into a call.
  */
 const MAX_ARGUMENTS = 8;
 
 /** If it throws, socket.io closes that connection. */
-export class Decoder extends UsualDecoder {
+export class Decoder extends StandardDecoder {
   #hasConnected = false;
 
   constructor() {
@@ -27,54 +31,59 @@ export class Decoder extends UsualDecoder {
     this.on('decoded', ({ type, data = [] }) => {
       if (type === PacketType.CONNECT) return;
       if (data.length > 1 + MAX_ARGUMENTS) throw new Error('too many arguments');
-      // No schema has seen a reply by the time that it's encoded again for another server.
+      // A reply may be encoded again for another server before any schema has checked it, and deep nesting would throw
+      // there.
       if (type === PacketType.ACK && !isJson(data)) throw new Error('a reply is nested too deeply');
     });
   }
 
   override add(text: unknown): void {
-    const expected = this.#hasConnected ? AFTER_CONNECT : CONNECT;
+    const expected = this.#hasConnected ? PACKET_AFTER_CONNECT : CONNECT_PACKET;
     if (typeof text !== 'string' || !expected.test(text)) throw new Error('no tab sends this packet');
     this.#hasConnected = true;
     super.add(text);
   }
 }
 
-/** Nodes get states that only differ in small parts, such as their secrets. What they share is encoded once. */
-export class Encoder extends UsualEncoder {
+/**
+ * When a room's state changes, each tab gets its own version, and these differ only in small parts, such as a node's
+ * secret in a lab. This encoder turns the parts that they share into JSON only once.
+ */
+export class Encoder extends StandardEncoder {
   override encode(packet: Packet): unknown[] {
     const { type, id = '', data } = packet;
     if (type === PacketType.EVENT && data[0] === 'network') return [`${type}["network",${jsonOfRoomState(data[1])}]`];
-    const field = type === PacketType.ACK && STATE_FIELDS.find((name) => data[0]?.[name] !== undefined);
-    if (field) return [`${type}${id}[${jsonOfFields(data[0], { [field]: jsonOfRoomState(data[0][field]) })}]`];
+    // The replies to `enter` and to `network` carry the room's state.
+    if (type === PacketType.ACK && data[0]?.roomState !== undefined)
+      return [`${type}${id}[${jsonOfFields(data[0], { roomState: jsonOfRoomState(data[0].roomState) })}]`];
     return super.encode(packet);
   }
 }
 
-/** The fields in which replies have a state: that to `enter`, and that to `network`. */
-const STATE_FIELDS = ['network', 'roomState'];
-
+/** Takes the state apart down to its largest shared pieces: how the lab's round ended for each team. */
 function jsonOfRoomState(roomState: RoomState): string {
   const { choices } = roomState;
-  const { lesson } = choices;
-  const lessonJson = lesson ? jsonOfFields(lesson, { endings: `[${lesson.endings.map(jsonOfPart).join()}]` }) : 'null';
-  return jsonOfFields(roomState, { choices: jsonOfFields(choices, { lesson: lessonJson }) });
+  const { lesson: activity } = choices;
+  const activityJson = activity
+    ? jsonOfFields(activity, { endings: `[${activity.endings.map(cachedJsonOf).join()}]` })
+    : 'null';
+  return jsonOfFields(roomState, { choices: jsonOfFields(choices, { lesson: activityJson }) });
 }
 
-/** @param encoded the JSON of some of its fields */
-function jsonOfFields(object: object, encoded: Readonly<Record<string, string>>): string {
+/** @param readyJson the JSON of those fields that are encoded already, by name */
+function jsonOfFields(object: object, readyJson: Readonly<Record<string, string>>): string {
   const fields = Object.entries(object)
     .filter(([, value]) => value !== undefined)
-    .map(([name, value]) => `${JSON.stringify(name)}:${encoded[name] ?? jsonOfPart(value)}`);
+    .map(([name, value]) => `${JSON.stringify(name)}:${readyJson[name] ?? cachedJsonOf(value)}`);
   return `{${fields.join()}}`;
 }
 
-/** No part of a state is ever changed, so its JSON stays true. */
-const encodedParts = new WeakMap<object, string>();
+/** A room's state is immutable, so the JSON of its parts can be cached. */
+const jsonCache = new WeakMap<object, string>();
 
-function jsonOfPart(part: unknown): string {
+function cachedJsonOf(part: unknown): string {
   if (typeof part !== 'object' || part === null) return JSON.stringify(part);
-  const json = encodedParts.get(part) ?? JSON.stringify(part);
-  encodedParts.set(part, json);
+  const json = jsonCache.get(part) ?? JSON.stringify(part);
+  jsonCache.set(part, json);
   return json;
 }

@@ -4,32 +4,35 @@ import { Server, type Socket } from 'socket.io';
 import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
 import type { ServerToTab, TabToServer } from '#src/room/control-plane.ts';
 import { TokenBucket } from '#src/node/network/token-bucket.ts';
-import type { Connections } from './connections.ts';
-import { contain, type ServerContext } from '../handlers/server-context.ts';
-import { isAllowedHost, sameOrigin, visitorAddress } from '../http/addresses.ts';
+import type { TcpConnections } from './connections.ts';
+import { isolateErrors, type ServerContext } from '../handlers/server-context.ts';
+import { isAllowedHost, isSameOrigin, clientAddress } from '../http/addresses.ts';
 import {
   CLOSE_WITHIN_MS,
   CONTROL_RATE,
-  type Limits,
+  type ServerLimits,
   MAX_MESSAGE_BYTES,
   MAX_TEACHER_MESSAGE_BYTES,
   PIECE_OVERHEAD_BYTES,
 } from '../limits/limits.ts';
 import { receive } from '../handlers/messages.ts';
-import { lose } from '../handlers/join.ts';
+import { handleDisconnect } from '../handlers/join.ts';
 import { Decoder, Encoder } from './packets.ts';
-import { welcome } from '../handlers/sockets.ts';
-import type { Tabs, TabSocket, Visitor } from '../handlers/tabs.ts';
-import type { Counters } from '../counters.ts';
+import { registerSocket } from '../handlers/sockets.ts';
+import type { Tabs, TabSocket, SocketData } from '../handlers/tabs.ts';
+import type { ServerCounters } from '../counters.ts';
 import type { FairQueue } from './fair-queue.ts';
 
-/** Carries messages between tabs and this server, and to tabs of other servers with the same store. */
+/**
+ * Sets up socket.io, which carries messages between browser tabs and this server, and to tabs of other servers with the
+ * same store.
+ */
 
 type NoEvents = Record<string, never>;
-export type SocketServer = Server<TabToServer, ServerToTab, NoEvents, Visitor>;
-type IoSocket = Socket<TabToServer, ServerToTab, NoEvents, Visitor>;
+export type SocketServer = Server<TabToServer, ServerToTab, NoEvents, SocketData>;
+type IoSocket = Socket<TabToServer, ServerToTab, NoEvents, SocketData>;
 
-/** A packet of engine.io. Those of socket.io are its messages. */
+/** A packet of engine.io, the layer below socket.io. Those of type 'message' carry socket.io's packets. */
 interface EnginePacket {
   readonly type: string;
   readonly data?: string | Buffer;
@@ -38,45 +41,51 @@ interface EnginePacket {
 const PATH = '/socket.io/';
 
 export interface SocketServerOptions {
-  readonly limits: Limits;
+  readonly limits: ServerLimits;
   readonly allowedHosts: readonly string[];
-  readonly connections: Connections;
+  readonly connections: TcpConnections;
   readonly fairQueue: FairQueue;
-  readonly counters: Counters;
+  readonly counters: ServerCounters;
 }
 
 export function makeSocketServer(http: HttpServer, options: SocketServerOptions): SocketServer {
   const { limits, allowedHosts, connections, fairQueue, counters } = options;
 
-  /** Returns a function to call for each frame or packet that is no event. Events have a rate of their own. */
-  function controlRateOf(request: IncomingMessage): () => void {
-    const connection = connections.of(request);
+  /**
+   * Returns a function to call for each ping, heartbeat or reply. It drops a connection that sends too many. Events
+   * have a rate limit of their own.
+   */
+  function makeControlLimiter(request: IncomingMessage): () => void {
+    const connection = connections.connectionOf(request);
     const tokens = new TokenBucket(CONTROL_RATE, performance.now());
     return () => {
       if (tokens.take(1, performance.now()) || connection.tcp.destroyed) return;
-      counters.abusersCut++;
-      connections.cut(connection);
+      counters.floodersDropped++;
+      connections.drop(connection);
     };
   }
 
-  /** ws answers pings by itself, and engine.io never hears of them. */
+  /**
+   * Counts WebSocket pings against the rate limit. The library `ws` answers them by itself, so engine.io never sees
+   * them.
+   */
   class WebSockets extends WebSocketServer {
-    constructor(usual: ServerOptions) {
-      super({ ...usual, closeTimeout: CLOSE_WITHIN_MS } as ServerOptions);
+    constructor(defaults: ServerOptions) {
+      super({ ...defaults, closeTimeout: CLOSE_WITHIN_MS } as ServerOptions);
     }
 
     override handleUpgrade(
       request: IncomingMessage,
       tcp: Duplex,
       head: Buffer,
-      upgraded: (webSocket: WebSocket, request: IncomingMessage) => void,
+      onUpgraded: (webSocket: WebSocket, request: IncomingMessage) => void,
     ): void {
       super.handleUpgrade(request, tcp, head, (webSocket) => {
-        const connection = connections.of(request);
+        const connection = connections.connectionOf(request);
         connection.protocol = 'websocket';
         connection.maxMessageBytes = MAX_MESSAGE_BYTES;
-        const pay = controlRateOf(request);
-        upgraded(webSocket.on('ping', pay).on('pong', pay), request);
+        const chargeControlPacket = makeControlLimiter(request);
+        onUpgraded(webSocket.on('ping', chargeControlPacket).on('pong', chargeControlPacket), request);
       });
     }
   }
@@ -86,13 +95,14 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
   });
 
   const io: SocketServer = new Server(http, {
-    // A reconnected tab joins again. Replaying what it missed would give it outdated descriptions.
+    // Connection state recovery stays off. A reconnected tab joins again, and a replay would give it outdated SDP
+    // offers.
     transports: ['websocket'],
     wsEngine: WebSockets,
     parser: { Encoder, Decoder },
     serveClient: false,
     destroyUpgrade: false,
-    // Descriptions are small and sent once. Compression would cost 300 kB per socket and save nothing.
+    // WebRTC signals are small and sent once. Compression would cost 300 kB per socket and save nothing.
     perMessageDeflate: false,
     httpCompression: false,
     // Only a last resort: each connection has a lower limit of its own.
@@ -100,111 +110,114 @@ export function makeSocketServer(http: HttpServer, options: SocketServerOptions)
     connectTimeout: limits.enterWithinMs,
     allowRequest: ({ headers }, decide) => {
       if (!isAllowedHost(headers.host, allowedHosts)) decide('another name', false);
-      else if (!sameOrigin(headers.origin, headers.host)) decide('another site', false);
+      else if (!isSameOrigin(headers.origin, headers.host)) decide('another site', false);
       else decide(null, true);
     },
   });
 
   io.engine.use((request: IncomingMessage, response: unknown, next: (error?: Error) => void) => {
-    if (!connections.admit(request, response instanceof ServerResponse ? response : undefined)) return;
-    // A session stays on its first connection, where its bytes are counted.
-    const namesSession = new URL(request.url ?? '', 'http://localhost').searchParams.has('sid');
-    if (namesSession) return next(new Error('no tab moves its session'));
+    if (!connections.admitRequest(request, response instanceof ServerResponse ? response : undefined)) return;
+    // An engine.io session must stay on its first TCP connection, because its bytes are counted there.
+    const hasSessionId = new URL(request.url ?? '', 'http://localhost').searchParams.has('sid');
+    if (hasSessionId) return next(new Error('no tab moves its session'));
     // A handshake is much more work than a request, so pages shouldn't wait for a crowd of them.
-    const [subscriber] = connections.of(request).holder;
-    fairQueue.add(`${subscriber} handshakes`, () => next());
+    const [ipPrefix] = connections.connectionOf(request).holder;
+    fairQueue.add(`${ipPrefix} handshakes`, () => next());
   });
 
   io.engine.on('connection', (session: IoSocket['conn']) => {
-    const connection = connections.of(session.request);
-    const pay = controlRateOf(session.request);
+    const connection = connections.connectionOf(session.request);
+    const chargeControlPacket = makeControlLimiter(session.request);
     session.on('packet', ({ type, data }: EnginePacket) => {
       connection.finishedMessage();
+      // In socket.io's protocol, an event begins with the digit 2.
       const isEvent = type === 'message' && data?.[0] === '2';
-      if (!isEvent) pay();
+      if (!isEvent) chargeControlPacket();
     });
     session.on('packetCreate', ({ data = '' }: EnginePacket) => {
       connection.queuedBytes += data.length + PIECE_OVERHEAD_BYTES;
-      connections.measure(connection);
+      connections.enforceBufferLimits(connection);
     });
-    // Between these two, its queue goes to TCP. Corked, that takes one system call instead of one for each packet.
+    // Between 'flush' and 'drain', the session writes its queue to TCP. Corked, that takes one system call for all
+    // packets.
     session.on('flush', () => connection.tcp.cork());
     session.on('drain', () => {
       connection.tcp.uncork();
       connection.queuedBytes = 0;
-      connections.measure(connection);
+      connections.enforceBufferLimits(connection);
     });
   });
   return io;
 }
 
-/** All sockets share these listeners, to save memory. */
-export function serveTabs(io: SocketServer, context: ServerContext, connections: Connections): void {
+/** Passes each socket's events to the handlers. All sockets share the same two listeners, to save memory. */
+export function serveTabs(io: SocketServer, context: ServerContext, connections: TcpConnections): void {
   function onMessage(this: TabSocket, event: unknown, ...args: unknown[]): void {
     receive(context, this, event, args);
   }
   function onDisconnect(this: IoSocket): void {
     // A connection carries one socket, and ends with it.
     this.conn.close();
-    contain(context, this, () => lose(context, this));
+    isolateErrors(context, this, () => handleDisconnect(context, this));
   }
   io.on('connection', (socket) => {
-    const [subscriber] = connections.of(socket.request).holder;
-    welcome(context, socket, subscriber);
+    const [ipPrefix] = connections.connectionOf(socket.request).holder;
+    registerSocket(context, socket, ipPrefix);
     socket.onAny(onMessage);
     socket.on('disconnect', onDisconnect);
   });
 }
 
-export function tabsOf(io: SocketServer, connections: Connections): Tabs {
+export function makeTabs(io: SocketServer, connections: TcpConnections): Tabs {
   const { sockets } = io.sockets;
-  const raw = (socket: TabSocket) => socket as IoSocket;
+  const asIoSocket = (socket: TabSocket) => socket as IoSocket;
+  // socket.io's types can't check an event that is generic, so the message is cast to an arbitrary one.
   const untyped = (message: readonly unknown[]) => message as readonly ['refused', never];
   return {
     find: (id) => sockets.get(id),
-    tell: (room, message, except = []) =>
+    broadcast: (room, message, exceptSocketIds = []) =>
       void io.local
         .to(room)
-        .except([...except])
+        .except([...exceptSocketIds])
         .emit(...untyped(message)),
-    tellEach(some, message) {
-      // Without a name, socket.io would send it to everybody.
-      if (some.length > 0) io.local.to(some.map(({ id }) => id)).emit(...untyped(message));
+    multicast(targets, message) {
+      // With an empty list, socket.io would send the message to everybody.
+      if (targets.length > 0) io.local.to(targets.map(({ id }) => id)).emit(...untyped(message));
     },
     sendToOtherServer: (id, message) => void io.to(id).emit(...untyped(message)),
-    ask: (id, question, withinMs) =>
+    ask: (id, request, timeoutMs) =>
       new Promise((resolve) => {
         const socket = sockets.get(id);
-        const gone = (): void => resolve([]);
-        // Many questions may wait for one tab, but none for longer than `withinMs`, so Node needn't warn of a leak.
-        socket?.setMaxListeners(Infinity).once('disconnect', gone);
-        const asked = (socket ?? io.to(id)).timeout(withinMs) as unknown as Asked;
-        asked.emit(...question, (late, answer) => {
-          socket?.off('disconnect', gone);
-          if (late) resolve([]);
+        const onDisconnect = (): void => resolve([]);
+        // Many requests may wait for one tab, but none beyond its timeout, so Node needn't warn of a leak.
+        socket?.setMaxListeners(Infinity).once('disconnect', onDisconnect);
+        const emitter = (socket ?? io.to(id)).timeout(timeoutMs) as unknown as EmitterWithTimeout;
+        emitter.emit(...request, (timeoutError, answer) => {
+          socket?.off('disconnect', onDisconnect);
+          if (timeoutError) resolve([]);
           else resolve(socket ? [answer] : (answer as readonly unknown[]));
         });
       }),
-    cut(socket) {
-      raw(socket).conn.close(true);
-      connections.cut(connections.of(raw(socket).request));
+    drop(socket) {
+      asIoSocket(socket).conn.close(true);
+      connections.drop(connections.connectionOf(asIoSocket(socket).request));
     },
-    moved(socket) {
-      const { place, subscriber } = socket.data;
-      const connection = connections.of(raw(socket).request);
-      connection.maxMessageBytes = place?.post === 'observer' ? MAX_TEACHER_MESSAGE_BYTES : MAX_MESSAGE_BYTES;
-      connections.move(connection, place?.holder ?? [subscriber]);
+    onSeatingChanged(socket) {
+      const { seating, ipPrefix } = socket.data;
+      const connection = connections.connectionOf(asIoSocket(socket).request);
+      connection.maxMessageBytes = seating?.kind === 'observer' ? MAX_TEACHER_MESSAGE_BYTES : MAX_MESSAGE_BYTES;
+      connections.setHolder(connection, seating?.holder ?? [ipPrefix]);
     },
-    originOf: (socket) => raw(socket).handshake.headers.origin,
+    originOf: (socket) => asIoSocket(socket).handshake.headers.origin,
   };
 }
 
 /** Either one local socket, or all with this id on any server. The latter gives a list of replies. */
-interface Asked {
-  emit(...question: readonly [...unknown[], (late: Error | null, answer: unknown) => void]): void;
+interface EmitterWithTimeout {
+  emit(...request: readonly [...unknown[], (timeoutError: Error | null, answer: unknown) => void]): void;
 }
 
 export function addressOf(socket: TabSocket, behindProxy: boolean): string {
   const { headers, address } = (socket as IoSocket).handshake;
-  return visitorAddress(headers, address, behindProxy);
+  return clientAddress(headers, address, behindProxy);
 }

@@ -1,9 +1,12 @@
 import { CHAPTERS } from './contents.ts';
 import { PUZZLES } from './puzzles.ts';
-import type { Watch } from '../room/choices.ts';
-import type { Plan, PlanStep } from '../lesson/plan/plan.ts';
+import type { Service } from '../room/protocol-options.ts';
+import type { Plan, Item } from '../lesson/plan/plan.ts';
 
-/** A lesson plan that ships with Netsplit. These plans say which lab goes with which lecture. */
+/**
+ * The lesson plans that ship with Netsplit. A plan's `steps` are its items: a lab, a question, a puzzle, an example of
+ * a merge, or a service that the class watches. `notes` are the speaker's notes for the teacher.
+ */
 
 export interface BundledPlan {
   /** The plan's name in URLs. */
@@ -11,7 +14,7 @@ export interface BundledPlan {
   readonly plan: Plan;
 }
 
-const named = (plans: { readonly [name: string]: Plan }): readonly BundledPlan[] =>
+const bundled = (plans: { readonly [name: string]: Plan }): readonly BundledPlan[] =>
   Object.entries(plans).map(([name, plan]) => ({ name, plan }));
 
 const FIRST_LESSON: Plan = {
@@ -70,8 +73,8 @@ const MERGING: Plan = {
   ],
 };
 
-/** The notes name the sections of the first edition. */
-const CHAPTER_8: Plan = {
+/** The speaker's notes name the sections of the book's first edition. */
+const DDIA_CHAPTER_8: Plan = {
   title: 'Designing Data-Intensive Applications, chapter 8 (9 in the second edition)',
   steps: [
     {
@@ -133,9 +136,11 @@ const CHAPTER_8: Plan = {
   ],
 };
 
-export const LESSONS = named({ 'first-lesson': FIRST_LESSON, merging: MERGING, 'ddia-8': CHAPTER_8 });
+/** Plans for a whole lesson or two. */
+export const LESSONS = bundled({ 'first-lesson': FIRST_LESSON, merging: MERGING, 'ddia-8': DDIA_CHAPTER_8 });
 
-export const TOPICS = named({
+/** Short plans for one topic each. They say which lab goes with which lecture. */
+export const TOPICS = bundled({
   retries: {
     title: 'Remote calls, retries and idempotence',
     steps: [
@@ -326,24 +331,27 @@ export const TOPICS = named({
 
 /** The title of each lab's topic, by the lab's name. */
 export const TOPIC_OF: ReadonlyMap<string, string> = new Map(
-  TOPICS.flatMap(({ plan }) => plan.steps.flatMap((step) => ('lab' in step ? [[step.lab, plan.title] as const] : []))),
+  TOPICS.flatMap(({ plan }) => plan.steps.flatMap((item) => ('lab' in item ? [[item.lab, plan.title] as const] : []))),
 );
 
-/** The free play that goes before a lab, so that a learner has tried the thing before predicting it. */
-const WATCH_BEFORE = new Map<string, Watch>([
+/**
+ * The service that goes before a lab, by the lab’s name, so that a learner has played with it freely before predicting
+ * it.
+ */
+const FREE_PLAY_BEFORE = new Map<string, Service>([
   ['rumours', 'gossip'],
   ['the-shared-board', 'board'],
 ]);
 
-function stepsOf(lab: string): readonly PlanStep[] {
-  const watch = WATCH_BEFORE.get(lab);
-  return [...(watch ? [{ watch }] : []), { lab }, ...(PUZZLES.has(lab) ? [{ puzzle: lab }] : [])];
+function itemsOf(lab: string): readonly Item[] {
+  const service = FREE_PLAY_BEFORE.get(lab);
+  return [...(service ? [{ watch: service }] : []), { lab }, ...(PUZZLES.has(lab) ? [{ puzzle: lab }] : [])];
 }
 
 /** Every lab, in the order of the table of contents, each followed by its first puzzle. */
 export const COURSE: Plan = {
   title: 'The whole course',
-  steps: CHAPTERS.flatMap(({ labs }) => labs.flatMap(({ name }) => stepsOf(name))),
+  steps: CHAPTERS.flatMap(({ labs }) => labs.flatMap(({ name }) => itemsOf(name))),
 };
 
-export const BUNDLED_PLANS = [...LESSONS, ...TOPICS, ...named({ course: COURSE })];
+export const BUNDLED_PLANS = [...LESSONS, ...TOPICS, ...bundled({ course: COURSE })];

@@ -1,9 +1,12 @@
-import type { Watch } from '../room/choices.ts';
+import type { Service } from '../room/protocol-options.ts';
 import type { AnyLab } from '../lesson/lab-kit/lab.ts';
 
-/** The table of contents of the course: a new lab is a folder, and a line here. */
+/**
+ * The table of contents of the course. A lab is an experiment that a class predicts and then plays, and a new one is a
+ * folder in `labs/` and an entry here.
+ */
 
-interface Entry {
+interface ListedLab {
   /** The name of its folder. */
   readonly name: string;
   readonly title: string;
@@ -12,19 +15,19 @@ interface Entry {
   /** Labs are loaded when they are opened. */
   readonly load: () => Promise<{ readonly default: AnyLab }>;
   /**
-   * Another way to show the class on the teacher's stage, opened by a key. It's in `client/pages/teacher/lab/NAME/ClassView.svelte`,
-   * and also works without the lab.
+   * Another picture of the class for the projector, and the keyboard key that opens it. It's in
+   * `client/pages/teacher/lab/NAME/ClassView.svelte`, and also works while the lab isn't open.
    */
   readonly view?: { readonly title: string; readonly key: string };
-  /** The live view, such as `gossip` or `leader`, that shows the lab's rounds on the projector. */
-  readonly watch?: Watch;
-  /** If its protocol sends no messages of its own: what pages say instead of offering ‘What if?’. */
+  /** The service, such as `gossip` or `leader`, whose view shows the lab's rounds on the projector. */
+  readonly service?: Service;
+  /** ‘What if?’ replays a round with one message changed. If the lab's protocol sends none, pages say this instead. */
   readonly whyNoWhatIf?: string;
 }
 
 interface Chapter {
   readonly title: string;
-  readonly labs: readonly Entry[];
+  readonly labs: readonly ListedLab[];
 }
 
 export const CHAPTERS: readonly Chapter[] = [
@@ -78,7 +81,7 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Rumours',
         teaser: 'How soon does everyone know?',
         load: () => import('./labs/rumours/lab.ts'),
-        watch: 'gossip',
+        service: 'gossip',
       },
     ],
   },
@@ -96,7 +99,7 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Which came first?',
         teaser: 'Can an answer come before its question?',
         load: () => import('./labs/what-came-first/lab.ts'),
-        watch: 'clocks',
+        service: 'clocks',
       },
       {
         name: 'who-wants-cake',
@@ -145,7 +148,7 @@ export const CHAPTERS: readonly Chapter[] = [
         title: 'Two kings',
         teaser: 'Who leads a split class?',
         load: () => import('./labs/two-kings/lab.ts'),
-        watch: 'leader',
+        service: 'leader',
       },
       {
         name: 'the-duel',
@@ -268,7 +271,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
 ];
 
-export const LABS: readonly Entry[] = CHAPTERS.flatMap(({ labs }) => labs);
+export const LABS: readonly ListedLab[] = CHAPTERS.flatMap(({ labs }) => labs);
 
 export function whyNoWhatIf(name: string): string | undefined {
   return LABS.find((lab) => lab.name === name)?.whyNoWhatIf;
@@ -279,6 +282,6 @@ export function whyNoWhatIf(name: string): string | undefined {
  * @returns null if no lab has that name: it may be newer than this page
  */
 export async function labNamed(name: string): Promise<AnyLab | null> {
-  const found = LABS.find((lab) => lab.name === name);
-  return found ? (await found.load()).default : null;
+  const listed = LABS.find((lab) => lab.name === name);
+  return listed ? (await listed.load()).default : null;
 }

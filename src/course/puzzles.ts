@@ -1,16 +1,21 @@
 import type { AnyPuzzle } from '../lesson/lab-kit/puzzle.ts';
 
+/**
+ * The list of puzzles. In a puzzle, a student plays the network in a small simulated round of a lab. Each move loses,
+ * delays or otherwise tampers with one message, until the puzzle’s goal is reached.
+ */
+
 /** What a list shows of a puzzle. The rest is loaded when somebody plays it, so nobody else waits for it. */
 export interface ListedPuzzle {
   readonly lab: string;
   /** A few words that give nothing away. */
   readonly title: string;
-  /** The length of its solution. */
+  /** How many moves its shortest solution has. */
   readonly moves: number;
   readonly load: () => Promise<{ readonly default: AnyPuzzle }>;
 }
 
-/** By name, the easiest first. A puzzle in a file `puzzle.ts` has the name of its lab. */
+/** All puzzles by name, the easiest first. A puzzle in a file `puzzle.ts` has the name of its lab. */
 export const PUZZLES: ReadonlyMap<string, ListedPuzzle> = new Map(
   Object.entries<ListedPuzzle>({
     'did-it-arrive': {

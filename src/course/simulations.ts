@@ -26,7 +26,10 @@ export const SIMULATIONS: readonly Simulation[] = [
   simulation(storeScenario),
 ];
 
-/** The board scenario with Automerge. That library isn't part of this program, so the caller loads it. */
+/**
+ * The shared board's scenario with Automerge as its CRDT. That library isn't part of this program, so the caller loads
+ * it and passes it to `from`.
+ */
 export const WITH_AUTOMERGE = {
   name: 'board-automerge',
   from: (automerge: AutomergeLibrary) => simulation(automergeBoardScenario(automerge)),

@@ -1,11 +1,12 @@
 import { gossip, type Gossip } from './gossip/gossip.ts';
 import { membership, type Membership } from './membership/membership.ts';
-import { overlayOver, type Links, type Overlay } from './membership/overlay.ts';
-import type { RoomChoices } from '../room/choices.ts';
+import { overlayProtocol, type LinkControl, type Overlay } from './membership/overlay.ts';
+import type { ProtocolOptions } from '../room/protocol-options.ts';
 import type { Node } from '../node/runtime/node.ts';
 import { timeSync, type TimeSync } from './timesync/time-sync.ts';
 import type { ConsensusProtocols } from './consensus.ts';
 
+/** The protocols that every node runs, whatever the class is doing. */
 export interface NodeProtocols {
   readonly membership: Membership;
   readonly gossip: Gossip;
@@ -15,22 +16,23 @@ export interface NodeProtocols {
   readonly timeSync: TimeSync;
 }
 
-/** Connects the protocols of a node that hasn't started, for tabs and for the simulator. */
-export function addNodeProtocols(node: Node, links: Links): NodeProtocols {
-  const members = node.add(membership);
+/** Adds these protocols to a node that hasn't started, and connects them. Tabs and the simulator both use it. */
+export function addNodeProtocols(node: Node, links: LinkControl): NodeProtocols {
+  const failureDetector = node.add(membership);
   const protocols = {
-    membership: members,
+    membership: failureDetector,
     gossip: node.add(gossip),
-    overlay: node.add(overlayOver(links, (id) => members.view(id)?.verdict === 'dead')),
+    overlay: node.add(overlayProtocol(links, (id) => failureDetector.view(id)?.verdict === 'dead')),
     consensus: null,
     timeSync: node.add(timeSync),
   };
-  protocols.timeSync.slowdown = () => members.slowdown;
+  protocols.timeSync.slowdown = () => failureDetector.slowdown;
   return protocols;
 }
 
-export function applyChoices(protocols: NodeProtocols, choices: RoomChoices): void {
-  protocols.overlay.use(choices);
-  protocols.gossip.use(choices);
-  protocols.consensus?.elections.use(choices);
+/** Passes the options that the teacher has set for the room to each protocol that has any. */
+export function applyOptions(protocols: NodeProtocols, options: ProtocolOptions): void {
+  protocols.overlay.setOptions(options);
+  protocols.gossip.setOptions(options);
+  protocols.consensus?.elections.setOptions(options);
 }

@@ -1,36 +1,36 @@
 import type * as v from 'valibot';
 import { nodeIdSchema, type Refusal } from '../node/wire/signaling-messages.ts';
 
-/** Says in words why a change doesn't fit its schema. */
+/** Turns a valibot issue into a sentence that tells the teacher what is wrong with a change of the room's state. */
 
-/** Names for the items of these lists in errors. People count from one. */
-const LISTED: { readonly [list: string]: string } = {
+/** What an error calls one item of each of these lists, as in ‘rule 3’. */
+const ITEM_NOUNS: { readonly [list: string]: string } = {
   rules: 'rule',
   groups: 'group',
   conditions: 'condition',
 };
 
 /**
- * The refusal for a change or an act that doesn't fit its schema. Text that isn't an id counts as
- * an unknown node.
+ * The server's refusal of a room change, or of an order to a node, that doesn't fit its schema. A malformed node id is
+ * reported as an unknown node.
  */
 export function refusalOf(issue: v.BaseIssue<unknown>): Refusal {
-  const isId = issue.message === nodeIdSchema.message && typeof issue.input === 'string';
-  const code = isId ? 'unknown-node' : 'bad-rule';
+  const isMalformedId = issue.message === nodeIdSchema.message && typeof issue.input === 'string';
+  const code = isMalformedId ? 'unknown-node' : 'bad-rule';
   return { code, message: `${whatIsWrong(issue)}. Nothing was changed.` };
 }
 
-/** The problem, with the name of the field. */
+/** The problem in words, with the name of the field and, in a list, the item's number from 1. */
 export function whatIsWrong(issue: v.BaseIssue<unknown>): string {
   const path = (issue.path ?? []).map(({ key }) => key);
-  const [list, place, ...within] = path;
-  const listed = LISTED[String(list)];
-  return listed === undefined || typeof place !== 'number'
-    ? describeIssue(issue, lastName(path))
-    : `${listed} ${place + 1}: ${describeIssue(issue, lastName(within))}`;
+  const [list, index, ...innerPath] = path;
+  const itemNoun = ITEM_NOUNS[String(list)];
+  return itemNoun === undefined || typeof index !== 'number'
+    ? describeIssue(issue, lastFieldName(path))
+    : `${itemNoun} ${index + 1}: ${describeIssue(issue, lastFieldName(innerPath))}`;
 }
 
-function lastName(keys: readonly unknown[]): string | undefined {
+function lastFieldName(keys: readonly unknown[]): string | undefined {
   return keys.findLast((key) => typeof key === 'string');
 }
 
@@ -41,6 +41,6 @@ function describeIssue(issue: v.BaseIssue<unknown>, field: string | undefined): 
   const { message } = issue;
   if (issue.type === 'strict_object' && issue.expected === 'never') return `there is no field '${field}'`;
   if (field !== undefined && issue.received === 'undefined') return `${field} is missing`;
-  const what = LIBRARY_MESSAGE.test(message) ? 'not as it should be' : message;
-  return field !== undefined && what.startsWith('not ') ? `${field} is ${what}` : what;
+  const problem = LIBRARY_MESSAGE.test(message) ? 'not as it should be' : message;
+  return field !== undefined && problem.startsWith('not ') ? `${field} is ${problem}` : problem;
 }

@@ -2,11 +2,12 @@ import type { Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { Phrase } from './hidden.ts';
 
 /**
- * The board's scene as the room's state has it: a class adds things to a list, is split, and meets again.
- * `src/lesson/board-scene/` tells it.
+ * The state of the board's scene, a guided exercise on the shared board. Students add short texts (‘things’) to a list,
+ * are split into a blue and a pink side, go on writing, and see what is left when the sides are merged.
+ * `src/lesson/board-scene/` has its logic.
  */
 
-/** It has to fit on two lines of the projector. */
+/** The task tells the class what to add. It has to fit on two lines of the projector. */
 export const MAX_TASK_LENGTH = 80;
 
 /** Two words or three, so that a whole class's things fit on the projector. */
@@ -14,41 +15,48 @@ export const MAX_THING_LENGTH = 24;
 
 export type Side = 'blue' | 'pink';
 
-/** Where a thing was written. `together` means that no fault cut its author off. */
-export type Place = Side | 'unplugged' | 'together';
+/**
+ * Where a thing's author was: on a side of the split, disconnected from everybody, or not cut off at all (`together`).
+ */
+export type ThingPlace = Side | 'unplugged' | 'together';
 
+/** An item that a student has added to the list. */
 export interface Thing extends Phrase {
-  readonly place: Place;
-  /** By its author's clock. */
-  readonly wall: Milliseconds;
-  /** True time. */
+  readonly place: ThingPlace;
+  /** When it was written, by its author's wall clock, which may be wrong. */
+  readonly wallClockMs: Milliseconds;
+  /** When it was really written, whatever its author's clock said. */
   readonly at: Milliseconds;
 }
 
-/** `lost` went when the sides met. `overwritten` was already missing from its own side's list. */
+/** A `lost` thing disappeared in the merge. An `overwritten` one was already missing from its own side's list. */
 export type ThingFate = 'kept' | 'lost' | 'overwritten';
 
 export interface JudgedThing extends Thing {
-  /** In last write wins. */
+  /** What last write wins did to this thing. */
   readonly fate: ThingFate;
 }
 
+/** The CRDTs that the scene compares. `crdt` is our own, and the others are libraries. */
 export const SCENE_CRDTS = ['crdt', 'yjs', 'automerge', 'loro'] as const;
 export type SceneCrdt = (typeof SCENE_CRDTS)[number];
 
-/** What became of a list that was written apart. */
+/** The result of merging a list to which both sides have added things. */
 export interface ListOutcome {
   /** The oldest first, by their authors' clocks. So the last one is the write that won. */
   readonly things: readonly JudgedThing[];
-  /** How many of them each CRDT has. One that couldn't be loaded is missing. */
+  /** How many of `things` each CRDT has kept. A library that couldn't be loaded is left out. */
   readonly crdts: readonly { readonly engine: SceneCrdt; readonly kept: number }[];
   /** How many things the list had before the split. */
   readonly before: number;
-  /** How many students chose each answer. */
+  /** For each answer of the prediction, how many students chose it. */
   readonly guesses: readonly number[];
 }
 
-/** What the sides did against each other. */
+/**
+ * The sides' conflicting edits: blue removes a thing while pink adds it again, and each side writes a name into one
+ * register, the captain. Each list has the authors of such edits.
+ */
 export interface Dispute {
   readonly removers: readonly NodeId[];
   readonly adders: readonly NodeId[];
@@ -56,31 +64,42 @@ export interface Dispute {
 }
 
 export interface DisputeOutcome extends Dispute {
+  /** How each merge engine resolved the conflicts. `lww` is last write wins. */
   readonly decisions: readonly {
     readonly engine: SceneCrdt | 'lww';
     readonly hasThing: boolean;
     readonly captains: readonly NodeId[];
   }[];
+  /** For each answer of the prediction, how many students chose it. */
   readonly guesses: readonly number[];
 }
 
 export interface BoardScene {
-  /** Rises by one with each change, so that two teacher's pages can't undo each other's. */
+  /**
+   * A version number. The server only accepts the next one, so two teacher's pages can't overwrite each other's
+   * changes.
+   */
   readonly turn: number;
-  /** The board that it's played on. A new board ends it. */
+  /** The `boardEdition` that the scene is played on. Wiping the board raises that number, which ends the scene. */
   readonly edition: number;
   readonly task: string;
-  /** False while the class has the free board. */
+  /** False while the class edits the board freely, without the scene. */
   readonly isShown: boolean;
   /** The index of the step that is shown. */
   readonly step: number;
-  /** The furthest step so far. The network follows this one, so looking back changes nothing. */
+  /**
+   * The index of the furthest step so far. The split follows this step, so showing an earlier one again changes no
+   * link.
+   */
   readonly reached: number;
   readonly sides: { readonly [Name in Side]: readonly NodeId[] };
-  /** Null while the sides can reach each other. */
+  /**
+   * The split between the sides, and how far ahead the blue side's clocks are set. Null while they can reach each
+   * other.
+   */
   readonly wall: { readonly blueAheadMs: Milliseconds } | null;
   /** The thing that the sides disagree about. */
   readonly disputed: Phrase | null;
-  /** Each is written once, when the sides have met. Projector and phones both draw from it. */
+  /** The result of each of the three splits, written once, after its merge. Projector and phones both draw from it. */
   readonly outcomes: { readonly split?: ListOutcome; readonly dispute?: DisputeOutcome; readonly clock?: ListOutcome };
 }

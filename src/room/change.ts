@@ -1,12 +1,18 @@
 import type { Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { RefusalCode } from '../node/wire/refusals.ts';
 import { canonicalRules, type LinkRule, MAX_RULES, partition, effectiveFields } from '../node/network/link-rule.ts';
-import { MAX_ROOM_STATE_CHARACTERS, type NetworkChange, type RoomState } from './room-state.ts';
+import { MAX_ROOM_STATE_CHARACTERS, type RoomChange, type RoomState } from './room-state.ts';
 import type { NodeCondition } from '../node/network/node-condition.ts';
-import { withChoices, type RoomChoices } from './choices.ts';
+import { withOptions, type ProtocolOptions } from './protocol-options.ts';
 import { shownName } from './hidden.ts';
 import { mayPull, type Pull } from './plugs/pulled-plugs.ts';
 import { titleOfChange } from './titles/titles.ts';
+
+/**
+ * How the room's state changes: `applyChange` checks one of the teacher's changes, and makes the next version of the
+ * state. In that state, `rules` are the faults of links, `conditions` those of nodes, and `choices` the protocols'
+ * options.
+ */
 
 /** If nothing changed, `roomState` is the same object as before. */
 export type ChangeResult =
@@ -17,28 +23,32 @@ export type ChangeResult =
       readonly message: string;
     };
 
-type NetworkSettings = Pick<RoomState, 'rules' | 'conditions' | 'choices'>;
+type EditableState = Pick<RoomState, 'rules' | 'conditions' | 'choices'>;
 
 /**
- * @param nodes the nodes with a seat in the room, and their names
- * @param at true milliseconds since 1970
+ * Applies a change as a whole, or not at all.
+ *
+ * @param nodeNames the names of all nodes that are members of the room
+ * @param now the server's time, in milliseconds since 1970
  */
 export function applyChange(
   before: RoomState,
-  change: NetworkChange,
-  nodes: ReadonlyMap<NodeId, string>,
-  at: Milliseconds,
+  change: RoomChange,
+  nodeNames: ReadonlyMap<NodeId, string>,
+  now: Milliseconds,
 ): ChangeResult {
-  const stranger = idsNamedBy(change).find((id) => !nodes.has(id));
-  if (stranger !== undefined)
-    return refuse('unknown-node', `No node ${stranger} is in this room now. Nothing was changed.`);
+  const unknownId = idsNamedBy(change).find((id) => !nodeNames.has(id));
+  if (unknownId !== undefined)
+    return refuse('unknown-node', `No node ${unknownId} is in this room now. Nothing was changed.`);
   if (change.do === 'restore' && change.editedIn !== before.editedIn)
     return refuse('changed-meanwhile', 'The network has changed since. Nothing was undone.');
 
+  // `lesson` is the activity: the open lab or question. Its `turn` is a version number, and only the next one is
+  // accepted. A page that went on while the server was down (`since`) may skip some.
   if (change.do === 'choose' && change.choices.lesson) {
     const { turn } = change.choices.lesson;
-    const next = (before.choices.lesson?.turn ?? 0) + 1;
-    if (change.since === undefined ? turn !== next : turn < next)
+    const nextTurn = (before.choices.lesson?.turn ?? 0) + 1;
+    if (change.since === undefined ? turn !== nextTurn : turn < nextTurn)
       return refuse('changed-meanwhile', 'The lesson has moved on since. Nothing was changed.');
   }
 
@@ -46,40 +56,41 @@ export function applyChange(
   if (scene && scene.turn !== (before.choices.boardScene?.turn ?? 0) + 1)
     return refuse('changed-meanwhile', 'The board has moved on since. Nothing was changed.');
 
-  const settings = tidy(resultOf(before, change), nodes);
-  if (settings.rules.length > MAX_RULES)
+  const edited = canonicalState(applyUnchecked(before, change), nodeNames);
+  if (edited.rules.length > MAX_RULES)
     return refuse(
       'too-many-rules',
-      `A room takes ${MAX_RULES} rules, and this would make ${settings.rules.length}. Nothing was changed.`,
+      `A room takes ${MAX_RULES} rules, and this would make ${edited.rules.length}. Nothing was changed.`,
     );
-  const written = JSON.stringify([settings.rules, settings.conditions, settings.choices]);
-  if (written.length > MAX_ROOM_STATE_CHARACTERS)
+  const editedJson = JSON.stringify([edited.rules, edited.conditions, edited.choices]);
+  if (editedJson.length > MAX_ROOM_STATE_CHARACTERS)
     return refuse('too-many-rules', 'These rules have more fields than a room can hold. Nothing was changed.');
-  const isSame = written === JSON.stringify([before.rules, before.conditions, before.choices]);
+  const isSame = editedJson === JSON.stringify([before.rules, before.conditions, before.choices]);
   // Only tabs know which links their students have cut, so healing always makes a new version.
   const isHealing = change.do === 'heal';
   if (isSame && !isHealing) return { ok: true, roomState: before };
 
-  const title = titleOfChange(change, before, (id) => shownName(before.choices.hidden, id, nodes.get(id) ?? id));
-  // A round on the board begins with a new one, and so may the board's scene.
-  const isOfLesson =
+  const title = titleOfChange(change, before, (id) => shownName(before.choices.hidden, id, nodeNames.get(id) ?? id));
+  // A step of a lab or of the board's scene isn't an edit that the teacher can undo. Such a step may also wipe the
+  // board, by raising `boardEdition`.
+  const isScriptedStep =
     change.do === 'choose' && /^(boardEdition,)?(lesson|boardScene)$/.test(Object.keys(change.choices).sort().join());
   const since = change.do === 'choose' ? (change.since ?? 0) : 0;
   const version = Math.max(before.version, since) + 1;
-  // Hiding has its own way back, so that undoing a wall never shows an insult again.
+  // Nor is hiding a student's words, so that undoing a fault never shows an insult again.
   const isHiding = change.do === 'choose' && Object.keys(change.choices).join() === 'hidden';
-  const editedIn = isOfLesson || isHiding || isSame ? before.editedIn : version;
-  const pulls = isHealing || !mayPull(settings.choices) ? [] : before.pulls;
+  const editedIn = isScriptedStep || isHiding || isSame ? before.editedIn : version;
+  const pulls = isHealing || !mayPull(edited.choices) ? [] : before.pulls;
   const heals = before.heals + (isHealing ? 1 : 0);
-  return { ok: true, roomState: { version, ...settings, pulls, heals, editedIn, title, at } };
+  return { ok: true, roomState: { version, ...edited, pulls, heals, editedIn, title, at: now } };
 }
 
 /**
- * The next version of the state, with these pulled plugs. It doesn't count as a change by the teacher, who can
- * therefore still undo their last one.
+ * The next version of the state, with this list of the nodes that students have disconnected (‘pulled plugs’). It
+ * doesn't count as a change by the teacher, who can therefore still undo their last one.
  */
-export function withPulls(before: RoomState, pulls: Pull[], title: string, at: Milliseconds): RoomState {
-  return { ...before, version: before.version + 1, pulls, title, at };
+export function withPulls(before: RoomState, pulls: Pull[], title: string, now: Milliseconds): RoomState {
+  return { ...before, version: before.version + 1, pulls, title, at: now };
 }
 
 function refuse(code: Extract<ChangeResult, { ok: false }>['code'], message: string): ChangeResult {
@@ -90,7 +101,7 @@ function refuse(code: Extract<ChangeResult, { ok: false }>['code'], message: str
  * The nodes that must be in the room for this change. `restore` needs none, because older rules may name nodes that
  * have left.
  */
-function idsNamedBy(change: NetworkChange): readonly NodeId[] {
+function idsNamedBy(change: RoomChange): readonly NodeId[] {
   switch (change.do) {
     case 'links':
       return change.rules.flatMap(({ from, to }) => [from, to]);
@@ -108,66 +119,73 @@ function idsNamedBy(change: NetworkChange): readonly NodeId[] {
   }
 }
 
-function resultOf(before: RoomState, change: NetworkChange): NetworkSettings {
+function applyUnchecked(before: RoomState, change: RoomChange): EditableState {
   const { rules, conditions, choices } = before;
   switch (change.do) {
     case 'links': {
-      const changed = new Set(change.rules.map(directionOf));
-      const others = rules.filter((rule) => !changed.has(directionOf(rule)));
-      return { rules: [...others, ...change.rules], conditions, choices };
+      const changedDirections = new Set(change.rules.map(directionKeyOf));
+      const otherRules = rules.filter((rule) => !changedDirections.has(directionKeyOf(rule)));
+      return { rules: [...otherRules, ...change.rules], conditions, choices };
     }
     case 'partition': {
-      const named = new Set(change.groups.flat());
-      const opened = rules.map((rule) =>
-        named.has(rule.from) && named.has(rule.to) ? { ...rule, cut: false, blackhole: false } : rule,
+      const namedIds = new Set(change.groups.flat());
+      const reopened = rules.map((rule) =>
+        namedIds.has(rule.from) && namedIds.has(rule.to) ? { ...rule, cut: false, blackhole: false } : rule,
       );
-      const parted = [...opened, ...partition(change.groups, change.style)];
-      return { rules: parted, conditions, choices };
+      const partitioned = [...reopened, ...partition(change.groups, change.style)];
+      return { rules: partitioned, conditions, choices };
     }
     case 'heal':
       return { rules: [], conditions, choices };
     case 'node':
       return { rules, conditions: [...conditions, change.condition], choices };
     case 'choose':
-      return { rules, conditions, choices: withChoices(choices, change.choices) };
+      return { rules, conditions, choices: withOptions(choices, change.choices) };
+    // The node `by` founds a new Raft configuration, in place of one that has lost its majority.
     case 'refound': {
       const { epoch, by } = change;
       const election = { algorithm: 'raft', epoch, by } as const;
-      return { rules, conditions, choices: withChoices(choices, { election }) };
+      return { rules, conditions, choices: withOptions(choices, { election }) };
     }
     case 'restore':
       return {
         rules: change.rules,
         conditions: change.conditions,
-        choices: restoredChoices(choices, change.choices),
+        choices: restoredOptions(choices, change.choices),
       };
   }
 }
 
 /**
- * The choices after an undo. Some keep their current values: nodes follow the newest election they know, neither
- * the lesson nor the board goes back, and hidden words stay hidden.
+ * The options after an undo. Some keep their current values: nodes follow the newest election they know, neither the
+ * activity nor the board goes back, and hidden words stay hidden.
  */
-const restoredChoices = (
-  { election, lesson, boardEdition, boardCrdt, boardScene, hidden }: RoomChoices,
-  before: RoomChoices,
+const restoredOptions = (
+  { election, lesson: activity, boardEdition, boardCrdt, boardScene, hidden }: ProtocolOptions,
+  before: ProtocolOptions,
 ) => ({
   ...before,
   election,
-  lesson,
+  lesson: activity,
   boardEdition,
   boardCrdt,
   boardScene,
   hidden,
 });
 
-const directionOf = ({ from, to }: LinkRule) => `${from}${to}`;
+const directionKeyOf = ({ from, to }: LinkRule) => `${from}${to}`;
 
-/** In canonical form, without nodes that have left. */
-function tidy({ rules, conditions, choices }: NetworkSettings, nodes: ReadonlyMap<NodeId, string>): NetworkSettings {
+/**
+ * Drops the faults of nodes that have left, and puts the rest into a canonical form, so that equal states have equal
+ * JSON.
+ */
+function canonicalState(
+  { rules, conditions, choices }: EditableState,
+  nodeNames: ReadonlyMap<NodeId, string>,
+): EditableState {
   return {
-    rules: [...canonicalRules(rules.filter(({ from, to }) => nodes.has(from) && nodes.has(to)))],
-    conditions: canonicalConditions(conditions.filter(({ id }) => nodes.has(id))),
+    rules: [...canonicalRules(rules.filter(({ from, to }) => nodeNames.has(from) && nodeNames.has(to)))],
+    conditions: canonicalConditions(conditions.filter(({ id }) => nodeNames.has(id))),
     choices,
   };
 }
@@ -176,8 +194,11 @@ function tidy({ rules, conditions, choices }: NetworkSettings, nodes: ReadonlyMa
 function canonicalConditions(conditions: readonly NodeCondition[]): NodeCondition[] {
   const byId = new Map<NodeId, NodeCondition>();
   for (const condition of conditions) byId.set(condition.id, { ...byId.get(condition.id), ...condition });
-  return [...byId.values()]
-    .map((condition) => effectiveFields(condition))
-    .filter((condition) => Object.keys(condition).length > 1)
-    .sort((a, b) => (a.id < b.id ? -1 : 1));
+  return (
+    [...byId.values()]
+      .map((condition) => effectiveFields(condition))
+      // A condition that only has its `id` left has no effect.
+      .filter((condition) => Object.keys(condition).length > 1)
+      .sort((a, b) => (a.id < b.id ? -1 : 1))
+  );
 }

@@ -1,84 +1,102 @@
 import * as v from 'valibot';
 import type { NodeId } from '../node/vocabulary.ts';
 import type {
-  Answer,
-  Enter,
+  ServerReply,
+  EnterRequest,
   IceAdvice,
-  Member,
-  Present,
+  RoomMember,
+  PresenceUpdate,
   Refusal,
-  Relay,
-  Removal,
+  RelayRequest,
+  RemoveRequest,
   RoomInfo,
-  Settings,
+  SettingsUpdate,
   Signal,
 } from '../node/wire/signaling-messages.ts';
-import type { NetworkChange, RoomState } from './room-state.ts';
+import type { RoomChange, RoomState } from './room-state.ts';
 import type { NodeOrder } from '../node/network/node-condition.ts';
+
+/**
+ * The types of all Socket.IO events between a tab and the signaling server. A seat is a node's membership in a room,
+ * which outlasts a short disconnection.
+ */
 
 /** The server's reply to a tab that may join. */
 export interface Admission {
   readonly room: RoomInfo;
-  readonly members: readonly Member[];
-  /** This tab's ticket, and the public key that checks everybody's, in base64 (`tickets.ts`). */
+  readonly members: readonly RoomMember[];
+  /** This tab's public key, signed by the server, in base64. `identity/tickets.ts` explains tickets. */
   readonly ticket: string;
+  /** The server's public key for this room, which checks every ticket, in base64. */
   readonly issuerKey: string;
   /** The ids that the teacher has removed. Their tickets no longer let them in. */
   readonly removed: readonly NodeId[];
+  /** How the tab should configure ICE for its WebRTC connections. */
   readonly ice: IceAdvice;
   /** Addresses where others on the network can open this room, the most likely first. */
   readonly joinUrls: readonly string[];
-  readonly network: RoomState;
+  readonly roomState: RoomState;
 }
 
 /** The longest reason that a student's tab can give for refusing an order. The teacher sees it. */
 export const MAX_REASON_LENGTH = 200;
 
-export const actAnswerSchema = v.variant('ok', [
+/** A node's answer to an order from the teacher, such as to crash or to pause. */
+export const orderAnswerSchema = v.variant('ok', [
   v.object({ ok: v.literal(true) }),
   v.object({
     ok: v.literal(false),
     message: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_REASON_LENGTH)),
   }),
 ]);
-export type ActAnswer = v.InferOutput<typeof actAnswerSchema>;
+export type OrderAnswer = v.InferOutput<typeof orderAnswerSchema>;
 
-type Reply<Value> = (answer: Answer<Value>) => void;
+/** A Socket.IO acknowledgement callback. It gets the value, or a refusal. */
+type Acknowledge<Value> = (answer: ServerReply<Value>) => void;
 
 /** The messages from a tab to the server. Those that can be refused have a reply. */
 export interface TabToServer {
-  enter(enter: Enter, reply: Reply<Admission>): void;
+  /** Joins a room, or returns to it. */
+  enter(enter: EnterRequest, reply: Acknowledge<Admission>): void;
   /** Passes a WebRTC signal on to another tab, with best effort. Refusals come back as `refused`. */
-  signal(relay: Relay): void;
-  present(present: Present, reply: Reply<object>): void;
-  /** Pulls a classmate's plug, if the teacher allows it (`pulled-plugs.ts`). */
-  unplug(unplug: { id: NodeId }, reply: Reply<object>): void;
+  signal(relay: RelayRequest): void;
+  /** Updates what the server knows about this node, such as its name and whether it's unplugged. */
+  present(present: PresenceUpdate, reply: Acknowledge<object>): void;
+  /** Disconnects another student's node for a while, if the teacher allows it (`plugs/pulled-plugs.ts`). */
+  unplug(unplug: { id: NodeId }, reply: Acknowledge<object>): void;
   leave(): void;
-  /** Only for teachers, like everything below. */
-  settings(settings: Settings, reply: Reply<{ room: RoomInfo }>): void;
-  remove(removal: Removal, reply: Reply<object>): void;
-  end(reply: Reply<object>): void;
-  /** Replies with the current state: a newer one, or the same if nothing changed. */
-  network(change: NetworkChange, reply: Reply<{ roomState: RoomState }>): void;
-  act(act: NodeOrder, reply: Reply<object>): void;
+  /** Changes the room's settings. Only a teacher may send this event, and all those below it. */
+  settings(settings: SettingsUpdate, reply: Acknowledge<{ room: RoomInfo }>): void;
+  remove(removal: RemoveRequest, reply: Acknowledge<object>): void;
+  /** Ends the room for everybody. */
+  end(reply: Acknowledge<object>): void;
+  /** Changes the room's state, and replies with the current one: a newer version, or the same if nothing changed. */
+  network(change: RoomChange, reply: Acknowledge<{ roomState: RoomState }>): void;
+  /** Asks the server to pass an order on to one node. */
+  act(act: NodeOrder, reply: Acknowledge<object>): void;
 }
 
 export interface ServerToTab {
-  member(member: Member): void;
+  /** A member has joined, or its details have changed. */
+  member(member: RoomMember): void;
   /** This member has left, or was removed. */
   gone(id: NodeId): void;
   /** The teacher has removed these ids, whether or not they had a seat. */
   removed(ids: readonly NodeId[]): void;
   /** This member was disconnected for so long that it lost its seat. It may still be in the mesh. */
   expired(id: NodeId): void;
+  /** The room's settings have changed. */
   room(room: RoomInfo): void;
+  /** A WebRTC signal from another tab. */
   signal(signal: { from: NodeId; nonce: string; signal: Signal }): void;
+  /** A new version of the room's state. */
   network(roomState: RoomState): void;
-  /** Only sent to the node it names. */
-  act(act: NodeOrder, reply: (answer: ActAnswer) => void): void;
-  /** Somebody else wants this tab's seat and has its key. A tab that is still open replies. */
+  /** An order from the teacher, which is only sent to the node that it names. */
+  act(act: NodeOrder, reply: (answer: OrderAnswer) => void): void;
+  /** Asks whether this tab is still open, because another tab with the same key wants its seat. */
   there(reply: () => void): void;
+  /** The server has refused an event that has no reply of its own. */
   refused(refusal: Refusal): void;
-  /** This tab mustn't return by itself: removed, superseded, room-ended. */
+  /** This tab mustn't reconnect by itself: it was removed, another tab has taken its seat, or the room has ended. */
   out(refusal: Refusal): void;
 }

@@ -1,21 +1,22 @@
 import type { NodeId } from '../node/vocabulary.ts';
 import { isAnimal } from './identity/animals.ts';
 
+/** A text, and the node whose student wrote it. */
 export interface Phrase {
   readonly by: NodeId;
   readonly text: string;
 }
 
 /**
- * What the teacher has hidden of the students' words. It only changes what pages draw: every protocol still carries
- * and merges the words themselves. README.md has HIDE-1 to HIDE-8.
+ * What the teacher has hidden of the students' words, such as an insult. It only changes what pages draw: every
+ * protocol still carries and merges the words themselves.
  */
 export interface Hidden {
-  /** All that these students write is hidden, also later. */
+  /** Everything that these students have written, or will write, is hidden. */
   readonly authors: readonly NodeId[];
   /** These students' names are hidden, also if they take another. `text` is the name that they had. */
   readonly names: readonly Phrase[];
-  /** Hidden wherever their author has written them. */
+  /** Each of these phrases is hidden wherever its author has written it. */
   readonly words: readonly Phrase[];
 }
 
@@ -23,17 +24,17 @@ export interface Hidden {
 export const PLACEHOLDER = '(hidden)';
 
 /** For something that is shown or hidden as a whole, such as an item, a rumour or a note. */
-export function isHidden({ authors, words }: Hidden, by: NodeId, text: string): boolean {
-  return authors.includes(by) || words.some((each) => each.by === by && text.includes(each.text));
+export function isHidden({ authors, words }: Hidden, author: NodeId, text: string): boolean {
+  return authors.includes(author) || words.some((each) => each.by === author && text.includes(each.text));
 }
 
-export function shownWords(hidden: Hidden, by: NodeId, text: string): string {
-  return isHidden(hidden, by, text) ? PLACEHOLDER : text;
+export function shownWords(hidden: Hidden, author: NodeId, text: string): string {
+  return isHidden(hidden, author, text) ? PLACEHOLDER : text;
 }
 
-/** An animal's name was given, and not written, so a hidden author keeps it. */
+/** The name to draw for a node. A hidden author keeps a default name such as ‘Otter’, because they didn't write it. */
 export function shownName({ authors, names }: Hidden, id: NodeId, name: string): string {
   const isReplaced = names.some(({ by }) => by === id) || (authors.includes(id) && !isAnimal(name));
-  // Three digits, because the letters of an id can spell a word.
+  // The replacement is a number from 100 to 999 and not the id itself, because an id's letters can spell a word.
   return isReplaced ? `Student ${100 + (parseInt(id, 36) % 900)}` : name;
 }

@@ -1,27 +1,27 @@
 import type { NodeId } from '../node/vocabulary.ts';
-import { MAX_HIDDEN_LENGTH } from './choices.ts';
+import { MAX_HIDDEN_LENGTH } from './protocol-options.ts';
 import { MASK } from './hidden-text.ts';
 import { shownName, type Hidden, type Phrase } from './hidden.ts';
 
-/** The ways in which a teacher changes what is hidden. */
+/** One change to what the teacher hides of the students' words and names. Each function in this file makes one. */
 export type Hiding = (before: Hidden) => Hidden;
 
 /**
- * A piece ends with its line, which some pages draw as a pilcrow, and at letters that are hidden already. A character
- * can take two UTF-16 units.
+ * Cuts a text into phrases that are short enough to store. A phrase ends at a line break, which some pages draw as ¶,
+ * and at letters that are masked already. The limit is halved because a character can take two UTF-16 units.
  */
-const PIECE = new RegExp(`[^\\n¶${MASK}]{1,${MAX_HIDDEN_LENGTH / 2}}`, 'gu');
+const PHRASE_PATTERN = new RegExp(`[^\\n¶${MASK}]{1,${MAX_HIDDEN_LENGTH / 2}}`, 'gu');
 
 const isAmong = (phrases: readonly Phrase[], { by, text }: Phrase) =>
   phrases.some((other) => other.by === by && other.text === text);
 
 export const hideWords =
-  (by: NodeId, words: string): Hiding =>
+  (author: NodeId, words: string): Hiding =>
   (before) => {
-    const pieces = new Set(words.match(PIECE)?.map((piece) => piece.trim()));
-    const phrases = [...pieces].map((text) => ({ by, text }));
-    const fresh = phrases.filter((phrase) => phrase.text !== '' && !isAmong(before.words, phrase));
-    return { ...before, words: [...before.words, ...fresh] };
+    const pieces = new Set(words.match(PHRASE_PATTERN)?.map((piece) => piece.trim()));
+    const phrases = [...pieces].map((text) => ({ by: author, text }));
+    const newPhrases = phrases.filter((phrase) => phrase.text !== '' && !isAmong(before.words, phrase));
+    return { ...before, words: [...before.words, ...newPhrases] };
   };
 
 export const showWords =
@@ -37,7 +37,11 @@ export const showName =
   (id: NodeId): Hiding =>
   (before) => ({ ...before, names: before.names.filter(({ by }) => by !== id) });
 
-/** @param name undefined if this page has never met the student */
+/**
+ * Hides everything that a student writes, and their name unless it's a default one.
+ *
+ * @param name undefined if this page doesn't know the student's name
+ */
 export const hideAuthor =
   (id: NodeId, name: string | undefined): Hiding =>
   (before) => {
@@ -46,7 +50,7 @@ export const hideAuthor =
     return name === undefined || shownName(after, id, name) === name ? after : hideName(id, name)(after);
   };
 
-/** Shows all that this student has written, also what was hidden by itself. */
+/** Shows everything that this student has written, including their name and phrases that were hidden one by one. */
 export const showAuthor =
   (id: NodeId): Hiding =>
   ({ authors, names, words }) => ({

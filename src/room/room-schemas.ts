@@ -1,30 +1,37 @@
 import * as v from 'valibot';
 import { MAX_CAPACITY } from '../node/wire/signaling-limits.ts';
-import { versionedChoiceSchema } from './versioned-choice.ts';
+import { foundingSchema } from './founding.ts';
 import type { FaultNamed } from '../node/network/fault.ts';
 import { linkRuleSchema, MAX_RULES, versionedRulesSchema } from '../node/network/link-rule.ts';
 import { nodeConditionSchema } from '../node/network/node-condition.ts';
-import { roomChoicesSchema, someChoicesSchema } from './choices.ts';
+import { protocolOptionsSchema, someOptionsSchema } from './protocol-options.ts';
 import { MAX_PULLED_AT_ONCE, pullSchema } from './plugs/pulled-plugs.ts';
 
-/** A room's state and every change of it. Only the server checks them, so this file isn't in a student's first load. */
+/**
+ * The schemas of a room's state, which the server owns and copies to every tab, and of the teacher's changes to it.
+ * Only the server checks them, so a student's page needn't load this file to start.
+ */
 
 /** The longest title of a change: enough to name a few nodes. For more nodes, a title gives their number. */
 export const MAX_TITLE_LENGTH = 200;
 
-/** Far below the highest safe integer, so that a room can count on from any version that a page names. */
+/**
+ * The limit of a change's `since`. It's far below the highest safe integer, so that versions can go on rising from it.
+ */
 const MAX_VERSION_SINCE = 2 ** 48;
 
-/** The teacher's settings for a room. A higher version replaces a lower one as a whole. */
+/** A room's faults and options. `rules` are the faults of links. A higher `version` replaces a lower one as a whole. */
 export const roomStateSchema = v.strictObject({
   ...versionedRulesSchema.entries,
+  /** The faults of nodes, such as a wrong clock. */
   conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_CAPACITY)),
-  choices: roomChoicesSchema,
-  /** The plugs that students have pulled on classmates, the oldest first. */
+  /** The protocols' options, and the open lab or question. */
+  choices: protocolOptionsSchema,
+  /** The nodes that classmates have disconnected for a while (‘pulled plugs’), the oldest first. */
   pulls: v.pipe(v.array(pullSchema), v.maxLength(MAX_PULLED_AT_ONCE)),
   /** How often the teacher has healed the network. When it rises, each tab undoes what its own student has broken. */
   heals: versionedRulesSchema.entries.version,
-  /** The version of the teacher's last change. Steps of a lab mustn't keep the teacher from undoing something. */
+  /** The version that the teacher's last undoable change made. A lab's steps raise `version`, but not this. */
   editedIn: versionedRulesSchema.entries.version,
   /** Describes the change that made this version. */
   title: v.pipe(v.string(), v.maxLength(MAX_TITLE_LENGTH)),
@@ -32,7 +39,7 @@ export const roomStateSchema = v.strictObject({
   at: v.number(),
 });
 
-export const networkChangeSchema = v.variant('do', [
+export const roomChangeSchema = v.variant('do', [
   /** Replaces the rules of these directions. A rule without faults clears its direction. */
   v.object({
     do: v.literal('links'),
@@ -52,27 +59,31 @@ export const networkChangeSchema = v.variant('do', [
     ),
     style: v.picklist(['cut', 'blackhole'], "style must be 'cut' or 'blackhole'"),
   }) satisfies v.GenericSchema<unknown, FaultNamed<'partition'>>,
-  /** Also undoes all that students have broken. The teacher's conditions of nodes stay. */
+  /** Clears all link rules, and undoes all that students have broken. The teacher's faults of nodes stay. */
   v.object({ do: v.literal('heal') }),
-  /** Replaces the fields that are named. 0 and false clear them. */
+  /** Replaces those faults of one node that `condition` names. 0 and false clear them. */
   v.object({ do: v.literal('node'), condition: nodeConditionSchema }),
+  /** Sets the options that it names. */
   v.object({
     do: v.literal('choose'),
-    choices: someChoicesSchema,
+    choices: someOptionsSchema,
     /** The newest version that tabs have, if their teacher continued the lesson while the server was down. */
     since: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MAX_VERSION_SINCE))),
   }),
-  /** Gives up a Raft configuration that has lost its majority: this node founds another with the data it has. */
+  /** Gives up a Raft configuration that has lost its majority: the node `by` founds another with the data it has. */
   v.object({
     do: v.literal('refound'),
-    ...versionedChoiceSchema.entries,
+    ...foundingSchema.entries,
   }),
-  /** Undoes a change. Refused unless `editedIn` is still the version of that change. */
+  /**
+   * Undoes a change, by bringing back the earlier values. It's refused unless `editedIn` is still that change's
+   * version.
+   */
   v.object({
     do: v.literal('restore'),
     editedIn: versionedRulesSchema.entries.version,
     rules: versionedRulesSchema.entries.rules,
     conditions: v.pipe(v.array(nodeConditionSchema), v.maxLength(MAX_CAPACITY)),
-    choices: roomChoicesSchema,
+    choices: protocolOptionsSchema,
   }),
 ]);

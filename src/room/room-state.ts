@@ -1,7 +1,12 @@
 import type * as v from 'valibot';
 import type { NodeId } from '../node/vocabulary.ts';
-import { DEFAULT_CHOICES } from './choices.ts';
-import type { networkChangeSchema, roomStateSchema } from './room-schemas.ts';
+import { DEFAULT_OPTIONS } from './protocol-options.ts';
+import type { roomChangeSchema, roomStateSchema } from './room-schemas.ts';
+
+/**
+ * The room's state has the faults of links and nodes, the protocols' options (`choices`), and the activity: the open
+ * lab or question (`choices.lesson`). The server owns it, and each tab gets the part that it may see.
+ */
 
 /**
  * The size limit of a room's state, as JSON. Rules with five numbers for every direction of a full room, plus a
@@ -12,14 +17,14 @@ export const MAX_ROOM_STATE_CHARACTERS = 1024 * 1024;
 export const MAX_CHANGE_CHARACTERS = MAX_ROOM_STATE_CHARACTERS + 1_024;
 
 export type RoomState = v.InferOutput<typeof roomStateSchema>;
-export type NetworkChange = v.InferOutput<typeof networkChangeSchema>;
+export type RoomChange = v.InferOutput<typeof roomChangeSchema>;
 
 /** The state of a new room. */
-export const UNTOUCHED: RoomState = {
+export const INITIAL_ROOM_STATE: RoomState = {
   version: 0,
   rules: [],
   conditions: [],
-  choices: DEFAULT_CHOICES,
+  choices: DEFAULT_OPTIONS,
   pulls: [],
   heals: 0,
   editedIn: 0,
@@ -27,38 +32,40 @@ export const UNTOUCHED: RoomState = {
   at: 0,
 };
 
-/** Adds the lesson's own link rules to the state, while a round is being played. */
-export function withLessonRules(roomState: RoomState): RoomState {
-  const { lesson } = roomState.choices;
-  if (lesson?.phase !== 'play' || lesson.links.length === 0) return roomState;
-  return { ...roomState, rules: [...roomState.rules, ...lesson.links] };
+/** Adds the activity's own link rules to the state, while a round is being played. */
+export function withActivityRules(roomState: RoomState): RoomState {
+  const { lesson: activity } = roomState.choices;
+  if (activity?.phase !== 'play' || activity.links.length === 0) return roomState;
+  return { ...roomState, rules: [...roomState.rules, ...activity.links] };
 }
 
 /**
- * Above this many rules, each node only gets its own. Splitting a class of 24 takes 288 rules, but splitting a lecture
- * takes 11,250, which is half a megabyte for each phone.
+ * Above this many link rules, each node only gets those about its own links. Splitting a class of 24 takes 288 rules,
+ * but splitting one of 150 takes 11,250, which is half a megabyte for each phone.
  */
-const MANY_RULES = 500;
+const MAX_UNFILTERED_RULES = 500;
 
 /** Whether every node may get the whole state, so that it needn't be filtered for each. */
-export const isForAll = ({ rules, choices: { lesson } }: RoomState): boolean =>
-  rules.length <= MANY_RULES &&
-  (lesson === null || (Object.keys(lesson.secrets).length === 0 && lesson.endings.length === 0 && !lesson.solution));
+export const isSameForAll = ({ rules, choices: { lesson: activity } }: RoomState): boolean =>
+  rules.length <= MAX_UNFILTERED_RULES &&
+  (activity === null ||
+    (Object.keys(activity.secrets).length === 0 && activity.endings.length === 0 && !activity.solution));
 
 /**
- * The state as one node gets it: without other nodes' secrets, other teams' stories and a question's solution. If
- * there are many rules, it only has those about this node.
+ * The state as one node gets it: without other nodes' secrets, other teams' results (`endings`) and a question's
+ * solution. If there are many rules, it only has those about this node.
  */
-export function seenBy(id: NodeId, roomState: RoomState): RoomState {
-  if (isForAll(roomState)) return roomState;
+export function roomStateFor(id: NodeId, roomState: RoomState): RoomState {
+  if (isSameForAll(roomState)) return roomState;
   const { rules, choices } = roomState;
-  const { lesson } = choices;
-  const own = rules.length > MANY_RULES ? rules.filter(({ from, to }) => from === id || to === id) : rules;
+  const { lesson: activity } = choices;
+  const ownRules =
+    rules.length > MAX_UNFILTERED_RULES ? rules.filter(({ from, to }) => from === id || to === id) : rules;
   // A student's page that watches the whole class is named in no rule, and gets all rules.
-  const seen = { ...roomState, rules: own.length === 0 ? rules : own };
-  if (lesson === null) return seen;
-  const secret = lesson.secrets[id];
+  const filtered = { ...roomState, rules: ownRules.length === 0 ? rules : ownRules };
+  if (activity === null) return filtered;
+  const secret = activity.secrets[id];
   const secrets = secret === undefined ? {} : { [id]: secret };
-  const endings = lesson.endings.filter(({ team }) => lesson.groups[team]?.includes(id));
-  return { ...seen, choices: { ...choices, lesson: { ...lesson, secrets, endings, solution: null } } };
+  const endings = activity.endings.filter(({ team }) => activity.groups[team]?.includes(id));
+  return { ...filtered, choices: { ...choices, lesson: { ...activity, secrets, endings, solution: null } } };
 }

@@ -1,4 +1,4 @@
-import type { Links } from '../protocols/membership/overlay.ts';
+import type { LinkControl } from '../protocols/membership/overlay.ts';
 import { MemoryNetwork, type Delay, type Steer } from '../node/network/memory-network.ts';
 import type { LinkRule } from '../node/network/link-rule.ts';
 import type { Node } from '../node/runtime/node.ts';
@@ -9,31 +9,42 @@ import { Random } from '../node/runtime/random.ts';
 import { VirtualTime } from './virtual-time.ts';
 import { WantedLinks, type ConnectingMs } from './wanted-links.ts';
 
+const NODE_ID_BYTES = 10;
+
 export interface ClusterOptions<Protocols> {
+  /** How many nodes there are. */
   readonly nodes: number;
   /** The nodes' ids. If left out, the seed determines them. */
   readonly ids?: readonly NodeId[];
   readonly seed: string | number;
-  /** The result becomes the member's `protocols`. With `links`, a node can choose its neighbours. */
-  readonly protocols: (node: Node, incarnation: Incarnation, index: number, links: Links) => Protocols;
+  /**
+   * Adds the protocols to a node whenever it starts or restarts. The result becomes its machine's `protocols`. Through
+   * `links`, a node can choose its neighbours.
+   */
+  readonly protocols: (node: Node, incarnation: Incarnation, index: number, links: LinkControl) => Protocols;
   readonly delay?: Delay;
+  /** Overrides when single messages arrive, or whether they do. */
   readonly steer?: Steer;
   /** The longest that a write to a disk takes. If left out, there are no disks, and a crash forgets everything. */
   readonly maxWriteMs?: number;
+  /** How long it takes to open a link that a node has chosen. */
   readonly connectingMs?: ConnectingMs;
   readonly trace?: (event: TraceEvent) => void;
 }
 
-/** Nodes on an in-memory network in virtual time. The seed determines everything. */
+/**
+ * Simulated machines on an in-memory network in virtual time, each running the product's own node. The seed determines
+ * everything. Methods name a machine by its index in `members`.
+ */
 export class Cluster<Protocols> {
   readonly time = new VirtualTime();
   readonly random: Random;
   readonly members: readonly Machine<Protocols>[];
   private readonly network: MemoryNetwork;
   private readonly options: ClusterOptions<Protocols>;
-  /** By the indexes of their ends. A restarted node gets its links back. */
+  /** The links that were opened with `link`, by `linkKey`. A restarted node gets its links back. */
   private readonly links = new Map<string, readonly [number, number]>();
-  private readonly wanted: WantedLinks;
+  private readonly wantedLinks: WantedLinks;
   private rulesVersion = 0;
 
   constructor(options: ClusterOptions<Protocols>) {
@@ -41,12 +52,12 @@ export class Cluster<Protocols> {
     this.random = new Random(options.seed);
     this.network = new MemoryNetwork(this.time, options.delay, this.random.fork('network'), options.steer);
     const random = this.random.fork('wanted links');
-    this.wanted = new WantedLinks(this.network, this.time, random, options.connectingMs);
-    this.members = Array.from({ length: options.nodes }, (_, index) => this.make(index));
+    this.wantedLinks = new WantedLinks(this.network, this.time, random, options.connectingMs);
+    this.members = Array.from({ length: options.nodes }, (_, index) => this.createMachine(index));
     for (const machine of this.members) machine.start();
   }
 
-  /** Both ends hear about it once time advances. */
+  /** Opens a link. Its two nodes are notified once virtual time advances. */
   link(a: number, b: number): void {
     this.links.set(linkKey(a, b), [a, b]);
     this.network.connect(this.members[a]!.transport, this.members[b]!.transport);
@@ -57,11 +68,13 @@ export class Cluster<Protocols> {
     this.network.disconnect(this.members[a]!.transport, this.members[b]!.transport, reason);
   }
 
+  /** Opens a link between every two nodes, and notifies them at once. */
   linkAll(): void {
     for (let b = 0; b < this.members.length; b++) for (let a = 0; a < b; a++) this.link(a, b);
     this.time.runFor(0);
   }
 
+  /** Replaces the faults on the links, such as loss, delay and partitions. */
   setRules(rules: readonly LinkRule[]): void {
     this.rulesVersion += 1;
     this.network.setRules({ version: this.rulesVersion, rules });
@@ -73,18 +86,19 @@ export class Cluster<Protocols> {
     for (const [a, b] of this.links.values()) if (a === index || b === index) this.link(a, b);
   }
 
-  private make(index: number): Machine<Protocols> {
+  private createMachine(index: number): Machine<Protocols> {
     const { protocols, maxWriteMs = null, trace = null } = this.options;
     const random = this.random.fork(`node ${index}`);
-    const id = this.options.ids?.[index] ?? makeNodeId(Uint8Array.from({ length: 10 }, () => random.below(256)));
+    const id =
+      this.options.ids?.[index] ?? makeNodeId(Uint8Array.from({ length: NODE_ID_BYTES }, () => random.below(256)));
     const machine: Machine<Protocols> = new Machine<Protocols>(this.network.transport(id), this.time, random, {
-      protocols: (node, incarnation) => protocols(node, incarnation, index, this.wanted.of(id)),
+      protocols: (node, incarnation) => protocols(node, incarnation, index, this.wantedLinks.linkControlFor(id)),
       maxWriteMs,
       trace,
-      onLinkDown: (neighbour) => this.wanted.broke(id, neighbour),
-      onCrash: () => this.wanted.died(id),
+      onLinkDown: (neighbour) => this.wantedLinks.onLinkDown(id, neighbour),
+      onCrash: () => this.wantedLinks.onCrash(id),
     });
-    this.wanted.join(machine);
+    this.wantedLinks.addMachine(machine);
     return machine;
   }
 }

@@ -10,15 +10,17 @@ import type { Random } from '../node/runtime/random.ts';
 import { simulatedSigner } from './signer.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
+/** The code of the room that all simulated nodes are in. Any valid code would do. */
 export const ROOM = parseRoomCode('ACDEFG')!;
 
 /**
- * The share of restarted nodes that add some protocols late, like a reloaded tab that runs before it has fetched all of
- * them.
+ * The probability that a restarted node is already running when its protocols are added, like a reloaded browser tab
+ * that hasn't fetched all of its code yet.
  */
-const LATE_SHARE = 0.5;
+const LATE_PROTOCOLS_PROBABILITY = 0.5;
 
 export interface MachineOptions<Protocols> {
+  /** Adds the protocols to each new incarnation of the node. */
   readonly protocols: (node: Node, incarnation: Incarnation) => Protocols;
   /** The longest that a write to the disk takes. Null means that there's no disk, and a crash forgets everything. */
   readonly maxWriteMs: number | null;
@@ -27,12 +29,16 @@ export interface MachineOptions<Protocols> {
   readonly onCrash: () => void;
 }
 
-/** One computer: its clocks, its disk, and the incarnations of its node. */
+/**
+ * One simulated computer. Its clocks and its disk outlive a crash. Each restart creates a new `Node`, with the next
+ * incarnation number.
+ */
 export class Machine<Protocols> {
   readonly id: NodeId;
   readonly transport: MemoryTransport;
   readonly monotonic: MonotonicClock;
-  readonly wall: WallClock;
+  readonly wallClock: WallClock;
+  /** The newest incarnation. `start` sets this and `protocols`. */
   node!: Node;
   protocols!: Protocols;
   incarnation: Incarnation = 0;
@@ -51,14 +57,16 @@ export class Machine<Protocols> {
     this.random = random;
     this.options = options;
     this.monotonic = new MonotonicClock(time.now);
-    this.wall = new WallClock(time.now);
+    this.wallClock = new WallClock(time.now);
     this.disk = maxWriteMs === null ? undefined : new MemoryDisk(time, random.fork('disk'), maxWriteMs);
   }
 
+  /** Whether the node is neither paused nor crashed. */
   get responsive(): boolean {
     return this.state === 'up';
   }
 
+  /** Whether the node is running or paused. */
   get alive(): boolean {
     return this.state !== 'down';
   }
@@ -68,17 +76,17 @@ export class Machine<Protocols> {
     this.state = 'up';
     const { incarnation, options } = this;
     const random = incarnation === 1 ? this.random : this.random.fork(`life ${incarnation}`);
-    const node = this.boot(random);
+    const node = this.createNode(random);
     this.node = node;
     const addProtocols = () =>
       node.extend(() => {
         this.protocols = options.protocols(node, incarnation);
       });
-    const joinsLate = incarnation > 1 && random.fork('joins late').next() < LATE_SHARE;
-    if (!joinsLate) addProtocols();
-    this.transport.start(listenerOf(node, options.onLinkDown));
+    const addsProtocolsLate = incarnation > 1 && random.fork('joins late').next() < LATE_PROTOCOLS_PROBABILITY;
+    if (!addsProtocolsLate) addProtocols();
+    this.transport.start(transportListenerFor(node, options.onLinkDown));
     node.start();
-    if (joinsLate) addProtocols();
+    if (addsProtocolsLate) addProtocols();
   }
 
   pause(): void {
@@ -93,7 +101,7 @@ export class Machine<Protocols> {
     this.node.resume();
   }
 
-  /** Its links stay open until somebody closes them. */
+  /** Stops the node at once. As with a real crash, its links stay open, so its neighbours aren't notified. */
   crash(): void {
     if (this.state === 'down') return;
     this.state = 'down';
@@ -102,7 +110,10 @@ export class Machine<Protocols> {
     this.options.onCrash();
   }
 
-  /** Closes the old incarnation's links; the cluster opens them again. Returns whether it was down. */
+  /**
+   * Closes the old incarnation's links, which the cluster opens again, and starts a new one. Does nothing, and returns
+   * false, unless the node has crashed.
+   */
   restart(keepDisk: boolean): boolean {
     if (this.state !== 'down') return false;
     if (!keepDisk) this.disk?.wipe();
@@ -111,14 +122,14 @@ export class Machine<Protocols> {
     return true;
   }
 
-  /** Timers that were set at the old clock rate are set again. */
+  /** Makes both clocks run fast or slow, in parts per million. The node is woken, so that it reschedules its timers. */
   drift(ppm: number): void {
     this.monotonic.setRatePpm(ppm);
-    this.wall.setDriftPpm(ppm);
+    this.wallClock.setDriftPpm(ppm);
     if (this.state === 'up') this.node.wake();
   }
 
-  private boot(random: Random): Node {
+  private createNode(random: Random): Node {
     const { time, monotonic, transport, disk } = this;
     this.cancelWake();
     const node: Node = new Node({
@@ -127,12 +138,15 @@ export class Machine<Protocols> {
       room: ROOM,
       signer: simulatedSigner(this.id),
       monotonic: monotonic.now,
-      wallClock: this.wall.now,
+      wallClock: this.wallClock.now,
       trueTime: time.now,
       random: random.next,
-      wakeAt: (moment) => {
+      wakeAt: (monotonicDeadline) => {
         this.cancelWake();
-        this.cancelWake = moment === null ? () => {} : time.alarm(monotonic.trueTimeOf(moment), () => node.wake());
+        this.cancelWake =
+          monotonicDeadline === null
+            ? () => {}
+            : time.alarm(monotonic.trueTimeOf(monotonicDeadline), () => node.wake());
       },
       trace: this.options.trace,
       ...(disk && { disk }),
@@ -141,36 +155,38 @@ export class Machine<Protocols> {
   }
 }
 
-/** Connects a transport to one incarnation. It isn't told when a link of an earlier incarnation closes. */
-function listenerOf(node: Node, onLinkDown: (neighbour: NodeId) => void): TransportListener {
-  const mine = new Set<NodeId>();
+/**
+ * Passes a transport's events to one incarnation, except the closing of links that an earlier incarnation had opened.
+ */
+function transportListenerFor(node: Node, onLinkDown: (neighbour: NodeId) => void): TransportListener {
+  const openLinks = new Set<NodeId>();
   return {
     receive: (from, frame) => node.receive(from, frame),
     up: (neighbour) => {
-      mine.add(neighbour);
+      openLinks.add(neighbour);
       node.up(neighbour);
     },
     down: (neighbour, reason) => {
-      if (!mine.delete(neighbour)) return;
+      if (!openLinks.delete(neighbour)) return;
       node.down(neighbour, reason);
       onLinkDown(neighbour);
     },
   };
 }
 
-interface Pending {
+interface PendingWrite {
   readonly batch: readonly DiskWrite[];
   readonly done: () => void;
 }
 
-/** A simulated disk. In a crash, it loses what a real disk may lose. */
+/** A simulated disk. Writes become durable in order, after a random delay. A crash may lose those that aren't yet. */
 export class MemoryDisk implements Disk {
   private readonly time: VirtualTime;
   private readonly random: Random;
   private readonly maxWriteMs: Milliseconds;
   private readonly durable = new Map<string, Json>();
-  private pending: Pending[] = [];
-  /** When the last write will be durable: the next one must not be earlier. */
+  private pending: PendingWrite[] = [];
+  /** When the last write will be durable. The next write must not overtake it. */
   private busyUntil: Milliseconds = 0;
 
   /** @param maxWriteMs each write takes a random time up to this */
@@ -187,8 +203,8 @@ export class MemoryDisk implements Disk {
   write(batch: readonly DiskWrite[], done: () => void): void {
     const write = { batch, done };
     this.pending.push(write);
-    const finished = this.time.now() + this.random.next() * this.maxWriteMs;
-    this.busyUntil = Math.max(this.busyUntil, finished);
+    const durableAt = this.time.now() + this.random.next() * this.maxWriteMs;
+    this.busyUntil = Math.max(this.busyUntil, durableAt);
     this.time.at(this.busyUntil, () => {
       // After a crash, this write is no longer pending: the crash has kept it or lost it.
       if (this.pending[0] !== write) return;
@@ -200,8 +216,8 @@ export class MemoryDisk implements Disk {
 
   /** The oldest pending writes survive, a random number of them. The others are lost. */
   crash(): void {
-    const survivors = this.random.below(this.pending.length + 1);
-    for (const { batch } of this.pending.slice(0, survivors)) this.apply(batch);
+    const survivorCount = this.random.below(this.pending.length + 1);
+    for (const { batch } of this.pending.slice(0, survivorCount)) this.apply(batch);
     this.pending = [];
   }
 

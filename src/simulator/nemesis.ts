@@ -7,25 +7,28 @@ import type { Swizzle, TimedFault } from './fault.ts';
 /** Injects faults into a cluster, as in Jepsen. They may overlap: a node under two pauses runs when both have ended. */
 export class Nemesis<Protocols> {
   private readonly cluster: Cluster<Protocols>;
+  /** The indexes of the nodes that crashed for good. */
   readonly dead = new Set<number>();
-  private readonly pauses = new Map<number, number>();
-  private readonly rules = new Set<readonly LinkRule[]>();
-  private healed = false;
+  /** How many pauses hold each node, by the node's index. */
+  private readonly pauseCounts = new Map<number, number>();
+  /** The link rules of each network fault that is in force. */
+  private readonly activeRules = new Set<readonly LinkRule[]>();
+  private isHealed = false;
 
   constructor(cluster: Cluster<Protocols>, faults: readonly TimedFault[]) {
     this.cluster = cluster;
     for (const fault of faults) this.at(fault.at, () => this.inject(fault));
   }
 
-  /** Ends all faults. Nodes that were killed stay dead. */
+  /** Ends all faults. Nodes that crashed for good stay down. */
   heal(): void {
-    this.healed = true;
-    this.rules.clear();
+    this.isHealed = true;
+    this.activeRules.clear();
     this.cluster.setRules([]);
     this.cluster.members.forEach((machine, index) => {
       machine.resume();
       machine.drift(0);
-      if (!this.dead.has(index)) this.cluster.restart(index, true);
+      if (!this.dead.has(index)) this.cluster.restart(index, /* keepDisk */ true);
     });
   }
 
@@ -37,17 +40,18 @@ export class Nemesis<Protocols> {
         return this.pause(fault.node, fault.ms);
       case 'links':
       case 'partition':
-        return this.impose(fault, fault.forMs);
+        return this.applyNetworkFault(fault, fault.forMs);
       case 'swizzle':
         return this.swizzle(fault);
       case 'jump':
-        return this.cluster.members[fault.node]!.wall.jump(fault.byMs);
+        return this.cluster.members[fault.node]!.wallClock.jump(fault.byMs);
       case 'drift':
         this.cluster.members[fault.node]!.drift(fault.ppm);
         return this.after(fault.forMs, () => this.cluster.members[fault.node]!.drift(0));
     }
   }
 
+  /** Without `forMs`, the node never restarts. */
   private crash(node: number, { forMs, keepDisk = true }: FaultNamed<'crash'>): void {
     this.cluster.members[node]!.crash();
     if (forMs === undefined) return void this.dead.add(node);
@@ -57,48 +61,51 @@ export class Nemesis<Protocols> {
   }
 
   private pause(node: number, forMs: Milliseconds): void {
-    this.pauses.set(node, (this.pauses.get(node) ?? 0) + 1);
+    this.pauseCounts.set(node, (this.pauseCounts.get(node) ?? 0) + 1);
     this.cluster.members[node]!.pause();
     this.after(forMs, () => {
-      const left = this.pauses.get(node)! - 1;
-      this.pauses.set(node, left);
-      if (left === 0) this.cluster.members[node]!.resume();
+      const remainingPauses = this.pauseCounts.get(node)! - 1;
+      this.pauseCounts.set(node, remainingPauses);
+      if (remainingPauses === 0) this.cluster.members[node]!.resume();
     });
   }
 
+  /** Isolates `nodes` one after the other, and then reconnects them in the order of `back`. */
   private swizzle({ nodes, back, stepMs }: Swizzle): void {
     nodes.forEach((node, index) => {
-      const turn = nodes.length - index + back.indexOf(node);
+      const isolatedSteps = nodes.length - index + back.indexOf(node);
       const groups = [[node], [...this.cluster.members.keys()].filter((other) => other !== node)];
-      this.after(index * stepMs, () => this.impose({ do: 'partition', groups, style: 'blackhole' }, turn * stepMs));
+      this.after(index * stepMs, () =>
+        this.applyNetworkFault({ do: 'partition', groups, style: 'blackhole' }, isolatedSteps * stepMs),
+      );
     });
   }
 
-  private rulesOf(fault: NetworkFault<number>): readonly LinkRule[] {
+  private linkRulesFor(fault: NetworkFault<number>): readonly LinkRule[] {
     const idOf = (index: number) => this.cluster.members[index]!.id;
     if (fault.do === 'links') return fault.rules.map((rule) => ({ ...rule, from: idOf(rule.from), to: idOf(rule.to) }));
     const groups = fault.groups.map((group) => group.map(idOf));
     return partition(groups, fault.style);
   }
 
-  private impose(fault: NetworkFault<number>, forMs: Milliseconds): void {
-    const rules = this.rulesOf(fault);
-    this.rules.add(rules);
-    this.cluster.setRules([...this.rules].flat());
+  private applyNetworkFault(fault: NetworkFault<number>, forMs: Milliseconds): void {
+    const rules = this.linkRulesFor(fault);
+    this.activeRules.add(rules);
+    this.cluster.setRules([...this.activeRules].flat());
     this.after(forMs, () => {
-      this.rules.delete(rules);
-      this.cluster.setRules([...this.rules].flat());
+      this.activeRules.delete(rules);
+      this.cluster.setRules([...this.activeRules].flat());
     });
   }
 
-  private after(delay: Milliseconds, act: () => void): void {
-    this.at(this.cluster.time.now() + delay, act);
+  private after(delayMs: Milliseconds, action: () => void): void {
+    this.at(this.cluster.time.now() + delayMs, action);
   }
 
-  /** `heal` cancels actions that haven't happened yet. */
-  private at(time: Milliseconds, act: () => void): void {
+  /** Schedules an action, which is skipped if `heal` has been called by then. */
+  private at(time: Milliseconds, action: () => void): void {
     this.cluster.time.at(time, () => {
-      if (!this.healed) act();
+      if (!this.isHealed) action();
     });
   }
 }

@@ -2,18 +2,22 @@ import type { Signer } from '../node/runtime/environment.ts';
 import type { NodeId } from '../node/vocabulary.ts';
 import { TraceHash } from './trace-hash.ts';
 
-/** Fake signatures that are only hashes, because simulations check thousands of them. */
+/**
+ * Fake signatures that are only hashes, because simulations check thousands of them, and real ones are slow.
+ * `authenticate` is like a MAC: its proof is only valid for one receiver.
+ */
 export function simulatedSigner(self: NodeId): Signer {
-  const hasSigned: Signer['hasSigned'] = (id, text, proof) => proofOf(id, text).every((byte, i) => byte === proof[i]);
+  const hasSigned: Signer['hasSigned'] = (id, text, proof) =>
+    fakeSignature(id, text).every((byte, i) => byte === proof[i]);
   return {
-    sign: (text) => proofOf(self, text),
+    sign: (text) => fakeSignature(self, text),
     hasSigned,
-    authenticate: (to, text) => proofOf(self, `to ${to}: ${text}`),
+    authenticate: (to, text) => fakeSignature(self, `to ${to}: ${text}`),
     hasAuthenticated: (id, text, proof) => hasSigned(id, `to ${self}: ${text}`, proof),
   };
 }
 
-function proofOf(id: NodeId, text: string): Uint8Array {
+function fakeSignature(id: NodeId, text: string): Uint8Array {
   const hash = new TraceHash();
   hash.text(`${id} ${text}`);
   return Uint8Array.from(hash.hex, (digit) => parseInt(digit, 16));

@@ -1,17 +1,27 @@
 import type { TraceEvent } from '../node/trace/event.ts';
 
-/** Runs with equal hashes did the same. It's FNV-1a, twice with different starting values, so it has 64 bits. */
-export class TraceHash {
-  private high = 0x811c9dc5;
-  private low = 0x9e3779b9;
+const FNV_OFFSET_BASIS = 0x811c9dc5;
+const FNV_PRIME = 0x01000193;
+/** Any other start would do. This one is 2³² divided by the golden ratio. */
+const SECOND_OFFSET_BASIS = 0x9e3779b9;
 
+/**
+ * A running hash of a simulation's events, to check that two runs did the same. Its 64 bits are a 32-bit FNV-1a hash,
+ * and a variant of it with another start and an extra shift. It isn't cryptographic.
+ */
+export class TraceHash {
+  private high = FNV_OFFSET_BASIS;
+  private low = SECOND_OFFSET_BASIS;
+
+  /** Adds an event to the hash. */
   readonly event = (event: TraceEvent): void => this.text(JSON.stringify(event));
 
+  /** Adds a text to the hash. */
   text(text: string): void {
     for (let i = 0; i < text.length; i++) {
       const code = text.charCodeAt(i);
-      this.high = Math.imul(this.high ^ code, 0x01000193);
-      this.low = Math.imul(this.low ^ code, 0x01000193) ^ (this.low >>> 15);
+      this.high = Math.imul(this.high ^ code, FNV_PRIME);
+      this.low = Math.imul(this.low ^ code, FNV_PRIME) ^ (this.low >>> 15);
     }
   }
 

@@ -15,6 +15,7 @@ export class VirtualTime {
 
   readonly now = (): Milliseconds => this.time;
 
+  /** Schedules a callback. A time in the past counts as now. */
   at(time: Milliseconds, callback: () => void): void {
     this.queue.add(Math.max(time, this.time), callback);
   }
@@ -25,8 +26,8 @@ export class VirtualTime {
     return () => this.queue.cancel(timer);
   }
 
-  after(delay: Milliseconds, callback: () => void): Cancel {
-    return this.alarm(this.time + delay, callback);
+  after(delayMs: Milliseconds, callback: () => void): Cancel {
+    return this.alarm(this.time + delayMs, callback);
   }
 
   runUntil(end: Milliseconds): void {
@@ -34,11 +35,14 @@ export class VirtualTime {
     this.time = Math.max(this.time, end);
   }
 
-  runFor(duration: Milliseconds): void {
-    this.runUntil(this.time + duration);
+  runFor(durationMs: Milliseconds): void {
+    this.runUntil(this.time + durationMs);
   }
 
-  /** Runs until no timer is left. False if some are left after `maxMs`, as with any protocol that renews its timers. */
+  /**
+   * Runs until no timer is left, and returns true. Returns false if some are still left after `maxMs`, as with any
+   * protocol that renews its timers.
+   */
   runUntilQuiet(maxMs: Milliseconds): boolean {
     const end = this.time + maxMs;
     this.callAllDue(end);
@@ -48,12 +52,12 @@ export class VirtualTime {
   }
 
   private callAllDue(end: Milliseconds): void {
-    let calls = 0;
+    let callsAtThisInstant = 0;
     for (;;) {
       const timer = this.queue.takeDue(end);
       if (timer === undefined) return;
-      calls = timer.deadline === this.time ? calls + 1 : 0;
-      if (calls > MAX_CALLS_AT_ONE_INSTANT) throw new Error(`time stands still at ${this.time} ms`);
+      callsAtThisInstant = timer.deadline === this.time ? callsAtThisInstant + 1 : 0;
+      if (callsAtThisInstant > MAX_CALLS_AT_ONE_INSTANT) throw new Error(`time stands still at ${this.time} ms`);
       this.time = timer.deadline;
       timer.callback();
     }

@@ -1,18 +1,18 @@
-import type { Links } from '../protocols/membership/overlay.ts';
+import type { LinkControl } from '../protocols/membership/overlay.ts';
 import type { MemoryNetwork } from '../node/network/memory-network.ts';
 import type { Milliseconds, NodeId } from '../node/vocabulary.ts';
 import type { Machine } from './machine.ts';
 import type { Random } from '../node/runtime/random.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
-/** How long it takes to make a connection, at least and at most. */
-export type ConnectingMs = readonly [Milliseconds, Milliseconds];
+/** The shortest and the longest time that it takes to open a connection. */
+export type ConnectingMs = readonly [min: Milliseconds, max: Milliseconds];
 
-/** For WebRTC, on an idle laptop and on a busy one. */
-const USUAL_MS: ConnectingMs = [200, 2_000];
+/** What WebRTC needs on an idle laptop, and on a busy one. */
+const DEFAULT_CONNECTING_MS: ConnectingMs = [200, 2_000];
 
 /** If the other end is silent for this long, WebRTC gives up the connection. */
-const GIVEN_UP_MS: Milliseconds = 15_000;
+const SILENCE_TIMEOUT_MS: Milliseconds = 15_000;
 
 /**
  * Opens and closes simulated links as nodes choose them, with WebRTC's delays. A link stays open while either end wants
@@ -24,72 +24,80 @@ export class WantedLinks {
   private readonly random: Random;
   private readonly connectingMs: ConnectingMs;
   private readonly machines = new Map<NodeId, Machine<unknown>>();
-  /** Each machine's choice; null stands for all others. */
-  private readonly wanted = new Map<NodeId, ReadonlySet<NodeId> | null>();
-  /** By machine, the other ends of its links. */
-  private readonly made = new Map<NodeId, Set<NodeId>>();
+  /** By node, the neighbours that it has chosen. Null stands for all other nodes. */
+  private readonly wantedNeighbours = new Map<NodeId, ReadonlySet<NodeId> | null>();
+  /** By node, the other ends of all links that were ever opened for it. */
+  private readonly openedLinks = new Map<NodeId, Set<NodeId>>();
 
-  constructor(network: MemoryNetwork, time: VirtualTime, random: Random, connectingMs: ConnectingMs = USUAL_MS) {
+  constructor(
+    network: MemoryNetwork,
+    time: VirtualTime,
+    random: Random,
+    connectingMs: ConnectingMs = DEFAULT_CONNECTING_MS,
+  ) {
     this.network = network;
     this.time = time;
     this.random = random;
     this.connectingMs = connectingMs;
   }
 
-  join(machine: Machine<unknown>): void {
+  addMachine(machine: Machine<unknown>): void {
     this.machines.set(machine.id, machine);
-    this.made.set(machine.id, new Set());
+    this.openedLinks.set(machine.id, new Set());
   }
 
-  /** The `Links` for a node's new incarnation. What an earlier incarnation wanted is forgotten. */
-  of(self: NodeId): Links {
-    this.wanted.set(self, new Set());
+  /**
+   * The interface through which a node's new incarnation chooses its neighbours. What an earlier incarnation wanted is
+   * forgotten.
+   */
+  linkControlFor(self: NodeId): LinkControl {
+    this.wantedNeighbours.set(self, new Set());
     const contacts = () => [...this.machines.keys()].filter((id) => id !== self);
     return {
       classSize: () => this.machines.size,
       contacts,
       choose: (ids) => {
-        const before = this.wanted.get(self)!;
-        this.wanted.set(self, ids);
+        const previousIds = this.wantedNeighbours.get(self)!;
+        this.wantedNeighbours.set(self, ids);
         for (const id of contacts()) {
-          const [did, does] = [before, ids].map((some) => some === null || some.has(id));
-          if (does && !did) this.connectSoon(self, id);
-          if (did && !does && !this.wants(id, self)) this.disconnect(self, id, 'unwanted');
+          const [wasWanted, isWanted] = [previousIds, ids].map((chosen) => chosen === null || chosen.has(id));
+          if (isWanted && !wasWanted) this.connectSoon(self, id);
+          if (wasWanted && !isWanted && !this.wants(id, self)) this.disconnect(self, id, 'unwanted');
         }
       },
     };
   }
 
-  /** A link has closed. If this node still wants it, it reconnects. */
-  broke(self: NodeId, other: NodeId): void {
+  /** If the node still wants the link that has closed, it reconnects. */
+  onLinkDown(self: NodeId, other: NodeId): void {
     if (this.wants(self, other)) this.connectSoon(self, other);
   }
 
-  /** A node has crashed. Its links only close when the other ends give up, after `GIVEN_UP_MS`. */
-  died(self: NodeId): void {
+  /** A crashed node's links only close when the other ends give up, after `SILENCE_TIMEOUT_MS`. */
+  onCrash(self: NodeId): void {
     const machine = this.machines.get(self)!;
     const { incarnation } = machine;
-    for (const other of this.made.get(self)!) {
-      this.time.after(GIVEN_UP_MS, () => {
+    for (const other of this.openedLinks.get(self)!) {
+      this.time.after(SILENCE_TIMEOUT_MS, () => {
         if (!machine.alive && machine.incarnation === incarnation) this.disconnect(self, other, 'failed');
       });
     }
   }
 
   private wants(self: NodeId, other: NodeId): boolean {
-    const wanted = this.wanted.get(self);
+    const wanted = this.wantedNeighbours.get(self);
     return this.machines.get(self)!.alive && (wanted === null || wanted?.has(other) === true);
   }
 
   private connectSoon(self: NodeId, other: NodeId): void {
-    const [leastMs, mostMs] = this.connectingMs;
-    this.time.after(leastMs + (mostMs - leastMs) * this.random.next(), () => {
+    const [minMs, maxMs] = this.connectingMs;
+    this.time.after(minMs + (maxMs - minMs) * this.random.next(), () => {
       if (!this.wants(self, other)) return;
       const [a, b] = [this.machines.get(self)!, this.machines.get(other)!];
-      // A node that isn't running answers no call, and neither does one that's cut off.
+      // A node that is paused, crashed or cut off doesn't answer, so the attempt is repeated.
       if (!b.responsive || !this.network.connect(a.transport, b.transport)) return this.connectSoon(self, other);
-      this.made.get(self)!.add(other);
-      this.made.get(other)!.add(self);
+      this.openedLinks.get(self)!.add(other);
+      this.openedLinks.get(other)!.add(self);
     });
   }
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import type { BoardCrdt } from '#src/room/choices.ts';
+import type { BoardCrdt } from '#src/room/protocol-options.ts';
 import { NAMING_HELPER } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { servePage } from '../support/browsers/served-page.ts';

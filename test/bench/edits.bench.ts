@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { BOARD_CRDTS, type BoardCrdt } from '#src/room/choices.ts';
+import { BOARD_CRDTS, type BoardCrdt } from '#src/room/protocol-options.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
 import { holds } from '../support/until.ts';
 import { besideYWebrtc, LIMIT, openClass, type Side } from './beside-y-webrtc.ts';

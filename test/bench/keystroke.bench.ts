@@ -30,8 +30,8 @@ export async function run(): Promise<Row[]> {
 /** Writes a text of this length. The result makes one run, and returns the microseconds for each keystroke. */
 function typistOf(length: number): () => number {
   const random = new Random('keystroke');
-  let wall = 0;
-  const writer = onBoard(0, () => wall++);
+  let wallClockMs = 0;
+  const writer = onBoard(0, () => wallClockMs++);
   for (let written = 0; written < length; written += LINE.length) writer.write([[random.below(written + 1), 0, LINE]]);
   return () => {
     const caret = random.below(length);

@@ -57,7 +57,7 @@ async function tasks(tell: (line: string) => void): Promise<Row> {
       ours: [Math.max(...all.map(({ ours }) => ours))],
       baseline: [median(all.map(({ baseline }) => baseline))],
     };
-    const what = `longest task of the teacher’s page in any lab, with ${CLASS_SIZES.class} classmates`;
+    const what = `longest task of the teacher’s page in any lab, with ${CLASS_SIZES.class} simulated students`;
     return compare(what, 'ms', figures, { under: 100 });
   } finally {
     await browser.close();

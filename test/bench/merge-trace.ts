@@ -2,7 +2,7 @@ import * as automerge from '@automerge/automerge';
 import { AutomergeEngine } from '#src/protocols/merge/automerge/automerge-engine.ts';
 import type { EngineName, EngineOperation } from '#src/protocols/merge/engine.ts';
 import { type EngineFactory, OUR_ENGINES } from '#src/protocols/merge/engines.ts';
-import { keyOf, type BoardAction, type Edit, type Replica, type ReplicaKey } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf, type BoardAction, type Edit, type Replica, type ReplicaKey } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -57,13 +57,13 @@ class Writer {
 
   write(): TracedEdit {
     for (;;) {
-      const number = (this.seen.get(keyOf(this.#author)) ?? 0) + 1;
+      const number = (this.seen.get(replicaKeyOf(this.#author)) ?? 0) + 1;
       const author = this.#author;
-      const seen = new Map(this.seen).set(keyOf(author), number);
-      const edit = { author, number, seen, wall: 0, action: this.#nextAction() };
+      const seen = new Map(this.seen).set(replicaKeyOf(author), number);
+      const edit = { author, number, seen, wallClockMs: 0, action: this.#nextAction() };
       const operation = this.engine.apply(edit);
       if (operation === null) continue;
-      this.seen.set(keyOf(author), number);
+      this.seen.set(replicaKeyOf(author), number);
       return { edit, operation };
     }
   }
@@ -92,7 +92,7 @@ export function editsOf(engine: EngineName, count: number): readonly TracedEdit[
     for (const [i, writer] of writers.entries())
       for (const { edit, operation } of round.filter((_, other) => other !== i).flat()) {
         writer.engine.receive(edit, operation);
-        writer.seen.set(keyOf(edit.author), edit.number);
+        writer.seen.set(replicaKeyOf(edit.author), edit.number);
       }
     edits.push(...round.flat());
   }

@@ -1,17 +1,17 @@
 import * as automerge from '@automerge/automerge';
 import * as Y from 'yjs';
 import { creationChangeOf } from '#src/protocols/merge/automerge/automerge-engine.ts';
-import { boardOf } from '#src/protocols/board/board.ts';
-import { toWireEdit, type BoardMessage, type WireEdit, type SignedRun } from '#src/protocols/board/messages.ts';
-import { packed } from '#src/protocols/merge/effect.ts';
+import { boardProtocolOf } from '#src/protocols/board/board.ts';
+import { toWireEdit, type BoardMessage, type WireEdit, type EditBatch } from '#src/protocols/board/messages.ts';
+import { encodeSpans } from '#src/protocols/merge/effect.ts';
 import type { EngineName, MergeEngine } from '#src/protocols/merge/engine.ts';
-import { idOf, keyOf, type ReplicaKey, type Seen } from '#src/protocols/merge/edit.ts';
-import { inParts } from '#src/protocols/gossip/messages.ts';
+import { editIdOf, replicaKeyOf, type ReplicaKey, type VersionVector } from '#src/protocols/merge/edit.ts';
+import { splitIntoMessages } from '#src/protocols/gossip/messages.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
 import { Node } from '#src/node/runtime/node.ts';
 import { frameFrom, TestEnvironment } from '../support/simulated/lone-node.ts';
 import { testNodeId } from '../support/node-ids.ts';
-import { signedRuns } from '../support/merge/signed-runs.ts';
+import { signedBatches } from '../support/merge/signed-batches.ts';
 import { Child, cpuMs, play } from './child.ts';
 import { BURST, editsOf, engineOf, factoryOf, KEY, type TracedEdit } from './merge-trace.ts';
 import { compare, type Bar, type Row } from './section.ts';
@@ -92,50 +92,50 @@ async function ours() {
 function bursts(engine: EngineName, traced: readonly TracedEdit[]): number {
   return received(
     engine,
-    burstsOf(engine, traced).map((runs) => ({ type: 'tell', runs })),
+    burstsOf(engine, traced).map((batches) => ({ type: 'tell', batches })),
   );
 }
 
 /** Within a burst, a run ends where the author changes. */
-function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): SignedRun[][] {
+function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): EditBatch[][] {
   const parts: WireEdit[][] = [];
   const burstOfPart: number[] = [];
   for (const [i, edit] of toldOf(engine, traced).entries()) {
-    if (i % BURST === 0 || keyOf(parts.at(-1)![0]!) !== keyOf(edit)) {
+    if (i % BURST === 0 || replicaKeyOf(parts.at(-1)![0]!) !== replicaKeyOf(edit)) {
       parts.push([]);
       burstOfPart.push(Math.floor(i / BURST));
     }
     parts.at(-1)!.push(edit);
   }
-  const all: SignedRun[][] = [];
-  for (const [i, run] of signedRuns(parts).entries()) (all[burstOfPart[i]!] ??= []).push(run);
+  const all: EditBatch[][] = [];
+  for (const [i, run] of signedBatches(parts).entries()) (all[burstOfPart[i]!] ??= []).push(run);
   return all;
 }
 
 /** Everything that somebody missed while away, as a node that has it sends it. */
 function compared(engine: EngineName, traced: readonly TracedEdit[]): number {
-  const parts = inParts(burstsOf(engine, traced).flat(), encodedBytes);
+  const parts = splitIntoMessages(burstsOf(engine, traced).flat(), encodedBytes);
   return received(
     engine,
-    parts.map((runs) => ({ type: 'repair', runs, more: false })),
+    parts.map((batches) => ({ type: 'repair', batches, hasMore: false })),
   );
 }
 
 function toldOf(engine: EngineName, traced: readonly TracedEdit[]): WireEdit[] {
-  const before = new Map<ReplicaKey, Seen>();
+  const before = new Map<ReplicaKey, VersionVector>();
   return traced.map(({ edit, operation }) => {
     const { author, number, action } = edit;
-    const took = action.do === 'erase' ? packed([{ edit: idOf({ author, number }), index: 0 }]) : [];
-    const effects = [{ engine, bytes: operation, shown: true, took }];
-    const wireEdit = toWireEdit(edit, before.get(keyOf(author)) ?? new Map(), effects);
-    before.set(keyOf(author), edit.seen);
+    const removedSpans = action.do === 'erase' ? encodeSpans([{ edit: editIdOf({ author, number }), index: 0 }]) : [];
+    const effects = [{ engine, operation, wasVisible: true, removedSpans }];
+    const wireEdit = toWireEdit(edit, before.get(replicaKeyOf(author)) ?? new Map(), effects);
+    before.set(replicaKeyOf(author), edit.seen);
     return wireEdit;
   });
 }
 
 /** Measures a whole board in a node without a disk. Encoding the frames isn't counted: the sender does it. */
 function received(engine: EngineName, messages: readonly BoardMessage[]): number {
-  const definition = boardOf([factoryOf(engine)]);
+  const definition = boardProtocolOf([factoryOf(engine)]);
   const { name: protocol, version: protocolVersion } = definition;
   const frames = messages.map((message, i) => frameFrom({ protocol, protocolVersion, message: i + 1 }, message));
   const node = new Node(Object.assign(new TestEnvironment(), { send: () => 'sent', trace: null }));

@@ -1,4 +1,4 @@
-import { BOARD_CRDTS, type BoardCrdt } from '#src/room/choices.ts';
+import { BOARD_CRDTS, type BoardCrdt } from '#src/room/protocol-options.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import {
   busyTimeOf,
@@ -71,7 +71,11 @@ async function msToFirstKeystroke(crdt: BoardCrdt, bytesASecond: number): Promis
 }
 
 /** All write in the phone's text, which is more than a team does. Nobody sleeps, which would spare the phone. */
-async function busyShares({ teacher, phone, classmates }: PhoneInClass, crdt: BoardCrdt, say: (line: string) => void) {
+async function busyShares(
+  { teacher, phone, simulatedStudents }: PhoneInClass,
+  crdt: BoardCrdt,
+  say: (line: string) => void,
+) {
   const { page, student } = phone;
   await teacher.order('choose', { watching: 'board', boardCrdt: crdt });
   // The teacher's page still gets the phone's events, but leaves the time for drawing them to the class.
@@ -85,7 +89,7 @@ async function busyShares({ teacher, phone, classmates }: PhoneInClass, crdt: Bo
   const lettersOf = (node: Student) =>
     node.run(async ({ board }, { crdt, key }) => String((await board.state(crdt))[key]).length, { crdt, key });
   const haveAllLetters = async () => {
-    const counts = await Promise.all([student, ...classmates].map(lettersOf));
+    const counts = await Promise.all([student, ...simulatedStudents].map(lettersOf));
     return counts.every((count) => count === counts[0] && count >= LETTERS_BEFORE);
   };
   const typeSentence = async () => {
@@ -110,7 +114,7 @@ async function busyShares({ teacher, phone, classmates }: PhoneInClass, crdt: Bo
       typeSentence,
     );
     // A class that the machine is too slow for would flatter the phone, so what didn't arrive is extrapolated.
-    const due = ((classmates.length + 1) * lastedMs) / KEY_EVERY_MS;
+    const due = ((simulatedStudents.length + 1) * lastedMs) / KEY_EVERY_MS;
     shares.baseline.push(alone);
     shares.ours.push(alone + (percent - alone) * Math.max(1, due / letters));
     say(`${crdt}: ${alone.toFixed(0)}% alone, ${percent.toFixed(0)}% for ${letters} of ${Math.round(due)} letters`);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
-import { MAX_CLASSMATES_ON_WEBRTC } from '#client/session/simulated/settings.ts';
+import { MAX_SIMULATED_ON_WEBRTC } from '#client/session/simulated/settings.ts';
 import { GIVE_WAY, launchBrowser, writeWrapper, NAMING_HELPER } from '../support/browsers/browser.ts';
 import { PHONE_SCREEN } from '../support/phones/phone.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
@@ -19,7 +19,7 @@ import { compare, type Row } from './section.ts';
 const RUNS = 3;
 
 /** They run in two pages, and link by WebRTC. */
-const JOINING = 2 * MAX_CLASSMATES_ON_WEBRTC;
+const JOINING = 2 * MAX_SIMULATED_ON_WEBRTC;
 
 /** An old phone is about four times slower than this machine. */
 const SLOWER = 4;
@@ -65,7 +65,7 @@ async function measure() {
 }
 
 async function joinInTurn(crowds: readonly Teacher[]): Promise<void> {
-  for (let count = 1; count <= MAX_CLASSMATES_ON_WEBRTC; count++)
+  for (let count = 1; count <= MAX_SIMULATED_ON_WEBRTC; count++)
     for (const crowd of crowds) await crowd.classmates(count, { webrtc: true });
 }
 

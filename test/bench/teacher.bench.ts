@@ -4,7 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { launchBrowser } from '../support/browsers/browser.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../support/tabs/classroom.ts';
-import { waitForNetwork, Teacher, orderEventOf } from '../support/tabs/teacher.ts';
+import { waitForRoomState, Teacher, orderEventOf } from '../support/tabs/teacher.ts';
 import { compare, type Row } from './section.ts';
 import { tasksOf } from './tasks.ts';
 import { REPLAY, ROOM, TEACHER } from '../support/tabs/controls.ts';
@@ -124,7 +124,7 @@ async function act(teacher: Teacher, students: readonly Student[]): Promise<Row[
   const order = async (give: () => Promise<{ version: number }>) => {
     const clickedAt = await teacher.page.evaluate(() => performance.timeOrigin + performance.now());
     const { version } = await give();
-    await waitForNetwork(students, version);
+    await waitForRoomState(students, version);
     const told = await Promise.all(students.map((each) => orderEventOf(each, version)));
     felt.push(Math.max(...told.map(({ at }) => at)) - clickedAt);
     return clickedAt;

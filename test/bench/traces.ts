@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import * as v from 'valibot';
 import { UsageError } from '#cli/usage.ts';
-import { AlignedReplay, lostLetters } from '#src/protocols/merge/comparison/aligned-replay.ts';
+import { AlignedReplay, countLostLetters } from '#src/protocols/merge/comparison/aligned-replay.ts';
 import { ALL_ENGINES } from '#src/protocols/merge/engine.ts';
 import type { Edit } from '#src/protocols/merge/edit.ts';
 import { Replay } from '#src/protocols/merge/comparison/replay.ts';
@@ -125,7 +125,7 @@ export function losses(trace: Trace, { only = ['lww', 'lww-paragraph', 'crdt'], 
   return TEXT_ENGINES.filter((name) => only.includes(name)).map((engine) => {
     const replay = new (TEXT_CRDTS.includes(engine) ? Replay : AlignedReplay)(EVERY_ENGINE[engine]);
     for (const edit of edits) replay.add(edit);
-    const lost = lostLetters(replay.read());
+    const lost = countLostLetters(replay.read());
     return { engine, typed, lost, percent: Number(((100 * lost) / typed).toFixed(2)) };
   });
 }

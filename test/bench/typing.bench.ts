@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { GIVE_WAY, launchBrowser, NAMING_HELPER, writeWrapper } from '../support/browsers/browser.ts';
 import { Student } from '../support/tabs/classroom.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
@@ -15,7 +15,7 @@ import { compare, type Row } from './section.ts';
 const LETTERS = { baseline: 1_000, ours: 20_000 };
 const RUNS = 3;
 
-/** Typing it takes several times as long as others' words may wait for a pause (VIEW-20), so their cost is counted. */
+/** Typing it takes several times as long as others' words may wait for a pause, so their cost is counted. */
 const SENTENCE = 'and we shall meet again after the exam, at ten '.repeat(4);
 const KEY_EVERY_MS = 120;
 
@@ -52,7 +52,7 @@ async function measure(typists: number, slower: number, say: (line: string) => v
   const browsers = [await launchBrowser(), await launchBrowser({ wrap })] as const;
   try {
     const teacher = await Teacher.in(browsers[1], server.teachUrl);
-    const classmates = await teacher.classmates(Math.max(1, typists));
+    const simulatedStudents = await teacher.classmates(Math.max(1, typists));
     const context = await browsers[0].newContext({ viewport: { width: 390, height: 844 } });
     await context.addInitScript(NAMING_HELPER);
     const phone = new Student(await context.newPage());
@@ -65,12 +65,12 @@ async function measure(typists: number, slower: number, say: (line: string) => v
       const which = nth % 2 === 0 ? 'baseline' : 'ours';
       await teacher.order('choose', { watching: 'board', boardEdition: nth + 1 });
       // A class of this size has teams, and a page shows the text that its own node has written in.
-      await fill(phone, classmates, LETTERS[which]);
-      const timers = await Promise.all(classmates.slice(0, typists).map(keepsTyping));
+      await fill(phone, simulatedStudents, LETTERS[which]);
+      const timers = await Promise.all(simulatedStudents.slice(0, typists).map(keepsTyping));
       const { keystrokeMs, longestTaskMs } = await typeOn(phone.page, slower);
       const words = (await noteOn(phone.page).inputValue()).split(WORD).length - 1;
       if (typists > 0 && words === 0) throw new Error('The phone showed none of the others’ words.');
-      await classmates[0]!.run((_net, all) => all.forEach((timer) => clearInterval(timer)), timers);
+      await simulatedStudents[0]!.run((_net, all) => all.forEach((timer) => clearInterval(timer)), timers);
       say(
         `${LETTERS[which]} letters: ${keystrokeMs.toFixed(1)} ms a keystroke, longest task ${longestTaskMs} ms, ${words} words of others`,
       );
@@ -87,7 +87,7 @@ async function measure(typists: number, slower: number, say: (line: string) => v
 
 /** On an empty board, in edits of four lines. */
 async function fill(author: Student, readers: readonly Student[], letters: number): Promise<void> {
-  const key = USUAL_KEYS.text;
+  const key = DEFAULT_KEYS.text;
   const allHave = async (length: number) => {
     for (const node of [author, ...readers])
       await node.until(
@@ -107,13 +107,13 @@ async function fill(author: Student, readers: readonly Student[], letters: numbe
   await allHave(letters);
 }
 
-const noteOn = (page: Page) => page.getByRole('textbox', { name: USUAL_KEYS.text, exact: true });
+const noteOn = (page: Page) => page.getByRole('textbox', { name: DEFAULT_KEYS.text, exact: true });
 
 function keepsTyping(student: Student): Promise<number> {
   return student.run(
     ({ board }, { key, word, everyMs }) =>
       self.setInterval(() => void board.type(key, Math.floor(500 * Math.random()), word), everyMs),
-    { key: USUAL_KEYS.text, word: WORD, everyMs: WORD_EVERY_MS },
+    { key: DEFAULT_KEYS.text, word: WORD, everyMs: WORD_EVERY_MS },
   );
 }
 

@@ -1,10 +1,10 @@
 import * as automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
-import { ENGINES, type EngineName, type EngineOperation } from '#src/protocols/merge/engine.ts';
+import { BOARD_ENGINES, type EngineName, type EngineOperation } from '#src/protocols/merge/engine.ts';
 import {
-  keyOf,
-  MAX_TAKEN,
+  replicaKeyOf,
+  MAX_ERASED_LENGTH,
   MAX_TYPED_LENGTH,
   type BoardAction,
   type Edit,
@@ -12,7 +12,7 @@ import {
 } from '#src/protocols/merge/edit.ts';
 import type { Host } from '#src/node/runtime/host.ts';
 import { Board } from '#src/protocols/board/board.ts';
-import type { BoardMessage, SignedRun } from '#src/protocols/board/messages.ts';
+import type { BoardMessage, EditBatch } from '#src/protocols/board/messages.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { EVERY_ENGINE } from '../support/merge/every-engine.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -38,8 +38,8 @@ const KEY = 'notes';
 function actionsOf(patches: readonly Patch[]): BoardAction[] {
   const actions: BoardAction[] = [];
   for (const [position, erased, typed] of patches) {
-    for (let done = 0; done < erased; done += MAX_TAKEN)
-      actions.push({ do: 'erase', key: KEY, position, count: Math.min(MAX_TAKEN, erased - done) });
+    for (let done = 0; done < erased; done += MAX_ERASED_LENGTH)
+      actions.push({ do: 'erase', key: KEY, position, count: Math.min(MAX_ERASED_LENGTH, erased - done) });
     for (let done = 0; done < typed.length; done += MAX_TYPED_LENGTH)
       actions.push({
         do: 'type',
@@ -57,14 +57,14 @@ export function inEngine(
   return (index, wallClock) => {
     const author = { node: testNodeId(index), incarnation: 1 };
     const engine = EVERY_ENGINE[name]({ self: author, wallClock });
-    const self = keyOf(author);
+    const self = replicaKeyOf(author);
     const seen = new Map<ReplicaKey, number>();
     let number = 0;
     return {
       write: (patches) =>
         actionsOf(patches).map((action) => {
           seen.set(self, ++number);
-          const edit = { author, number, seen: new Map(seen), wall: wallClock(), action };
+          const edit = { author, number, seen: new Map(seen), wallClockMs: wallClock(), action };
           return { from: self, edit, operation: engine.apply(edit) };
         }),
       receive: (edits) =>
@@ -80,11 +80,11 @@ export function inEngine(
 }
 
 /** With every engine that a board can run. It encodes, hashes and stores its edits, but its disk and signatures are free. */
-export const onBoard: MakeWriter<SignedRun> = (index, wallClock) => {
+export const onBoard: MakeWriter<EditBatch> = (index, wallClock) => {
   const self = testNodeId(index);
   const neighbour = testNodeId(index + 1);
   const timers: (() => void)[] = [];
-  const own: SignedRun[] = [];
+  const own: EditBatch[] = [];
   const host: Host<BoardMessage> = {
     self,
     incarnation: 1,
@@ -97,7 +97,7 @@ export const onBoard: MakeWriter<SignedRun> = (index, wallClock) => {
     authenticate: () => new Uint8Array(),
     hasAuthenticated: () => true,
     send(_, message) {
-      if (message.type === 'tell') own.push(...message.runs.filter(({ node }) => node === self));
+      if (message.type === 'tell') own.push(...message.batches.filter(({ node }) => node === self));
     },
     after(_, callback) {
       timers.push(callback);
@@ -108,7 +108,7 @@ export const onBoard: MakeWriter<SignedRun> = (index, wallClock) => {
       if (kind === 'refused') throw new Error(`the board refused ${JSON.stringify(detail)}`);
     },
   };
-  const factories = ENGINES.map((name) => EVERY_ENGINE[name]);
+  const factories = BOARD_ENGINES.map((name) => EVERY_ENGINE[name]);
   const board = new Board(host, factories);
   return {
     write(patches) {
@@ -117,8 +117,8 @@ export const onBoard: MakeWriter<SignedRun> = (index, wallClock) => {
       while (timers.length > 0) timers.shift()!();
       return own.splice(0);
     },
-    receive: (runs) => board.receive(neighbour, { type: 'tell', runs: [...runs] }),
-    texts: () => new Map(ENGINES.map((name) => [name, board.engine(name)!.engine.value().text.get(KEY) ?? ''])),
+    receive: (batches) => board.receive(neighbour, { type: 'tell', batches: [...batches] }),
+    texts: () => new Map(BOARD_ENGINES.map((name) => [name, board.engine(name)!.engine.value().text.get(KEY) ?? ''])),
   };
 };
 

@@ -2,7 +2,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Bar, Row, Section } from '../bench/section.ts';
-import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
+import { runCommand, UsageError, parseWholeNumber } from '#cli/usage.ts';
 import { MAX_EDITS } from '#src/protocols/merge/edit.ts';
 
 /** Every `*.bench.ts` is a section, and prints a table. The exit code is 1 if a bar was missed. */
@@ -70,7 +70,7 @@ async function traceOf([file, ...others]: readonly string[], options: { only?: s
   const { OURS, readTrace } = await import('../bench/traces.ts');
   const only = options.only?.split(',');
   if (only?.some((name) => !OURS.has(name))) throw new UsageError(`--only takes ${[...OURS.keys()].join(', ')}.`);
-  const first = options.first === undefined ? undefined : wholeNumber('first', options.first, 1, MAX_EDITS);
+  const first = options.first === undefined ? undefined : parseWholeNumber('first', options.first, 1, MAX_EDITS);
   // npm runs scripts in the project's root, and says where it was called.
   return [readTrace(resolve(process.env['INIT_CWD'] ?? '.', file)), { only, first }] as const;
 }

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
+import { runCommand, UsageError, parseWholeNumber } from '#cli/usage.ts';
 import { REPOSITORY, repositoryFiles } from '../support/repository.ts';
 import { type History, inTurn, lineOf } from '../tools/long-turns.ts';
 
@@ -29,7 +29,7 @@ async function main(): Promise<number> {
     return 0;
   }
   const endsAt =
-    performance.now() + 60_000 * wholeNumber('minutes', values.minutes ?? `${MAX_MINUTES}`, 1, MAX_MINUTES);
+    performance.now() + 60_000 * parseWholeNumber('minutes', values.minutes ?? `${MAX_MINUTES}`, 1, MAX_MINUTES);
   const all = repositoryFiles().filter((file) => /^test\/long\/.*\.test\.ts$/.test(file));
   const files = all.filter((file) => paths.length === 0 || paths.some((path) => file.includes(path)));
   if (files.length === 0) throw new UsageError(`No file of test/long/ has '${paths.join("' or '")}' in its name.`);

@@ -22,7 +22,7 @@ import { third } from '../soak/third.ts';
 import { watch } from '../soak/watch.ts';
 import { whatIf } from '../soak/what-if.ts';
 import { writes } from '../soak/writes.ts';
-import { runCommand, UsageError, wholeNumber } from '#cli/usage.ts';
+import { runCommand, UsageError, parseWholeNumber } from '#cli/usage.ts';
 
 const USAGE = `npm run soak -- NAME [--trials N]
 npm run soak -- monkey [--seed TEXT] [--runs N | --minutes N]
@@ -130,11 +130,11 @@ async function main(): Promise<number> {
   if (values.runs !== undefined && values.minutes !== undefined)
     throw new UsageError('Give --runs or --minutes, not both.');
   const options: SoakOptions = {
-    trials: wholeNumber('trials', values.trials ?? '20', 1, MAX_TRIALS),
-    minutes: wholeNumber('minutes', values.minutes ?? '10', 1, MAX_MINUTES),
-    first: wholeNumber('first', values.first ?? '0', 0, MAX_TRIALS),
+    trials: parseWholeNumber('trials', values.trials ?? '20', 1, MAX_TRIALS),
+    minutes: parseWholeNumber('minutes', values.minutes ?? '10', 1, MAX_MINUTES),
+    first: parseWholeNumber('first', values.first ?? '0', 0, MAX_TRIALS),
     seed: values.seed ?? new Date().toISOString().slice(0, 'YYYY-MM-DD'.length),
-    runs: values.runs === undefined ? null : wholeNumber('runs', values.runs, 1, MAX_TRIALS),
+    runs: values.runs === undefined ? null : parseWholeNumber('runs', values.runs, 1, MAX_TRIALS),
     split: splitOf(values.split),
     plan,
     labs,

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import type { BoardValue, MergeEngine, EngineOperation } from '#src/protocols/merge/engine.ts';
 import {
-  fieldOf,
-  idOf,
-  kindOf,
+  fieldIdOf,
+  editIdOf,
+  fieldKindOf,
   MAX_INCREMENT,
   MAX_POSITION,
   type BoardAction,
@@ -26,7 +26,7 @@ import {
 } from '../support/merge/merge-session.ts';
 import { tries } from '../support/tries.ts';
 
-/** What every merge engine must pass: MERGE-1 to MERGE-10 in `src/protocols/merge/README.md`. */
+/** What every merge engine must pass. `src/protocols/merge/README.md` has the numbered rules. */
 interface MergeEngineCase {
   readonly title: string;
   run(make: MakeEngine): void;
@@ -73,14 +73,14 @@ function contentOf({ action }: Edit, index: number): unknown {
 
 /** Everything on the board comes from an edit, and the provenance says which. */
 function checkProvenance({ engine, known }: Member): void {
-  const edits = new Map(known.map(({ edit }) => [idOf(edit), edit]));
+  const edits = new Map(known.map(({ edit }) => [editIdOf(edit), edit]));
   const board = engine.value();
   const sorted = (contents: Iterable<unknown>) => Array.from(contents, (content) => JSON.stringify(content)).sort();
   const fields = engine.fields();
   for (const { kind, key, atoms } of fields) {
     const contents = atoms.map(({ edit: id, index }) => {
       const edit = edits.get(id)!;
-      expect([kindOf(edit.action), edit.action.key]).toEqual([kind, key]);
+      expect([fieldKindOf(edit.action), edit.action.key]).toEqual([kind, key]);
       return contentOf(edit, index);
     });
     expect(contents).not.toContain(undefined);
@@ -99,7 +99,7 @@ function checkProvenance({ engine, known }: Member): void {
 }
 
 function applyAndCompare(engine: MergeEngine, edit: Edit): EngineOperation | null {
-  const [field, kind] = [fieldOf(edit.action), kindOf(edit.action)];
+  const [field, kind] = [fieldIdOf(edit.action), fieldKindOf(edit.action)];
   const before = [...engine.read(field, kind).atoms];
   const { operation, removed, added } = engine.applyWithDifference(edit);
   const { atoms, contents } = engine.read(field, kind);
@@ -125,7 +125,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-2 as long as each knows all before it edits, all show what any engine shows',
+    title: 'as long as each knows all before it edits, all show what any engine shows',
     run(make) {
       const turns = fc.array(fc.tuple(fc.nat(REPLICAS - 1), anyAction()), {
         maxLength: 40,
@@ -221,7 +221,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-6 each atom is of an edit that has come, and together they are the board',
+    title: 'each atom is of an edit that has come, and together they are the board',
     run(make) {
       always((session) => {
         const mesh = play(make, session);
@@ -232,7 +232,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-7 one that is made anew and gets all is equal, and goes on in its next incarnation',
+    title: 'one that is made anew and gets all is equal, and goes on in its next incarnation',
     run(make) {
       always((session) => {
         const mesh = play(make, session);
@@ -251,7 +251,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-8 it says what an edit added and removed, and how long a text is, as reading the whole field does',
+    title: 'it says what an edit added and removed, and how long a text is, as reading the whole field does',
     run(make) {
       play(make, ERASING_ACROSS_EDITS, applyAndCompare);
       for (const sessions of [anySession, anyWriting])

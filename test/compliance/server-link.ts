@@ -36,7 +36,7 @@ async function tabIn(harness: ServerLinkHarness, role: 'node' | 'observer') {
     connected: () => heard.push('connected'),
     disconnected: () => heard.push('disconnected'),
     member: (member) => heard.push(`${member.id} is ${member.present ? 'present' : 'away'}`),
-    network: ({ version }) => heard.push(`version ${version}`),
+    receiveRoomState: ({ version }) => heard.push(`version ${version}`),
     act: async (order) => ({ ok: false, message: `It won’t ${order.do}.` }),
     out: ({ code }) => heard.push(code),
     gone: ignore,
@@ -69,7 +69,7 @@ export const serverLinkCompliance: readonly ServerLinkCase[] = [
     async run(harness) {
       const [teacher, node] = [await tabIn(harness, 'observer'), await tabIn(harness, 'node')];
       const changes = [1, 2, 3].map((slowMs) =>
-        teacher.client.network({ do: 'node', condition: { id: node.id, slowMs } }),
+        teacher.client.changeRoom({ do: 'node', condition: { id: node.id, slowMs } }),
       );
       const answers = await harness.settle(Promise.all(changes));
       // The server may store several changes at once, and then answers each with the state after all of them.
@@ -107,13 +107,13 @@ export const serverLinkCompliance: readonly ServerLinkCase[] = [
     title: 'a tab hears that the server has gone, connects by itself when it’s back, and finds the room as it was',
     async run(harness) {
       const teacher = await tabIn(harness, 'observer');
-      await harness.settle(teacher.client.network({ do: 'choose', choices: { watching: 'gossip' } }));
+      await harness.settle(teacher.client.changeRoom({ do: 'choose', choices: { watching: 'gossip' } }));
       await harness.stopServer();
       await teacher.hears('disconnected');
       same(teacher.client.connected, false);
       await harness.startServer();
       await teacher.enter();
-      const answer = await harness.settle(teacher.client.network({ do: 'heal' }));
+      const answer = await harness.settle(teacher.client.changeRoom({ do: 'heal' }));
       same(answer.ok && answer.roomState.choices.watching, 'gossip');
     },
   },

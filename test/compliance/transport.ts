@@ -56,7 +56,7 @@ class RecordingListener implements TransportListener {
   }
 
   /** The events of one neighbour, in order, as a word of u(p), f(rame) and d(own). */
-  story(from: NodeId): string {
+  eventLog(from: NodeId): string {
     return this.heard.map((one) => (one.from === from ? one.type[0] : '')).join('');
   }
 }
@@ -206,12 +206,12 @@ export const transportCompliance: readonly TransportCase[] = [
     for (let i = 0; i < 20; i++) a.transport.send(b.transport.self, patterned(50, i), 'stream');
     h.drop(a.transport, b.transport);
     await h.until('down at both ends', () =>
-      [a.ear.story(b.transport.self), b.ear.story(aId)].every((story) => story.endsWith('d')),
+      [a.ear.eventLog(b.transport.self), b.ear.eventLog(aId)].every((eventLog) => eventLog.endsWith('d')),
     );
     await h.quiet();
-    const story = b.ear.story(aId);
-    check(/^uf{20,40}d$/.test(story), `the receiver’s story is ${story}`);
-    same(a.ear.story(b.transport.self), 'ud', 'the sender’s story');
+    const eventLog = b.ear.eventLog(aId);
+    check(/^uf{20,40}d$/.test(eventLog), `the receiver’s log is ${eventLog}`);
+    same(a.ear.eventLog(b.transport.self), 'ud', 'the sender’s log');
     same(a.transport.neighbours().length, 0, 'neighbours of a');
     same(b.transport.neighbours().length, 0, 'neighbours of b');
   }),
@@ -221,7 +221,7 @@ export const transportCompliance: readonly TransportCase[] = [
     same(a.transport.send(stranger, patterned(5, 0), 'stream'), 'no-link', 'to a stranger');
     same(a.transport.send(a.transport.self, patterned(5, 0), 'stream'), 'no-link', 'to itself');
     h.drop(a.transport, b.transport);
-    await h.until('down', () => a.ear.story(b.transport.self).endsWith('d'));
+    await h.until('down', () => a.ear.eventLog(b.transport.self).endsWith('d'));
     for (const lane of ['stream', 'datagram'] as const) {
       same(a.transport.send(b.transport.self, patterned(5, 0), lane), 'no-link', `after down, ${lane}`);
     }
@@ -262,7 +262,7 @@ export const transportCompliance: readonly TransportCase[] = [
     b.transport.send(self, patterned(100, 0), 'stream');
     const heardBefore = a.ear.heard.length;
     a.transport.stop();
-    await h.until('down at both neighbours', () => [b, c].every(({ ear }) => ear.story(self) === 'ud'));
+    await h.until('down at both neighbours', () => [b, c].every(({ ear }) => ear.eventLog(self) === 'ud'));
     await h.quiet();
     same(a.ear.heard.length, heardBefore, 'what the stopped one has heard');
     same(a.transport.neighbours().length, 0, 'its neighbours');
@@ -277,9 +277,9 @@ export const transportCompliance: readonly TransportCase[] = [
     const { self: bId } = b.transport;
     for (let i = 0; i < 3; i++) a.transport.send(bId, patterned(60_000, 100 + i), 'stream');
     h.drop(a.transport, b.transport);
-    await h.until('down', () => a.ear.story(bId) === 'ud' && b.ear.story(aId).endsWith('d'));
+    await h.until('down', () => a.ear.eventLog(bId) === 'ud' && b.ear.eventLog(aId).endsWith('d'));
     h.relink(a.transport, b.transport);
-    await h.until('up', () => a.ear.story(bId).endsWith('u') && b.ear.story(aId).endsWith('u'));
+    await h.until('up', () => a.ear.eventLog(bId).endsWith('u') && b.ear.eventLog(aId).endsWith('u'));
     const first = b.ear.heard.length;
     const frames = [patterned(50_000, 1), patterned(1, 2)];
     await sendAll(h, a, b, frames);
@@ -287,7 +287,7 @@ export const transportCompliance: readonly TransportCase[] = [
     await h.quiet();
     const heard = b.ear.heard.slice(first).flatMap((one) => (one.type === 'frame' ? [one.bytes] : []));
     sameFrames(heard, frames);
-    check(/^uf{0,3}duff$/.test(b.ear.story(aId)), `the story is ${b.ear.story(aId)}`);
+    check(/^uf{0,3}duff$/.test(b.ear.eventLog(aId)), `the log is ${b.ear.eventLog(aId)}`);
   }),
 
   withStations('TRANSPORT-1 three nodes do not hear what is meant for another', 3, async (h, a, b, c) => {

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import { type Answer, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
+import { type ServerReply, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { play } from '../bench/child.ts';
 import { newIdentity, proofOf } from '../support/entering.ts';
 import { until } from '../support/until.ts';
@@ -59,7 +59,7 @@ async function enter(port: number, code: RoomCode, role: object): Promise<Honest
     incarnation: 1,
     plugged: true,
   };
-  const answer: Answer<object> = await socket.emitWithAck('enter', { ...claim, ...role });
+  const answer: ServerReply<object> = await socket.emitWithAck('enter', { ...claim, ...role });
   if (!answer.ok) throw new Error(answer.refusal.message);
   return tab;
 }
@@ -70,7 +70,7 @@ async function playRound(teacher: HonestTab, students: readonly HonestTab[], rou
   for (const [i, { socket }] of students.entries())
     socket.emit('signal', { to: students[(i + 1) % STUDENTS]!.id, nonce, signal: { type: 'offer', sdp: 'v=0' } });
   const change = { do: 'node', condition: { id: students[0]!.id, slowMs: 1 + (round % 100) } };
-  const answer: Answer<{ roomState: RoomState }> = await teacher.socket
+  const answer: ServerReply<{ roomState: RoomState }> = await teacher.socket
     .timeout(ROUND_WITHIN_MS)
     .emitWithAck('network', change);
   if (!answer.ok) throw new Error(`the teacher was refused: ${answer.refusal.code}`);

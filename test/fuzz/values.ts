@@ -1,5 +1,5 @@
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import type { Random } from '#src/node/runtime/random.ts';
 import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
 
@@ -48,7 +48,7 @@ export interface Knowledge {
   readonly ids: readonly string[];
   /** A valid request to enter, as another node or as itself. */
   claim(): object;
-  /** The lesson's next turn. */
+  /** The activity's next turn. */
   turn(): number;
 }
 
@@ -57,10 +57,10 @@ const HOLE = '\u0000hole';
 
 const someIds = ({ random, ids }: Knowledge) => Array.from({ length: size(random, 160) }, () => pick(random, ids));
 
-function anyLesson(knowledge: Knowledge): object {
+function anyActivity(knowledge: Knowledge): object {
   const { random, ids } = knowledge;
   return {
-    ...NO_LESSON,
+    ...NO_ACTIVITY,
     turn: knowledge.turn(),
     phase: 'play',
     settings: { x: HOLE },
@@ -81,7 +81,7 @@ function anyChange(knowledge: Knowledge): object {
     () => ({ do: 'node', condition: { id: pick(random, ids), slowMs: random.below(100) } }),
     () => ({ do: 'choose', choices: { studentsMayUnplug: true, fanout: 1 + random.below(4) } }),
     () => ({ do: 'refound', epoch: 1, by: { id: pick(random, ids), incarnation: 1 } }),
-    () => ({ do: 'restore', editedIn: random.below(4), rules: rules(), conditions: [], choices: DEFAULT_CHOICES }),
+    () => ({ do: 'restore', editedIn: random.below(4), rules: rules(), conditions: [], choices: DEFAULT_OPTIONS }),
   ])();
 }
 
@@ -100,7 +100,7 @@ export const EVENTS: Readonly<Record<string, (knowledge: Knowledge) => unknown[]
   end: () => ['end'],
   act: ({ random, ids }) => ['act', { id: pick(random, ids), do: 'crash' }],
   change: (knowledge) => ['network', anyChange(knowledge)],
-  lesson: (knowledge) => ['network', { do: 'choose', since: 0, choices: { lesson: anyLesson(knowledge) } }],
+  lesson: (knowledge) => ['network', { do: 'choose', since: 0, choices: { lesson: anyActivity(knowledge) } }],
   unknown: ({ random }) => [pick(random, [...WORDS, 'error', 'disconnect', 7]), HOLE],
 };
 

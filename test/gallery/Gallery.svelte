@@ -5,21 +5,21 @@
   import StudentPage from '#client/pages/student/StudentPage.svelte';
   import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
   import { CHECKS } from './check-fixtures.ts';
-  import LogsView from '#client/pages/teacher/watch/leader/Logs.svelte';
+  import LogsView from '#client/pages/teacher/service-views/leader/Logs.svelte';
   import { LOGS } from './log-fixtures.ts';
   import { REPLAYS } from './replay-fixtures.ts';
   import ReplayStage from './ReplayStage.svelte';
   import BoardView from '#client/pages/student/board/BoardView.svelte';
   import { boardActions, boardEngines, BOARDS } from './board-fixtures.ts';
-  import OwnLesson from '#client/pages/student/lab/OwnLesson.svelte';
-  import { LESSONS, OWN_LESSONS } from './lesson-fixtures.ts';
+  import OwnActivity from '#client/pages/student/lab/OwnActivity.svelte';
+  import { ACTIVITIES, OWN_ACTIVITIES } from './activity-fixtures.ts';
   import { LOBBIES } from './lobby-fixtures.ts';
   import { SPACE_TIMES } from './spacetime-fixtures.ts';
   import SpaceTimeStage from './SpaceTimeStage.svelte';
   import { STUDENTS, studentActions } from './student-fixtures.ts';
   import { TRAFFICS } from './traffic-fixtures.ts';
   import TrafficStage from './TrafficStage.svelte';
-  import { motionOf, pastOf, sceneOf, TEACHERS } from './network-fixtures.ts';
+  import { motionOf, pastOf, classMomentOf, TEACHERS } from './network-fixtures.ts';
   import { teacherActions } from './teacher-fixtures.ts';
 
   /** One page in one state, named by the address, such as #student/alone. Without a name, it lists them all. */
@@ -36,14 +36,15 @@
     logs: LOGS,
     replay: REPLAYS,
     board: BOARDS,
-    lesson: LESSONS,
-    'own-lesson': OWN_LESSONS,
+    lesson: ACTIVITIES,
+    'own-lesson': OWN_ACTIVITIES,
     spacetime: SPACE_TIMES,
     puzzles: new Set(['all', 'all-or-nothing', 'empty-handed']),
   };
   const all = Object.entries(PAGES).flatMap(([name, states]) => [...states.keys()].map((each) => `${name}/${each}`));
   const joined = STUDENTS.get('joined')!;
-  const teacher = page === 'lesson' ? { ...TEACHERS.get('many')!, lesson: LESSONS.get(state)!() } : TEACHERS.get(state);
+  const teacher =
+    page === 'lesson' ? { ...TEACHERS.get('many')!, activity: ACTIVITIES.get(state)!() } : TEACHERS.get(state);
 </script>
 
 {#snippet noLab()}{/snippet}
@@ -56,18 +57,23 @@
     <h2>Board</h2>
     <BoardView {view} actions={boardActions} engines={boardEngines} />
   {/snippet}
-  {@const lesson = OWN_LESSONS.get('play')!}
-  <StudentPage snapshot={{ ...joined, lesson }} actions={studentActions} lab={board} />
+  {@const activity = OWN_ACTIVITIES.get('play')!}
+  <StudentPage snapshot={{ ...joined, activity }} actions={studentActions} lab={board} />
 {:else if page === 'own-lesson'}
-  {@const lesson = OWN_LESSONS.get(state)!}
-  {#snippet own()}<OwnLesson {lesson} actions={studentActions} server={joined.server} />{/snippet}
-  <StudentPage snapshot={{ ...joined, lesson }} actions={studentActions} lab={own} />
+  {@const activity = OWN_ACTIVITIES.get(state)!}
+  {#snippet own()}<OwnActivity {activity} actions={studentActions} server={joined.server} />{/snippet}
+  <StudentPage snapshot={{ ...joined, activity }} actions={studentActions} lab={own} />
 {:else if (page === 'teacher' || page === 'lesson') && teacher}
   {@const past = pastOf(teacher)}
   <TeacherPage
     snapshot={teacher}
     actions={teacherActions}
-    classSnapshot={{ scene: sceneOf(teacher, past), traceIndex: past, version: past.changes, queues: [] }}
+    classSnapshot={{
+      classMoment: classMomentOf(teacher, past),
+      traceIndex: past,
+      version: past.changeCount,
+      queues: [],
+    }}
     motion={motionOf(teacher, past)}
   />
 {:else if page === 'lobby'}

@@ -13,7 +13,7 @@
   let state = $state.raw(stateOf(opened));
 
   function stateOf(of: OpenRecording | null): ReplayState {
-    return of === null ? { at: 'empty' } : { at: 'open', opened: of, moment: of.moment() };
+    return of === null ? { status: 'empty' } : { status: 'open', recording: of, frame: of.currentFrame() };
   }
 </script>
 

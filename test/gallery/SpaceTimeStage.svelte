@@ -16,9 +16,9 @@
   <h1 class="unseen">Space and time</h1>
   <SpaceTime
     traceIndex={fixture.traceIndex}
-    version={fixture.traceIndex.changes}
+    traceVersion={fixture.traceIndex.changeCount}
     nodes={fixture.nodes}
-    now={fixture.traceIndex.span?.to ?? 0}
+    now={fixture.traceIndex.timeRange?.to ?? 0}
     queues={null}
     {selected}
     selectedNode={selected?.node ?? null}

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import OwnLesson from '#client/pages/student/lab/OwnLesson.svelte';
+  import OwnActivity from '#client/pages/student/lab/OwnActivity.svelte';
   import StudentPage from '#client/pages/student/StudentPage.svelte';
-  import OwnWatch from '#client/pages/student/watch/OwnWatch.svelte';
+  import OwnServiceView from '#client/pages/student/service-views/OwnServiceView.svelte';
   import TeacherPage from '#client/pages/teacher/TeacherPage.svelte';
   import type { ClassSnapshot } from '#client/session/observer/class-view.svelte.ts';
   import { TraceIndex } from '#src/node/trace/trace-index.ts';
@@ -16,11 +16,11 @@
     document.documentElement.dataset['for'] = still.of === 'teacher' ? 'class' : 'one';
   });
 
-  function classSnapshotOf({ scene, events }: Extract<Still, { of: 'teacher' }>): ClassSnapshot {
+  function classSnapshotOf({ classMoment, events }: Extract<Still, { of: 'teacher' }>): ClassSnapshot {
     const traceIndex = new TraceIndex();
     for (const event of events) traceIndex.add(event);
-    const formerNameOf = (id: string) => scene.nodes.find((node) => node.id === id)?.name;
-    return { scene, traceIndex, version: traceIndex.changes, queues: [], formerNameOf };
+    const formerNameOf = (id: string) => classMoment.nodes.find((node) => node.id === id)?.name;
+    return { classMoment, traceIndex, version: traceIndex.changeCount, queues: [], formerNameOf };
   }
 </script>
 
@@ -34,10 +34,10 @@
 {:else}
   {@const { snapshot } = still}
   {#snippet lab()}
-    {#if snapshot.lesson}
-      <OwnLesson lesson={snapshot.lesson} actions={studentActions} server={snapshot.server} />
+    {#if snapshot.activity}
+      <OwnActivity activity={snapshot.activity} actions={studentActions} server={snapshot.server} />
     {:else}
-      <OwnWatch {snapshot} actions={studentActions} />
+      <OwnServiceView {snapshot} actions={studentActions} />
     {/if}
   {/snippet}
   <StudentPage {snapshot} actions={studentActions} {lab} />

@@ -1,8 +1,8 @@
-import { openBoardOf } from '#client/pages/student/board/open-board.ts';
+import { snapshotBoard } from '#client/pages/student/board/open-board.ts';
 import type { BoardActions, OpenBoard } from '#client/pages/student/board/picture.ts';
 import type { EngineLoader } from '#client/views/board/comparison/engines.svelte.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
-import { boardOf, type Board } from '#src/protocols/board/board.ts';
+import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
 import type { BoardAction, EditId } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
@@ -22,24 +22,25 @@ const AHEAD_MS = 5_000;
 class BoardClass {
   readonly cluster: Cluster<Board>;
   readonly names: readonly string[];
-  readonly notes: TraceEvent[] = [];
+  readonly annotations: TraceEvent[] = [];
 
   constructor(names: readonly string[]) {
     this.names = names;
     this.cluster = new Cluster<Board>({
       nodes: names.length,
       seed: 'gallery',
-      protocols: (node) => node.add(boardOf([...OUR_ENGINES, (world) => new YjsEngine(world)])),
-      trace: (event) => void ((event.type === 'note' || event.type === 'order') && this.notes.push(event)),
+      protocols: (node) => node.add(boardProtocolOf([...OUR_ENGINES, (world) => new YjsEngine(world)])),
+      trace: (event) => void ((event.type === 'annotation' || event.type === 'order') && this.annotations.push(event)),
     });
-    for (const [n, { wall }] of this.cluster.members.entries()) wall.setOffset(NOON + (n === 0 ? AHEAD_MS : 0));
+    for (const [n, { wallClock }] of this.cluster.members.entries())
+      wallClock.setOffset(NOON + (n === 0 ? AHEAD_MS : 0));
     this.cluster.linkAll();
     this.pass(100);
   }
 
   pass(ms: number): void {
     this.cluster.time.runFor(ms);
-    for (const { node, protocols } of this.cluster.members) node.step(() => protocols.noteHolding());
+    for (const { node, protocols } of this.cluster.members) node.step(() => protocols.recordSeenEdits());
   }
 
   /** Applies the edits a moment apart. */
@@ -78,7 +79,7 @@ class BoardClass {
   picture(lacks: string | null = null): OpenBoard {
     const { protocols: board, id: self } = this.cluster.members[1]!;
     const names = new Map(this.cluster.members.map(({ id }, nth) => [id, this.names[nth]!]));
-    return openBoardOf(board, {
+    return snapshotBoard(board, {
       self,
       names,
       formerNameOf: () => undefined,
@@ -159,8 +160,8 @@ function flood(): BoardClass {
 
 /** The events from which the teacher's page draws all four boards. */
 export function boardEvents(when: 'split' | 'healed'): LessonTrace {
-  const { cluster, notes } = when === 'split' ? parted() : healed();
-  return { events: notes, nodes: cluster.members.map(({ id }) => id) };
+  const { cluster, annotations } = when === 'split' ? parted() : healed();
+  return { events: annotations, nodes: cluster.members.map(({ id }) => id) };
 }
 
 const LACKS =
@@ -188,7 +189,7 @@ const TEXT = 'it rained at half time ';
 /** Rejects every edit. */
 export const boardActions: BoardActions = {
   edit: () => 'There is no more room on this board: it shows 128 KiB (by siblings). Take something away first.',
-  textNow: () => TEXT,
-  atomsNow: () => Array.from(TEXT, (_, index) => ({ edit: 'gallery/1/1' as EditId, index })),
-  stayWith() {},
+  currentText: () => TEXT,
+  currentAtoms: () => Array.from(TEXT, (_, index) => ({ edit: 'gallery/1/1' as EditId, index })),
+  pinTeam() {},
 };

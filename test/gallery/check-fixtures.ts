@@ -1,8 +1,8 @@
-import type { Findings } from '#client/pages/lobby/check/connection-check.svelte.ts';
+import type { CheckFindings } from '#client/pages/lobby/check/connection-check.svelte.ts';
 import { REFUSALS } from '#src/node/wire/refusals.ts';
 
 /** One device for which everything works, including a relay. */
-const ALONE: Findings = {
+const ALONE: CheckFindings = {
   server: 'connected',
   ice: {
     stunPort: 3478,
@@ -19,9 +19,9 @@ const WITHOUT_RELAY = {
   ice: { stunPort: 3478, relay: null, servers: [] },
 } as const;
 
-const ASKING: Findings = { server: 'connecting', paths: [], urls: [] };
+const ASKING: CheckFindings = { server: 'connecting', paths: [], urls: [] };
 
-export const CHECKS: ReadonlyMap<string, Findings> = new Map<string, Findings>([
+export const CHECKS: ReadonlyMap<string, CheckFindings> = new Map<string, CheckFindings>([
   ['asking', ASKING],
   ['trying', { ...ASKING, server: 'connected', ice: ALONE.ice!, urls: ALONE.urls }],
   ['alone', { ...ALONE, ...WITHOUT_RELAY }],

@@ -3,7 +3,7 @@ import { REFUSALS } from '#src/node/wire/refusals.ts';
 
 const unknown = { ok: false, problem: REFUSALS['unknown-room'] } as const;
 const actions: LobbyActions = {
-  bringClassmates: () => {},
+  addSimulatedStudents: () => {},
   createRoom: () => Promise.resolve(unknown),
   findRoom: () => Promise.resolve(unknown),
 };
@@ -21,16 +21,16 @@ export const LOBBIES: ReadonlyMap<string, () => LobbyForm> = new Map([
   [
     'not-a-code',
     form((it) => {
-      it.typed = 'k7-m0th';
+      it.typedCode = 'k7-m0th';
       void it.join();
     }),
   ],
   [
     'no-such-room',
     form((it) => {
-      it.typed = 'k7 mhta';
+      it.typedCode = 'k7 mhta';
       void it.join();
     }),
   ],
-  ['no-more-rooms', form((it) => (it.makeProblem = REFUSALS['too-many-rooms']))],
+  ['no-more-rooms', form((it) => (it.createProblem = REFUSALS['too-many-rooms']))],
 ]);

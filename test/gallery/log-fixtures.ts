@@ -1,4 +1,4 @@
-import type { NamedNode } from '#client/pages/teacher/watch/leader/log-table.ts';
+import type { NamedNode } from '#client/pages/teacher/service-views/leader/log-table.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
@@ -26,7 +26,7 @@ function logsOf(nodes: number, lesson: (room: StoreClass) => void): LogsFixture 
     nodes: room.cluster.members.map(({ id }, i) => ({ id, name: ANIMALS[i] ?? `Node ${i}` })),
     traceIndex,
     time: room.time.now(),
-    version: traceIndex.changes,
+    version: traceIndex.changeCount,
     selected: [room.cluster.members[2]!.id],
   };
 }
@@ -51,26 +51,27 @@ function split(room: StoreClass): void {
 /** Two nodes have another value of `captain` than the rest, and one lacks `plan`. */
 function withStore(fixture: LogsFixture): LogsFixture {
   const { traceIndex, nodes, time } = fixture;
-  const note = (node: NodeId, sequence: number, key: string, text: string): TraceEvent => ({
+  const annotation = (node: NodeId, sequence: number, key: string, text: string): TraceEvent => ({
     node,
     incarnation: 1,
     sequence,
     lamport: sequence,
     vector: {},
     at: time,
-    wall: time,
+    wallClockMs: time,
     monotonic: time,
-    type: 'note',
+    type: 'annotation',
     protocol: 'kv',
     kind: 'holds',
     detail: { key, text, sum: text.length, keys: 4, incarnation: 1 },
   });
   for (const [i, { id }] of nodes.entries()) {
-    traceIndex.add(note(id, 900_001, 'captain', i < 2 ? '"Ida"' : '"Noor"'));
-    traceIndex.add(note(id, 900_002, 'flag', '"red"'));
-    if (i !== 5) traceIndex.add(note(id, 900_003, 'plan', '{"at":"noon","where":"behind the gym, by the bikes"}'));
+    traceIndex.add(annotation(id, 900_001, 'captain', i < 2 ? '"Ida"' : '"Noor"'));
+    traceIndex.add(annotation(id, 900_002, 'flag', '"red"'));
+    if (i !== 5)
+      traceIndex.add(annotation(id, 900_003, 'plan', '{"at":"noon","where":"behind the gym, by the bikes"}'));
   }
-  return { ...fixture, version: traceIndex.changes };
+  return { ...fixture, version: traceIndex.changeCount };
 }
 
 export const LOGS: ReadonlyMap<string, () => LogsFixture> = new Map([

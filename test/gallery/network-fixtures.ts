@@ -1,28 +1,28 @@
-import { liveScene, type Scene } from '#src/lesson/observer/class-moment.ts';
+import { liveMoment, type ClassMoment } from '#src/lesson/observer/class-moment.ts';
 import type { ClassBeliefs } from '#src/lesson/observer/beliefs.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { type LinkRule, LinkRules, partition } from '#src/node/network/link-rule.ts';
 import type { NodeCondition } from '#src/node/network/node-condition.ts';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import type { Verdict } from '#src/protocols/membership/peer.ts';
 import type { RaftRole } from '#src/protocols/raft/roles.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import type { NoteDetail } from '#src/node/trace/state-notes.ts';
+import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { LESSON_BEGAN_AT, type LessonTrace, splitLesson } from '../support/traces/lesson-trace.ts';
 import { boardEvents } from './board-fixtures.ts';
-import { ROUNDS } from './lesson-fixtures.ts';
+import { ROUNDS } from './activity-fixtures.ts';
 import { LOGS } from './log-fixtures.ts';
 import { mesh, node, PLAIN_TEACHERS, snapshot } from './teacher-fixtures.ts';
 
-/** Rooms whose teacher has changed the network, and rooms that elect leaders or share a board. */
+/** Rooms whose teacher has changed the room's state, and rooms that elect leaders or share a board. */
 
 /** The moment that the pictures show. */
 const NOW = LESSON_BEGAN_AT;
 
-const networkOf = (title: string, choices = DEFAULT_CHOICES) => ({
+const roomStateOf = (title: string, choices = DEFAULT_OPTIONS) => ({
   version: 3,
   editedIn: 3,
   title,
@@ -42,17 +42,17 @@ function ruled(
   rules: readonly LinkRule[],
   conditions: readonly NodeCondition[] = [],
 ): TeacherSnapshot {
-  const network = {
-    ...networkOf('the class is split 5 | 3'),
+  const roomState = {
+    ...roomStateOf('the class is split 5 | 3'),
     rules: [...rules],
     conditions: [...conditions],
   };
-  const inForce = new LinkRules(network);
+  const inForce = new LinkRules(roomState);
   const cut = { fromA: 'cut', fromB: 'cut', path: null, rttMs: null } as const;
   return snapshot(nodes.length, {
     nodes: nodes.toSorted((a, b) => a.name.localeCompare(b.name)),
     links: mesh(nodes).map((link) => (inForce.isCut(link.a, link.b) ? { ...link, ...cut } : link)),
-    network,
+    roomState,
     canUndo: true,
   });
 }
@@ -121,10 +121,10 @@ function partial(): TeacherSnapshot {
   const thirty = idsOf(nodesOf(30));
   const apart = { fromA: 'closed', fromB: 'closed', path: null, rttMs: null } as const;
   const isNear = (a: NodeId, b: NodeId) => [1, 2, 15, 28, 29].includes(Math.abs(thirty.indexOf(a) - thirty.indexOf(b)));
-  const choices = { ...DEFAULT_CHOICES, fullMeshUpTo: 12, activeView: 5 };
+  const choices = { ...DEFAULT_OPTIONS, fullMeshUpTo: 12, activeView: 5 };
   return snapshot(30, {
     links: mesh(nodesOf(30)).map((link) => (isNear(link.a, link.b) ? link : { ...link, ...apart })),
-    network: networkOf('five neighbours each', choices),
+    roomState: roomStateOf('five neighbours each', choices),
   });
 }
 
@@ -158,18 +158,18 @@ const beliefs = believing(bereft(9), (by, of) => {
   return of === newt && [lynx, mole].includes(by) ? 'suspect' : undefined;
 });
 
-let noted = 0;
-function note(node: NodeId, protocol: string, kind: string, detail: NoteDetail): TraceEvent {
-  noted += 1;
-  const stamp = { node, incarnation: 9, sequence: noted, lamport: noted, vector: {} };
+let recorded = 0;
+function annotation(node: NodeId, protocol: string, kind: string, detail: AnnotationDetail): TraceEvent {
+  recorded += 1;
+  const stamp = { node, incarnation: 9, sequence: recorded, lamport: recorded, vector: {} };
   const at = NOW - 1_000;
-  return { ...stamp, at, wall: at, monotonic: at, type: 'note', protocol, kind, detail };
+  return { ...stamp, at, wallClockMs: at, monotonic: at, type: 'annotation', protocol, kind, detail };
 }
 
 /** What nodes report about their leader. The leader comes first, unless there is none. */
 const ledBy = (leader: NodeId | null, followers: readonly NodeId[], term: number, role: RaftRole = 'follower') =>
   [...(leader === null ? [] : [leader]), ...followers].map((each) =>
-    note(each, 'election', 'role', {
+    annotation(each, 'election', 'role', {
       configuration: `1.${heron}.1`,
       diskIncarnation: 1,
       algorithm: 'raft',
@@ -193,7 +193,7 @@ function election(): TraceEvent[] {
   const { nodes, traceIndex } = LOGS.get('voting')!();
   const events = traceIndex.between(-Infinity, Infinity);
   const ids = [otter, heron, ibex, tern, lynx, mole, wren, newt];
-  const waits = ids.map((id, i) => note(id, 'election', 'waits', { leftMs: 1_500 * (i + 2), ofMs: 15_000 }));
+  const waits = ids.map((id, i) => annotation(id, 'election', 'waits', { leftMs: 1_500 * (i + 2), ofMs: 15_000 }));
   return [...eventsAsNodes({ events, nodes: nodes.map(({ id }) => id) }, ids), ...waits];
 }
 
@@ -222,7 +222,7 @@ const ROOMS: readonly (readonly [string, TeacherSnapshot, (() => TraceEvent[])?]
   [
     'failed-raft',
     snapshot(6),
-    () => four.map((id) => note(id, 'election', 'gave up', { problem: 'Line 2: missing is not defined' })),
+    () => four.map((id) => annotation(id, 'election', 'gave up', { problem: 'Line 2: missing is not defined' })),
   ],
   ['voting', bereft(8), election],
   // Yesterday's room: its group has gone home.
@@ -244,15 +244,15 @@ export const TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
 /** The trace of a class so far. A split class of eight has a whole lesson behind it. */
 export function pastOf(given: TeacherSnapshot): TraceIndex {
   const told = ROOMS.find(([, room]) => room === given)?.[2];
-  const isSplit = given.nodes.length === eight.length && given.network.version > 0;
+  const isSplit = given.nodes.length === eight.length && given.roomState.version > 0;
   const past = new TraceIndex();
   for (const event of told?.() ?? []) past.add(event);
   if (isSplit) for (const event of eventsAsNodes(splitLesson(), [...five, ...three])) past.add(event);
   return past;
 }
 
-export function sceneOf(given: TeacherSnapshot, past: TraceIndex): Scene {
-  return liveScene(given, given.network, past, NOW);
+export function classMomentOf(given: TeacherSnapshot, past: TraceIndex): ClassMoment {
+  return liveMoment(given, given.roomState, past, NOW);
 }
 
 /** Messages in flight, from the last exchange before the class was healed. */

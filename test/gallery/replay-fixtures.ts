@@ -11,14 +11,14 @@ function openedLesson(): OpenRecording {
   const names = new Map(nodes.map((id, i) => [id, ANIMALS[i]!]));
   const head = { room: CODE, exportedAt: LESSON_BEGAN_AT, names: Object.fromEntries(names) };
   const name = `netsplit-${CODE}-2026-03-02T10-42.ndjson`;
-  const { from, to } = new OpenRecording(name, head, traceIndex, names).playback;
-  const middle = (from + to) / 2;
+  const { startTime, endTime } = new OpenRecording(name, head, traceIndex, names).playback;
+  const middle = (startTime + endTime) / 2;
   const labs = [
-    { title: 'Did it arrive?', from, to: middle },
+    { title: 'Did it arrive?', from: startTime, to: middle },
     { title: 'Two generals', from: middle, to: Infinity },
   ];
-  const open = new OpenRecording(name, head, traceIndex, names, { labs, at: () => null });
-  open.playback.seek(open.playback.to);
+  const open = new OpenRecording(name, head, traceIndex, names, { labs, viewAt: () => null });
+  open.playback.seek(open.playback.endTime);
   return open;
 }
 

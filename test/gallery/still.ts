@@ -1,4 +1,4 @@
-import type { Scene } from '#src/lesson/observer/class-moment.ts';
+import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -8,7 +8,7 @@ export type Still =
   | {
       readonly of: 'teacher';
       readonly snapshot: TeacherSnapshot;
-      readonly scene: Scene;
+      readonly classMoment: ClassMoment;
       readonly events: readonly TraceEvent[];
     }
   | { readonly of: 'student'; readonly snapshot: StudentSnapshot };

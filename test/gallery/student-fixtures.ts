@@ -8,7 +8,7 @@ import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
 import type { RaftRole } from '#src/protocols/raft/roles.ts';
 import { NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
-import { NOTHING_HIDDEN } from '#src/room/choices.ts';
+import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { ANIMALS, idOf, LONG_NAME, ROOM } from './names.ts';
 
 const NOON = Date.UTC(2026, 2, 2, 10, 42, 7, 310);
@@ -95,7 +95,7 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
   const others = change.peers ?? peers(5);
   const counts = others.map(({ id, name }, i) => ({ id, name, count: 7 + ((i * 17) % 41) }));
   return {
-    phase: { at: 'inside' },
+    phase: { status: 'inside' },
     server: 'connected',
     room: ROOM,
     self: self('joined'),
@@ -108,9 +108,9 @@ function snapshot(change: Partial<StudentSnapshot> = {}): StudentSnapshot {
     isReadyForRumours: true,
     queuedRumour: null,
     peers: others,
-    partial: false,
+    isPartial: false,
     election: null,
-    lesson: null,
+    activity: null,
     clocks: {
       isIdle: false,
       wallClockMs: NOON,
@@ -143,8 +143,8 @@ function electing(role: RaftRole, leader: number | null, change: Partial<Student
   return snapshot({ election, ...change });
 }
 
-const refused = (code: RefusalCode, at: 'refused' | 'out' = 'refused') =>
-  [code, snapshot({ phase: { at, code, message: REFUSALS[code] }, peers: [] })] as const;
+const refused = (code: RefusalCode, status: 'refused' | 'out' = 'refused') =>
+  [code, snapshot({ phase: { status, code, message: REFUSALS[code] }, peers: [] })] as const;
 
 const CRASHED = snapshot({
   self: self('crashed'),
@@ -258,14 +258,14 @@ export const STUDENTS: ReadonlyMap<string, StudentSnapshot> = new Map([
   ['ladder', snapshot({ peers: ladder })],
   ['suspect-peer', snapshot({ peers: peers(5, suspect, (place) => place === 2) })],
   ['dead-peer', snapshot({ peers: peers(5, gone, (place) => place === 2) })],
-  ['partial', snapshot({ room: { ...ROOM, capacity: 40 }, partial: true, peers: far })],
+  ['partial', snapshot({ room: { ...ROOM, capacity: 40 }, isPartial: true, peers: far })],
   ['without-stun', snapshot({ peers: ladder, withoutStun: true })],
   ['server-gone', snapshot({ server: 'gone' })],
   ['many', snapshot({ peers: peers(23), self: self('joined', { name: LONG_NAME }) })],
   ['sixty', snapshot({ peers: peers(59) })],
-  ['no-webrtc', snapshot({ phase: { at: 'no-webrtc' }, peers: [] })],
-  ['entering', snapshot({ phase: { at: 'entering' }, server: 'connecting', peers: [] })],
-  ['entering-no-server', snapshot({ phase: { at: 'entering' }, server: 'gone', peers: [], room: null })],
+  ['no-webrtc', snapshot({ phase: { status: 'no-webrtc' }, peers: [] })],
+  ['entering', snapshot({ phase: { status: 'entering' }, server: 'connecting', peers: [] })],
+  ['entering-no-server', snapshot({ phase: { status: 'entering' }, server: 'gone', peers: [], room: null })],
   ...(['unknown-room', 'room-full', 'room-locked', 'too-fast', 'bad-message'] as const).map((code) => refused(code)),
   ...(['removed', 'superseded', 'room-ended'] as const).map((code) => refused(code, 'out')),
 ]);

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { NO_CLASSMATES } from '#client/session/simulated/settings.ts';
+import { NO_SIMULATED_STUDENTS } from '#client/session/simulated/settings.ts';
 import type { ObservedLink, ObservedNode } from '#src/lesson/observer/observed.ts';
 import type { TeacherActions, TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
-import { someChoicesSchema } from '#src/room/choices.ts';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import { someOptionsSchema } from '#src/room/protocol-options.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
 import { ANIMALS, CODE, idOf, LONG_NAME, ROOM } from './names.ts';
 
@@ -12,7 +12,7 @@ export function node(index: number, change: Partial<ObservedNode> = {}): Observe
     id: idOf(index),
     name: ANIMALS[index] ?? `Node ${index}`,
     incarnation: 1,
-    isClassmate: false,
+    isSimulated: false,
     plugged: true,
     present: true,
     watched: true,
@@ -41,19 +41,19 @@ export function mesh(nodes: readonly ObservedNode[]): ObservedLink[] {
 export function snapshot(count: number, change: Partial<TeacherSnapshot> = {}): TeacherSnapshot {
   const nodes = Array.from({ length: count }, (_, i) => node(i));
   return {
-    phase: { at: 'inside' },
+    phase: { status: 'inside' },
     server: 'connected',
     room: { ...ROOM, capacity: Math.max(12, count) },
     code: CODE,
     joinUrls: [`http://192.168.1.20:4000/r/${CODE}`, `http://10.0.7.31:4000/r/${CODE}`],
-    classmates: NO_CLASSMATES,
-    lesson: null,
+    simulatedSettings: NO_SIMULATED_STUDENTS,
+    activity: null,
     plan: null,
     rounds: [],
     storageProblems: [],
     nodes: nodes.toSorted((a, b) => a.name.localeCompare(b.name)),
     links: mesh(nodes),
-    network: UNTOUCHED,
+    roomState: INITIAL_ROOM_STATE,
     unlinked: [],
     beliefs: new Map(),
     canUndo: false,
@@ -98,8 +98,8 @@ function troubled(): TeacherSnapshot {
   return snapshot(0, { nodes, links, unlinked: [idOf(7)] });
 }
 
-function refused(code: RefusalCode, at: 'refused' | 'out'): TeacherSnapshot {
-  return snapshot(0, { room: null, phase: { at, code, message: REFUSALS[code] } });
+function refused(code: RefusalCode, status: 'refused' | 'out'): TeacherSnapshot {
+  return snapshot(0, { room: null, phase: { status, code, message: REFUSALS[code] } });
 }
 
 export const PLAIN_TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
@@ -112,8 +112,8 @@ export const PLAIN_TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
   ['sixty', snapshot(60)],
   ['server-gone', snapshot(6, { server: 'gone' })],
   ['locked', snapshot(6, { room: { ...ROOM, locked: true, godView: true, name: LONG_NAME } })],
-  ['entering', snapshot(0, { phase: { at: 'entering' }, server: 'connecting', room: null })],
-  ['no-webrtc', snapshot(0, { phase: { at: 'no-webrtc' }, room: null })],
+  ['entering', snapshot(0, { phase: { status: 'entering' }, server: 'connecting', room: null })],
+  ['no-webrtc', snapshot(0, { phase: { status: 'no-webrtc' }, room: null })],
   ['wrong-key', refused('wrong-key', 'refused')],
   ['unknown-room', refused('unknown-room', 'refused')],
   ['too-many-observers', refused('too-many-observers', 'refused')],
@@ -121,20 +121,20 @@ export const PLAIN_TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
 ]);
 
 declare global {
-  /** The changes to the network that the page has asked for, in order. */
-  var galleryNetwork: unknown[][];
+  /** The changes to the room's state that the page has asked for, in order. */
+  var galleryChanges: unknown[][];
 }
-globalThis.galleryNetwork = [];
+globalThis.galleryChanges = [];
 
 const agreed = (): Promise<null> => Promise.resolve(null);
 const note = (what: string, ...given: unknown[]): Promise<null> => {
-  globalThis.galleryNetwork.push([what, ...given]);
+  globalThis.galleryChanges.push([what, ...given]);
   return agreed();
 };
 const REFUSED = 'The server does not answer. Nothing was changed.';
 
 export const teacherActions: TeacherActions = {
-  lesson: {
+  activity: {
     open: agreed,
     endRound: agreed,
     back: agreed,
@@ -150,13 +150,13 @@ export const teacherActions: TeacherActions = {
     const { do: what, ...given } = change;
     void note(what, ...Object.values(given));
     if (change.do !== 'choose') return agreed();
-    const { success, issues } = v.safeParse(someChoicesSchema, change.choices);
+    const { success, issues } = v.safeParse(someOptionsSchema, change.choices);
     return Promise.resolve(success ? null : issues[0].message);
   },
   act: (act) => note('act', act),
   undo: () => note('undo'),
   setRoom: ({ capacity }) => (capacity === undefined ? agreed() : Promise.resolve(REFUSED)),
-  classmates: () => new Promise(() => {}),
+  setSimulated: () => new Promise(() => {}),
   remove: agreed,
   hide: agreed,
   end: agreed,

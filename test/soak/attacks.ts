@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { io } from 'socket.io-client';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { chunksOf } from '#src/node/wire/lane.ts';
+import { splitIntoChunks } from '#src/node/wire/lane.ts';
 import { HostileTab } from '../support/attacks/hostile-tab.ts';
 import { longestFreeze, watchFreezes } from '../support/attacks/freezes.ts';
 import { mutateFrame, mutateLinkMessage, noise } from '../support/attacks/mutations.ts';
@@ -73,7 +73,7 @@ export const attacks: Soak = async ({ minutes, first, tell }) => {
             if (random.next() < NOISE_SHARE) return [noise(random)];
             if (lane === 'management') return [mutateLinkMessage(bytes, ids, random) ?? bytes];
             const frame = mutateFrame(lane === 'stream' ? bytes.subarray(1) : bytes, hostile.room, ids, random);
-            return frame === null ? [] : lane === 'stream' ? chunksOf(frame) : [frame];
+            return frame === null ? [] : lane === 'stream' ? splitIntoChunks(frame) : [frame];
           }).flat();
           await hostile.send(id, lane, batch).catch(() => {});
           found.sent += batch.length;

@@ -4,8 +4,9 @@ import { type AnyLab, type AnyLabTypes, type Groups, startingSettings } from '#s
 import { SIMULATIONS } from '#src/course/simulations.ts';
 import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
 import { TraceHash } from '#src/simulator/trace-hash.ts';
+import { consoleEventOf } from '#src/node/trace/console-event.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { storyOf } from '../support/virtual/monkey/story.ts';
+import { sequenceOf } from '../support/virtual/monkey/action-sequence.ts';
 import { type Soak, told } from './soak.ts';
 
 /**
@@ -44,14 +45,15 @@ async function* simulatedRounds(): AsyncGenerator<string> {
 function playSimulated(lab: AnyLab, changes: object, seed: number): string {
   const settings = { ...startingSettings(lab), ...changes };
   const hash = new TraceHash();
-  const { groups, story, stuckAt } = playRound(lab, settings, seed, {
+  const { groups, story, stuckStep } = playRound(lab, settings, seed, {
     ...SURPRISES[seed],
     nodes: SIMULATED_NODES,
-    notesLost: 0.1,
-    tellsStory: true,
-    watch: (event) => hash.text(occurrenceOf(event)),
+    reportLossShare: 0.1,
+    withStory: true,
+    onEvent: (event) => hash.text(occurrenceOf(event)),
   });
-  const result = stuckAt === null && groups.length > 0 ? lab.result(groups as Groups<AnyLabTypes>, settings) : stuckAt;
+  const result =
+    stuckStep === null && groups.length > 0 ? lab.result(groups as Groups<AnyLabTypes>, settings) : stuckStep;
   const moments = typeof story === 'object' && story !== null ? story.moments.map(({ says }) => says) : story;
   return `${hash.hex} ${JSON.stringify([result, moments])}`;
 }
@@ -81,11 +83,15 @@ async function* virtualRounds(): AsyncGenerator<string> {
 async function* monkeyRuns(): AsyncGenerator<string> {
   const { play } = await import('../support/virtual/monkey/monkey.ts');
   for (let number = 0; number < MONKEY_RUNS; number++) {
-    const { timingHash, log } = await play(storyOf(`fingerprint-${number}`));
+    const { timingHash, log } = await play(sequenceOf(`fingerprint-${number}`));
     const hash = new TraceHash();
     hash.text(log.join('\n'));
     yield `monkey, run ${number}: ${timingHash} ${hash.hex}`;
   }
 }
 
-const occurrenceOf = ({ at, node, type }: TraceEvent): string => `${at} ${node} ${type}\n`;
+/** In the console's words, which stay the same when the code's names change. */
+function occurrenceOf(event: TraceEvent): string {
+  const { at, node, type } = consoleEventOf(event);
+  return `${at} ${node} ${type}\n`;
+}

@@ -1,5 +1,5 @@
 import { LABS } from '#src/course/contents.ts';
-import { isDone } from '#src/protocols/store/commands.ts';
+import { isOk } from '#src/protocols/store/commands.ts';
 import type { AcquireOutcome } from '#src/protocols/store/lock.ts';
 import type { NodeId, Milliseconds } from '#src/node/vocabulary.ts';
 import { Classroom, withoutFrames, type Student } from '../support/tabs/classroom.ts';
@@ -87,7 +87,7 @@ async function useTheStore(students: readonly Student[], tell: SoakOptions['tell
   const leader = await until(() => crowned(students), { what: 'a leader', ...SLOWLY });
   took('everybody knows the leader');
   const puts = await Promise.all(students.map((student, i) => put(student, `by ${i}`, i)));
-  took(`the store has taken ${puts.filter(isDone).length} of ${NODES} writes`);
+  took(`the store has taken ${puts.filter(isOk).length} of ${NODES} writes`);
 
   await leader.call('crash');
   const others = students.filter((student) => student !== leader);
@@ -99,11 +99,11 @@ async function useTheStore(students: readonly Student[], tell: SoakOptions['tell
   const release = (student: Student, held: AcquireOutcome) =>
     'token' in held ? student.run((net, token) => net.lock.release('chalk', token), held.token) : held;
   const held = await acquire(holder, 10_000);
-  const isShared = isDone(await acquire(rival, 0));
+  const isShared = isOk(await acquire(rival, 0));
   const locks = [await release(holder, held), await release(rival, await acquire(rival, 10_000))];
-  took(`one lock has had ${locks.filter(isDone).length} holders, ${isShared ? 'at once' : 'one after the other'}`);
+  took(`one lock has had ${locks.filter(isOk).length} holders, ${isShared ? 'at once' : 'one after the other'}`);
   await leader.call('restart');
-  return [first, ...puts, ...locks].filter((outcome) => !isDone(outcome)).length + Number(isShared);
+  return [first, ...puts, ...locks].filter((outcome) => !isOk(outcome)).length + Number(isShared);
 }
 
 const isCalm = ({ links }: Observed) => links.every(({ fromA, fromB }) => ![fromA, fromB].includes('connecting'));

@@ -46,15 +46,15 @@ interface Reading {
 
 export const longLesson: Soak = ({ tell }) =>
   withPhoneInClass(async (gathered) => {
-    const { teacher, phone, classmates } = gathered;
+    const { teacher, phone, simulatedStudents } = gathered;
     const teachersErrors = new Student(teacher.page).errors;
     const readings: Reading[] = [];
     for (const [nth, lab] of LABS.entries()) {
       await writeOnBoard(gathered);
-      // Classmates only sleep and reload during this lab. In the timed one, waiting for them would hide all else.
-      await teacher.classmates(classmates.length, { alive: true, habits: true });
+      // Simulated students only sleep and reload during this lab. In the timed one, waiting for them would hide all else.
+      await teacher.classmates(simulatedStudents.length, { alive: true, habits: true });
       await playLab(gathered, lab);
-      await teacher.classmates(classmates.length);
+      await teacher.classmates(simulatedStudents.length);
       const reading = {
         ...(await playLab(gathered, TIMED_LAB)),
         phoneKilobytes: await kilobytesOf(phone.page),

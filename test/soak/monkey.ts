@@ -1,5 +1,5 @@
 import { knownFaultOf } from '../support/virtual/monkey/known-faults.ts';
-import { shrink, storyOf } from '../support/virtual/monkey/story.ts';
+import { shrink, sequenceOf } from '../support/virtual/monkey/action-sequence.ts';
 import { none, type Soak, told } from './soak.ts';
 
 /** Each run has the seed `TEXT-N`. It depends on nothing else, so `--first N --runs 1` plays it again. */
@@ -10,8 +10,8 @@ export const monkey: Soak = async ({ seed, runs, minutes, first, tell }) => {
   const counts = { played: 0, known: 0, failed: 0 };
   for (; runs === null ? performance.now() < endsAt : counts.played < runs; counts.played++) {
     const number = first + counts.played;
-    const story = storyOf(`${seed}-${number}`);
-    const run = await play(story);
+    const sequence = sequenceOf(`${seed}-${number}`);
+    const run = await play(sequence);
     const [invariant] = newFaultsOf(run);
     const known = [...run.broken.keys()].flatMap((each) => knownFaultOf(each, run.circumstances)?.name ?? []);
     const verdict = invariant
@@ -19,13 +19,13 @@ export const monkey: Soak = async ({ seed, runs, minutes, first, tell }) => {
       : known.length > 0
         ? `known: ${[...new Set(known)].join('; ')}`
         : 'ok';
-    tell(`seed=${story.seed} hash=${run.hash} ${verdict}`);
+    tell(`seed=${sequence.seed} hash=${run.hash} ${verdict}`);
     if (known.length > 0) counts.known += 1;
     if (invariant === undefined) continue;
     counts.failed += 1;
-    const shortest = await shrink(story, async (shorter) => newFaultsOf(await play(shorter)).includes(invariant));
+    const shortest = await shrink(sequence, async (shorter) => newFaultsOf(await play(shorter)).includes(invariant));
     tell(`Play it again: npm run soak -- monkey --seed '${seed}' --first ${number} --runs 1`);
-    tell(`Its shortest story, as data for a test: ${JSON.stringify(shortest)}`);
+    tell(`Its shortest sequence, as data for a test: ${JSON.stringify(shortest)}`);
     for (const line of (await play(shortest)).log) tell(line);
   }
   return [

@@ -1,7 +1,7 @@
 import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
-import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
+import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { Classroom } from '../support/tabs/classroom.ts';
 import { playLab } from '../support/tabs/played-lab.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
@@ -9,7 +9,7 @@ import { told, type Soak } from './soak.ts';
 import { WHAT_IF } from '../support/tabs/controls.ts';
 
 const TABS = 3;
-const CLASSMATES = 4;
+const SIMULATED_COUNT = 4;
 
 /** Some labs send thousands of messages. Then these are spread over the round. */
 const MAX_TRIED = 60;
@@ -17,7 +17,7 @@ const MAX_TRIED = 60;
 /** Long rounds take long to repeat. */
 const TRIED_MS = 10_000;
 
-type Told = (Pick<WhatIf, 'result' | 'messages'> & { readonly isSimulated: boolean }) | null;
+type Told = (Pick<WhatIfResult, 'result' | 'messages'> & { readonly isSimulated: boolean }) | null;
 
 /** A class plays each lab, and the simulator repeats the round. Then one message after the other is lost, or arrives. */
 export const whatIf: Soak = async ({ trials, first, tell }) => {
@@ -25,8 +25,8 @@ export const whatIf: Soak = async ({ trials, first, tell }) => {
   try {
     const teacher = await Teacher.of(classroom);
     const students = await classroom.join(TABS);
-    await teacher.classmates(CLASSMATES);
-    await teacher.watches(TABS + CLASSMATES);
+    await teacher.classmates(SIMULATED_COUNT);
+    await teacher.watches(TABS + SIMULATED_COUNT);
     const ask = (changes: readonly MessageAction[]) => teacher.callConsole('whatIf', [changes]) as Promise<Told>;
     const found = { rounds: 0, offered: 0, repeated: 0, changed: 0 };
     for (let trial = 0; trial < trials; trial++)

@@ -5,7 +5,7 @@ import {
   totalBytes,
 } from '#client/platform/webrtc/connection.ts';
 import type { SendOutcome } from '#src/node/wire/lane.ts';
-import type { Path } from '#src/node/wire/link-messages.ts';
+import type { LinkPath } from '#src/node/wire/link-messages.ts';
 
 /** A connection in which the test plays the browser: it calls the listener, finds the path and empties the queues. */
 export class FakeConnection implements Connection {
@@ -42,7 +42,7 @@ export class FakeConnection implements Connection {
     this.managementBacklogBytes += bytes.length;
   }
 
-  path(): Promise<Path | null> {
+  path(): Promise<LinkPath | null> {
     return Promise.resolve(this.hasPath ? 'host' : null);
   }
 

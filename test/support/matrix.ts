@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, type RunnerTask } from 'vitest';
-import { hashIngredients } from '#cli/setup/build.js';
+import { hashInputs } from '#cli/setup/build.js';
 import { Random } from '#src/node/runtime/random.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
 import { REPOSITORY } from './repository.ts';
@@ -30,7 +30,7 @@ const recorded = readRecord();
 /** The entries that this run has asked for, with their present hashes. */
 const present = new Map<string, string>();
 
-const hashOf = (...ingredients: string[]): string => hashIngredients(REPOSITORY, { ingredients }).slice(0, 12);
+const hashOf = (...inputs: string[]): string => hashInputs(REPOSITORY, { inputs }).slice(0, 12);
 
 /** The same code gives the same sample, so a failure can be repeated. Every change draws another one. */
 const random = new Random(hashOf('src', 'client'));

@@ -3,12 +3,12 @@ import type { PeerNetwork } from '#client/platform/webrtc/connection.ts';
 import { type IceSetup, WITHOUT_SERVERS } from '#client/platform/webrtc/ice.ts';
 import { Mesh } from '#client/platform/webrtc/mesh.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { Transport } from '#src/node/runtime/environment.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { Member } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember } from '#src/node/wire/signaling-messages.ts';
 import type { TransportHarness } from '../compliance/transport.ts';
 import { TEST_ROOM, testNodeId } from './node-ids.ts';
 
@@ -34,7 +34,7 @@ export interface MeshHarnessOptions {
   readonly isRuled: boolean;
 }
 
-const memberOf = (id: NodeId, plugged = true): Member => ({
+const memberOf = (id: NodeId, plugged = true): RoomMember => ({
   id,
   name: id,
   role: 'node',
@@ -76,7 +76,7 @@ export function meshHarness(options: MeshHarnessOptions): TransportHarness {
     const rules = ids
       .flatMap((from) => ids.map((to) => ({ from, to, latencyMs: 20, jitterMs: 20, reorder: 0.1 })))
       .filter(({ from, to }) => from !== to);
-    ruled.take({ ...UNTOUCHED, version: 1, rules });
+    ruled.apply({ ...INITIAL_ROOM_STATE, version: 1, rules });
     return ruled;
   }
 

@@ -1,4 +1,4 @@
-import type { LinkRule, Rule } from '#src/node/network/link-rule.ts';
+import type { LinkRule, LinkFaults } from '#src/node/network/link-rule.ts';
 import { testNodeId } from './node-ids.ts';
 
 export function mean(values: readonly number[]): number {
@@ -10,6 +10,6 @@ export function errorOf(actual: number, expected: number): number {
   return Math.abs(actual - expected) / expected;
 }
 
-export function rule(faults: Rule, from = 1, to = 2): LinkRule {
+export function rule(faults: LinkFaults, from = 1, to = 2): LinkRule {
   return { from: testNodeId(from), to: testNodeId(to), ...faults };
 }

@@ -1,10 +1,12 @@
 import { build, mergeConfig, type Rolldown } from 'vite';
-import { nodeProgram } from '../../vite.config.ts';
+import { nodeProgramConfig } from '../../vite.config.ts';
 
-/** The text of `try.mjs`, which students download: `try.ts` with all that it imports. */
-export async function bundleTry(): Promise<string> {
+/**
+ * Bundles `try.ts` with all its imports into the text of `try.mjs`, which students download to test their code at home.
+ */
+export async function bundleTryProgram(): Promise<string> {
   const built = await build(
-    mergeConfig(nodeProgram(), {
+    mergeConfig(nodeProgramConfig(), {
       configFile: false,
       logLevel: 'warn',
       build: {

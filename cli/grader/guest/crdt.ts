@@ -1,14 +1,17 @@
 import { CRDT_FILE, type CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
-import { carryOut, crdtsIn, type Exports, type Method } from '#src/workshop/student-code/crdt/calls.ts';
+import { callCrdt, loadCrdts, type CrdtExports, type CrdtMethod } from '#src/workshop/student-code/crdt/calls.ts';
 import { modules, serve } from './transport.ts';
 
-/** Calls the functions of a student's CRDTs. `../grade-crdt.ts` asks for the calls, and judges what they return. */
+/**
+ * Runs inside the QuickJS sandbox, and calls the functions of a student's CRDTs. Outside of it, `../grade-crdt.ts` asks
+ * for the calls and checks what they return.
+ */
 
-let exports: Exports;
+let studentExports: CrdtExports;
 
 serve({
   load() {
-    exports = crdtsIn(modules.get(CRDT_FILE)!);
+    studentExports = loadCrdts(modules.get(CRDT_FILE)!);
   },
-  receive: ([type, method, args]: [CrdtType, Method, string]) => carryOut(exports, type, method, args),
+  receive: ([type, method, args]: [CrdtType, CrdtMethod, string]) => callCrdt(studentExports, type, method, args),
 });

@@ -5,14 +5,18 @@ import { outlineOf } from '#src/workshop/student-code/lab/messages.ts';
 import { Stub } from '#src/workshop/student-code/stub.ts';
 import { linkLab } from '#client/sandbox/lab-linker.ts';
 
-/** Runs a student's protocol for a lab in QuickJS, for `../student-lab.ts`. */
+/**
+ * Runs inside the QuickJS sandbox, as one node with a student's protocol for a lab. The stub delivers the simulator's
+ * events to that code, and sends its calls out to `../student-lab.ts`.
+ */
 
 let stub: Stub;
 
 serve({
-  load(lab: string) {
-    const program = labProgram((globals) => linkLab(lab, (file) => modules.get(file), globals));
+  load(labName: string) {
+    const program = labProgram((globals) => linkLab(labName, (file) => modules.get(file), globals));
     stub = new Stub(transport, program);
+    // The simulator is outside the sandbox, and needs to know which messages the student's protocol has.
     return outlineOf(program.messages);
   },
   receive: (event) => stub.receive(event),

@@ -1,13 +1,18 @@
-/** MessagePack, which labs import, needs TextEncoder and TextDecoder. QuickJS has neither, so this file adds them. */
-const bytesOf = (text: string) =>
+/**
+ * The code in the QuickJS sandbox imports MessagePack, which needs TextEncoder and TextDecoder. QuickJS has neither, so
+ * this file adds them.
+ */
+
+/** `encodeURIComponent` writes UTF-8 as escapes, and `unescape` turns each of those into one character. */
+const utf8BytesOf = (text: string) =>
   Uint8Array.from(unescape(encodeURIComponent(text)), (character) => character.charCodeAt(0));
 
 Object.assign(globalThis, {
   TextEncoder: class {
-    encode = bytesOf;
-    encodeInto(text: string, into: Uint8Array) {
-      const bytes = bytesOf(text);
-      into.set(bytes);
+    encode = utf8BytesOf;
+    encodeInto(text: string, destination: Uint8Array) {
+      const bytes = utf8BytesOf(text);
+      destination.set(bytes);
       return { read: text.length, written: bytes.length };
     }
   },

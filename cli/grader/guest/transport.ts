@@ -1,63 +1,76 @@
 import './text-coding.ts';
-import { type Module, PROTOCOL_GLOBALS } from '#src/workshop/student-code/globals.ts';
+import { type CompiledModule, PROTOCOL_GLOBALS } from '#src/workshop/student-code/globals.ts';
 import { encode } from '#src/workshop/student-code/json.ts';
 import type { CallTransport } from '#src/workshop/student-code/stub.ts';
 
 /**
- * The grader's transport, at the code's end, which runs in QuickJS. `../sandbox/sandbox.ts` is the node's end. The
- * student's code can change anything here, but only harms itself.
+ * Runs inside the grader's QuickJS sandbox, beside a student's code, and exchanges JSON with `../sandbox/sandbox.ts`
+ * outside. The student's code can change anything here, but only harms itself.
  */
 
 /** Sends JSON out of QuickJS, and returns the answer. */
 declare function send(text: string): string;
 
 /** The student's files, by name. */
-export const modules = new Map<string, Module>();
+export const modules = new Map<string, CompiledModule>();
 
+/** While tracing, each call carries a stack trace, and `console.log` is passed on. */
 let isTracing = false;
 
-/** The calls that haven't crossed yet, as JSON, with commas between them. */
-let posted = '';
+/** The calls that haven't left the sandbox yet, as JSON, with commas between them. */
+let pendingCallsJson = '';
 
-/** Crossing is slow, so calls without a result are batched until one needs a result, or the step ends. */
+/**
+ * Carries the code's calls to the simulator. Leaving the sandbox is slow, so `post` only queues a call. The queue is
+ * sent when `call` needs a result, or when the current event has been handled.
+ */
 export const transport: CallTransport = {
   post(name, args) {
-    const trace = isTracing ? JSON.stringify(new Error().stack) : '""';
-    const call = `["${name}",${trace},${encode(args)}]`;
-    posted = posted === '' ? call : `${posted},${call}`;
+    const stackTrace = isTracing ? JSON.stringify(new Error().stack) : '""';
+    const call = `["${name}",${stackTrace},${encode(args)}]`;
+    pendingCallsJson = pendingCallsJson === '' ? call : `${pendingCallsJson},${call}`;
   },
   call(name, args) {
     transport.post(name, args);
-    return (JSON.parse(send(output(undefined))) as [unknown])[0];
+    return (JSON.parse(send(flushWith(undefined))) as [unknown])[0];
   },
 };
 
-function output(result: unknown): string {
-  const text = result === undefined ? `[[${posted}]]` : `[[${posted}],${JSON.stringify(result)}]`;
-  posted = '';
+/** Empties the queue, and returns `[calls]` or `[calls, result]` as JSON. */
+function flushWith(result: unknown): string {
+  const text = result === undefined ? `[[${pendingCallsJson}]]` : `[[${pendingCallsJson}],${JSON.stringify(result)}]`;
+  pendingCallsJson = '';
   return text;
 }
 
+/** A program that runs in the sandbox. */
 interface Guest {
-  /** Runs once, before the engine's memory is saved. Each incarnation begins from that memory. */
+  /** Runs once, before the snapshot of the engine's memory from which a node begins at each start or restart. */
   load(...args: never[]): unknown;
   receive(input: never): unknown;
 }
 
+/**
+ * Defines the two globals that are called by name from outside: `define` adds a student's file, and `receive` takes all
+ * input.
+ */
 export function serve(guest: Guest): void {
   function receive(text: string): string {
     const input = JSON.parse(text) as never[];
-    if (input[0] === 'load') return output(guest.load(...input.slice(1)));
-    if (input[0] === 'trace') return output((isTracing = true));
+    if (input[0] === 'load') return flushWith(guest.load(...input.slice(1)));
+    if (input[0] === 'trace') return flushWith((isTracing = true));
     try {
-      return output(guest.receive(input as never));
+      return flushWith(guest.receive(input as never));
     } catch (error) {
-      // If one of the step's calls is refused, that went wrong first.
-      send(output(undefined));
+      // The queued calls came before this error. If one of them is refused, that is the mistake to report.
+      send(flushWith(undefined));
       throw error;
     }
   }
-  Object.assign(globalThis, { receive, define: (file: string, module: Module) => void modules.set(file, module) });
+  Object.assign(globalThis, {
+    receive,
+    define: (file: string, module: CompiledModule) => void modules.set(file, module),
+  });
 }
 
 function printable(value: unknown): string {
@@ -72,11 +85,12 @@ function print(...values: readonly unknown[]): void {
   if (isTracing) transport.post('print', [values.map(printable).join(' ')]);
 }
 
-const assert = (holds: unknown, ...values: readonly unknown[]) => void (holds || print('Assertion failed:', ...values));
+const assert = (condition: unknown, ...values: readonly unknown[]) =>
+  void (condition || print('Assertion failed:', ...values));
 
 // A browser's console has many methods, and calling one mustn't cost a mark.
 Object.assign(globalThis, { console: new Proxy({}, { get: (_target, name) => (name === 'assert' ? assert : print) }) });
 
-// These are QuickJS's only ways to learn something that differs from one computer or day to the next.
+// The date and random numbers are all that could differ between two runs, so these replacements refuse to give them.
 Object.assign(globalThis, { Date: PROTOCOL_GLOBALS.Date });
 Math.random = PROTOCOL_GLOBALS.Math.random;

@@ -3,23 +3,27 @@ import { basename, sep } from 'node:path';
 import * as v from 'valibot';
 import { LABS } from '#src/course/contents.ts';
 import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
-import type { ProtocolCode } from '#client/sandbox/protocol-code.ts';
+import type { ProtocolCode } from '#client/sandbox/requests.ts';
 import { plainText } from '../report/plain-text.ts';
 import { projectOf } from './project-of.ts';
 
-/** Reads the folder with everybody's work. Students choose the names, kinds and sizes of everything in it. */
+/**
+ * Reads the folder of submissions for the grader. A student hands in a project (a Raft or CRDTs, as .ts or .js), or an
+ * exercise (a lab's protocol, saved from its web page as .json). Nothing here is trusted: students choose all names,
+ * kinds and sizes of files.
+ */
 
 /** More than thirty times the model solution. */
 const MAX_FILE_KB = 256;
 
 /** How many files of one student's folder are looked at, in search of a saved exercise. */
-const MAX_CANDIDATES = 20;
+const MAX_EXERCISE_FILES = 20;
 
 /** These files come with any project, and are nobody's work. */
 const TOOL_FILES = ['package.json', 'package-lock.json', 'tsconfig.json'];
 
 /** The code for one task. */
-export interface Work {
+export interface Solution {
   /** A project, or the name of a lab. Null for code that could be meant for either project. */
   readonly task: string | null;
   readonly code: ProtocolCode;
@@ -28,7 +32,7 @@ export interface Work {
 export interface Submission {
   readonly name: string;
   /** A folder can hold work for several tasks. */
-  readonly works: readonly Work[];
+  readonly solutions: readonly Solution[];
   /** Why a file couldn't be used. */
   readonly problem: SubmissionProblem | null;
 }
@@ -39,19 +43,19 @@ export interface SubmissionProblem {
   readonly isStudentsFault: boolean;
 }
 
-class UnusableFile extends Error {}
+class UnusableFileError extends Error {}
 
-/** The student's page and this grader differ, which the student can't help. */
-class OtherFormat extends Error {}
+/** Another version of Netsplit saved the file, which isn't the student's fault. */
+class OtherVersionError extends Error {}
 
-/** The page `/write/LAB` saves this. */
-const savedSchema = v.strictObject({
+/** The file that the page `/write/LAB` saves. */
+const savedExerciseSchema = v.strictObject({
   format: v.literal(LAB_CODE_FORMAT),
   lab: v.picklist(LABS.map(({ name }) => name)),
   code: v.record(v.pipe(v.string(), v.regex(/^[\w-]{1,50}\.ts$/)), v.string()),
 });
 
-/** Recognises such a file in any format. */
+/** Recognises a saved exercise from any version of Netsplit. */
 const anyFormatSchema = v.object({ format: v.optional(v.number()), lab: v.string(), code: v.looseObject({}) });
 
 interface FolderEntry {
@@ -69,85 +73,89 @@ const isCode = ({ name }: FolderEntry) => /\.[jt]s$/.test(name) && !name.endsWit
 const isExercise = ({ name }: FolderEntry) => name.endsWith('.json') && !TOOL_FILES.includes(name);
 
 /**
- * One for each student, who has either a file or a folder. Names are unique, and safe to print.
+ * Reads a submission for each student, who has either a file or a folder. Names are unique, and safe to print.
  *
  * @param isGraderOutput recognises the grader's own files, which may be in the same folder
  */
 export function submissionsIn(folder: string, isGraderOutput: (name: string) => boolean): readonly Submission[] {
-  const unique = uniqueNames();
+  const uniqueName = makeUniqueNamer();
   return entriesOf(Buffer.from(folder)).flatMap((entry) => {
-    const submission = isGraderOutput(entry.name) ? null : submissionAt(entry);
-    return submission ? { ...submission, name: unique(plainText(submission.name).trim() || 'unnamed') } : [];
+    const submission = isGraderOutput(entry.name) ? null : readSubmission(entry);
+    return submission ? { ...submission, name: uniqueName(plainText(submission.name).trim() || 'unnamed') } : [];
   });
 }
 
 /** One student's file or folder. */
 export function submissionFrom(path: string): Submission {
   const name = basename(path);
-  const submission = submissionAt({ name, path: Buffer.from(path) }) ?? { works: [], problem: null };
+  const submission = readSubmission({ name, path: Buffer.from(path) }) ?? { solutions: [], problem: null };
   return { ...submission, name: plainText(name) };
 }
 
-/** Returns a function that numbers repeated names. Many file systems ignore case and how accents are encoded. */
-export function uniqueNames(): (name: string) => string {
-  const taken = new Set<string>();
+/**
+ * Returns a function that numbers repeated names. It ignores case and how accents are encoded, as many file systems do.
+ */
+export function makeUniqueNamer(): (name: string) => string {
+  const takenKeys = new Set<string>();
   const keyOf = (name: string) => name.normalize().toLowerCase();
   return (wanted) => {
     let name = wanted;
-    for (let number = 2; taken.has(keyOf(name)); number++) name = `${wanted} (${number})`;
-    taken.add(keyOf(name));
+    for (let number = 2; takenKeys.has(keyOf(name)); number++) name = `${wanted} (${number})`;
+    takenKeys.add(keyOf(name));
     return name;
   };
 }
 
 /** Null for a file of another kind, such as a list of the class. */
-function submissionAt(entry: FolderEntry): Submission | null {
-  const works: Work[] = [];
+function readSubmission(entry: FolderEntry): Submission | null {
+  const solutions: Solution[] = [];
   const problems: SubmissionProblem[] = [];
-  const attempt = <Result>(act: () => Result): Result | null => {
+  const catchProblem = <Result>(action: () => Result): Result | null => {
     try {
-      return act();
+      return action();
     } catch (error) {
-      const isStudentsFault = error instanceof UnusableFile;
+      const isStudentsFault = error instanceof UnusableFileError;
       const { message, code } = error as NodeJS.ErrnoException;
-      const isExplained = isStudentsFault || error instanceof OtherFormat;
+      const isExplained = isStudentsFault || error instanceof OtherVersionError;
       problems.push({ message: isExplained ? message : `It can’t be read: ${code ?? message}.`, isStudentsFault });
       return null;
     }
   };
-  const stats = attempt(() => lstatSync(entry.path));
+  const stats = catchProblem(() => lstatSync(entry.path));
   if (stats?.isFile() && !isCode(entry) && !isExercise(entry)) return null;
   const isFolder = stats?.isDirectory() === true;
-  const files = isFolder ? attempt(() => candidatesIn(entry)) : [entry];
-  for (const file of files ?? []) attempt(() => works.push(workIn(file)));
+  const files = isFolder ? catchProblem(() => candidateFilesIn(entry)) : [entry];
+  for (const file of files ?? []) catchProblem(() => solutions.push(readSolution(file)));
   const name = isFolder ? entry.name : entry.name.replace(/\.(ts|js|json)$/, '');
-  return { name, works, problem: problems[0] ?? null };
+  return { name, solutions, problem: problems[0] ?? null };
 }
 
-function candidatesIn(folder: FolderEntry): readonly FolderEntry[] {
+function candidateFilesIn(folder: FolderEntry): readonly FolderEntry[] {
   const files = entriesOf(folder.path);
-  const named = (name: string) => files.find((file) => file.name === name);
-  const usual = ['raft', 'crdt'].flatMap((name) => named(`${name}.ts`) ?? named(`${name}.js`) ?? []);
-  const projects = usual.length > 0 ? usual : files.filter(isCode).slice(0, 1);
-  return [...projects, ...files.filter(isExercise).slice(0, MAX_CANDIDATES)];
+  const fileNamed = (name: string) => files.find((file) => file.name === name);
+  const standardFiles = ['raft', 'crdt'].flatMap((name) => fileNamed(`${name}.ts`) ?? fileNamed(`${name}.js`) ?? []);
+  const projectFiles = standardFiles.length > 0 ? standardFiles : files.filter(isCode).slice(0, 1);
+  return [...projectFiles, ...files.filter(isExercise).slice(0, MAX_EXERCISE_FILES)];
 }
 
-function workIn(file: FolderEntry): Work {
-  const text = textOf(file);
+function readSolution(file: FolderEntry): Solution {
+  const text = readTextSafely(file);
   if (isCode(file)) return { task: projectOf(file.name, text), code: { [file.name]: text } };
   const saved = v.safeParse(v.pipe(v.string(), v.parseJson()), text).output;
   if (v.is(anyFormatSchema, saved) && saved.format !== LAB_CODE_FORMAT)
-    throw new OtherFormat(`${file.name} was saved by another version of Netsplit. Ask the student to save it again.`);
-  if (!v.is(savedSchema, saved))
-    throw new UnusableFile(`${file.name} isn’t a file that ‘Save it to hand in’ has made.`);
+    throw new OtherVersionError(
+      `${file.name} was saved by another version of Netsplit. Ask the student to save it again.`,
+    );
+  if (!v.is(savedExerciseSchema, saved))
+    throw new UnusableFileError(`${file.name} isn’t a file that ‘Save it to hand in’ has made.`);
   return { task: saved.lab, code: saved.code };
 }
 
-function textOf({ name, path }: FolderEntry): string {
+function readTextSafely({ name, path }: FolderEntry): string {
   const stats = lstatSync(path);
   // A link could lead to a classmate's solution or to the teacher's own files, and a pipe never ends.
-  if (stats.isSymbolicLink()) throw new UnusableFile(`${name} is a link. Only real files are graded.`);
-  if (!stats.isFile()) throw new UnusableFile(`${name} isn’t a file.`);
-  if (stats.size > MAX_FILE_KB * 1024) throw new UnusableFile(`${name} is larger than ${MAX_FILE_KB} KB.`);
+  if (stats.isSymbolicLink()) throw new UnusableFileError(`${name} is a link. Only real files are graded.`);
+  if (!stats.isFile()) throw new UnusableFileError(`${name} isn’t a file.`);
+  if (stats.size > MAX_FILE_KB * 1024) throw new UnusableFileError(`${name} is larger than ${MAX_FILE_KB} KB.`);
   return readFileSync(path, 'utf8');
 }

@@ -1,22 +1,27 @@
-/** Files are compared by their shingles: all sequences of this many tokens. Sharing one is no accident. */
+/** Finds copied code among students' files, by w-shingling: it compares the sets of their short token sequences. */
+
+/** The length of a shingle. Two files rarely share so long a sequence by accident. */
 const SHINGLE_TOKENS = 14;
 
-/** An unclosed comment matches to the end of the file. Otherwise thousands of `/*` would take quadratic time. */
+/**
+ * Matches a comment, a string, an identifier, a number or a punctuation mark. An unclosed comment matches to the end of
+ * the file. Otherwise thousands of `/*` would take quadratic time.
+ */
 const TOKEN = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|'[^'\n]*'|"[^"\n]*"|`[^`]*`|[A-Za-z_$][\w$]*|\d[\w.]*|[^\s\w]/g;
 
-/** Keywords and the contract's names, which are kept as they are. Students can't rename them. */
+/** JavaScript's keywords, and names from the interface that a student's Raft must use. Students can't rename these. */
 const KEYWORDS = new Set(
   'await break case const continue default do else export for from function if import in let new null of return switch throw true false type undefined while vote append command ask after persist report answer'.split(
     ' ',
   ),
 );
 
-/** Without comments. */
+/** Splits code into tokens, and leaves out the comments. */
 export function tokensOf(text: string): string[] {
   return (text.match(TOKEN) ?? []).filter((token) => !/^\/[/*]/.test(token));
 }
 
-/** All identifiers count as the same token, so renaming hides nothing. */
+/** Every identifier but the keywords becomes 'n' and every string 's', so renaming hides nothing. */
 export function shinglesOf(text: string): ReadonlySet<string> {
   const tokens = tokensOf(text).map((token) =>
     /^[A-Za-z_$]/.test(token) && !KEYWORDS.has(token) ? 'n' : /^['"`]/.test(token) ? 's' : token,
@@ -27,13 +32,15 @@ export function shinglesOf(text: string): ReadonlySet<string> {
 /**
  * The share of one file's shingles that the other has, too.
  *
- * @param common the shingles of the starter code, which don't count
+ * @param starterShingles the shingles of the starter code, which don't count
  */
 export function similarity(
   shingles: ReadonlySet<string>,
-  others: ReadonlySet<string>,
-  common: ReadonlySet<string>,
+  otherShingles: ReadonlySet<string>,
+  starterShingles: ReadonlySet<string>,
 ): number {
-  const own = [...shingles].filter((shingle) => !common.has(shingle));
-  return own.length === 0 ? 0 : own.filter((shingle) => others.has(shingle)).length / own.length;
+  const writtenShingles = [...shingles].filter((shingle) => !starterShingles.has(shingle));
+  return writtenShingles.length === 0
+    ? 0
+    : writtenShingles.filter((shingle) => otherShingles.has(shingle)).length / writtenShingles.length;
 }

@@ -1,6 +1,6 @@
 import { hasPassed, type StepResult } from '../result.ts';
 import { plainText } from './plain-text.ts';
-import { storyLines } from './story-lines.ts';
+import { counterexampleLines } from './counterexample-lines.ts';
 
 /** Gradescope's `results.json`: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
 export interface GradescopeResults {
@@ -18,21 +18,30 @@ export interface GradescopeResults {
   }[];
 }
 
-/** For any task, shared equally among its steps. */
-const POINTS = 100;
+/** Each task is worth this many points, which are shared equally among its steps. */
+const TOTAL_POINTS = 100;
 
-interface Marks {
+interface GradingOutcome {
   readonly results: readonly StepResult[];
+  /** Why the code wasn't graded, or not to the end. */
   readonly problem: string | null;
+  /** False if this computer may be to blame for the problem, such as a timeout. */
   readonly hasMark: boolean;
 }
 
-/** @param titles of the task's steps. Each becomes a test. */
-export function gradescopeResults(titles: readonly string[], { results, problem, hasMark }: Marks): GradescopeResults {
+/**
+ * Turns one student's results into Gradescope's format.
+ *
+ * @param titles the titles of the task's steps. Each step becomes a test.
+ */
+export function gradescopeResults(
+  titles: readonly string[],
+  { results, problem, hasMark }: GradingOutcome,
+): GradescopeResults {
   // Gradescope refuses results without a score.
   if (!hasMark)
     return { score: 0, output: `${plainText(problem ?? '')} Ask your teacher to grade it again.`, tests: [] };
-  const points = POINTS / titles.length;
+  const pointsPerStep = TOTAL_POINTS / titles.length;
   const whyNotPlayed = problem ?? `This step wasn’t played, because the code stopped in step ${results.at(-1)?.step}.`;
   return {
     tests: titles.map((name, i) => {
@@ -40,8 +49,8 @@ export function gradescopeResults(titles: readonly string[], { results, problem,
       return {
         name,
         // In whole percent, as in the table of marks.
-        score: (points * Math.floor(100 * (result?.mark ?? 0))) / 100,
-        max_score: points,
+        score: (pointsPerStep * Math.floor(100 * (result?.mark ?? 0))) / 100,
+        max_score: pointsPerStep,
         status: result && hasPassed(result) ? 'passed' : 'failed',
         output: result ? reasonOf(result) : plainText(whyNotPlayed),
         output_format: 'text',
@@ -51,6 +60,6 @@ export function gradescopeResults(titles: readonly string[], { results, problem,
 }
 
 function reasonOf(result: StepResult): string {
-  const says = result.problem ?? result.finding?.says ?? `All ${result.runs} runs went well.`;
-  return [plainText(says), ...storyLines(result)].join('\n');
+  const sentence = result.problem ?? result.finding?.says ?? `All ${result.runs} runs went well.`;
+  return [plainText(sentence), ...counterexampleLines(result)].join('\n');
 }

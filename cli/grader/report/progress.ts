@@ -1,33 +1,33 @@
-const WIDTH = 30;
+const BAR_CHARACTERS = 30;
 
 /** In a log, where nothing can be redrawn, the bar is printed this many times. */
 const LOGGED_BARS = 10;
 
-/** One bar for several submissions. In a terminal it stays below the lines that are printed. */
+/** The grader's progress bar, for all submissions together. In a terminal it stays below the lines that are printed. */
 export class ProgressBar {
   /** How much of each submission is graded, from 0 to 1. */
-  private readonly shares: number[];
+  private readonly fractions: number[];
   private readonly stream: Pick<NodeJS.WriteStream, 'isTTY' | 'write'>;
   private drawnText = '';
-  private loggedBars = 0;
+  private loggedBarCount = 0;
 
   constructor(count: number, stream: ProgressBar['stream'] = process.stdout) {
-    this.shares = Array.from({ length: count }, () => 0);
+    this.fractions = Array.from({ length: count }, () => 0);
     this.stream = stream;
   }
 
-  /** @param share from 0 to 1, where 1 means that this submission is done */
-  set(index: number, share: number): void {
-    const { shares, stream } = this;
-    shares[index] = share;
-    const overall = shares.reduce((sum, part) => sum + part, 0) / shares.length;
-    const bar = '█'.repeat(Math.floor(WIDTH * overall)).padEnd(WIDTH, '░');
-    const done = shares.filter((one) => one === 1).length;
-    const text = `${bar} ${Math.floor(100 * overall)}%, ${done} of ${shares.length} graded`;
+  /** @param fraction from 0 to 1, where 1 means that this submission is done */
+  set(index: number, fraction: number): void {
+    const { fractions, stream } = this;
+    fractions[index] = fraction;
+    const overall = fractions.reduce((sum, part) => sum + part, 0) / fractions.length;
+    const bar = '█'.repeat(Math.floor(BAR_CHARACTERS * overall)).padEnd(BAR_CHARACTERS, '░');
+    const doneCount = fractions.filter((part) => part === 1).length;
+    const text = `${bar} ${Math.floor(100 * overall)}%, ${doneCount} of ${fractions.length} graded`;
     if (stream.isTTY) return this.redraw(text);
-    const due = Math.floor(LOGGED_BARS * overall);
-    if (due > this.loggedBars) stream.write(`${text}\n`);
-    this.loggedBars = due;
+    const barsDue = Math.floor(LOGGED_BARS * overall);
+    if (barsDue > this.loggedBarCount) stream.write(`${text}\n`);
+    this.loggedBarCount = barsDue;
   }
 
   print(line: string): void {
@@ -42,6 +42,7 @@ export class ProgressBar {
   }
 
   private redraw(text: string): void {
+    // The escape sequence erases the rest of the line.
     if (text !== this.drawnText) this.stream.write(`\r${text}\u001b[K`);
     this.drawnText = text;
   }

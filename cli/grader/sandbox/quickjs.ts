@@ -6,15 +6,27 @@ import {
   type QuickJSHandle,
 } from 'quickjs-emscripten-core';
 
-/** All the memory of one node, QuickJS's own included. The model solution needs a fifth of it. */
+/**
+ * Runs a student's code in QuickJS, a JavaScript interpreter compiled to WebAssembly, with limits on its memory and its
+ * work.
+ */
+
+/**
+ * All the memory of one engine, which runs one simulated node, QuickJS's own included. The model solution needs a fifth
+ * of it.
+ */
 export const MAX_MEMORY_MB = 32;
 
 /** QuickJS's default, which is enough for some thousand nested calls. */
 const MAX_STACK_BYTES = 2 ** 20;
 
-/** QuickJS counts calls, jumps and the moves of regular expressions, and polls for an interrupt after this many. */
+/**
+ * QuickJS counts calls, jumps and the moves of regular expressions as steps, and polls for an interrupt after this
+ * many.
+ */
 const STEPS_PER_POLL = 10_000;
 
+/** The size of a page of WebAssembly's memory. */
 const PAGE_BYTES = 2 ** 16;
 const BLANK_PAGE = Buffer.alloc(PAGE_BYTES);
 
@@ -27,14 +39,14 @@ export interface EngineHost {
   onOutOfMemory(): void;
 }
 
-/** An exception from the student's code. Its message and its trace are untrusted. */
+/** An exception from the student's code (the guest). Its message and its stack trace are untrusted. */
 export class GuestError extends Error {
-  readonly trace: string;
+  readonly stackTrace: string;
 
   constructor(thrown: unknown) {
     const { message = thrown, stack } = Object(thrown) as { message?: unknown; stack?: unknown };
     super(typeof message === 'string' ? message : JSON.stringify(message));
-    this.trace = typeof stack === 'string' ? stack : '';
+    this.stackTrace = typeof stack === 'string' ? stack : '';
   }
 }
 
@@ -45,13 +57,13 @@ export class GuestError extends Error {
 export class QuickJsEngine {
   private readonly memory: Buffer;
   private readonly context: QuickJSContext;
-  private entry: QuickJSHandle | null = null;
+  private receiveFunction: QuickJSHandle | null = null;
   private snapshot: readonly { readonly offset: number; readonly bytes: Uint8Array }[] = [];
 
   static async create(host: EngineHost): Promise<QuickJsEngine> {
-    const pages = (MAX_MEMORY_MB * 2 ** 20) / PAGE_BYTES;
+    const pageCount = (MAX_MEMORY_MB * 2 ** 20) / PAGE_BYTES;
     // QuickJS's own limit can't measure allocations in WebAssembly, so the memory has a fixed size instead.
-    const wasmMemory = new WebAssembly.Memory({ initial: pages, maximum: pages });
+    const wasmMemory = new WebAssembly.Memory({ initial: pageCount, maximum: pageCount });
     wasmMemory.grow = () => {
       host.onOutOfMemory();
       throw new RangeError('The memory is full.');
@@ -74,29 +86,34 @@ export class QuickJsEngine {
 
   /** @param file its name in stack traces */
   evaluate(script: string, file: string): void {
-    this.valueOf(this.context.evalCode(script, file, { type: 'global' })).dispose();
+    this.unwrap(this.context.evalCode(script, file, { type: 'global' })).dispose();
   }
 
   /** Calls the code's global function `receive`. The first call must come before the snapshot. */
   call(text: string): string {
     const { context } = this;
-    const entry = (this.entry ??= context.getProp(context.global, 'receive'));
-    const result = context.newString(text).consume((given) => context.callFunction(entry, context.undefined, given));
-    return this.valueOf(result).consume(context.getString);
+    const receiveFunction = (this.receiveFunction ??= context.getProp(context.global, 'receive'));
+    const result = context
+      .newString(text)
+      .consume((argument) => context.callFunction(receiveFunction, context.undefined, argument));
+    return this.unwrap(result).consume(context.getString);
   }
 
-  /** The memory holds static data, the stack, and then the heap. Between calls the stack is empty, so it's left out. */
+  /**
+   * The memory holds static data, the stack, and then the heap. Between calls the stack is empty, so the blank pages
+   * where it begins are left out, and so are those after the heap.
+   */
   takeSnapshot(): void {
     const { memory } = this;
     const isBlank = Array.from({ length: memory.length / PAGE_BYTES }, (_, page) =>
       BLANK_PAGE.equals(memory.subarray(page * PAGE_BYTES, (page + 1) * PAGE_BYTES)),
     );
-    const copy = (from: number, to: number) => ({
-      offset: from * PAGE_BYTES,
-      bytes: Uint8Array.from(memory.subarray(from * PAGE_BYTES, to * PAGE_BYTES)),
+    const copy = (firstPage: number, endPage: number) => ({
+      offset: firstPage * PAGE_BYTES,
+      bytes: Uint8Array.from(memory.subarray(firstPage * PAGE_BYTES, endPage * PAGE_BYTES)),
     });
-    const stack = isBlank.indexOf(true);
-    this.snapshot = [copy(0, stack), copy(isBlank.indexOf(false, stack), isBlank.lastIndexOf(false) + 1)];
+    const stackPage = isBlank.indexOf(true);
+    this.snapshot = [copy(0, stackPage), copy(isBlank.indexOf(false, stackPage), isBlank.lastIndexOf(false) + 1)];
   }
 
   /** No call may be under way. */
@@ -104,7 +121,7 @@ export class QuickJsEngine {
     for (const { offset, bytes } of this.snapshot) this.memory.set(bytes, offset);
   }
 
-  private valueOf(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
+  private unwrap(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
     if (result.error) throw new GuestError(this.context.dump(result.error));
     return result.value;
   }

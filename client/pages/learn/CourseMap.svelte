@@ -3,43 +3,50 @@
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { COURSE, LESSONS, TOPIC_OF, TOPICS } from '#src/course/bundled-plans.ts';
   import { CATALOGUE } from '#src/course/catalogue.ts';
-  import { KIND_TITLES, kindOf, type Plan, type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
+  import { KIND_TITLES, kindOf, type Plan, type Item, titleOf } from '#src/lesson/plan/plan.ts';
   import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
-  import { STEPS as RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+  import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
   import { forgetProgress, isDone } from '../../platform/storage/progress.ts';
   import { site } from '../../route.ts';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
-  import { firstOpenStep, isStepDone } from './achievements.ts';
+  import { nextItemIndexOf, isItemDone } from './achievements.ts';
   import { addressOf } from './address.ts';
 
-  /** Lists the steps of the whole course or of a shorter plan, and ticks those that were done in this browser. */
+  /**
+   * The first page of /learn, where somebody takes the course alone. It lists the items of a plan (labs, puzzles,
+   * questions and so on), and ticks those that were done in this browser. The plan is the whole course or a shorter
+   * one.
+   */
   const { plan, problem }: { plan: Plan; problem: string | null } = $props();
   const isCourse = $derived(plan === COURSE);
-  const open = $derived(firstOpenStep(plan));
-  const doneIn = ({ steps }: Plan) => steps.filter(isStepDone).length;
+  const nextItemIndex = $derived(nextItemIndexOf(plan));
+  const doneCountOf = ({ steps }: Plan) => steps.filter(isItemDone).length;
 
-  const rows = $derived(plan.steps.map((step, index) => ({ step, index })));
-  /** The title of a step's chapter. A demonstration belongs to the lab after it, and other steps to the lab before. */
+  const rows = $derived(plan.steps.map((item, index) => ({ item, index })));
+  /**
+   * The title of an item's chapter. A 'watch' item, which is free play with a service such as gossip, belongs to the
+   * lab after it. Other items belong to the lab before.
+   */
   function chapterOf(index: number): string | undefined {
-    const step = plan.steps[index]!;
-    if ('watch' in step) return chapterOf(index + 1);
-    if (!('lab' in step)) return chapterOf(index - 1);
-    return CHAPTERS.find(({ labs }) => labs.some(({ name }) => name === step.lab))?.title;
+    const item = plan.steps[index]!;
+    if ('watch' in item) return chapterOf(index + 1);
+    if (!('lab' in item)) return chapterOf(index - 1);
+    return CHAPTERS.find(({ labs }) => labs.some(({ name }) => name === item.lab))?.title;
   }
   const sections = $derived(
     isCourse
       ? CHAPTERS.map(({ title }) => ({ title, rows: rows.filter(({ index }) => chapterOf(index) === title) }))
       : [{ title: 'Steps', rows }],
   );
-  const aboutOf = (step: PlanStep) =>
-    'lab' in step ? `${step.settings ? 'Variant' : 'Lab'} · ${TOPIC_OF.get(step.lab)}` : KIND_TITLES[kindOf(step)];
+  const captionOf = (item: Item) =>
+    'lab' in item ? `${item.settings ? 'Variant' : 'Lab'} · ${TOPIC_OF.get(item.lab)}` : KIND_TITLES[kindOf(item)];
 
   const PROJECTS = [
-    { name: 'build-crdt', title: 'Build a CRDT', takes: 'an afternoon', steps: CRDT_STEPS },
-    { name: 'build-raft', title: 'Build Raft', takes: 'several weeks', steps: RAFT_STEPS },
+    { name: 'build-crdt', title: 'Build a CRDT', duration: 'an afternoon', steps: CRDT_STEPS },
+    { name: 'build-raft', title: 'Build Raft', duration: 'several weeks', steps: RAFT_STEPS },
   ];
-  const solvedPuzzles = [...PUZZLES.keys()].filter((name) => isDone(`puzzle:${name}`)).length;
+  const solvedPuzzleCount = [...PUZZLES.keys()].filter((name) => isDone(`puzzle:${name}`)).length;
 
   function forget(): void {
     forgetProgress();
@@ -49,12 +56,12 @@
 
 <svelte:head><title>Learn on your own · Netsplit</title></svelte:head>
 
-{#snippet entry(href: string, title: string, about: string, done: boolean)}
+{#snippet entry(href: string, title: string, caption: string, done: boolean)}
   <li>
     <a {href}>
       <span class="tick" class:done role="img" aria-label={done ? 'Done:' : 'Not done:'}>{done ? '✓' : ''}</span>
       <b>{title}</b>
-      <span class="small dim">{about}</span>
+      <span class="small dim">{caption}</span>
     </a>
   </li>
 {/snippet}
@@ -62,32 +69,34 @@
 <PageHeader code="" subtitle="Learn on your own" />
 <main>
   <section class="stack start">
-    {#if !isCourse}<p><a class="back" href={addressOf({ plan: COURSE, step: null })}>← The whole course</a></p>{/if}
+    {#if !isCourse}<p>
+        <a class="back" href={addressOf({ plan: COURSE, itemIndex: null })}>← The whole course</a>
+      </p>{/if}
     {#if problem}<p class="alarm" role="alert">{problem}</p>{/if}
     <h2>{isCourse ? 'Learn distributed systems by breaking them' : plan.title}</h2>
     <p class="dim">
       You are one node in a class of simulated students. In each lab, you predict what will happen, play it, and read
       why. Then you break it yourself. A lab takes a few minutes.
     </p>
-    {#if open !== null}
-      {@const step = plan.steps[open]!}
+    {#if nextItemIndex !== null}
+      {@const item = plan.steps[nextItemIndex]!}
       <p>
-        <a class="go" href={addressOf({ plan, step: open })}
-          >{doneIn(plan) > 0 ? 'Go on' : 'Start'} with {'question' in step
+        <a class="go" href={addressOf({ plan, itemIndex: nextItemIndex })}
+          >{doneCountOf(plan) > 0 ? 'Go on' : 'Start'} with {'question' in item
             ? 'a question'
-            : `‘${titleOf(step, CATALOGUE)}’`}</a
+            : `‘${titleOf(item, CATALOGUE)}’`}</a
         >
       </p>
     {/if}
     <p data-testid="course-progress" class="dim" role="status">
-      <progress value={doneIn(plan)} max={plan.steps.length} aria-hidden="true"></progress>
-      You have done {open === null ? 'all' : `${doneIn(plan)} of`}
+      <progress value={doneCountOf(plan)} max={plan.steps.length} aria-hidden="true"></progress>
+      You have done {nextItemIndex === null ? 'all' : `${doneCountOf(plan)} of`}
       {plan.steps.length} steps{isCourse ? ': the labs, and the first puzzle of each' : ''}. This browser remembers
       them.
     </p>
     {#if isCourse}
       <p class="beside wrap more">
-        <a href={site.puzzles}>All puzzles ({solvedPuzzles} of {PUZZLES.size} solved)</a>
+        <a href={site.puzzles}>All puzzles ({solvedPuzzleCount} of {PUZZLES.size} solved)</a>
         <a href={site.playground}>The merge playground</a>
       </p>
     {/if}
@@ -97,17 +106,22 @@
     <section aria-label={title}>
       <h3>{title}</h3>
       <ol>
-        {#each rows as { step, index } (index)}
-          {@render entry(addressOf({ plan, step: index }), titleOf(step, CATALOGUE), aboutOf(step), isStepDone(step))}
+        {#each rows as { item, index } (index)}
+          {@render entry(
+            addressOf({ plan, itemIndex: index }),
+            titleOf(item, CATALOGUE),
+            captionOf(item),
+            isItemDone(item),
+          )}
         {/each}
       </ol>
     </section>
   {/each}
 
   {#if isCourse}
-    {#each PROJECTS as { name, title, takes, steps } (name)}
+    {#each PROJECTS as { name, title, duration, steps } (name)}
       <section aria-label={title}>
-        <h3>{title} <span class="dim">A project for {takes}</span></h3>
+        <h3>{title} <span class="dim">A project for {duration}</span></h3>
         <ol>
           {#each steps as step, index (index)}
             {@render entry(site.write(name), step.title, `Step ${index + 1}`, isDone(`project:${name}.${index + 1}`))}
@@ -119,8 +133,8 @@
       <h3>Shorter routes</h3>
       <ul>
         {#each [...LESSONS, ...TOPICS] as { name, plan } (name)}
-          {@const [done, all] = [doneIn(plan), plan.steps.length]}
-          {@render entry(addressOf({ plan, step: null }), plan.title, `${done} of ${all} steps`, done === all)}
+          {@const [done, all] = [doneCountOf(plan), plan.steps.length]}
+          {@render entry(addressOf({ plan, itemIndex: null }), plan.title, `${done} of ${all} steps`, done === all)}
         {/each}
       </ul>
     </section>

@@ -1,25 +1,30 @@
 <script lang="ts">
-  import { type StepName, stepOf } from '#src/lesson/board-scene/steps.ts';
+  import { type SceneStepName, stepOf } from '#src/lesson/board-scene/steps.ts';
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
-  import type { Watch } from '#src/room/choices.ts';
+  import type { Service } from '#src/room/protocol-options.ts';
   import Button from '../../ui/Button.svelte';
-  import type { Learner } from './learner.svelte.ts';
+  import type { LearnerSession } from './learner.svelte.ts';
 
-  /** Says what a teacher would say, and has the one button that moves on. */
-  const { learner }: { learner: Learner } = $props();
-  const { step, move, problem, plan, at } = $derived(learner);
-  const { lesson } = $derived(learner.teacher.snapshot);
+  /**
+   * The bar at the bottom of /learn. It says what a teacher would say, and has the one button that moves on through the
+   * plan, whose entries are called items.
+   */
+  const { learner }: { learner: LearnerSession } = $props();
+  const { item, nextMove, problem, plan, itemIndex } = $derived(learner);
+  const { activity } = $derived(learner.teacher.snapshot);
 
-  const FREE_PLAY: { readonly [Name in Watch]: string } = {
+  /** For an item in which the learner plays freely with a service. */
+  const FREE_PLAY_HINTS: { readonly [Name in Service]: string } = {
     gossip: 'Start a rumour, and watch below how it spreads. Does everybody hear it?',
     clocks: 'Send a few notes, and watch your vector clock. Then unplug yourself, and send another.',
     leader: 'Wait until there’s a leader, and pull its plug. Who takes over?',
     board: 'Last write wins is only as right as the clocks are.',
   };
 
-  const scene = $derived(learner.teacher.snapshot.network.choices.boardScene);
-  const IN_SCENE: { readonly [Name in StepName]: string } = {
+  /** The board's scene is a demonstration of merging, in steps: the class is split, writes, and is healed. */
+  const scene = $derived(learner.teacher.snapshot.roomState.choices.boardScene);
+  const SCENE_HINTS: { readonly [Name in SceneStepName]: string } = {
     together: 'Add a thing, and watch the others come.',
     split: 'The class is split. Add another thing: the other side does, too.',
     predict: 'What do you expect? Choose an answer.',
@@ -34,58 +39,67 @@
   };
 
   const nextLabel = $derived.by(() => {
-    const next = plan.steps[at + 1];
+    const next = plan.steps[itemIndex + 1];
     if (next === undefined) return 'Back to the map';
-    if ('puzzle' in next) return 'lab' in step ? 'Next: break it yourself' : 'Next: a puzzle';
+    if ('puzzle' in next) return 'lab' in item ? 'Next: break it yourself' : 'Next: a puzzle';
     if ('question' in next) return 'Next: a question';
-    return 'lab' in next && 'lab' in step && next.lab === step.lab
+    return 'lab' in next && 'lab' in item && next.lab === item.lab
       ? 'Next: a variant'
       : `Next: ${titleOf(next, CATALOGUE)}`;
   });
 
-  const roundStep = $derived(lesson?.steps.find(({ isDone }) => !isDone));
-  const isMyTurn = $derived(lesson?.choosers.includes(learner.node.roomConnection.mesh.self) ?? false);
+  /** The current step of the lab's script. */
+  const roundStep = $derived(activity?.steps.find(({ isDone }) => !isDone));
+  /** Whether the round is waiting for a choice of the learner's. */
+  const isMyTurn = $derived(activity?.chooserIds.includes(learner.node.roomConnection.mesh.self) ?? false);
 
-  /** What the bar says now, and the label of its button. Without a button, the learner can only skip the step. */
-  const guide = $derived.by((): { readonly says: string; readonly button?: string } => {
-    if (problem !== null) return { says: problem, button: 'Try again' };
-    switch (move?.kind) {
+  /** What the bar says now, and the label of its button. Without a button, the learner can only skip the item. */
+  const guide = $derived.by((): { readonly text: string; readonly buttonLabel?: string } => {
+    if (problem !== null) return { text: problem, buttonLabel: 'Try again' };
+    // `nextMove` is what a teacher's ‘Next’ button would do now.
+    switch (nextMove?.kind) {
       case undefined:
       case 'play':
-        return { says: 'Your class is getting ready…' };
+        return { text: 'Your class is getting ready…' };
+      // The lab's question is open.
       case 'answers':
-        return { says: lesson?.answered ? 'Here we go…' : 'What do you expect? Choose an answer, and it begins.' };
+        return {
+          text: activity?.answeredCount ? 'Here we go…' : 'What do you expect? Choose an answer, and it begins.',
+        };
+      // The round is running.
       case 'stop waiting':
       case 'end early':
         return {
-          says: isMyTurn ? 'Your turn.' : roundStep ? `Now: ${roundStep.says}` : 'The round is ending…',
+          text: isMyTurn ? 'Your turn.' : roundStep ? `Now: ${roundStep.label}` : 'The round is ending…',
         };
       case 'start over':
-        return { says: 'This round has lost a node that it needs.', button: 'Start over' };
+        return { text: 'This round has lost a node that it needs.', buttonLabel: 'Start over' };
       case 'scene':
-        return { says: IN_SCENE[stepOf(scene!).name], button: move.label };
+        return { text: SCENE_HINTS[stepOf(scene!).name], buttonLabel: nextMove.label };
+      // The item is an example of merging.
       case 'merge':
-        return { says: 'Predict the result, and press ‘Merge’.', button: nextLabel };
+        return { text: 'Predict the result, and press ‘Merge’.', buttonLabel: nextLabel };
+      // The item has nothing more to play: ‘Next’ would reveal more of a result, or go to the next item.
       case 'unfold':
       case 'step':
-        if ('puzzle' in step && !learner.isStepDone) return { says: 'You are the network. Can you reach the goal?' };
-        return { says: 'watch' in step ? FREE_PLAY[step.watch] : '', button: nextLabel };
+        if ('puzzle' in item && !learner.isItemDone) return { text: 'You are the network. Can you reach the goal?' };
+        return { text: 'watch' in item ? FREE_PLAY_HINTS[item.watch] : '', buttonLabel: nextLabel };
     }
   });
-  const progress = $derived(lesson?.phase === 'play' && !isMyTurn ? roundStep?.progress : null);
+  const progress = $derived(activity?.phase === 'play' && !isMyTurn ? roundStep?.progress : null);
 </script>
 
 <section class="beside wrap" aria-label="Your guide">
-  <div class="says" hidden={guide.says === ''}>
-    <p data-testid="guide-{move?.kind}" role="status" class:alarm={problem !== null}>{guide.says}</p>
+  <div class="says" hidden={guide.text === ''}>
+    <p data-testid="guide-{nextMove?.kind}" role="status" class:alarm={problem !== null}>{guide.text}</p>
     {#if typeof progress === 'number'}<progress value={progress} aria-label="How far it is"></progress>{/if}
   </div>
-  {#if guide.button}
+  {#if guide.buttonLabel}
     <Button look="main" onclick={() => (problem === null ? void learner.next() : location.reload())}
-      >{guide.button}</Button
+      >{guide.buttonLabel}</Button
     >
   {:else}
-    <Button look="plain" disabled={move === null} onclick={() => void learner.skip()}>Skip</Button>
+    <Button look="plain" disabled={nextMove === null} onclick={() => void learner.skip()}>Skip</Button>
   {/if}
 </section>
 

@@ -4,17 +4,20 @@
   import Boundary from '../../ui/Boundary.svelte';
   import LazyComponent from '../../ui/LazyComponent.svelte';
 
-  /** Creates a room for a learner. The code of the class is only loaded after that, so the course map loads fast. */
-  const { plan, step }: { plan: Plan; step: number } = $props();
+  /**
+   * Creates a room for somebody who takes the course alone, and then starts the plan at `itemIndex`. The simulated
+   * class's modules only load after that, so that the course map loads fast.
+   */
+  const { plan, itemIndex }: { plan: Plan; itemIndex: number } = $props();
   const loadClass = () => import('./OwnClass.svelte');
 </script>
 
-{#await lobby.createRoom({ isKept: false })}
+{#await lobby.createRoom({ isPersistent: false })}
   <p class="dim" role="status">Your class is on its way…</p>
 {:then room}
   <Boundary what="your class">
     {#if room.ok}
-      <LazyComponent what="your class" from={loadClass} props={{ plan, step, room: room.value }} />
+      <LazyComponent what="your class" from={loadClass} props={{ plan, itemIndex, room: room.value }} />
     {:else}
       <p class="alarm" role="alert">{room.problem}</p>
     {/if}

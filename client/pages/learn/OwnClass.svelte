@@ -2,13 +2,13 @@
   import { onDestroy, untrack } from 'svelte';
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
-  import { setAlone } from '../student/learning-alone.ts';
+  import { setLearningAlone } from '../student/learning-alone.ts';
   import { liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
   import type { NewRoom } from '../../session/connection/lobby.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
-  import { needsElection, nextElectionOrder } from '../teacher/watch/leader/next-election.ts';
-  import { WATCH_STAGES } from '../teacher/watch/stages.ts';
+  import { needsElection, nextElectionOrder } from '../teacher/service-views/leader/next-election.ts';
+  import { SERVICE_VIEWS } from '../teacher/service-views/view-loaders.ts';
   import Student from '../student/Student.svelte';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
@@ -16,96 +16,105 @@
   import ThemeMenu from '../../ui/ThemeMenu.svelte';
   import { addressOf } from './address.ts';
   import GuideBar from './GuideBar.svelte';
-  import { Learner } from './learner.svelte.ts';
+  import { LearnerSession } from './learner.svelte.ts';
 
-  /** The student's page, with what the projector would show below it, and a guide in the teacher's place. */
-  const props: { plan: Plan; step: number; room: NewRoom } = $props();
-  const learner = untrack(() => new Learner(props.plan, props.step, props.room));
+  /**
+   * The page of somebody who takes the course alone, among simulated students. It has the student's page, below that
+   * what the projector would show, and a guide bar in the teacher's place.
+   */
+  const props: { plan: Plan; itemIndex: number; room: NewRoom } = $props();
+  const learner = untrack(() => new LearnerSession(props.plan, props.itemIndex, props.room));
   const { plan, teacher } = learner;
-  setAlone();
+  setLearningAlone();
   learner.start();
   onDestroy(() => learner.stop());
 
-  const { lesson } = $derived(teacher.snapshot);
+  const { activity } = $derived(teacher.snapshot);
   const { classSnapshot } = $derived(teacher);
-  /** The demonstration to show below the student's page. Never the board, which that page already shows. */
-  const watched = $derived('watch' in learner.step && learner.step.watch !== 'board' ? learner.step.watch : null);
+  /**
+   * For a 'watch' item, the service (gossip, clocks or leader) whose view goes below the student's page. It's never the
+   * board, which that page already shows.
+   */
+  const service = $derived('watch' in learner.item && learner.item.watch !== 'board' ? learner.item.watch : null);
   const pageState = new StageState();
-  const motion = liveAnimationTime;
+  /** The clock for the picture's animations. */
+  const animationTime = liveAnimationTime;
 
-  const self = $derived(teacher.snapshot.nodes.find(({ id }) => id === learner.node.roomConnection.self.id));
-  const ownId = $derived(self?.id);
-  // The picture rings the learner's own node.
+  const ownNode = $derived(teacher.snapshot.nodes.find(({ id }) => id === learner.node.roomConnection.self.id));
+  const ownId = $derived(ownNode?.id);
+  // Selects the learner's own node, so that the picture of the class draws a ring around it.
   $effect(() => void (ownId && untrack(() => pageState.selection.selectNode(ownId))));
 
-  // In a class, the teacher's controls begin the first election. Here there are none.
-  const choices = $derived(teacher.snapshot.network.choices);
+  // In a real class, the teacher's controls start the first election. There are none here, so this page does it.
+  // `choices` has the options that the teacher has set for the room.
+  const choices = $derived(teacher.snapshot.roomState.choices);
   const mustElect = $derived(
-    choices.watching === 'leader' && needsElection(classSnapshot.scene, classSnapshot.traceIndex, choices.election),
+    choices.watching === 'leader' &&
+      needsElection(classSnapshot.classMoment, classSnapshot.traceIndex, choices.election),
   );
   $effect(() => {
     if (mustElect) untrack(elect);
   });
 
   function elect(): void {
-    const election = nextElectionOrder(classSnapshot.scene.nodes, null, choices.election);
+    const election = nextElectionOrder(classSnapshot.classMoment.nodes, null, choices.election);
     if (election) void teacher.change({ do: 'choose', choices: { election } });
   }
 
-  /** Changes with each step, round and result. The page then scrolls back to the top. */
-  const phase = $derived(`${learner.at} ${lesson?.round} ${lesson?.phase === 'result'}`);
+  /** Changes with each item, round and result. The page then scrolls back to the top. */
+  const scrollResetKey = $derived(`${learner.itemIndex} ${activity?.round} ${activity?.phase === 'result'}`);
   let page: HTMLElement;
   $effect(() => {
-    void phase;
+    void scrollResetKey;
     page.querySelector('.lab')?.scrollTo(0, 0);
   });
 </script>
 
-<svelte:head><title>{titleOf(learner.step, CATALOGUE)} · Netsplit</title></svelte:head>
+<svelte:head><title>{titleOf(learner.item, CATALOGUE)} · Netsplit</title></svelte:head>
 
 {#snippet header()}
   <header class="beside">
-    <a href={addressOf({ plan, step: null })}>← Map</a>
+    <a href={addressOf({ plan, itemIndex: null })}>← Map</a>
     <h1 data-testid="learner-step" class="clip dim">
-      Step {learner.at + 1} of {plan.steps.length}{self && lesson ? ` · You are ${self.name}` : ''}
+      Step {learner.itemIndex + 1} of {plan.steps.length}{ownNode && activity ? ` · You are ${ownNode.name}` : ''}
     </h1>
     <ThemeMenu />
   </header>
 {/snippet}
 
-{#snippet watch()}
-  {#if watched}
+{#snippet serviceView()}
+  {#if service}
     <LazyComponent
       what="this view"
-      from={WATCH_STAGES[watched]}
-      props={{ classSnapshot, motion, pageState, lesson: null, teacher: null }}
+      from={SERVICE_VIEWS[service]}
+      props={{ classSnapshot, motion: animationTime, pageState, activity: null, teacher: null }}
     />
   {/if}
 {/snippet}
 
 {#snippet below()}
-  {#if lesson?.phase === 'play' || (watched && !lesson)}
+  {#if activity?.phase === 'play' || (service && !activity)}
     <div class="above">
       <Boundary what="the class">
         <Stage
           label="Your class from above"
           {classSnapshot}
-          {motion}
-          {lesson}
+          {animationTime}
+          {activity}
           {pageState}
-          cover={watched && watch}
+          cover={service && serviceView}
           hasDiagram={false}
         />
       </Boundary>
     </div>
-  {:else if lesson?.phase === 'result' && 'lab' in learner.step}
+  {:else if activity?.phase === 'result' && 'lab' in learner.item}
     <section class="variants stack">
       <p><Button onclick={() => void learner.playAgain()}>Play it again</Button></p>
-      <details hidden={lesson.again.length === 0}>
+      <details hidden={activity.variants.length === 0}>
         <summary>Try a variant of this lab</summary>
         <div class="beside wrap">
-          {#each lesson.again as { says, settings } (says)}
-            <Button onclick={() => void learner.playVariant(lesson.name, settings)}>{says}</Button>
+          {#each activity.variants as { label, settings } (label)}
+            <Button onclick={() => void learner.playVariant(activity.name, settings)}>{label}</Button>
           {/each}
         </div>
       </details>
@@ -133,7 +142,7 @@
     display: none;
   }
 
-  /* Until the first step, the page would show the node's clocks and links. */
+  /* Until the first item, the page would show the node's clocks and links. */
   .waiting :global(main) {
     display: none;
   }

@@ -1,18 +1,20 @@
-import type { Plan, PlanStep } from '#src/lesson/plan/plan.ts';
+import type { Plan, Item } from '#src/lesson/plan/plan.ts';
 import { type Achievement, isDone } from '../../platform/storage/progress.ts';
 
-/** The key under which a step is marked as done. It's the same in every plan. A lab's variant has a key of its own. */
-export function achievementOf(step: PlanStep): Achievement {
-  if ('lab' in step) return `lab:${step.lab}${step.settings ? ` ${JSON.stringify(step.settings)}` : ''}`;
-  if ('puzzle' in step) return `puzzle:${step.puzzle}`;
-  if ('example' in step) return `example:${step.example}`;
-  return 'watch' in step ? `watch:${step.watch}` : `question:${step.question}`;
+/** Which items of a plan (its labs, puzzles, questions and so on) a learner has done in this browser. */
+
+/** The key under which an item is marked as done. It's the same in every plan. A lab's variant has a key of its own. */
+export function achievementOf(item: Item): Achievement {
+  if ('lab' in item) return `lab:${item.lab}${item.settings ? ` ${JSON.stringify(item.settings)}` : ''}`;
+  if ('puzzle' in item) return `puzzle:${item.puzzle}`;
+  if ('example' in item) return `example:${item.example}`;
+  return 'watch' in item ? `watch:${item.watch}` : `question:${item.question}`;
 }
 
-export const isStepDone = (step: PlanStep): boolean => isDone(achievementOf(step));
+export const isItemDone = (item: Item): boolean => isDone(achievementOf(item));
 
-/** The index of the first step that isn't done. Skipped puzzles come last. Null if everything is done. */
-export function firstOpenStep({ steps }: Plan): number | null {
-  const open = steps.flatMap((step, index) => (isStepDone(step) ? [] : [{ step, index }]));
-  return (open.find(({ step }) => !('puzzle' in step)) ?? open[0])?.index ?? null;
+/** The index of the first item that isn't done. Puzzles only count once all else is done. Null if nothing is left. */
+export function nextItemIndexOf({ steps }: Plan): number | null {
+  const unfinished = steps.flatMap((item, index) => (isItemDone(item) ? [] : [{ item, index }]));
+  return (unfinished.find(({ item }) => !('puzzle' in item)) ?? unfinished[0])?.index ?? null;
 }

@@ -1,4 +1,4 @@
-import type { Plan, PlanStep } from '#src/lesson/plan/plan.ts';
+import type { Plan, Item } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { pageNetwork } from '../../platform/in-page/this-page.ts';
 import { markDone } from '../../platform/storage/progress.ts';
@@ -9,42 +9,43 @@ import { openConsole } from '../../session/student/console/console.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 import { moves } from '../../session/teacher/moves.ts';
 import { TeacherSession } from '../../session/teacher/teacher.svelte.ts';
-import { achievementOf, isStepDone } from './achievements.ts';
+import { achievementOf, isItemDone } from './achievements.ts';
 import { addressOf } from './address.ts';
 
-/** After an answer, the round waits this long, so that a slip of the finger can be put right. */
+/** After the learner's prediction, the round waits this long, so that a slip of the finger can be put right. */
 const CHANGE_ANSWER_WITHIN_MS: Milliseconds = 1_500;
 
 /**
- * A whole class in one page: the learner's node, simulated students, and a teacher whom nobody sees. That teacher presses
- * ‘Next’ by itself from the prediction to the result. Between steps, the learner does.
+ * Runs a whole class in one page, for somebody who takes the course alone: the learner's node, simulated students, and
+ * a teacher's session without a page. Within a lab, this presses the teacher's ‘Next’ by itself, from the prediction to
+ * the result. The learner presses it between the plan's items (its labs, puzzles and so on).
  */
-export class Learner {
+export class LearnerSession {
   readonly plan: Plan;
   readonly node: StudentNode;
   readonly teacher: TeacherSession;
   problem = $state<string | null>(null);
-  /** The index of the current step. */
-  readonly at: number = $derived.by(() => Math.max(this.#planView?.at ?? -1, this.#firstStep));
-  readonly step: PlanStep = $derived.by(() => this.plan.steps[this.at]!);
-  readonly hasBegun: boolean = $derived.by(() => (this.#planView?.at ?? -1) >= 0);
-  /** What the plan would do next. Null while the class is arriving, or a move is being made. */
-  readonly move = $derived.by(() =>
+  readonly itemIndex: number = $derived.by(() => Math.max(this.#planView?.itemIndex ?? -1, this.#firstIndex));
+  readonly item: Item = $derived.by(() => this.plan.steps[this.itemIndex]!);
+  readonly hasBegun: boolean = $derived.by(() => (this.#planView?.itemIndex ?? -1) >= 0);
+  /** What the teacher's ‘Next’ would do now. Null while the class is joining, or the last press is still at work. */
+  readonly nextMove = $derived.by(() =>
     this.hasBegun && !this.#planView!.isBusy ? moves(this.teacher.snapshot).next : null,
   );
   /** Stored progress isn't reactive, so this reads it again with each snapshot. */
-  readonly isStepDone = $derived.by(() => (void this.teacher.snapshot, isStepDone(this.step)));
-  readonly #firstStep: number;
+  readonly isItemDone = $derived.by(() => (void this.teacher.snapshot, isItemDone(this.item)));
+  readonly #firstIndex: number;
+  /** The teacher's progress in the plan. `itemIndex` is the current item's index, and -1 before the first. */
   readonly #planView = $derived.by(() => this.teacher.snapshot.plan);
 
-  constructor(plan: Plan, firstStep: number, { code, key }: NewRoom) {
+  constructor(plan: Plan, firstIndex: number, { code, key }: NewRoom) {
     this.plan = plan;
-    this.#firstStep = firstStep;
+    this.#firstIndex = firstIndex;
     this.node = new StudentNode(code, tabDevice(code, 'node', pageNetwork()));
     this.teacher = new TeacherSession(code, key, { keepsRecords: false, hasProjector: false });
   }
 
-  /** Call it while a component is being set up, because it has effects. */
+  /** Call this while a component is being set up, because it creates Svelte effects. */
   start(): void {
     this.teacher.start();
     this.node.start();
@@ -57,8 +58,9 @@ export class Learner {
       wasInRoom ||= isInRoom;
     });
 
-    const nextKind = $derived(this.problem === null ? this.move?.kind : undefined);
-    const prediction = $derived(this.teacher.snapshot.lesson?.answers.find(({ count }) => count > 0)?.text);
+    // Presses ‘Next’ once the learner has predicted ('answers'), and again to start the round ('play').
+    const nextKind = $derived(this.problem === null ? this.nextMove?.kind : undefined);
+    const prediction = $derived(this.teacher.snapshot.activity?.answers.find(({ count }) => count > 0)?.text);
     $effect(() => {
       const hasPredicted = nextKind === 'answers' && prediction !== undefined;
       if (!hasPredicted && nextKind !== 'play') return;
@@ -67,11 +69,12 @@ export class Learner {
     });
 
     $effect(() => {
-      const isOver = this.teacher.snapshot.lesson?.phase === 'result';
-      if (isOver && nextKind === 'step' && !this.isStepDone) markDone(achievementOf(this.step));
+      // A lab or question is done once it has a result, and ‘Next’ would go to the next item ('step').
+      const isOver = this.teacher.snapshot.activity?.phase === 'result';
+      if (isOver && nextKind === 'step' && !this.isItemDone) markDone(achievementOf(this.item));
     });
 
-    $effect(() => history.replaceState(null, '', addressOf({ plan: this.plan, step: this.at })));
+    $effect(() => history.replaceState(null, '', addressOf({ plan: this.plan, itemIndex: this.itemIndex })));
   }
 
   stop(): void {
@@ -80,43 +83,44 @@ export class Learner {
   }
 
   async next(): Promise<void> {
-    const isExample = 'example' in this.step;
-    const { move } = this;
-    if (move === null) return;
-    if (move.kind !== 'step' && !isExample) return this.#showProblemOf(this.teacher.move('next', move));
-    // Demonstrations and examples have no end of their own, so they're done when the learner moves on.
-    if ('watch' in this.step || isExample) markDone(achievementOf(this.step));
+    const isExample = 'example' in this.item;
+    const { nextMove } = this;
+    if (nextMove === null) return;
+    if (nextMove.kind !== 'step' && !isExample) return this.#showProblemOf(this.teacher.move('next', nextMove));
+    // Free play ('watch') and examples of merging have no end, so they count as done when the learner moves on.
+    if ('watch' in this.item || isExample) markDone(achievementOf(this.item));
     await this.skip();
   }
 
-  /** After the last step, it goes to the overview of the plan. */
+  /** Goes to the next item or, after the last one, to the plan's table of contents. */
   async skip(): Promise<void> {
-    if (this.at + 1 < this.plan.steps.length) await this.#showProblemOf(this.teacher.plan.goTo(this.at + 1));
-    else location.hash = addressOf({ plan: this.plan, step: null });
+    if (this.itemIndex + 1 < this.plan.steps.length)
+      await this.#showProblemOf(this.teacher.plan.goTo(this.itemIndex + 1));
+    else location.hash = addressOf({ plan: this.plan, itemIndex: null });
   }
 
   /** Goes back to before the round, so that the plan plays it again. */
   async playAgain(): Promise<void> {
-    await this.#showProblemOf(this.teacher.lesson.back());
+    await this.#showProblemOf(this.teacher.activity.back());
   }
 
-  async playVariant(lab: string, settings: Parameters<TeacherSession['lesson']['open']>[1]): Promise<void> {
-    await this.#showProblemOf(this.teacher.lesson.open(lab, settings));
+  async playVariant(lab: string, settings: Parameters<TeacherSession['activity']['open']>[1]): Promise<void> {
+    await this.#showProblemOf(this.teacher.activity.open(lab, settings));
   }
 
   async #begin(): Promise<void> {
     const { teacher } = this;
-    // They aren't alive, because every turn is the learner's.
-    const classmates = teacher.classmates({ count: CLASS_SIZES.seminar });
+    // The simulated students don't act by themselves (`alive` is off), so that every turn is the learner's.
+    const simulatedJoined = teacher.setSimulated({ count: CLASS_SIZES.seminar });
     void teacher.change({ do: 'choose', choices: { studentsMayUnplug: true } });
-    // A lab would add more simulated students if it didn't see these yet. Other steps needn't wait.
-    if ('lab' in this.step || 'watch' in this.step) await classmates;
+    // A lab would add more simulated students if these hadn't joined yet. Questions and puzzles needn't wait for them.
+    if ('lab' in this.item || 'watch' in this.item) await simulatedJoined;
     await this.#showProblemOf(teacher.plan.use(this.plan));
-    if (this.problem === null) await this.#showProblemOf(teacher.plan.goTo(this.#firstStep));
+    if (this.problem === null) await this.#showProblemOf(teacher.plan.goTo(this.#firstIndex));
   }
 
-  async #showProblemOf(done: Promise<string | null>): Promise<void> {
+  async #showProblemOf(pendingProblem: Promise<string | null>): Promise<void> {
     this.problem = null;
-    this.problem = await done;
+    this.problem = await pendingProblem;
   }
 }

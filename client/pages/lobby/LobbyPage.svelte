@@ -8,6 +8,10 @@
   import type { LobbyForm } from './lobby-form.svelte.ts';
   import SplitMesh from './SplitMesh.svelte';
 
+  /**
+   * The front page, where people join a room, make one, or learn alone. The demo has no server (`site.hasServer`), so
+   * there a room only has simulated students and other tabs of this browser.
+   */
   interface Props {
     form: LobbyForm;
   }
@@ -37,7 +41,7 @@
   <p class="small links">
     <a href={site.plan}><b>Prepare a lesson</b></a>
     <a href={site.replay}>Open a recording</a>
-    {#if site.isShared}<a href={site.check}>Check this network</a>{/if}
+    {#if site.hasServer}<a href={site.check}>Check this network</a>{/if}
   </p>
 {/snippet}
 
@@ -53,7 +57,7 @@
       <div class="picture"><SplitMesh /></div>
     </div>
     <div class="do">
-      {#if site.isShared}
+      {#if site.hasServer}
         <form onsubmit={join}>
           <h2><label for="code">Join with a code</label></h2>
           <p class="dim small" id="code-hint">The six letters and digits that your teacher shows.</p>
@@ -69,7 +73,7 @@
               placeholder="K7MHTA"
               aria-describedby="code-hint join-problem"
               aria-invalid={form.joinProblem !== null}
-              bind:value={form.typed}
+              bind:value={form.typedCode}
             />
             <Button type="submit" look="main" disabled={form.busy !== null}>
               {form.busy === 'joining' ? 'Looking…' : 'Join'}
@@ -89,12 +93,15 @@
               {form.busy === 'making' ? 'Making a room…' : 'Make a room'}
             </Button>
           </div>
-          <p class="alarm" role="alert">{form.makeProblem ?? ''}</p>
+          <p class="alarm" role="alert">{form.createProblem ?? ''}</p>
           {@render forTeachers()}
         </section>
         <section aria-labelledby="rehearse">
           <h2 id="rehearse">Rehearse with simulated students</h2>
-          <TryItAlone disabled={form.busy !== null} onstart={(classmates) => void form.createRoom(classmates)} />
+          <TryItAlone
+            disabled={form.busy !== null}
+            onstart={(simulatedSettings) => void form.createRoom(simulatedSettings)}
+          />
         </section>
       {:else}
         <section class="first" aria-labelledby="make">
@@ -106,9 +113,9 @@
             label={form.busy === 'making' ? 'They are coming…' : 'Start'}
             isMain
             disabled={form.busy !== null}
-            onstart={(classmates) => void form.createRoom(classmates)}
+            onstart={(simulatedSettings) => void form.createRoom(simulatedSettings)}
           />
-          <p class="alarm" role="alert">{form.makeProblem ?? ''}</p>
+          <p class="alarm" role="alert">{form.createProblem ?? ''}</p>
           {@render forTeachers()}
         </section>
         <section aria-labelledby="learn">{@render learn()}</section>

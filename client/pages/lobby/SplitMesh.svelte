@@ -1,10 +1,13 @@
 <script lang="ts">
   import NodeMark from '../../views/marks/NodeMark.svelte';
   import type { NodeLook } from '../../views/marks/node-look.ts';
-  import { addLink, linkBetween, type LinkPaths } from '../../views/mesh/link-paths.ts';
+  import { addLink, faultlessLink, type LinkPaths } from '../../views/mesh/link-paths.ts';
   import Paths from '../../views/mesh/LinkPaths.svelte';
 
+  /** The front page's illustration: a mesh of seven nodes, which a partition splits in two. */
+
   const RADIUS = 17;
+  /** The positions are in the units of the SVG's `viewBox`. */
   const nodes: readonly { x: number; y: number; side: 'left' | 'right'; look: NodeLook }[] = [
     { x: 60, y: 58, side: 'left', look: 'joined' },
     { x: 176, y: 34, side: 'left', look: 'joined' },
@@ -18,8 +21,8 @@
   for (const [i, a] of nodes.entries())
     for (const b of nodes.slice(i + 1)) {
       const isOpen = a.side === b.side && a.look === 'joined' && b.look === 'joined';
-      const end = isOpen ? 'open' : 'closed';
-      addLink(paths, linkBetween({ a: end, b: end }), { ...a, radius: RADIUS }, { ...b, radius: RADIUS });
+      const linkState = isOpen ? 'open' : 'closed';
+      addLink(paths, faultlessLink({ a: linkState, b: linkState }), { ...a, radius: RADIUS }, { ...b, radius: RADIUS });
     }
 </script>
 

@@ -1,18 +1,19 @@
 import { ROOM_ENDED_TEXT, ROOM_FULL_TEXT, ROOM_LOCKED_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { parseRoomCode, type RoomCode } from '#src/node/vocabulary.ts';
 import { site } from '../../route.ts';
-import type { ClassmateSettings } from '../../session/simulated/settings.ts';
+import type { SimulatedSettings } from '../../session/simulated/settings.ts';
 import type { Lobby } from '../../session/connection/lobby.ts';
 
 export interface LobbyActions extends Lobby {
-  bringClassmates(room: RoomCode, settings: Partial<ClassmateSettings>): void;
+  /** Saves the settings, so that the teacher's page starts the simulated students when it opens. */
+  addSimulatedStudents(room: RoomCode, settings: Partial<SimulatedSettings>): void;
 }
 
+/** The state of the front page's two actions: creating a room, and joining one by its code. */
 export class LobbyForm {
-  /** The room code, as it was typed. */
-  typed = $state('');
+  typedCode = $state('');
   busy = $state<'making' | 'joining' | null>(null);
-  makeProblem = $state<string | null>(null);
+  createProblem = $state<string | null>(null);
   joinProblem = $state<string | null>(null);
   readonly #actions: LobbyActions;
   readonly #navigate: (path: string) => void;
@@ -22,39 +23,39 @@ export class LobbyForm {
     this.#navigate = navigate;
   }
 
-  async createRoom(classmates?: Partial<ClassmateSettings>): Promise<void> {
+  async createRoom(simulatedSettings?: Partial<SimulatedSettings>): Promise<void> {
     if (this.busy !== null) return;
     this.busy = 'making';
-    this.makeProblem = null;
+    this.createProblem = null;
     const created = await this.#actions.createRoom();
     this.busy = null;
     if (!created.ok) {
-      this.makeProblem = created.problem;
+      this.createProblem = created.problem;
       return;
     }
     const { code, key } = created.value;
-    if (classmates) this.#actions.bringClassmates(code, classmates);
+    if (simulatedSettings) this.#actions.addSimulatedStudents(code, simulatedSettings);
     this.#navigate(site.teacher(code, key));
   }
 
   async join(): Promise<void> {
     if (this.busy !== null) return;
-    const code = parseRoomCode(this.typed);
+    const code = parseRoomCode(this.typedCode);
     if (code === undefined) {
       this.joinProblem =
-        this.typed.trim() === ''
+        this.typedCode.trim() === ''
           ? 'Type the six letters and digits that your teacher shows.'
-          : `“${this.typed.trim()}” is not a code. A code has six letters and digits, and never 0, 1, 2, 5, 8, B, I, L, O, Q, S or Z.`;
+          : `“${this.typedCode.trim()}” is not a code. A code has six letters and digits, and never 0, 1, 2, 5, 8, B, I, L, O, Q, S or Z.`;
       return;
     }
     this.busy = 'joining';
     this.joinProblem = null;
-    const found = await this.#actions.findRoom(code);
+    const lookup = await this.#actions.findRoom(code);
     this.busy = null;
-    if (!found.ok) this.joinProblem = found.problem;
-    else if (found.value.ended) this.joinProblem = ROOM_ENDED_TEXT;
-    else if (found.value.locked) this.joinProblem = ROOM_LOCKED_TEXT;
-    else if (found.value.full) this.joinProblem = ROOM_FULL_TEXT;
+    if (!lookup.ok) this.joinProblem = lookup.problem;
+    else if (lookup.value.ended) this.joinProblem = ROOM_ENDED_TEXT;
+    else if (lookup.value.locked) this.joinProblem = ROOM_LOCKED_TEXT;
+    else if (lookup.value.full) this.joinProblem = ROOM_FULL_TEXT;
     else this.#navigate(site.student(code));
   }
 }

@@ -3,43 +3,45 @@
   import type { Plan } from '#src/lesson/plan/plan.ts';
   import { site } from '../../route.ts';
   import { lobby } from '../../session/connection/lobby.ts';
-  import { notBegun, TAUGHT_PLANS } from '../../session/teacher/plan/taught-plans.ts';
+  import { unstartedPlan, TAUGHT_PLANS } from '../../session/teacher/plan/taught-plans.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
-  import { Draft } from '../../views/plan-editor/draft.svelte.ts';
+  import { PlanDraft } from '../../views/plan-editor/draft.svelte.ts';
   import { planInLink } from '../../views/plan-editor/plan-address.ts';
   import PlanChooser from '../../views/plan-editor/PlanChooser.svelte';
   import PlanEditor from '../../views/plan-editor/PlanEditor.svelte';
   import { savePlan } from '../../views/plan-editor/saved-plans.ts';
 
   /** The page on which a teacher chooses and edits lesson plans, without a room. */
-  let draft = $state.raw<Draft | null>(null);
+  let draft = $state.raw<PlanDraft | null>(null);
   let problem = $state<string | null>(null);
 
-  function edit(chosen: Draft | null): void {
-    [draft, problem] = [chosen, null];
+  function edit(chosenDraft: PlanDraft | null): void {
+    [draft, problem] = [chosenDraft, null];
     scrollTo(0, 0);
   }
 
+  /** Opens the plan that a shared link carries in its fragment. */
   async function followLink(): Promise<void> {
     const fragment = location.hash.slice(1);
     if (fragment === '') return;
-    const opened = await planInLink(fragment);
-    if ('problem' in opened) {
-      problem = opened.problem;
+    const decoded = await planInLink(fragment);
+    if ('problem' in decoded) {
+      problem = decoded.problem;
       return;
     }
-    const linked = new Draft(opened.plan);
-    // Once the plan is saved in this browser, the link is dropped, so that a reload can't bring back its version.
-    if (savePlan(linked.id, opened.plan)) history.replaceState(null, '', location.pathname);
-    edit(linked);
+    const linkedDraft = new PlanDraft(decoded.plan);
+    // Once the plan is saved in this browser, the fragment is dropped, so that a reload can't undo later edits.
+    if (savePlan(linkedDraft.id, decoded.plan)) history.replaceState(null, '', location.pathname);
+    edit(linkedDraft);
   }
 
+  /** Creates a room, stores the plan for it in this browser, and goes to the teacher's page. */
   async function teach(plan: Plan): Promise<void> {
     const room = await lobby.createRoom();
     if (!room.ok) problem = room.problem;
-    else if (!TAUGHT_PLANS.save(room.value.code, notBegun(plan)))
+    else if (!TAUGHT_PLANS.save(room.value.code, unstartedPlan(plan)))
       problem = 'This browser can’t store the plan. Save it as a file, and open that under ‘Plans’ in your room.';
     else location.assign(site.teacher(room.value.code, room.value.key));
   }

@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { EXAMPLE_GROUPS, type Example } from '#src/protocols/merge/comparison/examples.ts';
-  import { STARTERS } from '../../views/playground/playground-address.ts';
+  import { EXAMPLE_GROUPS, type MergeExample } from '#src/protocols/merge/comparison/examples.ts';
+  import { INITIAL_EDITS } from '../../views/playground/playground-address.ts';
 
-  const { current }: { current: Example | null } = $props();
+  /** The merge playground's menu: ready-made examples of concurrent edits, and an empty one for each kind of field. */
+  const { current }: { current: MergeExample | null } = $props();
 </script>
 
 <nav aria-label="Examples">
@@ -16,7 +17,7 @@
   {/each}
   <h2>Make your own</h2>
   <ul class="beside wrap">
-    {#each Object.keys(STARTERS) as kind (kind)}
+    {#each Object.keys(INITIAL_EDITS) as kind (kind)}
       <li><a class="kind" href="#new-{kind}">{kind}</a></li>
     {/each}
   </ul>

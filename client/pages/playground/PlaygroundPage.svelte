@@ -7,21 +7,25 @@
   import { fragmentOf } from '../../views/playground/playground-address.ts';
   import type { Playground } from '../../views/playground/playground.svelte.ts';
 
+  /**
+   * The page at /merge, where somebody edits copies of a field apart, and sees how each merge engine merges them. It
+   * needs no room, and its address carries all edits.
+   */
   const { playground }: { playground: Playground } = $props();
 
   /** The address is only updated after this pause, because browsers limit how often a page may change it. */
-  const ADDRESS_AFTER_MS = 400;
+  const ADDRESS_DEBOUNCE_MS = 400;
 
   // Keeps the edits in the address, so that a reload loses none.
   $effect(() => {
-    const fragment = fragmentOf(playground.shown);
-    const timer = setTimeout(() => history.replaceState(null, '', fragment), ADDRESS_AFTER_MS);
+    const fragment = fragmentOf(playground.openCase);
+    const timer = setTimeout(() => history.replaceState(null, '', fragment), ADDRESS_DEBOUNCE_MS);
     return () => clearTimeout(timer);
   });
 
   let main: HTMLElement;
 
-  function follow(): void {
+  function openFromAddress(): void {
     playground.open(location.hash);
     // On a phone, the list of examples is at the bottom, so the chosen one would open out of sight.
     main.scrollTo(0, 0);
@@ -29,7 +33,7 @@
   }
 </script>
 
-<svelte:window onhashchange={follow} />
+<svelte:window onhashchange={openFromAddress} />
 <svelte:head><title>Merge playground · Netsplit</title></svelte:head>
 
 <div class="page">
@@ -38,7 +42,7 @@
     <Boundary what="the copies">
       <Copies {playground} onnext={(name) => (location.hash = name)}>
         <CopyButton
-          text={() => new URL(fragmentOf(playground.shown), location.href).href}
+          text={() => new URL(fragmentOf(playground.openCase), location.href).href}
           copied="Copied. The link carries these edits."
           refused="Your browser didn’t copy it. Copy this page’s address instead.">Copy a link</CopyButton
         >

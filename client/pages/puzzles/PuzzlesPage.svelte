@@ -2,7 +2,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { LABS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
-  import { countOf } from '../../views/puzzle/move-texts.ts';
+  import { moveCountText } from '../../views/puzzle/move-texts.ts';
   import Puzzle from '../../views/puzzle/Puzzle.svelte';
   import Tick from '../../views/puzzle/Tick.svelte';
   import { isDone } from '../../platform/storage/progress.ts';
@@ -10,42 +10,50 @@
   import Button from '../../ui/Button.svelte';
   import PageHeader from '../../views/page/PageHeader.svelte';
 
-  /** All puzzles, or the one that the address names. */
+  /**
+   * The page at /puzzles: the list of all puzzles, or the one that the address's fragment names. In a puzzle, the
+   * player breaks a protocol with a few moves, such as losing a message.
+   */
   const { address }: { address: Pick<URL, 'hash'> } = $props();
 
-  const names = [...PUZZLES.keys()];
-  const levels = [...new Set([...PUZZLES.values()].map(({ moves }) => moves))];
+  const puzzleNames = [...PUZZLES.keys()];
+  /** The list groups the puzzles by how many moves their solutions take. */
+  const moveCounts = [...new Set([...PUZZLES.values()].map(({ moves }) => moves))];
   const titleOfLab = (lab: string) => LABS.find(({ name }) => name === lab)!.title;
 
   const name = $derived(address.hash.slice(1));
-  const open = $derived(PUZZLES.get(name));
-  const solved = new SvelteSet(names.filter((each) => isDone(`puzzle:${each}`)));
+  const openPuzzle = $derived(PUZZLES.get(name));
+  const solvedNames = new SvelteSet(puzzleNames.filter((puzzleName) => isDone(`puzzle:${puzzleName}`)));
   /** The next unsolved puzzle. After the last one, the search wraps around to those that were skipped. */
-  const next = $derived.by(() => {
-    const place = names.indexOf(name);
-    return [...names.slice(place + 1), ...names.slice(0, Math.max(0, place))].find((each) => !solved.has(each));
+  const nextUnsolvedName = $derived.by(() => {
+    const currentIndex = puzzleNames.indexOf(name);
+    return [...puzzleNames.slice(currentIndex + 1), ...puzzleNames.slice(0, Math.max(0, currentIndex))].find(
+      (puzzleName) => !solvedNames.has(puzzleName),
+    );
   });
 </script>
 
-<svelte:head><title>{open ? `${open.title} · ` : ''}Puzzles · Netsplit</title></svelte:head>
+<svelte:head><title>{openPuzzle ? `${openPuzzle.title} · ` : ''}Puzzles · Netsplit</title></svelte:head>
 
 <PageHeader code="" subtitle="Puzzles" />
 <main class="stack" tabindex="-1">
   <nav class="beside">
     <a href={site.home}>Home</a>
     <a href={site.learn}>Map of the course</a>
-    {#if open}<a href="#all">All puzzles</a>{/if}
+    {#if openPuzzle}<a href="#all">All puzzles</a>{/if}
   </nav>
-  {#if open}
+  {#if openPuzzle}
     <p class="dim">
-      {names.indexOf(name) + 1} of {names.length}: {open.title}
-      {#if solved.has(name)}<Tick />{/if}
+      {puzzleNames.indexOf(name) + 1} of {puzzleNames.length}: {openPuzzle.title}
+      {#if solvedNames.has(name)}<Tick />{/if}
     </p>
-    <Puzzle {name} onsolved={() => solved.add(name)} />
+    <Puzzle {name} onsolved={() => solvedNames.add(name)} />
     <p class="beside wrap">
-      {#if next}
-        <Button look={solved.has(name) ? 'main' : 'normal'} onclick={() => (location.hash = next)}>Next puzzle</Button>
-      {:else if solved.has(name)}
+      {#if nextUnsolvedName}
+        <Button look={solvedNames.has(name) ? 'main' : 'normal'} onclick={() => (location.hash = nextUnsolvedName)}
+          >Next puzzle</Button
+        >
+      {:else if solvedNames.has(name)}
         <b>You have solved them all.</b>
       {/if}
     </p>
@@ -59,24 +67,24 @@
       a node. Reach the goal in as few moves as you can.
     </p>
     <p class="beside wrap start">
-      {#if next}
-        <Button look="main" onclick={() => (location.hash = next)}>
-          {solved.size === 0 ? 'Begin with the easiest' : 'Next puzzle'}
+      {#if nextUnsolvedName}
+        <Button look="main" onclick={() => (location.hash = nextUnsolvedName)}>
+          {solvedNames.size === 0 ? 'Begin with the easiest' : 'Next puzzle'}
         </Button>
       {/if}
-      <span data-testid="solved-puzzles" class="dim">You have solved {solved.size} of {names.length}.</span>
+      <span data-testid="solved-puzzles" class="dim">You have solved {solvedNames.size} of {puzzleNames.length}.</span>
     </p>
     <div class="levels">
-      {#each levels as level (level)}
-        <section aria-labelledby="moves-{level}">
-          <h2 id="moves-{level}">In {countOf(level)}</h2>
+      {#each moveCounts as moveCount (moveCount)}
+        <section aria-labelledby="moves-{moveCount}">
+          <h2 id="moves-{moveCount}">In {moveCountText(moveCount)}</h2>
           <ol>
-            {#each [...PUZZLES].filter(([, { moves }]) => moves === level) as [each, { title, lab }] (each)}
+            {#each [...PUZZLES].filter(([, { moves }]) => moves === moveCount) as [puzzleName, { title, lab }] (puzzleName)}
               <li>
-                <a href="#{each}">
-                  <span class="number dim">{names.indexOf(each) + 1}</span>
+                <a href="#{puzzleName}">
+                  <span class="number dim">{puzzleNames.indexOf(puzzleName) + 1}</span>
                   <span class="name"><b>{title}</b> <span class="dim small">Lab: {titleOfLab(lab)}</span></span>
-                  {#if solved.has(each)}<Tick />{/if}
+                  {#if solvedNames.has(puzzleName)}<Tick />{/if}
                 </a>
               </li>
             {/each}

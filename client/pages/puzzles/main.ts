@@ -2,6 +2,8 @@ import { SvelteURL } from 'svelte/reactivity';
 import { showPage } from '../../views/page/show-page.ts';
 import PuzzlesPage from './PuzzlesPage.svelte';
 
+/** The entry point of /puzzles. The address's fragment names the open puzzle. */
+
 const address = new SvelteURL(location.href);
 showPage(PuzzlesPage, { address });
 

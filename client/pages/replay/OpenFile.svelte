@@ -1,16 +1,18 @@
 <script lang="ts">
   import Button from '../../ui/Button.svelte';
 
+  /** A button that opens the browser's file chooser, for a recording of a lesson. */
   interface Props {
     label: string;
-    main?: boolean;
+    /** Draws the button as the page's main action. */
+    isMain?: boolean;
     onopen: (file: File) => void;
   }
-  const { label, main = false, onopen }: Props = $props();
+  const { label, isMain = false, onopen }: Props = $props();
 
   let input = $state<HTMLInputElement>();
 
-  function chosen(): void {
+  function openChosenFile(): void {
     const file = input?.files?.[0];
     if (file) onopen(file);
     // Otherwise, choosing the same file again wouldn't fire an event.
@@ -25,6 +27,6 @@
   accept=".ndjson,application/x-ndjson"
   tabindex="-1"
   aria-label={label}
-  onchange={chosen}
+  onchange={openChosenFile}
 />
-<Button {...main ? { look: 'main' } : {}} onclick={() => input?.click()}>{label}</Button>
+<Button {...isMain ? { look: 'main' } : {}} onclick={() => input?.click()}>{label}</Button>

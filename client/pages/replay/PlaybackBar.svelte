@@ -3,32 +3,39 @@
   import { SPEEDS, type Speed } from '../../session/replay/playback.ts';
   import type { ReplayFrame, OpenRecording } from '../../session/replay/replay.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { clockLabel } from '../../views/spacetime/clock.ts';
+  import { formatElapsed } from '../../views/spacetime/time-axis.ts';
 
+  /** The controls for playing a recorded lesson: play, step, speed, and a slider on which each lab is marked. */
   interface Props {
-    opened: OpenRecording;
-    moment: ReplayFrame;
+    recording: OpenRecording;
+    /** The class at the playback's position. */
+    frame: ReplayFrame;
+    /** Runs `act` on the playback, and then updates the page. */
     oncontrol: (act: (playback: Playback) => void) => void;
   }
-  const { opened, moment, oncontrol }: Props = $props();
+  const { recording, frame, oncontrol }: Props = $props();
 
   const SPEED_WORDS: { readonly [speed in Speed]: string } = { 0.25: '¼ ×', 1: '1 ×', 4: '4 ×' };
-  const { from, to } = $derived(opened.playback);
-  const { order } = $derived(moment.scene);
-  const orderText = $derived(order === null ? '' : `The teacher ${order.title}`);
-  const labs = $derived(opened.lesson?.labs ?? []);
+  /** When the recording starts and ends, in milliseconds. */
+  const { startTime, endTime } = $derived(recording.playback);
+  /** The teacher's latest change to the room before this frame, such as a split. */
+  const { latestChange } = $derived(frame.classMoment);
+  const orderText = $derived(latestChange === null ? '' : `The teacher ${latestChange.title}`);
+  const labs = $derived(recording.activity?.labs ?? []);
   /** Where a time is on the track, as a CSS percentage. */
-  const share = (at: number): string => `${(100 * (Math.min(to, Math.max(from, at)) - from)) / (to - from)}%`;
-  const elapsedLabel = (at: number): string => clockLabel(at - from, 100);
+  const trackPosition = (timeMs: number): string =>
+    `${(100 * (Math.min(endTime, Math.max(startTime, timeMs)) - startTime)) / (endTime - startTime)}%`;
+  const LABEL_PRECISION_MS = 100;
+  const elapsedLabel = (timeMs: number): string => formatElapsed(timeMs - startTime, LABEL_PRECISION_MS);
 </script>
 
 <section class="beside wrap" aria-label="Playing">
   <Button
     look="main"
     title="Play or pause (Space)"
-    onclick={() => oncontrol((playback) => (moment.playing ? playback.pause() : playback.play()))}
+    onclick={() => oncontrol((playback) => (frame.isPlaying ? playback.pause() : playback.play()))}
   >
-    {moment.playing ? 'Pause' : 'Play'}
+    {frame.isPlaying ? 'Pause' : 'Play'}
   </Button>
   <Button title="One event back (,)" onclick={() => oncontrol((playback) => playback.step(-1))}>Back</Button>
   <Button title="One event on (.)" onclick={() => oncontrol((playback) => playback.step(1))}>On</Button>
@@ -38,27 +45,27 @@
         type="button"
         class="tiny clip"
         title="{lab.title}: {elapsedLabel(lab.from)}"
-        style:left={share(lab.from)}
-        style:right="calc(100% - {share(lab.to)})"
+        style:left={trackPosition(lab.from)}
+        style:right="calc(100% - {trackPosition(lab.to)})"
         onclick={() => oncontrol((playback) => playback.seek(lab.from))}>{lab.title}</button
       >
     {/each}
     <input
       type="range"
-      min={from}
-      max={to}
+      min={startTime}
+      max={endTime}
       step="any"
-      value={moment.at}
+      value={frame.position}
       aria-label="The moment that is shown"
-      aria-valuetext="{elapsedLabel(moment.at)} of {elapsedLabel(to)}"
+      aria-valuetext="{elapsedLabel(frame.position)} of {elapsedLabel(endTime)}"
       oninput={({ currentTarget }) => oncontrol((playback) => playback.seek(currentTarget.valueAsNumber))}
     />
   </div>
-  <span class="mono small">{elapsedLabel(moment.at)} <span class="dim">of {elapsedLabel(to)}</span></span>
+  <span class="mono small">{elapsedLabel(frame.position)} <span class="dim">of {elapsedLabel(endTime)}</span></span>
   <label>
     <span class="unseen">Speed</span>
     <select
-      value={moment.speed}
+      value={frame.speed}
       onchange={({ currentTarget }) =>
         oncontrol((playback) => playback.setSpeed(SPEEDS[currentTarget.selectedIndex] ?? 1))}
     >

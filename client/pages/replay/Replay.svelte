@@ -3,11 +3,14 @@
   import { ReplaySession } from '../../session/replay/replay.svelte.ts';
   import ReplayPage from './ReplayPage.svelte';
 
+  /** The root of /replay, which plays a recorded lesson. It owns the session, and `ReplayPage` only draws. */
+
   const replay = new ReplaySession();
 
   onMount(() => {
     replay.start();
-    void replay.simulate(location.hash);
+    // The address's fragment may name a simulated run, which then opens instead of a file.
+    void replay.openSimulatedRun(location.hash);
     return () => replay.stop();
   });
 </script>

@@ -6,15 +6,17 @@
   import OpenFile from './OpenFile.svelte';
   import ReplayRoom from './ReplayRoom.svelte';
 
+  /** Asks for the file of a recorded lesson, shows the progress of reading it, and then plays it. */
   interface Props {
     state: ReplayState;
     problem: string | null;
     onopen: (file: File) => void;
+    /** Runs `act` on the playback, and then updates the page. */
     oncontrol: (act: (playback: Playback) => void) => void;
   }
   const { state: replay, problem, onopen, oncontrol }: Props = $props();
 
-  const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+  const DATE_FORMAT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
   let isDraggedOver = $state(false);
 
   function drop(event: DragEvent): void {
@@ -36,25 +38,25 @@
 />
 
 <div class="room" class:over={isDraggedOver}>
-  {#if replay.at === 'open'}
-    {@const { head, name } = replay.opened}
-    <PageHeader code={head.room} subtitle="{name}, of {DAY.format(head.exportedAt)}">
+  {#if replay.status === 'open'}
+    {@const { head, name } = replay.recording}
+    <PageHeader code={head.room} subtitle="{name}, of {DATE_FORMAT.format(head.exportedAt)}">
       <OpenFile {onopen} label="Open another" />
     </PageHeader>
   {:else}
     <PageHeader code="" subtitle="" />
   {/if}
   {#if problem !== null}<p class="problem alarm" role="alert">{problem}</p>{/if}
-  {#if replay.at === 'open'}
-    {#key replay.opened}
+  {#if replay.status === 'open'}
+    {#key replay.recording}
       <Boundary what="this recording">
-        <ReplayRoom opened={replay.opened} moment={replay.moment} {oncontrol} />
+        <ReplayRoom recording={replay.recording} frame={replay.frame} {oncontrol} />
       </Boundary>
     {/key}
-  {:else if replay.at === 'reading'}
+  {:else if replay.status === 'reading'}
     <main class="empty">
       <h1>Reading the recording</h1>
-      <progress value={replay.share} aria-label="Read so far"></progress>
+      <progress value={replay.progress} aria-label="Read so far"></progress>
       <p class="dim clip">{replay.name}</p>
     </main>
   {:else}
@@ -64,7 +66,7 @@
         Open a recording that you exported from the teacher’s page. It needs no network: what happened is all in the
         file.
       </p>
-      <p><OpenFile {onopen} label="Open a recording" main /></p>
+      <p><OpenFile {onopen} label="Open a recording" isMain /></p>
       <p class="dim">Or drop the file anywhere on this page.</p>
     </main>
   {/if}

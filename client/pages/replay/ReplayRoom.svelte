@@ -1,6 +1,6 @@
 <script lang="ts">
   import { LABS } from '#src/course/contents.ts';
-  import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
+  import { SERVICE_TITLES, SERVICES, type Service } from '#src/room/protocol-options.ts';
   import type { TraceEvent } from '#src/node/trace/event.ts';
   import type { Playback } from '../../session/replay/playback.ts';
   import type { ReplayFrame, OpenRecording } from '../../session/replay/replay.svelte.ts';
@@ -14,61 +14,78 @@
   import LabCover from '../teacher/lab/LabCover.svelte';
   import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
   import Stage from '../../views/stage/Stage.svelte';
-  import { WATCH_STAGES } from '../teacher/watch/stages.ts';
+  import { SERVICE_VIEWS } from '../teacher/service-views/view-loaders.ts';
   import PlaybackBar from './PlaybackBar.svelte';
 
+  /**
+   * Shows a recorded lesson as the projector did: the stage (the picture of the class and its space-time diagram), the
+   * playback controls, and a panel for the lab that was open.
+   */
   interface Props {
-    opened: OpenRecording;
-    moment: ReplayFrame;
+    recording: OpenRecording;
+    /** The class at the playback's position. */
+    frame: ReplayFrame;
+    /** Runs `act` on the playback, and then updates the page. */
     oncontrol: (act: (playback: Playback) => void) => void;
   }
-  const { opened, moment, oncontrol }: Props = $props();
+  const { recording, frame, oncontrol }: Props = $props();
 
+  /** In a recording, selecting an event also seeks to it. */
   class ReplayPageState extends StageState {
-    override select(event: TraceEvent | null): void {
-      super.select(event);
+    override selectEvent(event: TraceEvent | null): void {
+      super.selectEvent(event);
       if (event) seek(event.at);
     }
 
     /** Shows the evidence of a broken rule in the space-time diagram, and seeks to its last event. */
-    override showInTime(events: readonly TraceEvent[]): void {
-      super.showInTime(events);
-      seek(events.at(-1)?.at ?? moment.at);
+    override showInDiagram(events: readonly TraceEvent[]): void {
+      super.showInDiagram(events);
+      seek(events.at(-1)?.at ?? frame.position);
     }
   }
   const pageState = new ReplayPageState();
-  const { lesson } = $derived(moment);
-  const { traceIndex } = $derived(opened);
-  const cover = new Cover(() => moment.lesson);
-  const motion = () => opened.playback.position;
-  const classSnapshot = $derived({ scene: moment.scene, traceIndex, version: traceIndex.changes, queues: null });
-  /** For each view, the protocol whose notes it's drawn from. */
-  const PROTOCOLS = { gossip: 'epidemic', clocks: 'notes', leader: 'election', board: 'board' };
-  const options = $derived([
+  const { activity } = $derived(frame);
+  const { traceIndex } = $derived(recording);
+  /** A lab's question or result, which can cover the picture of the class. */
+  const cover = new Cover(() => frame.activity);
+  /** The clock for the picture's animations. */
+  const animationTime = () => recording.playback.position;
+  const classSnapshot = $derived({
+    classMoment: frame.classMoment,
+    traceIndex,
+    version: traceIndex.changeCount,
+    queues: null,
+  });
+  /**
+   * For each service, the protocol whose annotations (the events that it records in the trace) its view is drawn from.
+   */
+  const PROTOCOL_BY_SERVICE = { gossip: 'epidemic', clocks: 'notes', leader: 'election', board: 'board' };
+  /** The picture of the class, and each service of which the recording has annotations. */
+  const viewOptions = $derived([
     { value: 'picture', name: 'Picture' } as const,
-    ...WATCHES.filter((name) =>
-      [PROTOCOLS[name], ...LABS.flatMap((lab) => (lab.watch === name ? lab.name : []))].some(
-        (protocol) => traceIndex.notesOf(protocol).length > 0,
+    ...SERVICES.filter((name) =>
+      [PROTOCOL_BY_SERVICE[name], ...LABS.flatMap((lab) => (lab.service === name ? lab.name : []))].some(
+        (protocol) => traceIndex.annotationsOf(protocol).length > 0,
       ),
-    ).map((value) => ({ value, name: WATCH_TITLES[value] })),
+    ).map((value) => ({ value, name: SERVICE_TITLES[value] })),
   ]);
-  let shown = $state<Watch | 'picture'>('picture');
+  let selectedView = $state<Service | 'picture'>('picture');
 
-  function seek(at: number): void {
+  function seek(timeMs: number): void {
     oncontrol((playback) => {
       playback.pause();
-      playback.seek(at);
+      playback.seek(timeMs);
     });
   }
 
-  function onKeydown(pressed: KeyboardEvent): void {
-    const name = shortcut(pressed);
-    if (name === ' ') oncontrol((playback) => (playback.playing ? playback.pause() : playback.play()));
+  function onKeydown(keyEvent: KeyboardEvent): void {
+    const name = shortcut(keyEvent);
+    if (name === ' ') oncontrol((playback) => (playback.isPlaying ? playback.pause() : playback.play()));
     else if (name === '.') oncontrol((playback) => playback.step(1));
     else if (name === ',') oncontrol((playback) => playback.step(-1));
     else if (name === 'Escape') pageState.clear();
     else return;
-    pressed.preventDefault();
+    keyEvent.preventDefault();
   }
 </script>
 
@@ -76,43 +93,48 @@
 
 {#snippet playback()}
   <div>
-    {#if options.length > 1}
+    {#if viewOptions.length > 1}
       <div class="switch">
-        <Choice label="What the stage shows" {options} chosen={shown} onchoose={(name) => (shown = name)} />
+        <Choice
+          label="What the stage shows"
+          options={viewOptions}
+          chosen={selectedView}
+          onchoose={(name) => (selectedView = name)}
+        />
       </div>
     {/if}
-    <PlaybackBar {opened} {moment} {oncontrol} />
+    <PlaybackBar {recording} {frame} {oncontrol} />
   </div>
 {/snippet}
-{#snippet watch()}
-  {#if shown !== 'picture'}
+{#snippet serviceView()}
+  {#if selectedView !== 'picture'}
     <LazyComponent
       what="this view"
-      from={WATCH_STAGES[shown]}
-      props={{ classSnapshot, motion, pageState, lesson, teacher: null }}
+      from={SERVICE_VIEWS[selectedView]}
+      props={{ classSnapshot, motion: animationTime, pageState, activity, teacher: null }}
     />
   {/if}
 {/snippet}
-{#snippet question()}{#if lesson}<Boundary what="the lab">
-      <LabCover {lesson} {cover} {classSnapshot} open={null} />
+{#snippet question()}{#if activity}<Boundary what="the lab">
+      <LabCover {activity} {cover} {classSnapshot} openVariant={null} />
     </Boundary>{/if}{/snippet}
 
 <main class="staged">
   <Stage
     label="The mesh as it was"
     {classSnapshot}
-    {motion}
-    {lesson}
+    {animationTime}
+    {activity}
     {pageState}
-    cover={shown !== 'picture' ? watch : cover.isShown ? question : null}
+    cover={selectedView !== 'picture' ? serviceView : cover.isShown ? question : null}
     {playback}
   />
-  {#if opened.lesson}
+  {#if recording.activity}
     <aside aria-label="The lab">
-      {#if lesson}
+      {#if activity}
         <Boundary what="the lab’s details">
-          <LabPanel {lesson} actions={null} />
-          <section><RoundStatus {lesson} /></section>
+          <LabPanel {activity} actions={null} />
+          <section><RoundStatus {activity} /></section>
         </Boundary>
         {#if cover.content}
           <section>

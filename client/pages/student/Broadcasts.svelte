@@ -4,24 +4,25 @@
   import Button from '../../ui/Button.svelte';
   import { payloadText } from '../../views/words/sentences.ts';
   import { timeOfDay } from '../../views/words/time-words.ts';
-  import { MAX_SAY_LENGTH, type StudentPageState } from './student-page-state.svelte.ts';
+  import { MAX_BROADCAST_LENGTH, type StudentPageState } from './student-page-state.svelte.ts';
 
+  /** A form to broadcast a message to the whole class, and the list of messages that this node has delivered. */
   interface Props {
     snapshot: StudentSnapshot;
     pageState: StudentPageState;
   }
   const { snapshot, pageState }: Props = $props();
-  const crashed = $derived(snapshot.self.state === 'crashed');
+  const hasCrashed = $derived(snapshot.self.state === 'crashed');
   const newestFirst = $derived(snapshot.deliveries.toReversed());
   /** About a screenful. A longer list is slow to lay out and paint when messages come fast. */
-  const INITIALLY_SHOWN = 12;
+  const INITIAL_LIST_LENGTH = 12;
   let showsAll = $state(false);
-  const shown = $derived(showsAll ? newestFirst : newestFirst.slice(0, INITIALLY_SHOWN));
-  const older = $derived(newestFirst.length - shown.length);
+  const listedDeliveries = $derived(showsAll ? newestFirst : newestFirst.slice(0, INITIAL_LIST_LENGTH));
+  const olderCount = $derived(newestFirst.length - listedDeliveries.length);
 
   function send(event: SubmitEvent): void {
     event.preventDefault();
-    pageState.say();
+    pageState.send();
   }
 </script>
 
@@ -31,24 +32,24 @@
     <input
       type="text"
       aria-labelledby="say"
-      placeholder={crashed ? 'I have crashed' : 'Hello, everybody'}
-      disabled={crashed}
+      placeholder={hasCrashed ? 'I have crashed' : 'Hello, everybody'}
+      disabled={hasCrashed}
       autocomplete="off"
-      maxlength={MAX_SAY_LENGTH}
+      maxlength={MAX_BROADCAST_LENGTH}
       bind:value={pageState.draft}
     />
-    <Button type="submit" look="main" disabled={crashed}>Send</Button>
+    <Button type="submit" look="main" disabled={hasCrashed}>Send</Button>
   </form>
   <h3 class="small dim">What has reached me</h3>
   {#if newestFirst.length === 0}
     <p class="dim">
-      {crashed
+      {hasCrashed
         ? 'Nothing that I remember.'
         : 'Nothing yet. Your neighbours pass on what you send, until everybody has it.'}
     </p>
   {:else}
     <ol>
-      {#each shown as delivery (delivery.id)}
+      {#each listedDeliveries as delivery (delivery.id)}
         {@const text = shownWords(snapshot.hidden, delivery.from, payloadText(delivery.payload))}
         <li>
           <span class="from">
@@ -61,9 +62,9 @@
         </li>
       {/each}
     </ol>
-    {#if older > 0}
+    {#if olderCount > 0}
       <div class="older">
-        <Button look="plain" onclick={() => (showsAll = true)}>Show {older} older</Button>
+        <Button look="plain" onclick={() => (showsAll = true)}>Show {olderCount} older</Button>
       </div>
     {/if}
   {/if}

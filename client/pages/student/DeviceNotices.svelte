@@ -1,17 +1,21 @@
 <script lang="ts">
   import Notice from '../../views/notices/Notice.svelte';
 
+  /** Tells a student whose node has no links that macOS may be denying their browser access to the local network. */
   interface Props {
-    /** The node has no links, though nobody has cut any. */
+    /** True if the node has no open link, and that isn't because somebody has cut them all. */
     reachesNobody: boolean;
   }
   const { reachesNobody }: Props = $props();
 
-  /** Apple exempts Safari from this permission, and with it the browsers of iPhones and iPads, which are built on it. */
-  const needsLocalNetwork = /Macintosh.*(Chrome|Firefox)\//.test(navigator.userAgent);
+  /**
+   * On a Mac, Chrome and Firefox need the Local Network permission. Apple exempts Safari, and with it all browsers on
+   * iPhones and iPads.
+   */
+  const needsLanPermission = /Macintosh.*(Chrome|Firefox)\//.test(navigator.userAgent);
 </script>
 
-{#if reachesNobody && needsLocalNetwork}
+{#if reachesNobody && needsLanPermission}
   <Notice>
     Your browser may not be allowed to find devices on this network. Open this page in Safari, or allow it in System
     Settings, Privacy &amp; Security, Local Network.

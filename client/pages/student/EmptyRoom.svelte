@@ -3,13 +3,17 @@
   import { site } from '../../route.ts';
   import JoinHere from '../../views/join/JoinHere.svelte';
 
+  /**
+   * Tells a student who is alone in the room how to add a second node. The demo has no server, so there only another
+   * tab can join. On a phone, all tabs are the same node, so no second tab is offered.
+   */
   const { code }: { code: string } = $props();
   const path = $derived(site.student(code));
 </script>
 
 <!-- The link has `noopener`, or the new tab would start with a copy of this one's identity. -->
 <div>
-  {#if site.isShared}
+  {#if site.hasServer}
     <p class="dim">A mesh needs two. On another device, open</p>
     <p class="mono address">{location.host}{path}</p>
     <p class="dim">or type the code</p>

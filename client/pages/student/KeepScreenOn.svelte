@@ -3,16 +3,21 @@
   import Switch from '../../ui/Switch.svelte';
   import { ScreenOn } from './screen-on.svelte.ts';
 
+  /**
+   * A switch that keeps a phone's screen on, because a phone that locks pauses its node. Where the browser has no wake
+   * lock, a silent video plays instead.
+   */
+
   const screenOn = new ScreenOn();
   let section: HTMLElement;
 
   onMount(() => {
-    // The video waits for a tap.
+    // Browsers only play the video after a tap, so `onTap` starts it.
     if (!screenOn.usesVideo) screenOn.update();
     return () => screenOn.stop();
   });
 
-  /** A tap on the switch is left to the switch. Otherwise it would start the video, and its click would stop it. */
+  /** Ignores taps on the switch. Otherwise the touch would start the video, and the click after it would stop it. */
   function onTap({ target }: TouchEvent): void {
     if (!section.contains(target as Node)) screenOn.update();
   }

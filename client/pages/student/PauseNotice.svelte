@@ -1,37 +1,42 @@
-<!-- @component Tells the student what happened while the phone slept. It lies over the header, so nothing moves. -->
+<!--
+  @component After a phone has slept, tells its student for how long, and whether the other nodes' failure detectors
+  suspected the node or declared it dead. The notice lies over the header, so nothing on the page moves.
+-->
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Milliseconds } from '#src/node/vocabulary.ts';
   import type { StudentNode } from '../../session/student/student-node.ts';
-  import type { Pause } from '../../session/connection/waking.ts';
+  import type { PagePause } from '../../session/connection/waking.ts';
   import Button from '../../ui/Button.svelte';
   import { pauseSentences } from './pause-words.ts';
 
   const { studentNode }: { studentNode: StudentNode } = $props();
 
-  /** Long enough to read it twice. What the others say after that is no longer about the pause. */
-  const SHOWN_MS: Milliseconds = 15_000;
+  /** Long enough to read the notice twice. An accusation that arrives later than this isn't blamed on the pause. */
+  const NOTICE_DURATION_MS: Milliseconds = 15_000;
 
   let text = $state('');
-  let latest: Pause | null = null;
+  let latestPause: PagePause | null = null;
   let isHidden = $state(true);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function update(): void {
     const { roomConnection, accusedAt } = studentNode;
-    const pause = roomConnection.waking?.pause;
-    if (roomConnection.phase.at !== 'inside') return void (isHidden = true);
+    const pause = roomConnection.wakeDetector?.lastPause;
+    if (roomConnection.phase.status !== 'inside') return void (isHidden = true);
     if (!pause || document.hidden) return;
-    if (pause !== latest) {
-      latest = pause;
+    if (pause !== latestPause) {
+      latestPause = pause;
       isHidden = false;
       clearTimeout(timer);
-      timer = setTimeout(() => (isHidden = true), SHOWN_MS);
+      timer = setTimeout(() => (isHidden = true), NOTICE_DURATION_MS);
     }
     if (isHidden) return;
-    const isAboutPause = (at = -Infinity) => at >= pause.from && at < pause.to + SHOWN_MS;
+    // `accusedAt` has the times at which this node last learnt that it was suspected or declared dead.
+    const isAboutPause = (accusationTime = -Infinity) =>
+      accusationTime >= pause.startedAt && accusationTime < pause.endedAt + NOTICE_DURATION_MS;
     text = pauseSentences({
-      pausedMs: pause.to - pause.from,
+      pausedMs: pause.endedAt - pause.startedAt,
       verdict: (['dead', 'suspect'] as const).find((verdict) => isAboutPause(accusedAt[verdict])) ?? null,
       hasRefuted: studentNode.peers().some(({ link }) => link === 'open'),
     });

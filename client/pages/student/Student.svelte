@@ -6,9 +6,14 @@
   import LazyComponent from '../../ui/LazyComponent.svelte';
   import StudentPage from './StudentPage.svelte';
 
+  /**
+   * The root of a student's page. It turns the tab's node into snapshots for `StudentPage`, and loads the view of what
+   * the class does together: an activity (a lab or a question), an exercise (a puzzle or an example of merging), or a
+   * service such as gossip or the shared board.
+   */
   interface Props {
     studentNode: StudentNode;
-    /** For learning alone: `header` replaces the room's header, and `below` goes under the lab or demonstration. */
+    /** For the /learn page: `header` replaces the room's header, and `below` goes under the activity or service. */
     header?: Snippet;
     below?: Snippet;
   }
@@ -16,11 +21,13 @@
   // The prop never changes: a tab stays the same node.
   const session = untrack(() => new StudentSession(props.studentNode));
 
-  const lesson = $derived(session.snapshot.lesson);
+  const activity = $derived(session.snapshot.activity);
   const exercise = $derived(session.snapshot.exercise);
+  /** The service that the teacher has put on the students' pages, if any. */
   const watching = $derived(exercise ? null : session.snapshot.watching);
-  const isAsking = $derived(lesson?.phase === 'ask' || lesson?.phase === 'answers');
-  const needsBoard = $derived(lesson ? lesson.shares : watching === 'board');
+  const isQuestionShown = $derived(activity?.phase === 'ask' || activity?.phase === 'answers');
+  /** Whether the shared board is in use. */
+  const needsBoard = $derived(activity ? activity.usesBoard : watching === 'board');
   const loadBoard = () => import('./board/OwnBoard.svelte');
   // Loads the board's code while everybody thinks about the question. Later, the server may be down.
   $effect(() => void (needsBoard && loadBoard().catch(() => {})));
@@ -32,22 +39,22 @@
 </script>
 
 {#snippet lab()}
-  {#if lesson}
+  {#if activity}
     <LazyComponent
       what="the lesson"
-      from={() => import('./lab/OwnLesson.svelte')}
-      props={{ lesson, actions: session, server: session.snapshot.server }}
+      from={() => import('./lab/OwnActivity.svelte')}
+      props={{ activity, actions: session, server: session.snapshot.server }}
     />
   {:else if exercise}
     <LazyComponent what="the exercise" from={() => import('../../views/Exercise.svelte')} props={{ exercise }} />
   {:else if watching && !session.snapshot.scene}
     <LazyComponent
       what="this view"
-      from={() => import('./watch/OwnWatch.svelte')}
+      from={() => import('./service-views/OwnServiceView.svelte')}
       props={{ snapshot: session.snapshot, actions: session }}
     />
   {/if}
-  {#if needsBoard && !isAsking}
+  {#if needsBoard && !isQuestionShown}
     <LazyComponent
       what="the board"
       from={loadBoard}
@@ -61,8 +68,8 @@
 <Boundary what="this page">
   <StudentPage snapshot={session.snapshot} actions={session} {lab} header={props.header} />
 </Boundary>
-{#await import('./PauseNotice.svelte').catch(() => null) then loaded}
+{#await import('./PauseNotice.svelte').catch(() => null) then noticeModule}
   <Boundary what="the notice of a pause"
-    >{#if loaded}<loaded.default studentNode={props.studentNode} />{/if}</Boundary
+    >{#if noticeModule}<noticeModule.default studentNode={props.studentNode} />{/if}</Boundary
   >
 {/await}

@@ -8,9 +8,11 @@
   import { StudentPageState } from './student-page-state.svelte.ts';
   import StudentRoom from './StudentRoom.svelte';
 
+  /** Draws one snapshot of a student's node: the room and its help, or else why the tab isn't in the room. */
   interface Props {
     snapshot: StudentSnapshot;
     actions: StudentActions;
+    /** The view of what the class does together: a lab, an exercise or a service. */
     lab: Snippet;
     header?: Snippet | undefined;
   }
@@ -20,34 +22,45 @@
     () => props.actions,
     () => props.snapshot,
   );
-  const superseded = $derived(snapshot.phase.at === 'out' && snapshot.phase.code === 'superseded');
+  /** Another tab has taken over this node's identity. */
+  const isSuperseded = $derived(snapshot.phase.status === 'out' && snapshot.phase.code === 'superseded');
 
-  const KEYS = [
-    { key: 'P', does: 'pull the plug, or put it back' },
-    { key: 'L', does: 'what the class does together, and back to your node' },
-    { key: '?', does: 'this help' },
-    { key: 'Esc', does: 'close it, or leave a field as it was' },
+  const SHORTCUTS = [
+    { key: 'P', action: 'pull the plug, or put it back' },
+    { key: 'L', action: 'what the class does together, and back to your node' },
+    { key: '?', action: 'this help' },
+    { key: 'Esc', action: 'close it, or leave a field as it was' },
   ];
-  const LOOKS = ['joined', 'joining', 'suspected', 'dead', 'isolated', 'unplugged', 'paused', 'crashed'] as const;
+  /** The states of a node whose symbols the help explains. */
+  const LEGEND_LOOKS = [
+    'joined',
+    'joining',
+    'suspected',
+    'dead',
+    'isolated',
+    'unplugged',
+    'paused',
+    'crashed',
+  ] as const;
 </script>
 
 <svelte:window onkeydown={(event) => pageState.onKeydown(event)} />
 
-{#snippet anew()}
+{#snippet startAnewButton()}
   <Button look="main" onclick={() => actions.startAnew()}
     >{isOneNode() ? 'Continue here' : 'Start as a new node'}</Button
   >
 {/snippet}
 
-{#if snapshot.phase.at === 'inside'}
+{#if snapshot.phase.status === 'inside'}
   <StudentRoom {snapshot} {actions} {pageState} lab={props.lab} header={props.header} />
   {#if pageState.helpOpen}
     <LazyComponent
       what="the help"
       from={() => import('../../views/page/Help.svelte')}
       props={{
-        keys: KEYS,
-        looks: LOOKS,
+        keys: SHORTCUTS,
+        looks: LEGEND_LOOKS,
         intro:
           'This tab is a node. It talks straight to the other tabs of your class, and shows what it knows of them: not the truth, only what has reached it.',
         onclose: () => (pageState.helpOpen = false),
@@ -60,6 +73,6 @@
     server={snapshot.server}
     code={snapshot.room?.code ?? ''}
     onretry={() => actions.retry()}
-    instead={superseded ? anew : undefined}
+    actions={isSuperseded ? startAnewButton : undefined}
   />
 {/if}

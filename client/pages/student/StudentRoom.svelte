@@ -1,6 +1,6 @@
 <script lang="ts">
   import { type Snippet, untrack } from 'svelte';
-  import { WATCH_TITLES } from '#src/room/choices.ts';
+  import { SERVICE_TITLES } from '#src/room/protocol-options.ts';
 
   import WriteLink from './lab/WriteLink.svelte';
   import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
@@ -21,13 +21,17 @@
   import DeviceNotices from './DeviceNotices.svelte';
   import OwnNode from './node/OwnNode.svelte';
   import Broadcasts from './Broadcasts.svelte';
-  import { PARTS, type StudentPageState } from './student-page-state.svelte.ts';
+  import { PAGE_PARTS, type StudentPageState } from './student-page-state.svelte.ts';
 
+  /**
+   * The layout of a student's page inside a room. It has three parts: the student's own node ('me'), its links ('mesh')
+   * and broadcasts ('say'). A fourth part, 'lab', shows whatever the class does together.
+   */
   interface Props {
     snapshot: StudentSnapshot;
     actions: StudentActions;
     pageState: StudentPageState;
-    /** The lab, exercise or demonstration. While it's shown, it replaces all other parts of the page. */
+    /** The view of the lab, exercise or service. While it's shown, it replaces all other parts of the page. */
     lab: Snippet;
     /** Replaces the room's header and notices. */
     header?: Snippet | undefined;
@@ -35,10 +39,11 @@
   const { snapshot, actions, pageState, lab, header }: Props = $props();
 
   const code = $derived(snapshot.room?.code ?? '');
-  /** Derived, so that the browser only gets it when it changes, not with each drawing. */
+  /** Derived, so that the document's title is only set when it changes, and not with every snapshot. */
   const title = $derived(`${snapshot.self.name} · ${code} · Netsplit`);
+  // `godView` is the teacher's permission to see the state of all nodes, as the projector does.
   const showsWholeClass = $derived(pageState.showsWholeClass && snapshot.room?.godView === true);
-  const crashed = $derived(snapshot.self.state === 'crashed');
+  const hasCrashed = $derived(snapshot.self.state === 'crashed');
   const hasElection = $derived(snapshot.election !== null);
   /** Loaded with the first election, because most lessons have none. */
   let electionViews = $state.raw<typeof import('./node/election-parts.ts') | null>(null);
@@ -50,39 +55,44 @@
       );
   });
   /**
-   * The title of what the class does together, if anything: a lab or a demonstration. It takes the place of all other
-   * parts.
+   * The title of what the class does together, or null. `watching` is the service that the teacher has put on the
+   * students' pages, such as gossip.
    */
   const activityTitle = $derived.by(() => {
-    const { lesson, exercise, watching } = snapshot;
-    if (lesson) return 'Lab';
-    return exercise ? 'Exercise' : watching && WATCH_TITLES[watching];
+    const { activity, exercise, watching } = snapshot;
+    if (activity) return 'Lab';
+    return exercise ? 'Exercise' : watching && SERVICE_TITLES[watching];
   });
-  /** Changes whenever the lesson advances or the teacher starts a demonstration. The page then switches to it. */
+  /** Changes when the activity advances, or the teacher chooses an exercise or a service. The page then shows it. */
   const activityKey = $derived(
-    snapshot.lesson ? `${snapshot.lesson.round} ${snapshot.lesson.phase}` : (snapshot.exercise?.name ?? activityTitle),
+    snapshot.activity
+      ? `${snapshot.activity.round} ${snapshot.activity.phase}`
+      : (snapshot.exercise?.name ?? activityTitle),
   );
-  /** The latest lab, which students can still write when the teacher has closed it. */
+  /** The latest lab with a protocol. The link to its code editor stays after the teacher has closed the lab. */
   let latestLab = $state.raw<{ readonly name: string; readonly title: string } | null>(null);
   $effect(() => {
     if (activityKey !== null) pageState.part = 'lab';
     else if (untrack(() => latestLab !== null || pageState.part === 'lab')) pageState.part = 'me';
-    const lesson = untrack(() => snapshot.lesson);
-    if (lesson?.hasProtocol) latestLab = lesson;
+    const activity = untrack(() => snapshot.activity);
+    if (activity?.hasProtocol) latestLab = activity;
   });
   const reachesNobody = $derived(
     snapshot.self.state === 'isolated' && snapshot.peers.some(({ link }) => link !== 'cut'),
   );
-  const parts = $derived(activityTitle === null ? PARTS : [...PARTS, { part: 'lab', label: activityTitle } as const]);
+  const parts = $derived(
+    activityTitle === null ? PAGE_PARTS : [...PAGE_PARTS, { part: 'lab', label: activityTitle } as const],
+  );
+  /** Whether a link that should be open isn't. In a partial mesh, most links are closed on purpose. */
   const linksMissing = $derived(
-    snapshot.peers.some(({ link }) => link !== 'open' && (link !== 'closed' || !snapshot.partial)),
+    snapshot.peers.some(({ link }) => link !== 'open' && (link !== 'closed' || !snapshot.isPartial)),
   );
 </script>
 
 <svelte:head><title>{title}</title></svelte:head>
 
-{#snippet role(radius: number)}
-  {#if electionViews}<electionViews.Upon {snapshot} node={snapshot.self} {radius} />{/if}
+{#snippet badge(radius: number)}
+  {#if electionViews}<electionViews.RoleBadge {snapshot} node={snapshot.self} {radius} />{/if}
 {/snippet}
 
 <div class="page">
@@ -110,7 +120,7 @@
       </div>{/if}
     <div class="me part">
       <Boundary what="your node">
-        <OwnNode {snapshot} {actions} {pageState} {role} />
+        <OwnNode {snapshot} {actions} {pageState} {badge} />
       </Boundary>
       {#if !header && isPhoneOrTablet()}
         <div class="screen">
@@ -120,7 +130,7 @@
       <Boundary what="the election">
         {#if electionViews}<electionViews.Leader {snapshot} />{/if}
       </Boundary>
-      {#if latestLab && snapshot.lesson === null}
+      {#if latestLab && snapshot.activity === null}
         <section aria-labelledby="latest">
           <h2 id="latest">{latestLab.title}</h2>
           <WriteLink lab={latestLab.name} server={snapshot.server} />
@@ -135,14 +145,14 @@
       </section>
       <section aria-labelledby="peers" class="peers">
         <h2 id="peers">Who I believe is there</h2>
-        {#if crashed}
+        {#if hasCrashed}
           <p class="dim">I know of nobody any more.</p>
         {:else if snapshot.peers.length === 0}
           <p class="dim wide">Nobody yet.</p>
           <div class="narrow"><EmptyRoom {code} /></div>
         {:else}
           <Boundary what="your classmates">
-            <PeerList peers={snapshot.peers} partial={snapshot.partial} />
+            <PeerList peers={snapshot.peers} partial={snapshot.isPartial} />
           </Boundary>
         {/if}
       </section>
@@ -168,7 +178,7 @@
             onclose: () => (pageState.showsWholeClass = false),
           }}
         />
-      {:else if crashed}
+      {:else if hasCrashed}
         <div class="lone">
           <NodeDisc look="crashed" size={96} />
           <p class="dim">
@@ -228,7 +238,7 @@
     border-bottom: 1px solid var(--line);
   }
 
-  /* Its room is kept free while it loads, so that nothing moves under a finger. */
+  /* Reserves space for the switch while it loads, so that nothing moves under a finger. */
   .screen {
     min-height: calc(var(--touch) + 4.25rem);
     display: grid;
@@ -262,7 +272,7 @@
   [data-part='lab'] > .part:not(.lab) {
     visibility: hidden;
     content-visibility: hidden;
-    /* Before iOS 18, they would otherwise take the lab's height. */
+    /* Before iOS 18, the hidden parts would otherwise take height from the lab. */
     contain: strict;
   }
 

@@ -1,46 +1,52 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { RoomCode } from '#src/node/vocabulary.ts';
-  import { GodView, liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
+  import { WholeClassView, liveAnimationTime } from '../../session/observer/class-view.svelte.ts';
   import { StageState } from '../../views/stage/stage-state.svelte.ts';
   import Stage from '../../views/stage/Stage.svelte';
   import Button from '../../ui/Button.svelte';
   import { setHidden } from '../../views/hidden-words.ts';
 
+  /**
+   * Shows a student the state of all nodes, as the projector does, if the teacher allows it. For that, the tab joins
+   * the room a second time, as an observer.
+   */
   interface Props {
     code: RoomCode;
+    /** The student's name, which the observer uses too. */
     name: string;
     onclose: () => void;
   }
   const props: Props = $props();
-  const view = untrack(() => new GodView(props.code, props.name));
+  const classView = untrack(() => new WholeClassView(props.code, props.name));
   const pageState = new StageState();
-  const { phase } = $derived(view.snapshot);
-  setHidden(() => view.snapshot.hidden);
+  const { phase } = $derived(classView.snapshot);
+  // Tells the components below which names and words the teacher has hidden.
+  setHidden(() => classView.snapshot.hidden);
 
   onMount(() => {
-    view.start();
-    return () => view.stop();
+    classView.start();
+    return () => classView.stop();
   });
 </script>
 
-{#if phase.at === 'refused' || phase.at === 'out'}
+{#if phase.status === 'refused' || phase.status === 'out'}
   <div class="said">
     <p>{phase.message}</p>
     <p class="beside">
-      {#if phase.at === 'refused'}<Button onclick={() => view.retry()}>Try again</Button>{/if}
+      {#if phase.status === 'refused'}<Button onclick={() => classView.retry()}>Try again</Button>{/if}
       <Button onclick={() => props.onclose()}>Back to what I know</Button>
     </p>
   </div>
-{:else if phase.at === 'entering'}
+{:else if phase.status === 'entering'}
   <p class="dim">Asking all nodes what they see…</p>
 {:else}
   <div class="above">
     <Stage
       label="The room from above"
-      classSnapshot={view.snapshot}
-      motion={liveAnimationTime}
-      lesson={null}
+      classSnapshot={classView.snapshot}
+      animationTime={liveAnimationTime}
+      activity={null}
       {pageState}
     />
   </div>

@@ -1,10 +1,10 @@
 import { getContext, setContext } from 'svelte';
 
-const KEY = Symbol('alone');
+const CONTEXT_KEY = Symbol('alone');
 
 /** Tells the parts of a student's page that there's no teacher and no projector, only simulated students. */
-export function setAlone(): void {
-  setContext(KEY, true);
+export function setLearningAlone(): void {
+  setContext(CONTEXT_KEY, true);
 }
 
-export const isAlone = (): boolean => getContext<boolean | undefined>(KEY) ?? false;
+export const isLearningAlone = (): boolean => getContext<boolean | undefined>(CONTEXT_KEY) ?? false;

@@ -1,15 +1,15 @@
 import './arriving.css';
-import { download, ownTurnInMs } from '../../platform/download.ts';
+import { download, staggerDelayMs } from '../../platform/download.ts';
 import { site } from '../../route.ts';
-import { arrive, linkedTo, PAGE_MISSING_TEXT, settled } from '../../session/student/arrival.ts';
+import { whenReadyToDraw, linkCountText, PAGE_MISSING_TEXT, whenSettled } from '../../session/student/arrival.ts';
 import { openConsole } from '../../session/student/console/console.ts';
 import { studentDevice } from '../../session/connection/device.ts';
-import { FETCH_AGAIN_SOON_MS, retryDownload } from '../../session/loading/fetch-again.ts';
+import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../../session/loading/fetch-again.ts';
 import { StudentNode } from '../../session/student/student-node.ts';
 
 /**
- * The tab is a node before it draws more than the few words in student.html, and the page loads when there's time for
- * it.
+ * The entry point of a student's tab. It starts the node and opens its links first, and meanwhile only shows the few
+ * words in index.html. The full page loads afterwards, because drawing it would slow down the joining.
  */
 
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'] as const;
@@ -20,18 +20,21 @@ function setText(id: 'arriving' | 'links', text: string): void {
 }
 
 /**
- * Loads files that the build has listed in the document, so that they're there even if the server dies. One at a time,
- * so that nothing else has to wait. Rejects if one of them doesn't arrive.
+ * Downloads files into the browser's cache, so that they're there even if the server dies. It takes one at a time, so
+ * that nothing else has to wait, and rejects if one doesn't arrive.
+ *
+ * @param fileList the <meta> element in which the build has listed them: 'page' has those of the full page, and
+ * 'follows' those that it imports later
  */
 async function fetchAhead(fileList: 'page' | 'follows'): Promise<void> {
-  const files = document.querySelector<HTMLMetaElement>(`meta[name="${fileList}"]`);
-  for (const path of files?.content.split(' ') ?? []) await download(path);
+  const listElement = document.querySelector<HTMLMetaElement>(`meta[name="${fileList}"]`);
+  for (const path of listElement?.content.split(' ') ?? []) await download(path);
 }
 
 async function showPage(studentNode: StudentNode): Promise<void> {
-  await retryDownload(studentNode.roomConnection.timers, FETCH_AGAIN_SOON_MS, () =>
+  await retryDownload(studentNode.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, () =>
     fetchAhead('page').catch((error: unknown) => {
-      if (studentNode.roomConnection.phase.at === 'inside') setText('arriving', 'This tab is a node');
+      if (studentNode.roomConnection.phase.status === 'inside') setText('arriving', 'This tab is a node');
       setText('links', PAGE_MISSING_TEXT);
       throw error;
     }),
@@ -44,17 +47,19 @@ if (route.page === 'student') {
   const studentNode = new StudentNode(route.code, studentDevice(route.code));
   studentNode.start();
   openConsole(studentNode);
-  const touched = new Promise((resolve) => {
+  const firstInput = new Promise((resolve) => {
     for (const kind of INPUT_EVENTS) addEventListener(kind, resolve, { once: true });
   });
-  await arrive(studentNode, {
-    progress: (open, total) => setText('links', `${linkedTo(open, total)}.`),
-    touched,
-    linked: () => setText('arriving', `You are ${studentNode.roomConnection.self.name}`),
+  // Waits until the links are open and nobody else is joining, or until the student wants to use the page.
+  await whenReadyToDraw(studentNode, {
+    onProgress: (open, total) => setText('links', `${linkCountText(open, total)}.`),
+    whenTouched: firstInput,
+    onLinked: () => setText('arriving', `You are ${studentNode.roomConnection.self.name}`),
   });
   await showPage(studentNode);
-  await settled(studentNode);
-  setTimeout(() => void fetchAhead('follows').catch(() => {}), ownTurnInMs(studentNode.peers().length + 1));
+  // Once the room is quiet, each tab waits for a random time, so that the class doesn't download all at once.
+  await whenSettled(studentNode);
+  setTimeout(() => void fetchAhead('follows').catch(() => {}), staggerDelayMs(studentNode.peers().length + 1));
 } else {
   (await import('./page.ts')).showNotFound();
 }

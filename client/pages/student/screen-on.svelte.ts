@@ -1,11 +1,14 @@
 import { silentVideo } from '../../platform/silent-video/silent-video.ts';
 import { type ScreenKeeper, wakeLock } from '../../platform/wake-lock.ts';
 
-const CHOICE_KEY = 'netsplit.screen';
+const STORAGE_KEY = 'netsplit.screen';
 
-/** Keeps the screen on while the page is visible, unless the student has said no in this tab. */
+/**
+ * Keeps the screen on while the page is visible, unless the student has switched that off in this tab. It uses the
+ * Screen Wake Lock API or, where that's missing, plays a silent video.
+ */
 export class ScreenOn {
-  /** What the browser does now, which may not be what the student wants. */
+  /** Whether the screen is really being kept on. The browser may refuse, although the student wants it. */
   isOn = $state(false);
   readonly usesVideo: boolean;
   readonly #keeper: ScreenKeeper;
@@ -18,7 +21,7 @@ export class ScreenOn {
     this.#keeper = lock ?? silentVideo(onchange);
   }
 
-  /** Call it after each tap and each change of visibility: those are the moments when a browser may change its mind. */
+  /** Call this after each tap, when browsers allow a video to start, and on each change of visibility. */
   update(): void {
     if (this.#isWanted && !document.hidden) this.#keeper.start();
     else this.stop();
@@ -32,7 +35,7 @@ export class ScreenOn {
     this.#isWanted = isWanted;
     this.update();
     try {
-      sessionStorage.setItem(CHOICE_KEY, isWanted ? 'on' : 'off');
+      sessionStorage.setItem(STORAGE_KEY, isWanted ? 'on' : 'off');
     } catch {
       // Storage may be forbidden or full. Then the choice lasts until a reload.
     }
@@ -41,7 +44,7 @@ export class ScreenOn {
 
 function hasDeclined(): boolean {
   try {
-    return sessionStorage.getItem(CHOICE_KEY) === 'off';
+    return sessionStorage.getItem(STORAGE_KEY) === 'off';
   } catch {
     return false;
   }

@@ -1,24 +1,29 @@
-// What a student's page keeps for itself: the part that is shown, the draft of a message, and its keyboard shortcuts.
+// The local state of a student's page (the part that is shown, and the draft of a broadcast), and its keyboard
+// shortcuts.
 
 import type { StudentActions, StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
 import { shortcut } from '../../ui/dom/shortcut.ts';
 
-/** A phone shows one part at a time. Larger screens show what the class does together, or everything else. */
-export const PARTS = [
+/**
+ * The parts of the page. A phone shows one at a time, and a larger screen all three. A fourth part, 'lab', has what the
+ * class does together (a lab, an exercise or a service), and replaces them on any screen.
+ */
+export const PAGE_PARTS = [
   { part: 'me', label: 'Me' },
   { part: 'mesh', label: 'Mesh' },
   { part: 'say', label: 'Say' },
 ] as const;
-export type PagePart = (typeof PARTS)[number]['part'] | 'lab';
+export type PagePart = (typeof PAGE_PARTS)[number]['part'] | 'lab';
 
 /** In characters. */
-export const MAX_SAY_LENGTH = 280;
+export const MAX_BROADCAST_LENGTH = 280;
 
 export class StudentPageState {
   part = $state<PagePart>('me');
   helpOpen = $state(false);
-  /** Shows the whole class, if the teacher allows it. */
+  /** Whether the student wants to see the state of all nodes. It only has an effect if the teacher allows that. */
   showsWholeClass = $state(false);
+  /** The text of the next broadcast. */
   draft = $state('');
   readonly #actions: () => StudentActions;
   readonly #snapshot: () => StudentSnapshot;
@@ -32,6 +37,7 @@ export class StudentPageState {
     return this.#snapshot().self.plugged;
   }
 
+  /** Takes the node off the network, or puts it back. It does nothing while somebody else has unplugged the node. */
   togglePlug(): void {
     if (this.#snapshot().imposedFaults.unplugged) return;
     if (this.plugged) this.#actions().unplug();
@@ -39,12 +45,12 @@ export class StudentPageState {
   }
 
   toggleLab(): void {
-    const { lesson, exercise, watching } = this.#snapshot();
-    if (!(lesson ?? exercise ?? watching)) return;
+    const { activity, exercise, watching } = this.#snapshot();
+    if (!(activity ?? exercise ?? watching)) return;
     this.part = this.part === 'lab' ? 'me' : 'lab';
   }
 
-  say(): void {
+  send(): void {
     const text = this.draft.trim();
     if (text === '') return;
     this.#actions().broadcast(text);
@@ -52,7 +58,7 @@ export class StudentPageState {
   }
 
   onKeydown(event: KeyboardEvent): void {
-    if (this.#snapshot().phase.at !== 'inside') return;
+    if (this.#snapshot().phase.status !== 'inside') return;
     const key = shortcut(event);
     if (key === 'p') this.togglePlug();
     else if (key === 'l') this.toggleLab();

@@ -2,6 +2,7 @@
   import { site } from '../../route.ts';
   import FullPageNotice from '../../views/page/FullPageNotice.svelte';
 
+  /** Shown in place of the teacher's page if the address lacks the secret key that makes a tab the room's teacher. */
   const { code }: { code: string } = $props();
 </script>
 

@@ -6,8 +6,10 @@
   import Boundary from '../../ui/Boundary.svelte';
   import TeacherPage from './TeacherPage.svelte';
 
+  /** Owns the teacher's session (the connections and the state), and has `TeacherPage` draw it. */
   interface Props {
     code: RoomCode;
+    /** The secret that proves to the server that this tab is the room's teacher. */
     key: string;
   }
   const props: Props = $props();

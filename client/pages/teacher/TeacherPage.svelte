@@ -1,7 +1,7 @@
 <script lang="ts">
   import { site } from '../../route.ts';
   import { whyNoWhatIf } from '#src/course/contents.ts';
-  import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
+  import { OWN_QUESTION } from '#src/room/activity/activity.ts';
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
@@ -22,10 +22,10 @@
   import EmptyRoom from './room/EmptyRoom.svelte';
   import LabList from './lab/LabList.svelte';
   import LabPanel from './lab/LabPanel.svelte';
-  import { loadView } from './lab/lab-view.ts';
+  import { loadLabView } from './lab/lab-view.ts';
   import LinkMatrix from './network/LinkMatrix.svelte';
   import LessonBar from './presenting/LessonBar.svelte';
-  import { SECOND_WINDOW } from './presenting/presenter.svelte.ts';
+  import { SECOND_WINDOW_QUERY } from './presenting/presenter.svelte.ts';
   import RoundStatus from './lab/RoundStatus.svelte';
   import HowToJoin from './room/HowToJoin.svelte';
   import PlanSlide from './plan/PlanSlide.svelte';
@@ -34,15 +34,20 @@
   import SelectionPanel from './network/SelectionPanel.svelte';
   import Stage from '../../views/stage/Stage.svelte';
   import { TeacherPageState, VIEWS } from './teacher-page-state.svelte.ts';
-  import StudentRaftChooser from './watch/leader/StudentRaftChooser.svelte';
+  import StudentRaftChooser from './service-views/leader/StudentRaftChooser.svelte';
   import ToolBar from './network/ToolBar.svelte';
-  import { WATCH_STAGES } from './watch/stages.ts';
+  import { SERVICE_VIEWS } from './service-views/view-loaders.ts';
 
+  /**
+   * The teacher's page, which is usually on the projector. The stage is its large area: the picture of the mesh,
+   * another view, or a slide that covers them. A panel is beside it. Elements with the class `tool` are only for the
+   * teacher, and fade out while a lab or a lesson plan is being presented.
+   */
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
     classSnapshot: ClassSnapshot;
-    /** The moment at which moving messages are drawn. Null if none are. */
+    /** Returns the time at which messages in flight are drawn. Null turns their animation off. */
     motion: (() => Milliseconds) | null;
   }
   const props: Props = $props();
@@ -52,43 +57,47 @@
     () => props.snapshot,
   );
   pageState.start();
-  const { lesson, plan } = $derived(snapshot);
-  const { hidden } = $derived(snapshot.network.choices);
+  const { activity, plan } = $derived(snapshot);
+  /** The students' names and words that the teacher has hidden. All components get them through the context. */
+  const { hidden } = $derived(snapshot.roomState.choices);
   setHidden(() => hidden);
   const nameOf = (id: NodeId) =>
     snapshot.nodes.find((node) => node.id === id)?.name ?? classSnapshot.formerNameOf?.(id);
-  /** The exercise on the projector. A lab or another view hides it here, but it stays on the phones. */
-  const exercise = $derived(lesson || pageState.view ? null : snapshot.network.choices.exercise);
+  /** The puzzle or example on the projector. A lab or another view hides it here, but it stays on the phones. */
+  const exercise = $derived(activity || pageState.view ? null : snapshot.roomState.choices.exercise);
   const loadExercise = () => import('../../views/Exercise.svelte');
   const loadPlanPanel = () => import('./plan/PlanPanel.svelte');
   const offline = $derived(snapshot.server !== 'connected');
-  const wrongKey = $derived(snapshot.phase.at === 'refused' && snapshot.phase.code === 'wrong-key');
-  const linksMissing = $derived(classSnapshot.scene.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'));
+  const hasWrongKey = $derived(snapshot.phase.status === 'refused' && snapshot.phase.code === 'wrong-key');
+  const linksMissing = $derived(
+    classSnapshot.classMoment.links.some(({ fromA }) => fromA !== 'open' && fromA !== 'cut'),
+  );
   const { cover, presenter } = pageState;
   const { isPresenting, areToolsAway } = $derived(pageState);
   const hasNodes = $derived(snapshot.nodes.length > 0);
-  const watched = $derived(pageState.shownWatch);
-  // Loads the views ahead while the server is there, because all of them must also work without it.
+  const service = $derived(pageState.shownService);
+  // Preloads the services' views (gossip, clocks, leader, board), because they must work if the server goes away.
   $effect(() => {
-    if (hasNodes) for (const load of Object.values(WATCH_STAGES)) load().catch(() => {});
+    if (hasNodes) for (const load of Object.values(SERVICE_VIEWS)) load().catch(() => {});
   });
 
   /**
-   * The teacher's link at this page's own origin, where the browser has stored the plan. The Teach link may name
-   * another origin.
+   * The address of a second teacher's window. It uses this page's origin, where the browser has stored the plan, while
+   * `teachUrl()` may name another origin.
    */
   function secondWindowUrl(): string {
     const url = new URL(site.teacher(snapshot.code, new URL(actions.teachUrl()).hash.slice(1)), location.href);
-    url.search = SECOND_WINDOW;
+    url.search = SECOND_WINDOW_QUERY;
     return url.href;
   }
 
-  const PHASES = {
+  const PHASE_SUBTITLES = {
     ask: 'what do you expect?',
     answers: 'what you expect',
     play: 'it happens',
     result: 'what happened',
   } as const;
+  /** The value of the option for the default view, the picture of the mesh. */
   const PICTURE = 'picture';
   const VIEW_OPTIONS = [
     { value: PICTURE, name: 'Picture' },
@@ -98,37 +107,47 @@
       title: `${title} (${key.toUpperCase()})`,
     })),
   ];
-  const KEYS = [
-    { key: '→ or Page Down', does: 'in a lab, a plan or on the board: next; ← or Page Up goes back' },
-    { key: 'End', does: 'in a result: skip to the whole picture' },
-    { key: 'P', does: 'in a lab or a plan: keep the tools in sight, or let them go again' },
-    { key: 'N', does: 'in a plan: your notes' },
-    { key: 'Q', does: 'show the QR code to the class' },
-    { key: 'C', does: 'the class and its settings, next to the picture' },
+  const KEY_HELP = [
+    { key: '→ or Page Down', action: 'in a lab, a plan or on the board: next; ← or Page Up goes back' },
+    { key: 'End', action: 'in a result: skip to the whole picture' },
+    { key: 'P', action: 'in a lab or a plan: keep the tools in sight, or let them go again' },
+    { key: 'N', action: 'in a plan: your notes' },
+    { key: 'Q', action: 'show the QR code to the class' },
+    { key: 'C', action: 'the class and its settings, next to the picture' },
     ...VIEWS.map(({ key, title }) => ({
       key: key.toUpperCase(),
-      does: `${title}, or the picture`,
+      action: `${title}, or the picture`,
     })),
-    { key: 'A', does: 'who wrote these words, and hide them; ← and → go to other words' },
-    { key: 'V', does: 'select: nodes, links; drag a node and it stays there' },
-    { key: 'W', does: 'wall: draw a line, or choose a side with Space and split with Enter' },
-    { key: 'L', does: 'lasso: draw around some nodes' },
-    { key: 'X', does: 'cut the links or nodes that you click' },
-    { key: 'S', does: 'slow them down' },
-    { key: 'F', does: 'pause a node for 4 seconds' },
-    { key: 'R', does: 'presets' },
-    { key: 'H', does: 'heal all links, and undo what students broke' },
-    { key: 'Ctrl+Z', does: 'undo your last change' },
-    { key: '← ↑ ↓ →', does: 'from node to node, from cell to cell' },
-    { key: 'Shift+Enter', does: 'select one more node; Shift and a click do the same' },
-    { key: 'Home', does: 'let go of a node that you dragged; so does a double click' },
-    { key: 'Esc', does: 'put the tool away, or select nothing; then give the projector back to the class' },
-    ...SPACE_TIME_KEYS.map(({ key, does }) => ({ key, does: `in the picture of time: ${does}` })),
-    { key: '?', does: 'this help' },
+    { key: 'A', action: 'who wrote these words, and hide them; ← and → go to other words' },
+    { key: 'V', action: 'select: nodes, links; drag a node and it stays there' },
+    { key: 'W', action: 'wall: draw a line, or choose a side with Space and split with Enter' },
+    { key: 'L', action: 'lasso: draw around some nodes' },
+    { key: 'X', action: 'cut the links or nodes that you click' },
+    { key: 'S', action: 'slow them down' },
+    { key: 'F', action: 'pause a node for 4 seconds' },
+    { key: 'R', action: 'presets' },
+    { key: 'H', action: 'heal all links, and undo what students broke' },
+    { key: 'Ctrl+Z', action: 'undo your last change' },
+    { key: '← ↑ ↓ →', action: 'from node to node, from cell to cell' },
+    { key: 'Shift+Enter', action: 'select one more node; Shift and a click do the same' },
+    { key: 'Home', action: 'let go of a node that you dragged; so does a double click' },
+    { key: 'Esc', action: 'put the tool away, or select nothing; then give the projector back to the class' },
+    ...SPACE_TIME_KEYS.map(({ key, action }) => ({ key, action: `in the picture of time: ${action}` })),
+    { key: '?', action: 'this help' },
   ];
-  const LOOKS = ['joined', 'joining', 'isolated', 'unplugged', 'paused', 'asleep', 'crashed', 'unknown'] as const;
+  /** The looks of a node that the help's legend explains. */
+  const LEGEND_LOOKS = [
+    'joined',
+    'joining',
+    'isolated',
+    'unplugged',
+    'paused',
+    'asleep',
+    'crashed',
+    'unknown',
+  ] as const;
 
-  const asleep = $derived(snapshot.nodes.filter(({ state }) => state === 'asleep').length);
+  const asleepCount = $derived(snapshot.nodes.filter(({ state }) => state === 'asleep').length);
 </script>
 
 <svelte:window
@@ -139,34 +158,39 @@
 />
 <svelte:head><title>Teach {snapshot.code} · Netsplit</title></svelte:head>
 
-{#snippet asNode()}
+{#snippet joinAsNodeLink()}
   <a href={site.student(snapshot.code)}>Join this room as a node</a>
 {/snippet}
 
-{#snippet arrival()}<Boundary what="how to join">
+{#snippet emptyRoom()}<Boundary what="how to join">
     <EmptyRoom {snapshot} {actions} {pageState} />
   </Boundary>{/snippet}
 
 {#snippet slide()}
-  {#if lesson}
+  {#if activity}
     <Boundary what="the lab">
-      <LabCover {lesson} {cover} {classSnapshot} open={(settings) => actions.lesson.open(lesson.name, settings)} />
+      <LabCover
+        {activity}
+        {cover}
+        {classSnapshot}
+        openVariant={(settings) => actions.activity.open(activity.name, settings)}
+      />
     </Boundary>
   {:else if plan}
     <Boundary what="the plan"><PlanSlide {plan} {snapshot} {pageState} /></Boundary>
   {/if}
 {/snippet}
 
-{#snippet exercising()}
+{#snippet exerciseView()}
   {#if exercise}<LazyComponent what="this step" from={loadExercise} props={{ exercise }} />{/if}
 {/snippet}
 
-{#snippet watch()}
-  {#if watched}
+{#snippet serviceView()}
+  {#if service}
     <LazyComponent
       what="this view"
-      from={WATCH_STAGES[watched]}
-      props={{ classSnapshot, motion, pageState, lesson, teacher: { snapshot, actions, pageState } }}
+      from={SERVICE_VIEWS[service]}
+      props={{ classSnapshot, motion, pageState, activity, teacher: { snapshot, actions, pageState } }}
     />
   {/if}
 {/snippet}
@@ -176,10 +200,10 @@
     networkTools={pageState.networkTools}
     canUndo={snapshot.canUndo}
     {offline}
-    canAim={pageState.view === null}
+    isMeshShown={pageState.view === null}
   />
-  {#if snapshot.network.choices.raft}<StudentRaftChooser
-      raft={snapshot.network.choices.raft}
+  {#if snapshot.roomState.choices.raft}<StudentRaftChooser
+      raft={snapshot.roomState.choices.raft}
       {actions}
       {offline}
     />{/if}
@@ -188,37 +212,37 @@
 {#snippet view()}
   {#if pageState.view === 'links'}
     <Boundary what="the links">
-      <LinkMatrix networkTools={pageState.networkTools} scene={classSnapshot.scene} />
+      <LinkMatrix networkTools={pageState.networkTools} classMoment={classSnapshot.classMoment} />
     </Boundary>
-  {:else if pageState.view !== null && pageState.watched === null}
+  {:else if pageState.view !== null && pageState.viewedService === null}
     {#key pageState.view}
       <LazyComponent
         what="this view"
-        from={() => loadView(pageState.view!)}
+        from={() => loadLabView(pageState.view!)}
         props={{ classSnapshot, snapshot, actions, selection: pageState.selection }}
       />
     {/key}
   {/if}
 {/snippet}
 
-{#if snapshot.phase.at === 'inside'}
+{#if snapshot.phase.status === 'inside'}
   <div class="room" class:presenting={isPresenting} class:tools-away={areToolsAway}>
     <div class="header tool">
       <PageHeader
         code={snapshot.code}
-        subtitle={lesson && lesson.name !== OWN_QUESTION
-          ? `${lesson.title} · ${PHASES[lesson.phase]}`
+        subtitle={activity && activity.name !== OWN_QUESTION
+          ? `${activity.title} · ${PHASE_SUBTITLES[activity.phase]}`
           : (snapshot.room?.name ?? '')}
         onhelp={() => (pageState.helpOpen = true)}
       >
-        {#if site.isShared}
+        {#if site.hasServer}
           <span class="host dim clip" title={pageState.joinUrl}>{new URL(pageState.joinUrl).host}</span>
         {/if}
         <Button title="How to join (Q)" onclick={() => (pageState.qrOpen = true)}>
-          {site.isShared ? 'Show QR' : 'Join in a second tab'}
+          {site.hasServer ? 'Show QR' : 'Join in a second tab'}
         </Button>
-        {#if asleep > 0 && !areToolsAway}<span data-testid="awake-and-asleep" class="sleepers"
-            >{snapshot.nodes.length - asleep} here, {asleep} asleep</span
+        {#if asleepCount > 0 && !areToolsAway}<span data-testid="awake-and-asleep" class="sleepers"
+            >{snapshot.nodes.length - asleepCount} here, {asleepCount} asleep</span
           >{/if}
         {#snippet navigation()}
           {#if snapshot.nodes.length > 0}
@@ -243,27 +267,27 @@
         <Stage
           label="The mesh as the nodes report it"
           {classSnapshot}
-          {motion}
-          {lesson}
+          animationTime={motion}
+          {activity}
           {pageState}
           tools={pageState.networkTools}
           {toolbar}
-          hasDiagram={!isPresenting || lesson === null || cover.isHidden}
+          hasDiagram={!isPresenting || activity === null || cover.isHidden}
           view={pageState.view === null ? null : view}
-          cover={cover.isShown ? slide : exercise ? exercising : !hasNodes ? arrival : watched ? watch : null}
+          cover={cover.isShown ? slide : exercise ? exerciseView : !hasNodes ? emptyRoom : service ? serviceView : null}
         />
       </Boundary>
-      {#if (!watched && !exercise) || lesson || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
+      {#if (!service && !exercise) || activity || pageState.panel !== 'lab' || pageState.selection.current.kind !== 'nothing'}
         <aside class="tool">
           {#if pageState.selection.current.kind !== 'nothing'}
             <Boundary what="the selection">
-              <SelectionPanel {classSnapshot} {pageState} {lesson} {offline} />
+              <SelectionPanel {classSnapshot} {pageState} {activity} {offline} />
             </Boundary>
           {:else}
             <Choice
               label="Beside the stage"
               options={[
-                { value: 'lab', name: lesson ? 'Lab' : 'Labs' },
+                { value: 'lab', name: activity ? 'Lab' : 'Labs' },
                 { value: 'plan', name: plan ? 'Plan' : 'Plans' },
                 { value: 'class', name: `Class (${snapshot.nodes.length})`, title: 'Class (C)' },
               ]}
@@ -272,26 +296,26 @@
             />
             {#if pageState.panel === 'class'}
               <Boundary what="the list of students">
-                <ClassPanel {snapshot} {actions} {pageState} {offline} {nameOf} now={classSnapshot.scene.at} />
+                <ClassPanel {snapshot} {actions} {pageState} {offline} {nameOf} now={classSnapshot.classMoment.at} />
               </Boundary>
             {:else if pageState.panel === 'plan'}
               <LazyComponent what="the plans" from={loadPlanPanel} props={{ view: plan, actions: actions.plan }} />
-            {:else if lesson}
+            {:else if activity}
               <Boundary what="the lab’s controls">
-                <LabPanel {lesson} actions={actions.lesson} {offline}>
+                <LabPanel {activity} actions={actions.activity} {offline}>
                   {#if cover.content}
                     <Button look="plain" onclick={() => cover.show(!cover.isShown)}
                       >Show the {cover.isShown ? 'class' : cover.content}</Button
                     >
-                  {:else if isPresenting && !watched}
+                  {:else if isPresenting && !service}
                     <Button look="plain" onclick={() => cover.show(cover.isHidden)}
                       >{cover.isHidden ? 'Hide' : 'Show'} the timeline</Button
                     >
                   {/if}
-                  {#if lesson.shares && lesson.phase === 'play' && watched !== 'board'}
-                    <Button onclick={() => pageState.show('board')}>Show the boards</Button>
+                  {#if activity.usesBoard && activity.phase === 'play' && service !== 'board'}
+                    <Button onclick={() => pageState.showView('board')}>Show the boards</Button>
                   {/if}
-                  {#if lesson.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
+                  {#if activity.phase === 'result'}<SaveLesson {snapshot} {classSnapshot} look="plain" />{/if}
                 </LabPanel>
               </Boundary>
             {:else}
@@ -301,7 +325,7 @@
                   {classSnapshot}
                   {actions}
                   {offline}
-                  onwatch={(name) => void pageState.watch(name)}
+                  onservice={(name) => void pageState.openService(name)}
                   onplan={() => (pageState.panel = 'plan')}
                 />
               </Boundary>
@@ -310,29 +334,29 @@
         </aside>
       {/if}
     </main>
-    {#if lesson}
+    {#if activity}
       <div class="round-status" role="region" aria-label="Progress">
         <Boundary what="how far the lab is">
-          <RoundStatus {lesson} hasCards={cover.isShown && cover.content === 'teams'} />
+          <RoundStatus {activity} hasCards={cover.isShown && cover.content === 'teams'} />
         </Boundary>
-        {#if lesson.unfolding}<div class="closer beside tool">
-            {#if cover.closerLook === null}
-              {#if whyNoWhatIf(lesson.name) === undefined}
-                <Button onclick={() => cover.lookCloser('what if')}>What if …?</Button>
+        {#if activity.unfolding}<div class="closer beside tool">
+            {#if cover.detour === null}
+              {#if whyNoWhatIf(activity.name) === undefined}
+                <Button onclick={() => cover.openDetour('what if')}>What if …?</Button>
               {/if}
               <Button
                 title="The explanation, sources, other teams and the timeline"
-                onclick={() => cover.lookCloser('details')}>Details</Button
+                onclick={() => cover.openDetour('details')}>Details</Button
               >
             {:else}
-              <Button onclick={() => cover.lookCloser(null)}>Back to the steps</Button>
+              <Button onclick={() => cover.openDetour(null)}>Back to the steps</Button>
             {/if}
           </div>{/if}
       </div>
     {/if}
-    {#if plan || lesson}
+    {#if plan || activity}
       <Boundary what="the plan">
-        <LessonBar {snapshot} {actions} {pageState} secondWindowUrl={site.isShared ? secondWindowUrl : null} />
+        <LessonBar {snapshot} {actions} {pageState} secondWindowUrl={site.hasServer ? secondWindowUrl : null} />
       </Boundary>
     {/if}
   </div>
@@ -355,8 +379,8 @@
   {/if}
   {#if pageState.helpOpen}
     <Help
-      keys={KEYS}
-      looks={LOOKS}
+      keys={KEY_HELP}
+      looks={LEGEND_LOOKS}
       intro="Every node reports its own links to this page over a connection that no fault touches. You see what they report, so the two ends of a link may disagree."
       onclose={() => (pageState.helpOpen = false)}
     />
@@ -367,7 +391,7 @@
     server={snapshot.server}
     code={snapshot.code}
     onretry={() => actions.retry()}
-    instead={wrongKey ? asNode : undefined}
+    actions={hasWrongKey ? joinAsNodeLink : undefined}
   />
 {/if}
 
@@ -388,12 +412,12 @@
     bottom: 0;
   }
 
-  /* Transparent, not removed: the keyboard and screen readers reach them, and that brings them back. */
+  /* Tools are only made transparent, so the keyboard and screen readers still reach them, which brings them back. */
   .tools-away :global(.tool) {
     opacity: 0;
   }
 
-  /* These leave their room to what the class looks at. */
+  /* A tool with the class `gives-way` also gives up its space while it's away. */
   .tools-away :global(.tool.gives-way) {
     position: absolute;
   }

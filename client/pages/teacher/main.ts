@@ -4,11 +4,13 @@ import PageNotFound from '../../views/page/PageNotFound.svelte';
 import MissingKey from './MissingKey.svelte';
 import Teacher from './Teacher.svelte';
 
+/** The entry point of the teacher's page. The Teach link carries the teacher's secret key in its fragment. */
+
 const { pathname } = location;
 /** public/teacher-key.js has moved the teacher's key from the address to sessionStorage. */
 const key = sessionStorage.getItem(`netsplit.key ${pathname}`) ?? '';
 const route = site.routeOf({ pathname, hash: location.hash || key });
-// Opening the Teach link in this tab only changes the fragment.
+// If the Teach link is opened in this tab, only the fragment changes, and the browser wouldn't load the page again.
 addEventListener('hashchange', () => location.reload());
 
 if (route.page === 'teacher') showPage(Teacher, { code: route.code, key: route.key });

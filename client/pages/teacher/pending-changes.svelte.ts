@@ -1,20 +1,22 @@
 /**
- * Changes to something that the server owns, until it has confirmed them. A rejected value stays in its field, with the
- * reason, until another one is set. It isn't sent again, so it can't block later changes.
+ * Optimistic updates of values that the server owns: a form shows a change at once, before the server has confirmed it.
+ * A rejected value stays in its input, with the reason, until another one is set. It isn't sent again, so it can't
+ * block later changes.
  */
 export class PendingChanges<Values extends object> {
+  /** Why the server rejected the latest change. */
   problem = $state<string | null>(null);
   #pending = $state.raw<Partial<Values> | null>(null);
-  readonly #base: () => Values;
+  readonly #readConfirmed: () => Values;
   readonly #send: (values: Partial<Values>) => Promise<string | null>;
 
   /** The server's values, with the unconfirmed changes applied. */
-  readonly shown: Values = $derived.by(() => ({ ...this.#base(), ...this.#pending }));
+  readonly current: Values = $derived.by(() => ({ ...this.#readConfirmed(), ...this.#pending }));
   readonly isSaving = $derived(this.#pending !== null && this.problem === null);
 
   /** @param send returns null, or a sentence that says why the values were rejected */
-  constructor(base: () => Values, send: (values: Partial<Values>) => Promise<string | null>) {
-    this.#base = base;
+  constructor(readConfirmed: () => Values, send: (values: Partial<Values>) => Promise<string | null>) {
+    this.#readConfirmed = readConfirmed;
     this.#send = send;
   }
 
@@ -28,7 +30,7 @@ export class PendingChanges<Values extends object> {
     if (problem === null && this.#pending === requested) this.#pending = null;
   }
 
-  /** Call this when another link or node is selected. */
+  /** Forgets the unconfirmed changes. Call it when the form begins to edit something else, such as another link. */
   discard(): void {
     this.#pending = null;
     this.problem = null;

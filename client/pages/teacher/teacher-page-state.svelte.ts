@@ -1,10 +1,11 @@
-// What the teacher's page keeps for itself: the view on the stage, the open panel and dialogs, and its keyboard
-// shortcuts.
+// The UI state of the teacher's page: the view on the stage (the page's large area), the open panel and dialogs, and
+// the keyboard shortcuts. A service is something that a class plays with outside a lab: gossip, clocks, leader or
+// board. The room's option `watching` names the service that the students' phones show.
 
 import { LABS } from '#src/course/contents.ts';
-import { WATCH_TITLES, WATCHES, type Watch } from '#src/room/choices.ts';
+import { SERVICE_TITLES, SERVICES, type Service } from '#src/room/protocol-options.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { currentStepOf } from '../../session/teacher/plan/taught-plans.ts';
+import { currentItemOf } from '../../session/teacher/plan/taught-plans.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
 import { untrack } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
@@ -16,10 +17,11 @@ import { Clicker } from './presenting/clicker.svelte.ts';
 import { Presenter } from './presenting/presenter.svelte.ts';
 import { Cover, StageState } from '../../views/stage/stage-state.svelte.ts';
 
-const WATCH_KEYS = { gossip: 'g', clocks: 'k', leader: 'e', board: 'm' };
+const SERVICE_KEYS = { gossip: 'g', clocks: 'k', leader: 'e', board: 'm' };
 
+/** What the stage can show in place of the picture of the mesh, each with its keyboard shortcut. */
 export const VIEWS = [
-  ...WATCHES.map((name) => ({ name, title: WATCH_TITLES[name], key: WATCH_KEYS[name] })),
+  ...SERVICES.map((name) => ({ name, title: SERVICE_TITLES[name], key: SERVICE_KEYS[name] })),
   { name: 'links', title: 'Links', key: 't' },
   ...LABS.flatMap(({ name, view }) => (view ? [{ name, ...view }] : [])),
 ] as const;
@@ -27,55 +29,60 @@ export const VIEWS = [
 export class TeacherPageState extends StageState {
   readonly networkTools: NetworkTools;
   readonly clicker: Clicker;
-  /** One of `VIEWS` by name; null for the picture. */
+  /** The name of one of `VIEWS`. Null for the picture of the mesh. */
   view = $state<string | null>(null);
-  /** `view`, if it's one of the four demonstrations in `WATCHES`. Otherwise null. */
-  readonly watched = $derived(WATCHES.find((name) => name === this.view) ?? null);
+  /** `view`, if it's one of `SERVICES`. Otherwise null. */
+  readonly viewedService = $derived(SERVICES.find((name) => name === this.view) ?? null);
   panel = $state<'lab' | 'plan' | 'class'>('lab');
+  /** The slide of a lab or a plan, which covers the view while it's shown. */
   readonly cover = new Cover(
-    () => this.#snapshot().lesson,
-    () => planSlideOf(this.#snapshot()),
+    () => this.#snapshot().activity,
+    () => planSlideKey(this.#snapshot()),
   );
-  /** The demonstration on the stage: `watched`, unless a slide covers it or the room is empty. */
-  readonly shownWatch = $derived.by(() =>
-    this.cover.isShown || this.#snapshot().nodes.length === 0 ? null : this.watched,
+  /** The service on the stage: `viewedService`, unless a slide covers it or the room is empty. */
+  readonly shownService = $derived.by(() =>
+    this.cover.isShown || this.#snapshot().nodes.length === 0 ? null : this.viewedService,
   );
   qrOpen = $state(false);
   helpOpen = $state(false);
   readonly presenter = new Presenter();
   /** A narrower page is no projector, and has its tools below the stage. */
   readonly #isWide = new MediaQuery('min-width: 900px');
-  /** A lab or a plan runs, so this page belongs to the class. */
+  /** A lab or a lesson plan runs, so the stage takes the whole width, and the teacher's tools may fade out. */
   readonly isPresenting = $derived.by(() => {
-    const { lesson, plan } = this.#snapshot();
-    const isRunning = lesson !== null || currentStepOf(plan) !== null;
-    return (isRunning || this.cover.isShown) && this.#isWide.current && !this.presenter.keepsTools;
+    const { activity, plan } = this.#snapshot();
+    const isRunning = activity !== null || currentItemOf(plan) !== null;
+    return (isRunning || this.cover.isShown) && this.#isWide.current && !this.presenter.areToolsPinned;
   });
+  /** Whether the teacher's tools have faded out. They stay while one of them is in use. */
   readonly areToolsAway = $derived.by(() => {
-    // A plan that is about to begin has its steps beside the stage without being asked.
-    const isPanelAskedFor = this.panel === 'plan' ? this.#snapshot().plan?.at !== -1 : this.panel !== 'lab';
+    // Before a plan's first item (index -1), its panel opens by itself, which doesn't count as using a tool.
+    const isPanelAskedFor = this.panel === 'plan' ? this.#snapshot().plan?.itemIndex !== -1 : this.panel !== 'lab';
     const isInUse =
       this.networkTools.tool !== 'select' ||
       this.networkTools.problem !== null ||
       this.selection.current.kind !== 'nothing' ||
       isPanelAskedFor ||
-      (this.view !== null && this.watched === null) ||
-      this.cover.closerLook !== null;
-    return this.isPresenting && !this.presenter.isReaching && !isInUse;
+      (this.view !== null && this.viewedService === null) ||
+      this.cover.detour !== null;
+    return this.isPresenting && !this.presenter.areToolsRevealed && !isInUse;
   });
-  #chosenUrl = $state<string | null>(null);
-  problem = $state<string | null>(null);
-  /** Set while the board is shown: who wrote words that another node has only restored. */
+  #chosenJoinUrl = $state<string | null>(null);
+  /** Why nodes couldn't be removed from the room. */
+  removalProblem = $state<string | null>(null);
+  /** Set while the board is shown. It finds the original writer of erased words that another node has restored. */
   firstWriterOf: ((by: NodeId, words: string) => NodeId | undefined) | null = null;
   readonly announcer = new Announcer();
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;
-  /** If the teacher picked a tool while the board was shown, the page returns to the board once the wall is drawn. */
+  /**
+   * If the teacher picked a tool while the board was shown, the page returns to the board once a partition is drawn.
+   */
   #viewAfterWall: 'board' | null = null;
-  /** The demonstrations that this page has requested, oldest first, until the room's state confirms them. */
-  #requestedWatches: (Watch | null)[] = [];
+  /** The services that this page has requested, oldest first, until the room's state confirms them. */
+  #requestedServices: (Service | null)[] = [];
   #knownNames = new Map<NodeId, string>();
-  /** The first roster isn't announced. */
+  /** The nodes that are already there when the page opens aren't announced as having joined. */
   #hasSeenRoster = false;
 
   constructor(actions: () => TeacherActions, snapshot: () => TeacherSnapshot) {
@@ -85,40 +92,40 @@ export class TeacherPageState extends StageState {
     this.networkTools = new NetworkTools(
       this.selection,
       () => snapshot().nodes,
-      () => snapshot().network,
+      () => snapshot().roomState,
       actions,
       () => this.#onSplit(),
     );
-    this.clicker = new Clicker(actions, snapshot, () => this.isPresenting && this.putToolsDown());
+    this.clicker = new Clicker(actions, snapshot, () => this.isPresenting && this.resetTools());
   }
 
   /** Makes the page follow the class. Call it while a component is being set up, because it has effects. */
   start(): void {
     this.clicker.start();
-    const labName = $derived(this.#snapshot().lesson?.name);
-    const planStep = $derived(this.#snapshot().plan?.at);
-    /** The demonstration that the projector switches to: the open lab's, or else the one that the phones show. */
-    const followed = $derived(
+    const labName = $derived(this.#snapshot().activity?.name);
+    const itemIndex = $derived(this.#snapshot().plan?.itemIndex);
+    /** The service that the projector switches to: the open lab's, or else the one that the phones show. */
+    const followedService = $derived(
       labName === undefined
-        ? this.#snapshot().network.choices.watching
-        : (LABS.find(({ name }) => name === labName)?.watch ?? null),
+        ? this.#snapshot().roomState.choices.watching
+        : (LABS.find(({ name }) => name === labName)?.service ?? null),
     );
     $effect(() => {
-      // A lab brings its picture back, even if the phones showed the same one before.
+      // This also depends on whether a lab is open, so a lab shows its service even if the phones had it before.
       const isInLab = labName !== undefined;
-      const name = followed;
-      untrack(() => this.#follow(name, isInLab));
+      const name = followedService;
+      untrack(() => this.#followService(name, isInLab));
     });
-    // A new step of the plan shows itself, whatever the teacher was looking at.
+    // The stage switches to each new item of the plan, whatever the teacher was looking at.
     $effect(() => {
-      if (planStep === -1) this.panel = 'plan';
-      else if (planStep !== undefined) untrack(() => this.#showStep(followed));
+      if (itemIndex === -1) this.panel = 'plan';
+      else if (itemIndex !== undefined) untrack(() => this.#showItem(followedService));
     });
-    // Notes that were shown for one plan mustn't bring the next one's to the projector.
-    const hasPlan = $derived(planStep !== undefined);
+    // Speaker's notes that were opened for one plan mustn't stay open on the projector for the next.
+    const hasPlan = $derived(itemIndex !== undefined);
     $effect(() => {
       void hasPlan;
-      this.presenter.showsNotes = this.presenter.isSecondWindow;
+      this.presenter.showsSpeakerNotes = this.presenter.isSecondWindow;
     });
     $effect(() => this.#watchRoster());
     $effect(() => () => this.announcer.stop());
@@ -126,66 +133,66 @@ export class TeacherPageState extends StageState {
 
   get joinUrl(): string {
     const { joinUrls } = this.#snapshot();
-    return joinUrls.find((url) => url === this.#chosenUrl) ?? joinUrls[0]!;
+    return joinUrls.find((url) => url === this.#chosenJoinUrl) ?? joinUrls[0]!;
   }
 
   set joinUrl(url: string) {
-    this.#chosenUrl = url;
+    this.#chosenJoinUrl = url;
   }
 
-  async remove(ids: readonly NodeId[]): Promise<void> {
-    this.problem = await this.#actions().remove(ids);
-    if (this.problem === null) this.selection.clear();
+  async removeNodes(ids: readonly NodeId[]): Promise<void> {
+    this.removalProblem = await this.#actions().remove(ids);
+    if (this.removalProblem === null) this.selection.clear();
   }
 
   /** Announces to screen readers which nodes have joined or left, and deselects those that have left. */
   #watchRoster(): void {
     const { nodes, phase } = this.#snapshot();
-    if (phase.at !== 'inside') return;
-    const now = new Map(nodes.map((node) => [node.id, node.name]));
-    this.selection.keepOnly(new Set(now.keys()));
+    if (phase.status !== 'inside') return;
+    const namesById = new Map(nodes.map((node) => [node.id, node.name]));
+    this.selection.keepOnly(new Set(namesById.keys()));
     if (this.#hasSeenRoster) {
-      for (const [id, name] of now) if (!this.#knownNames.has(id)) this.announcer.note(name, 'joined');
-      for (const [id, name] of this.#knownNames) if (!now.has(id)) this.announcer.note(name, 'left');
+      for (const [id, name] of namesById) if (!this.#knownNames.has(id)) this.announcer.announce(name, 'joined');
+      for (const [id, name] of this.#knownNames) if (!namesById.has(id)) this.announcer.announce(name, 'left');
     }
     this.#hasSeenRoster = true;
-    this.#knownNames = now;
+    this.#knownNames = namesById;
   }
 
-  /** Puts a demonstration on the projector and on the phones. Null takes it away from both. */
-  async watch(watching: Watch | null): Promise<void> {
-    this.show(watching);
-    const { choices } = this.#snapshot().network;
-    const expected = [choices.watching, ...this.#requestedWatches].at(-1);
-    if (expected === watching && !choices.exercise) return;
-    this.#requestedWatches.push(watching);
+  /** Puts a service on the projector and on the phones. Null takes it away from both. */
+  async openService(watching: Service | null): Promise<void> {
+    this.showView(watching);
+    const { choices } = this.#snapshot().roomState;
+    const expectedService = [choices.watching, ...this.#requestedServices].at(-1);
+    if (expectedService === watching && !choices.exercise) return;
+    this.#requestedServices.push(watching);
     const actions = this.#actions();
     const problem = await (watching === 'board'
       ? actions.scene.open()
       : actions.change({ do: 'choose', choices: { watching, exercise: null } }));
     this.networkTools.problem = problem;
-    if (problem !== null) this.#requestedWatches = [];
+    if (problem !== null) this.#requestedServices = [];
   }
 
   /**
-   * Shows the room's current demonstration, unless this page has requested it: then it was already shown at the click,
+   * Shows the room's current service, unless this page has requested it: then it was already shown at the click,
    * and the teacher may have moved on since.
    */
-  #follow(watching: Watch | null, isInLab: boolean): void {
-    const request = isInLab ? -1 : this.#requestedWatches.indexOf(watching);
-    this.#requestedWatches = request < 0 ? [] : this.#requestedWatches.slice(request + 1);
-    if (request < 0 && (watching !== null || this.watched !== null)) this.view = watching;
+  #followService(watching: Service | null, isInLab: boolean): void {
+    const requestIndex = isInLab ? -1 : this.#requestedServices.indexOf(watching);
+    this.#requestedServices = requestIndex < 0 ? [] : this.#requestedServices.slice(requestIndex + 1);
+    if (requestIndex < 0 && (watching !== null || this.viewedService !== null)) this.view = watching;
   }
 
-  /** Clears the stage for a new step of a plan. */
-  #showStep(watching: Watch | null): void {
+  /** Clears the stage for a new item of a plan. */
+  #showItem(watching: Service | null): void {
     this.view = watching;
     this.qrOpen = false;
-    this.putToolsDown();
+    this.resetTools();
   }
 
-  /** Ends whatever keeps the tools on the projector. */
-  putToolsDown(): void {
+  /** Resets the panel, the network tool and the selection, each of which would keep the tools visible. */
+  resetTools(): void {
     this.panel = 'lab';
     this.networkTools.selectTool('select');
     this.selection.clear();
@@ -193,16 +200,18 @@ export class TeacherPageState extends StageState {
 
   #onSplit(): void {
     if (this.isPresenting || this.#viewAfterWall !== null) this.networkTools.selectTool('select');
-    if (this.#viewAfterWall !== null) this.show(this.#viewAfterWall);
+    if (this.#viewAfterWall !== null) this.showView(this.#viewAfterWall);
   }
 
+  /** Shows a view, or the picture if that view is already shown. Outside a lab, the phones follow to a service. */
   toggleView(view: string | null): void {
-    this.show(view === this.view && !this.cover.isShown ? null : view);
-    const { lesson, server } = this.#snapshot();
-    if (this.watched !== null && lesson === null && server === 'connected') void this.watch(this.watched);
+    this.showView(view === this.view && !this.cover.isShown ? null : view);
+    const { activity, server } = this.#snapshot();
+    if (this.viewedService !== null && activity === null && server === 'connected')
+      void this.openService(this.viewedService);
   }
 
-  show(view: string | null): void {
+  showView(view: string | null): void {
     this.#viewAfterWall = null;
     this.view = view;
     this.cover.show(false);
@@ -210,8 +219,8 @@ export class TeacherPageState extends StageState {
 
   pickTool(tool: Tool): void {
     this.cover.show(false);
-    // Tools need the picture of the class. All demonstrations but the board have it, so only other views are closed.
-    if (this.view !== null && (this.watched === null || this.watched === 'board')) {
+    // Tools need the picture of the class. All services but the board have it, so only other views are closed.
+    if (this.view !== null && (this.viewedService === null || this.viewedService === 'board')) {
       this.#viewAfterWall = this.view === 'board' ? 'board' : null;
       this.view = null;
     }
@@ -219,9 +228,9 @@ export class TeacherPageState extends StageState {
   }
 
   onKeydown(event: KeyboardEvent): void {
-    if (this.#snapshot().phase.at !== 'inside') return;
+    if (this.#snapshot().phase.status !== 'inside') return;
     this.presenter.onKeydown(event);
-    if (this.#takeLessonKey(event)) return event.preventDefault();
+    if (this.#handleLessonKey(event)) return event.preventDefault();
     const mayChange = this.#snapshot().server === 'connected';
     if (mayChange && isUndo(event)) {
       event.preventDefault();
@@ -239,9 +248,9 @@ export class TeacherPageState extends StageState {
     else if (key === 'c') this.panel = this.panel === 'class' ? 'lab' : 'class';
     else if (key === 'h') void this.networkTools.heal();
     else if (key === 'r') {
-      this.presenter.reach(null);
+      this.presenter.revealTools(null);
       document.querySelector<HTMLElement>('[data-presets]')?.click();
-    } else if (key === 'p') this.presenter.keepsTools = !this.presenter.keepsTools;
+    } else if (key === 'p') this.presenter.areToolsPinned = !this.presenter.areToolsPinned;
     else if (key === 'q') this.qrOpen = true;
     else if (key === '?') this.helpOpen = true;
     else if (key === 'Escape') this.#escape();
@@ -249,37 +258,44 @@ export class TeacherPageState extends StageState {
     event.preventDefault();
   }
 
-  /** These keys only work while their buttons are on the page. @returns whether it was one of them */
-  #takeLessonKey(event: KeyboardEvent): boolean {
-    const { plan, lesson } = this.#snapshot();
-    const hasBar = plan !== null || lesson !== null;
-    const isOnScene = this.shownWatch === 'board' && this.clicker.next !== null;
+  /**
+   * Handles the keys that move through a lesson. They only work while their buttons are on the page.
+   *
+   * @returns whether the key was one of them
+   */
+  #handleLessonKey(event: KeyboardEvent): boolean {
+    const { plan, activity } = this.#snapshot();
+    const hasLessonBar = plan !== null || activity !== null;
+    const isOnBoardScene = this.shownService === 'board' && this.clicker.next !== null;
     const [direction, key] = [clickerKey(event), shortcut(event)];
-    if (direction !== null && (hasBar || isOnScene)) this.clicker.press(direction);
+    if (direction !== null && (hasLessonBar || isOnBoardScene)) this.clicker.press(direction);
     else if (key === 'End' && this.clicker.next?.kind === 'unfold') this.clicker.skipToEnd();
-    else if (key === 'n' && hasBar) this.presenter.showsNotes = !this.presenter.showsNotes;
+    else if (key === 'n' && hasLessonBar) this.presenter.showsSpeakerNotes = !this.presenter.showsSpeakerNotes;
     else return false;
     return true;
   }
 
-  /** Puts down the tool or the selection. If there is neither, it gives the projector back to the class. */
+  /** Cancels the tool or the selection. If there is neither, it hides the tools and returns to what is presented. */
   #escape(): void {
     const isIdle = this.networkTools.tool === 'select' && this.selection.current.kind === 'nothing';
     this.networkTools.cancel();
-    this.hoveredLink = null;
+    this.hoveredLinkKey = null;
     if (!isIdle || !this.isPresenting) return;
-    this.putToolsDown();
-    this.presenter.putAway();
-    this.cover.lookCloser(null);
-    if (this.watched === null) this.view = null;
+    this.resetTools();
+    this.presenter.hideTools();
+    this.cover.openDetour(null);
+    if (this.viewedService === null) this.view = null;
   }
 }
 
-/** A plan has a slide before its first step and after its last, unless the class is busy with something else. */
-function planSlideOf({ plan, nodes, network: { choices } }: TeacherSnapshot): string | null {
+/**
+ * A key that identifies the plan's slide, or null if there is none. A plan has a slide before its first item and after
+ * its last, unless the class is busy with something else.
+ */
+function planSlideKey({ plan, nodes, roomState: { choices } }: TeacherSnapshot): string | null {
   const isBusy = choices.watching !== null || Boolean(choices.exercise);
-  if (plan === null || currentStepOf(plan) !== null || nodes.length === 0 || isBusy) return null;
-  return `${plan.at} ${plan.plan.title}`;
+  if (plan === null || currentItemOf(plan) !== null || nodes.length === 0 || isBusy) return null;
+  return `${plan.itemIndex} ${plan.plan.title}`;
 }
 
 /** In a text field, Ctrl+Z belongs to the field. */

@@ -5,7 +5,10 @@
   import EditorLayout from './editor/EditorLayout.svelte';
   import type { ProjectEditor } from './editor/project-editor.ts';
 
-  /** A project's page: its one file in the editor, with buttons to save it, to open another, and to try it. */
+  /**
+   * The frame of the pages ‘Build Raft’ and ‘Build a CRDT’: the student's only file in an editor, with buttons to save
+   * it, to open another, and to test it. `children` are the test results.
+   */
   interface Props {
     title: string;
     editor: ProjectEditor;
@@ -16,17 +19,17 @@
     children: Snippet;
   }
   const { title, editor, fileLabel, status, children }: Props = $props();
-  const { bench, help } = $derived(editor);
-  const { file } = $derived(bench.project);
+  const { workbench, help } = $derived(editor);
+  const { file } = $derived(workbench.project);
   let fileInput = $state<HTMLInputElement>();
 
   async function openChosenFile({ currentTarget: input }: { currentTarget: HTMLInputElement }): Promise<void> {
-    const [chosen] = input.files ?? [];
+    const [chosenFile] = input.files ?? [];
     input.value = '';
-    if (chosen) editor.open(await chosen.text());
+    if (chosenFile) editor.replaceCode(await chosenFile.text());
   }
 
-  onMount(() => () => editor.bench.remove());
+  onMount(() => () => editor.workbench.remove());
 </script>
 
 <svelte:head><title>{title} · Netsplit</title></svelte:head>
@@ -34,7 +37,7 @@
 {#snippet files()}
   <span class="small dim">{file}</span>
   <span class="small">
-    <Button look="plain" onclick={() => saveFile(new Blob([bench.code]), file)}>Save it to hand in</Button>
+    <Button look="plain" onclick={() => saveFile(new Blob([workbench.code]), file)}>Save it to hand in</Button>
     <Button look="plain" onclick={() => fileInput?.click()}>Open…</Button>
     <input
       bind:this={fileInput}
@@ -48,7 +51,7 @@
 {/snippet}
 
 {#snippet actions()}
-  <Button look="main" title="Ctrl+Enter" onclick={editor.attempt} disabled={bench.isTrying}>Try it</Button>
+  <Button look="main" title="Ctrl+Enter" onclick={editor.tryCode} disabled={workbench.isTrying}>Try it</Button>
   {@render status()}
 {/snippet}
 

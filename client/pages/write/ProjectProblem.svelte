@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { CodeProblem } from '../../sandbox/protocol-code.ts';
+  import type { CodeProblem } from '../../sandbox/requests.ts';
 
   /** An error that stopped a project's whole file from running. */
   const { problem }: { problem: CodeProblem } = $props();

@@ -3,10 +3,12 @@ import { site } from '../../route.ts';
 import { showPage } from '../../views/page/show-page.ts';
 import BuildCrdt from './crdt/BuildCrdt.svelte';
 import BuildRaft from './raft/BuildRaft.svelte';
-import { PROJECT } from './raft/raft-workbench.svelte.ts';
+import { RAFT_PROJECT } from './raft/raft-workbench.svelte.ts';
 import Write from './lab/Write.svelte';
 
-const lab = site.labOf(location);
-if (lab === PROJECT) showPage(BuildRaft, {});
-else if (lab === CRDT_PROJECT) showPage(BuildCrdt, {});
-else showPage(Write, { lab });
+/** The entry point of `/write/NAME`, where NAME is one of the two projects or a lab. */
+
+const exerciseName = site.labNameOf(location);
+if (exerciseName === RAFT_PROJECT) showPage(BuildRaft, {});
+else if (exerciseName === CRDT_PROJECT) showPage(BuildCrdt, {});
+else showPage(Write, { lab: exerciseName });

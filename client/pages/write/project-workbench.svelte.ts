@@ -1,6 +1,6 @@
 import type { GenericSchema } from 'valibot';
-import { ownCode, saveOwnCode } from '../../sandbox/own-code.ts';
-import { type CodeProblem, NO_ANSWER } from '../../sandbox/protocol-code.ts';
+import { loadOwnCode, saveOwnCode } from '../../sandbox/own-code.ts';
+import { type CodeProblem, NO_ANSWER } from '../../sandbox/requests.ts';
 import { Sandbox } from '../../sandbox/sandbox.ts';
 import { PassedSteps } from './passed-steps.svelte.ts';
 
@@ -12,10 +12,13 @@ interface Project {
   readonly stepCount: number;
 }
 
-/** The state that every project's page has: the student's code, and the latest attempt to run it. */
+/**
+ * The state that the pages of both projects, ‘Build Raft’ and ‘Build a CRDT’, have: the student's code, and the latest
+ * attempt to test it. A project has numbered steps, each of which passes or fails.
+ */
 export abstract class ProjectWorkbench {
   readonly project: Project;
-  readonly everPassed: PassedSteps;
+  readonly stepsEverPassed: PassedSteps;
   code = $state('');
   /** The code that the results are about. Null before the first attempt. */
   triedCode = $state<string | null>(null);
@@ -25,30 +28,32 @@ export abstract class ProjectWorkbench {
   /** False if the browser couldn't store the code. */
   isSaved = $state(true);
   #sandbox = new Sandbox();
-  #lastAttempt = 0;
+  #lastAttemptNumber = 0;
 
   constructor(project: Project) {
     this.project = project;
-    this.everPassed = new PassedSteps(project.name, project.stepCount);
-    this.code = ownCode(project.name)?.changed[project.file] ?? project.starter;
+    this.stepsEverPassed = new PassedSteps(project.name, project.stepCount);
+    this.code = loadOwnCode(project.name)?.changed[project.file] ?? project.starter;
   }
 
   /** How many steps the latest attempt has passed. */
-  abstract get passed(): number;
+  abstract get passedCount(): number;
 
   /** What went wrong in the first step that failed, for the console. */
   abstract get firstFinding(): { readonly step: number } | null;
 
+  /** Tests the code in every step, as the button ‘Try it’ does. */
   abstract try(): Promise<void>;
 
   get isResultStale(): boolean {
     return this.triedCode !== null && this.triedCode !== this.code;
   }
 
-  write(code: string): void {
+  setCode(code: string): void {
     if (code === this.code) return;
     this.code = code;
     const { name, file } = this.project;
+    // `hadBug` and `isUsed` only matter for labs.
     this.isSaved = saveOwnCode(name, { changed: { [file]: code }, hadBug: false, isUsed: false });
   }
 
@@ -56,25 +61,27 @@ export abstract class ProjectWorkbench {
     this.#sandbox.remove();
   }
 
-  /** Runs the code, and ends any earlier attempt. The first report that isn't about a step is the last. */
+  /**
+   * Sends a request to the sandbox, and ends any earlier attempt. The first report that isn't about a step is the last.
+   */
   protected async run<StepReport extends { readonly step: number }>(
-    order: { readonly code: string },
+    request: { readonly code: string },
     schema: GenericSchema,
     onStep: (report: StepReport) => void,
   ): Promise<void> {
-    const attempt = (this.#lastAttempt += 1);
+    const attemptNumber = (this.#lastAttemptNumber += 1);
     // Code that runs out of memory kills the sandbox's iframe, so a sandbox that didn't answer is replaced.
     if (this.problem?.message === NO_ANSWER) {
       this.#sandbox.remove();
       this.#sandbox = new Sandbox();
     }
-    [this.problem, this.isTrying, this.triedCode] = [null, true, order.code];
-    await this.#sandbox.run<StepReport | { readonly isOver: true }>(order, schema, (report) => {
-      if (attempt !== this.#lastAttempt) return true;
+    [this.problem, this.isTrying, this.triedCode] = [null, true, request.code];
+    await this.#sandbox.run<StepReport | { readonly isOver: true }>(request, schema, (report) => {
+      if (attemptNumber !== this.#lastAttemptNumber) return true;
       if ('step' in report) onStep(report);
       else if ('problem' in report) this.problem = report.problem;
       return !('step' in report);
     });
-    if (attempt === this.#lastAttempt) this.isTrying = false;
+    if (attemptNumber === this.#lastAttemptNumber) this.isTrying = false;
   }
 }

@@ -6,32 +6,34 @@ import type { Signer } from '#src/node/runtime/environment.ts';
 import { idOfKey, KeyPair, SECRET_KEY_BYTES } from '#src/node/runtime/key-pair.ts';
 import type { Incarnation, NodeId } from '#src/node/vocabulary.ts';
 import { fromBase64, toBase64 } from '#src/node/wire/base64.ts';
-import { type Member, nameSchema, nodeIdSchema } from '#src/node/wire/signaling-messages.ts';
+import { type RoomMember, nameSchema, nodeIdSchema } from '#src/node/wire/signaling-messages.ts';
 import type { Timers } from '../time/timers.ts';
 import { randomBytes, randomHex } from '../random.ts';
 import type { NodeStorage, PhoneStorage } from './phone-storage.ts';
 
 /**
- * Who this tab is. A reload keeps it, so it counts as a crash and restart of the same node. A duplicated tab replaces
- * its copy with a new one, except on a phone, where the newest tab continues the node.
+ * The identity of this tab's node: its id, its key and its name. A reload keeps it, so a reload counts as a crash and
+ * restart of the same node. A duplicated tab gets a new identity, except on a phone, where the newest tab continues the
+ * node.
  */
 export interface Identity {
   readonly id: NodeId;
-  /** The secret key that its id follows from, in base64. It never leaves this browser. */
+  /** The secret key, in base64. The id is derived from its public key. It never leaves this browser. */
   readonly key: string;
+  /** Rises by one with each restart of the node. */
   readonly incarnation: Incarnation;
   /** The name that the student has typed. Undefined until they do. */
   readonly chosenName: string | undefined;
-  /** The animal's name that the tab goes by until then. */
-  readonly givenName: string | undefined;
+  /** The animal's name that the node has until its student types one. */
+  readonly defaultName: string | undefined;
 }
 
-/** Each node or observer of a page stores its identity under a key of its own. */
+/** A page can hold several identities, such as those of simulated students. Each has a `storageName` of its own. */
 const storageKey = (storageName: string): string => `netsplit.${storageName}`;
-const CHANNEL = 'netsplit.identity';
+const CHANNEL_NAME = 'netsplit.identity';
 
 /** How long to wait for another tab to say that it has this id. Even a hidden tab answers within milliseconds. */
-const PROBE_MS = 120;
+const PROBE_TIMEOUT_MS = 120;
 
 const KEY_BASE64_LENGTH = Math.ceil((SECRET_KEY_BYTES * 4) / 3);
 
@@ -40,19 +42,22 @@ const storedSchema = v.object({
   key: v.pipe(v.string(), v.length(KEY_BASE64_LENGTH)),
   incarnation: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
   chosenName: v.optional(nameSchema),
-  givenName: v.optional(nameSchema),
+  defaultName: v.optional(nameSchema),
 });
 
 /** A message between the tabs of this browser: `ask` whether an id is in use, or answer that it's `held`. */
-type Probe = { readonly ask: NodeId; readonly instance: string } | { readonly held: NodeId };
+type IdentityProbe = { readonly ask: NodeId; readonly pageLoadId: string } | { readonly held: NodeId };
 
-/** Sorts after every real instance, so a probe with it only asks whether the id is in use, and never wins it. */
-const NO_INSTANCE = 'z';
+/** Sorts after every real `pageLoadId`, which is hexadecimal. So a probe with it only asks, and never wins the id. */
+const LOSING_PAGE_LOAD_ID = 'z';
 
-/** Holds an identity while the page is open, signs with its key, and tells duplicated tabs that it's in use. */
+/**
+ * Holds an identity while the page is open, signs with its key, and tells duplicated tabs that it's in use. Signatures
+ * come with a ticket: the server's certificate that this key belongs to a member of the room.
+ */
 export class IdentityHolder implements Signer {
   readonly storage: NodeStorage;
-  readonly #phone: PhoneStorage | undefined;
+  readonly #phoneStorage: PhoneStorage | undefined;
   #storageName: string;
   #identity: Identity;
   #keys: KeyPair | undefined;
@@ -61,24 +66,31 @@ export class IdentityHolder implements Signer {
   #macsClass: typeof Macs | null = null;
   #macs: Macs | undefined;
   /** A random id of this page load. It breaks the tie if two tabs claim the same identity at once. */
-  #instance = randomHex(8);
-  #channel = new BroadcastChannel(CHANNEL);
+  #pageLoadId = randomHex(8);
+  #channel = new BroadcastChannel(CHANNEL_NAME);
+  /** Only set while this tab is waiting for answers to its probe. */
   #onClaimLost: (() => void) | undefined;
 
-  /** The next incarnation of the stored identity, or a new one. Call `claim` before anybody else hears of it. */
-  constructor(storageName: string, phone?: PhoneStorage) {
-    this.#phone = phone;
-    this.storage = phone ?? sessionStorage;
-    const stored = load(this.storage, storageName);
+  /**
+   * Takes the next incarnation of the stored identity, or a new identity. Call `claim` before the id is sent anywhere.
+   *
+   * @param phoneStorage only given on a phone or tablet, where all tabs share one identity
+   */
+  constructor(storageName: string, phoneStorage?: PhoneStorage) {
+    this.#phoneStorage = phoneStorage;
+    this.storage = phoneStorage ?? sessionStorage;
+    const stored = loadIdentity(this.storage, storageName);
     this.#storageName = storageName;
     this.#identity = stored ? { ...stored, incarnation: stored.incarnation + 1 } : newIdentity();
-    this.#channel.onmessage = (event: MessageEvent<Probe>) => this.#onProbe(event.data);
+    this.#channel.onmessage = (event: MessageEvent<IdentityProbe>) => this.#onProbe(event.data);
   }
 
-  /** If another tab has the stored identity, this one gets a new one. On a phone, the other tab steps back instead. */
+  /**
+   * If another tab has the stored identity, this one gets a new one. On a phone, the other tab stops its node instead.
+   */
   async claim(timers: Timers): Promise<void> {
-    this.#phone?.takeOver();
-    const isHeld = !this.#phone && this.#identity.incarnation > 1 && (await this.#probe(timers));
+    this.#phoneStorage?.takeOver();
+    const isHeld = !this.#phoneStorage && this.#identity.incarnation > 1 && (await this.#probe(timers));
     if (isHeld) this.#keys = undefined;
     this.#save(isHeld ? newIdentity() : this.#identity);
   }
@@ -92,7 +104,7 @@ export class IdentityHolder implements Signer {
   }
 
   /** Takes the server's ticket, which this tab needs to sign and to check signatures. A tab's ticket never changes. */
-  admitted({ ticket, issuerKey }: Admission): void {
+  setTicket({ ticket, issuerKey }: Admission): void {
     this.#signer ??= new TicketSigner(this.keys, ticket, issuerKey);
   }
 
@@ -101,14 +113,17 @@ export class IdentityHolder implements Signer {
     return this.#admittedSigner().issuerKey;
   }
 
-  /** Call it before `authenticate` and `hasAuthenticated`. Their library is too large for a tab's first load. */
+  /**
+   * Loads the code for message authentication codes (MACs), which is too large for a tab's first download. Call it
+   * before `authenticate` and `hasAuthenticated`.
+   */
   async loadMacs(): Promise<void> {
     this.#macsClass = (await import('#src/room/identity/macs.ts')).Macs;
   }
 
-  /** Whether the server has admitted that member to this room. */
-  hasTicket({ id, ticket }: Member): boolean {
-    return ticket !== undefined && this.#admittedSigner().open(id, fromBase64(ticket)!) !== null;
+  /** Whether the member has a valid ticket, which proves that the server has admitted it to this room. */
+  hasTicket({ id, ticket }: RoomMember): boolean {
+    return ticket !== undefined && this.#admittedSigner().splitTicket(id, fromBase64(ticket)!) !== null;
   }
 
   sign(text: string): Uint8Array {
@@ -131,8 +146,8 @@ export class IdentityHolder implements Signer {
     this.#save({ ...this.#identity, chosenName });
   }
 
-  setGivenName(givenName: string): void {
-    this.#save({ ...this.#identity, givenName });
+  setDefaultName(defaultName: string): void {
+    this.#save({ ...this.#identity, defaultName });
   }
 
   /** Begins the next incarnation. */
@@ -140,35 +155,39 @@ export class IdentityHolder implements Signer {
     this.#save({ ...this.#identity, incarnation: this.#identity.incarnation + 1 });
   }
 
+  /** Stops telling other tabs that the id is in use. */
   release(): void {
     this.#channel.close();
   }
 
-  /** Whether some tab of this browser is that node now. */
+  /** Whether an open tab of this browser is using this id. */
   static isHeld(id: NodeId, timers: Timers): Promise<boolean> {
     return new Promise((resolve) => {
-      const channel = new BroadcastChannel(CHANNEL);
+      const channel = new BroadcastChannel(CHANNEL_NAME);
       const settle = (held: boolean): void => {
         channel.close();
         resolve(held);
       };
-      const cancel = timers.after(PROBE_MS, () => settle(false));
-      channel.onmessage = ({ data }: MessageEvent<Probe>) => {
+      const cancel = timers.after(PROBE_TIMEOUT_MS, () => settle(false));
+      channel.onmessage = ({ data }: MessageEvent<IdentityProbe>) => {
         if (!('held' in data) || data.held !== id) return;
         cancel();
         settle(true);
       };
-      channel.postMessage({ ask: id, instance: NO_INSTANCE } satisfies Probe);
+      channel.postMessage({ ask: id, pageLoadId: LOSING_PAGE_LOAD_ID } satisfies IdentityProbe);
     });
   }
 
+  /** Deletes the stored identity, so that the next page load is a new node. */
   forget(): void {
     this.storage.removeItem(storageKey(this.#storageName));
   }
 
-  /** Only a reload continues this node from now on. A phone's next scan makes a new one. */
+  /**
+   * Hides the identity from a phone's other tabs. A reload still continues this node, but a new tab makes a new one.
+   */
   leaveToThisTab(): void {
-    this.#phone?.leaveToThisTab(storageKey(this.#storageName));
+    this.#phoneStorage?.leaveToThisTab(storageKey(this.#storageName));
   }
 
   #admittedSigner(): TicketSigner {
@@ -187,6 +206,7 @@ export class IdentityHolder implements Signer {
     this.storage.setItem(storageKey(this.#storageName), JSON.stringify(identity));
   }
 
+  /** Resolves to true if another tab holds this id, or wins it. */
   #probe(timers: Timers): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (held: boolean): void => {
@@ -194,22 +214,22 @@ export class IdentityHolder implements Signer {
         resolve(held);
       };
       this.#onClaimLost = () => settle(true);
-      timers.after(PROBE_MS, () => settle(false));
+      timers.after(PROBE_TIMEOUT_MS, () => settle(false));
       this.#channel.postMessage({
         ask: this.#identity.id,
-        instance: this.#instance,
-      } satisfies Probe);
+        pageLoadId: this.#pageLoadId,
+      } satisfies IdentityProbe);
     });
   }
 
-  /** A tab that already holds the id keeps it. If two are still asking, the lower instance gets it. */
-  #onProbe(probe: Probe): void {
+  /** A tab that already holds the id keeps it. If two are still asking, the lower `pageLoadId` gets it. */
+  #onProbe(probe: IdentityProbe): void {
     const { id } = this.#identity;
     if ('held' in probe) {
       if (probe.held === id) this.#onClaimLost?.();
     } else if (probe.ask === id) {
-      if (this.#onClaimLost && probe.instance < this.#instance) this.#onClaimLost();
-      else this.#channel.postMessage({ held: id } satisfies Probe);
+      if (this.#onClaimLost && probe.pageLoadId < this.#pageLoadId) this.#onClaimLost();
+      else this.#channel.postMessage({ held: id } satisfies IdentityProbe);
     }
   }
 }
@@ -221,11 +241,11 @@ function newIdentity(): Identity {
     key: toBase64(key),
     incarnation: 1,
     chosenName: undefined,
-    givenName: undefined,
+    defaultName: undefined,
   };
 }
 
-function load(storage: NodeStorage, storageName: string): Identity | undefined {
+function loadIdentity(storage: NodeStorage, storageName: string): Identity | undefined {
   const text = storage.getItem(storageKey(storageName));
   if (text === null) return undefined;
   let value: unknown;
@@ -235,5 +255,5 @@ function load(storage: NodeStorage, storageName: string): Identity | undefined {
     return undefined;
   }
   const parsed = v.safeParse(storedSchema, value);
-  return parsed.success ? { chosenName: undefined, givenName: undefined, ...parsed.output } : undefined;
+  return parsed.success ? { chosenName: undefined, defaultName: undefined, ...parsed.output } : undefined;
 }

@@ -6,20 +6,24 @@ import { isPhoneOrTablet } from '../wake-lock.ts';
 /** Where a node keeps what must outlive a reload, and can't wait for its disk: its identity and its logical clocks. */
 export type NodeStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
-/** Whether all tabs of this device are one node. In the demo, tabs are the only way to have several. */
+/**
+ * Whether all tabs of this device share one node. They don't in the demo, a build without a server, because there a
+ * room can only be joined from tabs of the same browser.
+ */
 export function isOneNode(): boolean {
-  return site.isShared && isPhoneOrTablet();
+  return site.hasServer && isPhoneOrTablet();
 }
 
 const PREFIX = 'netsplit.phone.';
 
 /**
- * Each scan of the room's code opens a new tab. So a phone keeps its node where all its tabs find it, and only the
- * newest of them may write there. Each tab also keeps a copy for itself. PHONE-1 to PHONE-3 are in ../README.md.
+ * Students join by scanning a QR code, and each scan opens a new tab. So a phone keeps its node in `localStorage`,
+ * where all its tabs find it, and only the newest tab may write there. Each tab also keeps a copy in its own
+ * `sessionStorage`. See ‘One phone, one node’ in ../README.md.
  */
 export class PhoneStorage implements NodeStorage {
   readonly #prefix: string;
-  readonly #tab = randomHex(8);
+  readonly #tabId = randomHex(8);
 
   constructor(room: RoomCode) {
     this.#prefix = `${PREFIX}${room}.`;
@@ -29,12 +33,12 @@ export class PhoneStorage implements NodeStorage {
   takeOver(): void {
     for (const key of Object.keys(localStorage))
       if (key.startsWith(PREFIX) && !key.startsWith(this.#prefix)) localStorage.removeItem(key);
-    localStorage.setItem(`${this.#prefix}tab`, this.#tab);
+    localStorage.setItem(`${this.#prefix}tab`, this.#tabId);
   }
 
-  /** A newer tab has taken over. */
+  /** Whether a newer tab has taken over. */
   get isSuperseded(): boolean {
-    return (localStorage.getItem(`${this.#prefix}tab`) ?? this.#tab) !== this.#tab;
+    return (localStorage.getItem(`${this.#prefix}tab`) ?? this.#tabId) !== this.#tabId;
   }
 
   getItem(key: string): string | null {
@@ -52,7 +56,7 @@ export class PhoneStorage implements NodeStorage {
     sessionStorage.removeItem(key);
   }
 
-  /** Other tabs no longer find this item. */
+  /** Removes the item from the storage that all tabs share, but keeps this tab's copy. */
   leaveToThisTab(key: string): void {
     if (!this.isSuperseded) localStorage.removeItem(this.#prefix + key);
   }

@@ -6,29 +6,32 @@ import {
   totalBytes,
 } from '../webrtc/connection.ts';
 
-/** The sending half of a connection that has no data channel to count its backlog. It has a data channel's limits. */
+/**
+ * The sending half of a connection without WebRTC. It counts its own backlog, as a data channel would, and has the same
+ * limits. A lane is one of a connection's three channels.
+ */
 export abstract class CountedConnection {
   protected state: 'connecting' | 'open' | 'closed' = 'connecting';
-  /** By lane: the bytes that the other end hasn't taken yet. */
-  readonly #backlog = { stream: 0, datagram: 0, management: 0 };
+  /** By lane: how many bytes have been sent, but not yet acknowledged by the other end. */
+  readonly #backlogBytes = { stream: 0, datagram: 0, management: 0 };
 
-  /** Sends bytes that nobody will change. They count as backlog until `wasTaken` is called for them. */
+  /** Sends bytes, which it needn't copy. They count as backlog until `acknowledge` is called for them. */
   protected abstract carry(lane: ConnectionLane, bytes: Uint8Array): void;
 
-  protected wasTaken(lane: ConnectionLane, byteCount: number): void {
-    this.#backlog[lane] -= byteCount;
+  protected acknowledge(lane: ConnectionLane, byteCount: number): void {
+    this.#backlogBytes[lane] -= byteCount;
   }
 
   sendStream(chunks: readonly Uint8Array[]): SendOutcome {
     if (this.state !== 'open') return 'no-link';
-    if (this.#backlog.stream + totalBytes(chunks) > MAX_STREAM_BACKLOG_BYTES) return 'overflow';
+    if (this.#backlogBytes.stream + totalBytes(chunks) > MAX_STREAM_BACKLOG_BYTES) return 'overflow';
     for (const chunk of chunks) this.#send('stream', chunk);
     return 'sent';
   }
 
   sendDatagram(bytes: Uint8Array): SendOutcome {
     if (this.state !== 'open') return 'no-link';
-    if (this.#backlog.datagram > MAX_DATAGRAM_BACKLOG_BYTES) return 'overflow';
+    if (this.#backlogBytes.datagram > MAX_DATAGRAM_BACKLOG_BYTES) return 'overflow';
     this.#send('datagram', bytes.slice());
     return 'sent';
   }
@@ -38,11 +41,11 @@ export abstract class CountedConnection {
   }
 
   get managementBacklogBytes(): number {
-    return this.#backlog.management;
+    return this.#backlogBytes.management;
   }
 
   #send(lane: ConnectionLane, bytes: Uint8Array): void {
-    this.#backlog[lane] += bytes.length;
+    this.#backlogBytes[lane] += bytes.length;
     this.carry(lane, bytes);
   }
 }

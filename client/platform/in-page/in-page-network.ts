@@ -1,6 +1,6 @@
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { Path } from '#src/node/wire/link-messages.ts';
+import type { LinkPath } from '#src/node/wire/link-messages.ts';
 import { randomHex } from '../random.ts';
 import type {
   AttemptSignal,
@@ -10,45 +10,53 @@ import type {
   ConnectionListener,
   PeerNetwork,
 } from '../webrtc/connection.ts';
-import { type Caller, callerOf, handleCalls } from '../worker/calls.ts';
+import { type Caller, createCaller, handleCalls } from '../worker/calls.ts';
 import { CountedConnection } from './counted-connection.ts';
 
-/** After delivering for this long, the thread's timers, clicks and frames get their turn. */
+/**
+ * After delivering packets for this long, the network yields, so that the thread can run timers, handle clicks and
+ * draw.
+ */
 const SLICE_MS: Milliseconds = 8;
 
-/** One end of a connection: the name of its thread's network, and a number. */
-type Address = string;
+/** Names one end of a connection: `memory <random id of its thread's network> <number>`. */
+type EndAddress = string;
 
-const ADDRESS = /^memory [0-9a-f]+ \d+$/;
+const END_ADDRESS_PATTERN = /^memory [0-9a-f]+ \d+$/;
 
-type Packet = { readonly from: Address; readonly to: Address } & (
+type Packet = { readonly from: EndAddress; readonly to: EndAddress } & (
   | { readonly type: 'open' | 'close' }
   | { readonly type: 'data'; readonly lane: ConnectionLane; readonly bytes: Uint8Array }
-  /** The receiver has taken this much, so it no longer counts as the sender's backlog. */
-  | { readonly type: 'taken'; readonly lane: ConnectionLane; readonly count: number }
+  /** An acknowledgement: the receiver has got this many bytes, so they no longer count as the sender's backlog. */
+  | { readonly type: 'taken'; readonly lane: ConnectionLane; readonly byteCount: number }
 );
 
+/** The calls between the page's network and its worker's. */
 interface OtherThread {
   attached(id: NodeId, isAttached: boolean): void;
   packets(packets: readonly Packet[]): void;
 }
 
 /**
- * Connects the tabs that live in one page, such as simulated students, without WebRTC. The page and its worker each
- * have one of these, joined by a port. Tabs signal, say hello and obey the teacher's faults as on any other connection.
- * INPAGE-1 to INPAGE-4 are in the platform's README.md.
+ * Connects the tabs that live in one page without WebRTC. A ‘tab’ here is any member of the room, such as a simulated
+ * student. The page and its worker each have one of these networks, joined by a port. Only the connection is replaced:
+ * signalling, handshakes and injected faults work as usual, above it.
  */
 export class InPageNetwork {
   readonly #prefix = `memory ${randomHex(4)} `;
   readonly #nextTask: () => Promise<void>;
-  readonly #tabsHere = new Set<NodeId>();
-  readonly #tabsThere = new Set<NodeId>();
-  readonly #ends = new Map<Address, (packet: Packet) => void>();
-  #endsMade = 0;
+  readonly #tabsInThisThread = new Set<NodeId>();
+  readonly #tabsInOtherThread = new Set<NodeId>();
+  /** For each end of a connection in this thread: the function that receives its packets. */
+  readonly #ends = new Map<EndAddress, (packet: Packet) => void>();
+  #endCount = 0;
   #otherThread: Caller<OtherThread> | null = null;
-  /** These overtake the others, as datagrams do on a real link, so that a busy board doesn't hold up heartbeats. */
-  readonly #urgent: Packet[] = [];
-  readonly #inOrder: Packet[] = [];
+  /**
+   * These packets overtake the others, as datagrams do on a real link, so that bulk data doesn't hold up heartbeats.
+   */
+  readonly #urgentPackets: Packet[] = [];
+  readonly #orderedPackets: Packet[] = [];
+  /** Packets for the other thread. They're posted together after each round of deliveries. */
   readonly #outgoing: Packet[] = [];
   #isDelivering = false;
 
@@ -57,41 +65,41 @@ export class InPageNetwork {
     this.#nextTask = nextTask;
   }
 
-  /** @param port its other end goes to the other thread's network, which replaces any earlier one */
+  /** Joins this network to the other thread's, which has the port's other end. It replaces any earlier thread. */
   join(port: MessagePort): void {
-    this.#tabsThere.clear();
-    this.#otherThread = callerOf<OtherThread>(port);
+    this.#tabsInOtherThread.clear();
+    this.#otherThread = createCaller<OtherThread>(port);
     handleCalls<OtherThread>(port, {
-      attached: (id, isAttached) => (isAttached ? this.#tabsThere.add(id) : this.#tabsThere.delete(id)),
-      // A packet for an earlier thread belongs to neither side, and would go back and forth for ever.
-      packets: (packets) => packets.forEach((packet) => this.#isHere(packet.to) && this.#send(packet)),
+      attached: (id, isAttached) => (isAttached ? this.#tabsInOtherThread.add(id) : this.#tabsInOtherThread.delete(id)),
+      // A packet for a worker that has been replaced is dropped, or it would go back and forth for ever.
+      packets: (packets) => packets.forEach((packet) => this.#isInThisThread(packet.to) && this.#send(packet)),
     });
-    for (const id of this.#tabsHere) this.#otherThread('attached', id, true);
+    for (const id of this.#tabsInThisThread) this.#otherThread('attached', id, true);
   }
 
-  /** Reaches the tabs of this page in memory, and all others through `outside`. */
-  before(outside: PeerNetwork): PeerNetwork {
+  /** Reaches the tabs of this page in memory, and all others through `fallback`. */
+  withFallback(fallback: PeerNetwork): PeerNetwork {
     return {
       isAvailable: true,
       attach: (id) => this.#attach(id),
       connectTo: (peer) =>
-        this.#tabsHere.has(peer) || this.#tabsThere.has(peer)
+        this.#tabsInThisThread.has(peer) || this.#tabsInOtherThread.has(peer)
           ? (isCaller, _configuration, listener) => this.#connect(isCaller, listener)
-          : outside.connectTo(peer),
+          : fallback.connectTo(peer),
     };
   }
 
   #attach(id: NodeId): Cancel {
-    this.#tabsHere.add(id);
+    this.#tabsInThisThread.add(id);
     this.#otherThread?.('attached', id, true);
     return () => {
-      this.#tabsHere.delete(id);
+      this.#tabsInThisThread.delete(id);
       this.#otherThread?.('attached', id, false);
     };
   }
 
   #connect(isCaller: boolean, listener: ConnectionListener): Connection {
-    const address = this.#prefix + ++this.#endsMade;
+    const address = this.#prefix + ++this.#endCount;
     const connection = new MemoryConnection(address, (packet) => this.#send(packet), {
       ...listener,
       close: (reason) => {
@@ -100,19 +108,19 @@ export class InPageNetwork {
       },
     });
     this.#ends.set(address, (packet) => connection.receive(packet));
-    // The caller of `connect` must have its connection before it hears from it.
+    // Deferred, because the listener mustn't be called before this method has returned the connection.
     if (isCaller) queueMicrotask(() => this.#ends.has(address) && listener.signal({ type: 'offer', sdp: address }));
     return connection;
   }
 
-  #isHere(address: Address): boolean {
+  #isInThisThread(address: EndAddress): boolean {
     return address.startsWith(this.#prefix);
   }
 
   #send(packet: Packet): void {
-    if (!this.#isHere(packet.to)) this.#outgoing.push(packet);
+    if (!this.#isInThisThread(packet.to)) this.#outgoing.push(packet);
     else if (packet.type === 'taken') return this.#ends.get(packet.to)?.(packet);
-    else (isUrgent(packet) ? this.#urgent : this.#inOrder).push(packet);
+    else (isUrgent(packet) ? this.#urgentPackets : this.#orderedPackets).push(packet);
     this.#deliverSoon();
   }
 
@@ -124,18 +132,18 @@ export class InPageNetwork {
 
   #deliver(): void {
     try {
-      const until = performance.now() + SLICE_MS;
+      const sliceEndsAt = performance.now() + SLICE_MS;
       do {
-        const packet = this.#urgent.shift() ?? this.#inOrder.shift();
+        const packet = this.#urgentPackets.shift() ?? this.#orderedPackets.shift();
         if (packet === undefined) break;
         this.#ends.get(packet.to)?.(packet);
-      } while (performance.now() < until);
+      } while (performance.now() < sliceEndsAt);
     } finally {
       // One tab's error mustn't stop the others' packets.
       const outgoing = this.#outgoing.splice(0);
       if (outgoing.length > 0) this.#otherThread?.('packets', outgoing);
       this.#isDelivering = false;
-      if (this.#urgent.length + this.#inOrder.length > 0) this.#deliverSoon();
+      if (this.#urgentPackets.length + this.#orderedPackets.length > 0) this.#deliverSoon();
     }
   }
 }
@@ -143,15 +151,18 @@ export class InPageNetwork {
 const isUrgent = (packet: Packet): boolean =>
   packet.type === 'open' || (packet.type === 'data' && packet.lane === 'datagram');
 
-/** The offer and the answer each carry their end's address. The caller opens once it has the answer, and says so. */
+/**
+ * Imitates WebRTC's signalling: the `sdp` of the offer and of the answer is just the address of their end. When the
+ * caller has the answer, it sends `open` to both ends.
+ */
 class MemoryConnection extends CountedConnection implements Connection {
   readonly hasPath = true;
-  readonly #address: Address;
+  readonly #address: EndAddress;
   readonly #post: (packet: Packet) => void;
   readonly #listener: ConnectionListener;
-  #peer: Address | null = null;
+  #peer: EndAddress | null = null;
 
-  constructor(address: Address, post: (packet: Packet) => void, listener: ConnectionListener) {
+  constructor(address: EndAddress, post: (packet: Packet) => void, listener: ConnectionListener) {
     super();
     this.#address = address;
     this.#post = post;
@@ -161,7 +172,7 @@ class MemoryConnection extends CountedConnection implements Connection {
   signal(signal: AttemptSignal): void {
     if (signal.type === 'candidate' || this.#peer !== null || this.state === 'closed') return;
     // The other end didn't know yet that this tab lives here, and has used WebRTC. Its next attempt won't.
-    if (!ADDRESS.test(signal.sdp)) return this.#end('failed');
+    if (!END_ADDRESS_PATTERN.test(signal.sdp)) return this.#end('failed');
     this.#peer = signal.sdp;
     if (signal.type === 'offer') return this.#listener.signal({ type: 'answer', sdp: this.#address });
     for (const to of [this.#peer, this.#address]) this.#post({ type: 'open', from: this.#address, to });
@@ -175,16 +186,16 @@ class MemoryConnection extends CountedConnection implements Connection {
       case 'close':
         return this.#end('closed-there');
       case 'taken':
-        return this.wasTaken(packet.lane, packet.count);
+        return this.acknowledge(packet.lane, packet.byteCount);
       case 'data': {
         const { from, lane, bytes } = packet;
-        this.#post({ type: 'taken', from: this.#address, to: from, lane, count: bytes.length });
+        this.#post({ type: 'taken', from: this.#address, to: from, lane, byteCount: bytes.length });
         this.#listener.message(lane, bytes);
       }
     }
   }
 
-  path(): Promise<Path> {
+  path(): Promise<LinkPath> {
     return Promise.resolve('memory');
   }
 

@@ -4,9 +4,13 @@ import type { PeerNetwork } from '../webrtc/connection.ts';
 import { webRtc } from '../webrtc/data-channels.ts';
 import { InPageNetwork } from './in-page-network.ts';
 
-export const memoryOfPage = new InPageNetwork(nextTask);
+/** The in-memory network of this page's main thread. It links the page to its simulated students. */
+export const inPageNetwork = new InPageNetwork(nextTask);
 
-/** For a page with simulated students. If its room is in the page too, it works without WebRTC. */
+/**
+ * The network of a page with simulated students: in memory to them, and WebRTC to all others. If the signalling server
+ * runs in the page too (`site.connect`), it's usable without WebRTC.
+ */
 export function pageNetwork(): PeerNetwork {
-  return { ...memoryOfPage.before(webRtc), isAvailable: webRtc.isAvailable || site.connect !== null };
+  return { ...inPageNetwork.withFallback(webRtc), isAvailable: webRtc.isAvailable || site.connect !== null };
 }

@@ -1,42 +1,47 @@
 import { site } from '../../route.ts';
 import { REFUSALS } from '#src/node/wire/refusals.ts';
-import { PageLink } from '#signaling/in-page/tabs.ts';
+import { PageClientSocket } from '#signaling/in-page/tabs.ts';
 import { randomBytes } from '../random.ts';
 
-/** Makes this page use a signaling server of its own. Every page of the demo does, and so does ‘Learn on your own’. */
+/**
+ * Importing this module makes the page run a signalling server of its own, by replacing two functions of `site`. Every
+ * page of the demo (the build for static hosts) imports it, and so does the page ‘Learn on your own’.
+ */
 
-let started: ReturnType<typeof start> | null = null;
+let startingServer: ReturnType<typeof start> | null = null;
 
-/** The first call decides whether the rooms are kept, and shared with the browser's other tabs. */
-const server = (isKept = true) => (started ??= start(isKept));
+/**
+ * Starts the server once. The first call decides whether rooms are stored, and shared with the browser's other tabs.
+ */
+const server = (isPersistent = true) => (startingServer ??= start(isPersistent));
 
-async function start(isKept: boolean) {
-  const { startServer } = await import('#signaling/in-page/page-server.ts');
+async function start(isPersistent: boolean) {
+  const { startPageServer } = await import('#signaling/in-page/page-server.ts');
   const route = site.routeOf(location);
-  return startServer({
-    isKept,
-    taught: route.page === 'teacher' ? route : null,
+  return startPageServer({
+    isPersistent,
+    teachersRoom: route.page === 'teacher' ? route : null,
     joinUrlOf: (code) => new URL(site.student(code), location.href).href,
     randomBytes,
   });
 }
 
-const FULL = { ok: false, problem: REFUSALS['too-many-rooms'] } as const;
-const FAILED = {
+const TOO_MANY_ROOMS = { ok: false, problem: REFUSALS['too-many-rooms'] } as const;
+const CREATION_FAILED = {
   ok: false,
   problem: 'That didn’t work. Reload this page, and try again.',
 } as const;
 
 Object.assign(site, {
-  connect: () => new PageLink(server().then(({ tabs }) => tabs)),
-  async createRoom({ isKept }) {
+  connect: () => new PageClientSocket(server().then(({ tabs }) => tabs)),
+  async createRoom({ isPersistent }) {
     try {
-      const { rooms, clock } = await server(isKept);
+      const { rooms, clock } = await server(isPersistent);
       const room = await rooms.create(clock());
-      return room === 'full' ? FULL : { ok: true, value: { code: room.code, key: room.key } };
+      return room === 'full' ? TOO_MANY_ROOMS : { ok: true, value: { code: room.code, key: room.teacherKey } };
     } catch (error) {
       reportError(error);
-      return FAILED;
+      return CREATION_FAILED;
     }
   },
 } satisfies Partial<typeof site>);

@@ -1,7 +1,7 @@
 import { io, type Socket } from 'socket.io-client';
 import { site, type TabLink } from '../../route.ts';
-import type { ActAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
-import { MAX_CHANGE_CHARACTERS, type NetworkChange, type RoomState } from '#src/room/room-state.ts';
+import type { OrderAnswer, Admission, ServerToTab, TabToServer } from '#src/room/control-plane.ts';
+import { MAX_CHANGE_CHARACTERS, type RoomChange, type RoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { challengeOf } from '#src/room/identity/tickets.ts';
 import type { KeyPair } from '#src/node/runtime/key-pair.ts';
@@ -9,13 +9,13 @@ import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { toBase64 } from '#src/node/wire/base64.ts';
 import { TOO_LARGE_TEXT } from '#src/node/wire/refusal-texts.ts';
 import {
-  type Answer,
-  type Enter,
-  type Present,
+  type ServerReply,
+  type EnterRequest,
+  type PresenceUpdate,
   type Refusal,
-  type Relay,
+  type RelayRequest,
   type RoomInfo,
-  type Settings,
+  type SettingsUpdate,
   type Signal,
   SIGNALING_VERSION,
 } from '#src/node/wire/signaling-messages.ts';
@@ -28,16 +28,19 @@ const ANSWER_TIMEOUT_MS: Milliseconds = 5_000;
 const RECONNECT_MS: Milliseconds = 250;
 const MAX_RECONNECT_MS: Milliseconds = 3_000;
 
+/** Receives the server's events. `ServerToTab` documents those that are picked from it. */
 export interface SignalingListener extends Pick<
   ServerToTab,
-  'member' | 'gone' | 'removed' | 'expired' | 'room' | 'network' | 'refused' | 'out'
+  'member' | 'gone' | 'removed' | 'expired' | 'room' | 'refused' | 'out'
 > {
   /** The socket has connected or reconnected. Now `enter` the room. */
   connected(): void;
   disconnected(): void;
+  /** The server has sent the room's state, in the event `network`. */
+  receiveRoomState(roomState: RoomState): void;
   signal(from: NodeId, nonce: string, signal: Signal): void;
-  /** Carries out the teacher's order. It should answer quickly, because the teacher's request waits for it. */
-  act(act: NodeOrder): Promise<ActAnswer>;
+  /** Carries out a teacher's order for this node, such as to crash. The teacher's request waits for the answer. */
+  act(act: NodeOrder): Promise<OrderAnswer>;
 }
 
 const NO_ANSWER: Refusal = {
@@ -53,7 +56,8 @@ const TOO_LARGE = {
 type ServerSocket = Pick<Socket<ServerToTab, TabToServer>, keyof TabLink>;
 
 /**
- * A link that isn't connected yet.
+ * Makes a socket to the signalling server, without connecting it yet. If the server runs in this page, `site.connect`
+ * supplies the socket.
  *
  * @param room lets a load balancer choose among several servers
  */
@@ -71,16 +75,19 @@ export function linkToServer(room: RoomCode): TabLink {
   );
 }
 
-/** The tab's end of the control plane. It reconnects for as long as it runs. */
+/**
+ * The tab's client of the signalling server, which admits tabs to a room, passes on WebRTC signals and holds the room's
+ * state. It reconnects until it's stopped.
+ */
 export class SignalingClient implements SignalSender {
   #socket: ServerSocket;
-  #entered = false;
+  #hasEntered = false;
 
   constructor(listener: SignalingListener, link: TabLink) {
     this.#socket = link as ServerSocket;
     this.#socket.on('connect', () => listener.connected());
     this.#socket.on('disconnect', (reason) => {
-      this.#entered = false;
+      this.#hasEntered = false;
       listener.disconnected();
       // The only case in which socket.io doesn't reconnect by itself.
       if (reason === 'io server disconnect') this.#socket.connect();
@@ -92,10 +99,12 @@ export class SignalingClient implements SignalSender {
     this.#socket.on('expired', (id) => listener.expired(id));
     this.#socket.on('room', (room) => listener.room(room));
     this.#socket.on('signal', ({ from, nonce, signal }) => listener.signal(from, nonce, signal));
-    this.#socket.on('network', (roomState) => listener.network(roomState));
+    this.#socket.on('network', (roomState) => listener.receiveRoomState(roomState));
     this.#socket.on('act', (act, reply) => void listener.act(act).then(reply));
+    // The server asks whether this tab is still open, because another tab has entered with the same id.
     this.#socket.on('there', (reply) => reply());
     this.#socket.on('refused', (refusal) => listener.refused(refusal));
+    // The server has put this tab out of the room, and it mustn't come back by itself.
     this.#socket.on('out', (refusal) => {
       this.stop();
       listener.out(refusal);
@@ -107,57 +116,74 @@ export class SignalingClient implements SignalSender {
   }
 
   stop(): void {
-    this.#entered = false;
+    this.#hasEntered = false;
     this.#socket.disconnect();
   }
 
   /** Whether the socket is connected and has entered the room, so that signals can go through the server. */
   get connected(): boolean {
-    return this.#entered && this.#socket.connected;
+    return this.#hasEntered && this.#socket.connected;
   }
 
-  /** @param keys the key pair that the tab's id is derived from */
-  async enter(request: Omit<Enter, 'version' | 'publicKey' | 'signature'>, keys: KeyPair): Promise<Answer<Admission>> {
+  /**
+   * Asks to join the room. The tab proves its id by signing the socket's id with `keys`, from which its id is derived.
+   */
+  async enter(
+    request: Omit<EnterRequest, 'version' | 'publicKey' | 'signature'>,
+    keys: KeyPair,
+  ): Promise<ServerReply<Admission>> {
     const { id: socketId } = this.#socket;
     if (socketId === undefined) return { ok: false, refusal: NO_ANSWER };
     const signature = toBase64(keys.sign(challengeOf(request.room, socketId)));
-    const enter: Enter = { ...request, version: SIGNALING_VERSION, publicKey: toBase64(keys.publicKey), signature };
+    const enter: EnterRequest = {
+      ...request,
+      version: SIGNALING_VERSION,
+      publicKey: toBase64(keys.publicKey),
+      signature,
+    };
     const answer = await this.#request<Admission>((reply) => this.#withTimeout().emit('enter', enter, reply));
-    this.#entered = answer.ok;
+    this.#hasEntered = answer.ok;
     return answer;
   }
 
-  signal(relay: Relay): void {
+  /** Asks the server to pass a WebRTC signal on to another tab. */
+  signal(relay: RelayRequest): void {
     this.#socket.emit('signal', relay);
   }
 
-  present(present: Present): Promise<Answer<object>> {
+  /** Updates what the server lists about this tab, such as its name. */
+  present(present: PresenceUpdate): Promise<ServerReply<object>> {
     return this.#request((reply) => this.#withTimeout().emit('present', present, reply));
   }
 
-  unplug(id: NodeId): Promise<Answer<object>> {
+  /** Pulls a classmate's plug, which cuts that node off from all others for a while. */
+  unplug(id: NodeId): Promise<ServerReply<object>> {
     return this.#request((reply) => this.#withTimeout().emit('unplug', { id }, reply));
   }
 
-  settings(settings: Settings): Promise<Answer<{ room: RoomInfo }>> {
+  /** Changes the room's settings. Only a teacher may call this, or `remove`, `end`, `changeRoom` and `act`. */
+  settings(settings: SettingsUpdate): Promise<ServerReply<{ room: RoomInfo }>> {
     return this.#request((reply) => this.#withTimeout().emit('settings', settings, reply));
   }
 
-  remove(ids: readonly NodeId[], listed: NodeId[] = []): Promise<Answer<object>> {
+  /** @param listed the nodes that the teacher's page shows, which may return even if the room is locked */
+  remove(ids: readonly NodeId[], listed: NodeId[] = []): Promise<ServerReply<object>> {
     return this.#request((reply) => this.#withTimeout().emit('remove', { ids: [...ids], listed }, reply));
   }
 
-  end(): Promise<Answer<object>> {
+  /** Closes the room for everybody. */
+  end(): Promise<ServerReply<object>> {
     return this.#request((reply) => this.#withTimeout().emit('end', reply));
   }
 
-  async network(change: NetworkChange): Promise<Answer<{ roomState: RoomState }>> {
+  async changeRoom(change: RoomChange): Promise<ServerReply<{ roomState: RoomState }>> {
     // The server would close the connection without an answer.
     if (JSON.stringify(change).length > MAX_CHANGE_CHARACTERS) return TOO_LARGE;
     return this.#request((reply) => this.#withTimeout().emit('network', change, reply));
   }
 
-  act(act: NodeOrder): Promise<Answer<object>> {
+  /** Sends an order, such as to crash, to the node that it names. */
+  act(act: NodeOrder): Promise<ServerReply<object>> {
     return this.#request((reply) => this.#withTimeout().emit('act', act, reply));
   }
 
@@ -170,7 +196,9 @@ export class SignalingClient implements SignalSender {
     return this.#socket.timeout(ANSWER_TIMEOUT_MS);
   }
 
-  #request<Value>(emit: (reply: (error: Error | null, answer: Answer<Value>) => void) => void): Promise<Answer<Value>> {
+  #request<Value>(
+    emit: (reply: (error: Error | null, answer: ServerReply<Value>) => void) => void,
+  ): Promise<ServerReply<Value>> {
     return new Promise((resolve) => {
       emit((error, answer) => resolve(error ? { ok: false, refusal: NO_ANSWER } : answer));
     });

@@ -5,11 +5,13 @@ import silence from './silence.mp4?inline';
 const REWIND_AFTER_SECONDS = 2;
 
 /**
- * Browsers keep the screen on while a video plays, unless it's muted or, in WebKit, has `loop`. It counts as sound, so
- * the first `start` only works during a tap.
+ * Keeps the screen on where there's no Screen Wake Lock API, by playing an invisible, silent video. That doesn't work
+ * if the video is muted or, in WebKit, has `loop`, so it's rewound by hand. Browsers only play an unmuted video after a
+ * gesture, so the first `start` must be called during a tap.
  */
 export function silentVideo(onchange: (isOn: boolean) => void): ScreenKeeper {
   const video = document.createElement('video');
+  // A global class that hides an element from sight.
   video.className = 'unseen';
   video.style.top = '0';
   video.setAttribute('aria-hidden', 'true');

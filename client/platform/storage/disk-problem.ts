@@ -1,3 +1,4 @@
+/** Why a node can't use its disk, which is a database in IndexedDB. */
 export type DiskProblem =
   /** The browser forbids it: storage is switched off, or the window is private. */
   | 'refused'
@@ -18,7 +19,7 @@ export class DiskFailure extends Error {
   }
 }
 
-export function diskProblemOf(error: unknown, otherwise: DiskProblem = 'broken'): DiskProblem {
+export function diskProblemOf(error: unknown, fallback: DiskProblem = 'broken'): DiskProblem {
   if (error instanceof DiskFailure) return error.problem;
-  return error instanceof Error && error.name === 'QuotaExceededError' ? 'full' : otherwise;
+  return error instanceof Error && error.name === 'QuotaExceededError' ? 'full' : fallback;
 }

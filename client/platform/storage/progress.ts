@@ -1,8 +1,13 @@
-/** What somebody has done in this browser. It outlives the tab, and never leaves the device. */
+/**
+ * Which parts of the course a learner has completed in this browser. It outlives the tab, and never leaves the device.
+ */
 
 const PREFIX = 'netsplit.done.';
 
-/** A step of a project is named like `build-raft.2`. */
+/**
+ * A completed part of the course, as `kind:name`. `watch` is a demonstration that was watched. A project's name
+ * includes the step: `project:build-raft.2`.
+ */
 export type Achievement = `${'lab' | 'puzzle' | 'example' | 'watch' | 'question' | 'project'}:${string}`;
 
 /** The fallback for a browser that stores nothing. Progress then lasts as long as the page. */
@@ -25,7 +30,7 @@ export function isDone(achievement: Achievement): boolean {
   }
 }
 
-/** Clears all progress, such as for the next person on a shared computer. Code that was written here stays. */
+/** Clears all progress, such as for the next person on a shared computer. Code that the learner has written stays. */
 export function forgetProgress(): void {
   doneInThisPage.clear();
   for (const key of Object.keys(localStorage)) if (key.startsWith(PREFIX)) localStorage.removeItem(key);

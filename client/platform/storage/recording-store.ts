@@ -2,57 +2,62 @@ import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import type { Tick } from '#src/node/clocks/vector-clock.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 
+/**
+ * Stores recordings in IndexedDB. A recording is the trace of a lesson, as one observing page has received it. It's
+ * kept in chunks, which are joined into a trace file on export.
+ */
+
 export interface RecordingInfo {
   readonly id: string;
   /** The version of the trace file that its lines are written for. */
   readonly format: number;
   readonly room: RoomCode;
   /** The page that records it. Two pages in one room make separate recordings. */
-  readonly by: NodeId;
+  readonly recordedBy: NodeId;
   readonly startedAt: Milliseconds;
   readonly updatedAt: Milliseconds;
-  readonly events: number;
-  /** How many summary lines it has. In these, a node counts the events that it left out. */
-  readonly told: number;
-  /** In characters. Nearly all of them take one byte. */
+  readonly eventCount: number;
+  /** How many summary lines it has. In a summary line, a node counts the events that it didn't report. */
+  readonly summaryCount: number;
+  /** Its size, counted in characters. Nearly all of them take one byte. */
   readonly bytes: number;
   /** Events that were deleted to make room for newer ones. */
-  readonly dropped: number;
-  /** Its chunks are numbered from `first` up to, but not including, `next`. */
-  readonly first: number;
-  readonly next: number;
-  /** The tick of each node's latest recorded event. */
-  readonly newest: ReadonlyMap<NodeId, Tick>;
+  readonly droppedCount: number;
+  /** Its chunks are numbered from `firstChunk` up to, but not including, `nextChunk`. */
+  readonly firstChunk: number;
+  readonly nextChunk: number;
+  /** For each node, the tick of its latest recorded event: that event's place in the node's own order of events. */
+  readonly latestTicks: ReadonlyMap<NodeId, Tick>;
   readonly names: ReadonlyMap<NodeId, string>;
 }
 
-/** Lines of a trace file, without head and end. */
-export interface Chunk {
+/** Consecutive lines of a trace file, without the file's header and closing line. */
+export interface RecordingChunk {
   readonly text: string;
-  readonly events: number;
-  /** How many summary lines it has. In these, a node counts the events that it left out. */
-  readonly told: number;
+  readonly eventCount: number;
+  /** How many summary lines it has. In a summary line, a node counts the events that it didn't report. */
+  readonly summaryCount: number;
 }
 
-/** Recordings in IndexedDB, in chunks. Every promise rejects if the browser refuses access to its storage. */
+/** Every promise rejects if the browser refuses access to its storage. */
 export interface RecordingStore {
   list(): Promise<RecordingInfo[]>;
-  /** Saves `info` and chunk `info.next - 1`, and deletes the `evicted` chunks, all in one transaction. */
-  append(info: RecordingInfo, chunk: Chunk, evicted: readonly number[]): Promise<void>;
-  chunk(id: string, number: number): Promise<Chunk | undefined>;
+  /** Saves `info` and chunk `info.nextChunk - 1`, and deletes the `evicted` chunks, all in one transaction. */
+  append(info: RecordingInfo, chunk: RecordingChunk, evicted: readonly number[]): Promise<void>;
+  chunk(id: string, chunkNumber: number): Promise<RecordingChunk | undefined>;
   delete(id: string): Promise<void>;
   close(): void;
 }
 
-const NAME = 'netsplit.recordings';
+const DATABASE_NAME = 'netsplit.recordings';
 
 interface Schema extends DBSchema {
   recordings: { key: string; value: RecordingInfo };
-  chunks: { key: [id: string, number: number]; value: Chunk };
+  chunks: { key: [id: string, number: number]; value: RecordingChunk };
 }
 
 export async function openRecordingStore(): Promise<RecordingStore> {
-  const database = await openDB<Schema>(NAME, 1, {
+  const database = await openDB<Schema>(DATABASE_NAME, 1, {
     upgrade: (created) => {
       created.createObjectStore('recordings', { keyPath: 'id' });
       created.createObjectStore('chunks');
@@ -72,25 +77,26 @@ class DatabaseStore implements RecordingStore {
     return this.#database.getAll('recordings');
   }
 
-  async append(info: RecordingInfo, chunk: Chunk, evicted: readonly number[]): Promise<void> {
+  async append(info: RecordingInfo, chunk: RecordingChunk, evicted: readonly number[]): Promise<void> {
     const transaction = this.#database.transaction(['recordings', 'chunks'], 'readwrite');
     const chunks = transaction.objectStore('chunks');
     await Promise.all([
       transaction.objectStore('recordings').put(info),
-      chunks.put(chunk, [info.id, info.next - 1]),
-      ...evicted.map((number) => chunks.delete([info.id, number])),
+      chunks.put(chunk, [info.id, info.nextChunk - 1]),
+      ...evicted.map((chunkNumber) => chunks.delete([info.id, chunkNumber])),
       transaction.done,
     ]);
   }
 
-  chunk(id: string, number: number): Promise<Chunk | undefined> {
-    return this.#database.get('chunks', [id, number]);
+  chunk(id: string, chunkNumber: number): Promise<RecordingChunk | undefined> {
+    return this.#database.get('chunks', [id, chunkNumber]);
   }
 
   async delete(id: string): Promise<void> {
     const transaction = this.#database.transaction(['recordings', 'chunks'], 'readwrite');
     await Promise.all([
       transaction.objectStore('recordings').delete(id),
+      // IndexedDB sorts arrays after numbers, so this range covers all chunks of the recording.
       transaction.objectStore('chunks').delete(IDBKeyRange.bound([id], [id, []])),
       transaction.done,
     ]);

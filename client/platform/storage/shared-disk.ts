@@ -4,37 +4,38 @@ import type { Timers } from '../time/timers.ts';
 import { DiskFailure, type DiskProblem } from './disk-problem.ts';
 import { TabDisk } from './tab-disk.ts';
 
+/** One node's share of the database. To the node, it's a disk of its own. */
 export type DiskPart = Pick<TabDisk, 'load' | 'write' | 'reset' | 'close'>;
 
 /**
- * One database with a disk for each of many nodes. Their writes share its transactions, so a hundred nodes wait for
- * the device's drive no more often than one.
+ * One database with a disk for each of a page's simulated students. Its keys are `<node id> <the node's key>`. The
+ * nodes' writes share transactions, so a hundred nodes wait for the device's drive no more often than one.
  */
 export class SharedDisk {
-  readonly #opened: Promise<TabDisk>;
+  readonly #openingDisk: Promise<TabDisk>;
   /** By node: its entries, as they will be once all writes are durable. */
   readonly #entries = new Map<NodeId, Map<string, Json>>();
   readonly #lossListeners = new Set<(problem: DiskProblem) => void>();
   #problem: DiskProblem | null = null;
 
   constructor(name: string, timers: Timers) {
-    this.#opened = TabDisk.open(name, timers, (problem) => {
+    this.#openingDisk = TabDisk.open(name, timers, (problem) => {
       this.#problem = problem;
       for (const listener of [...this.#lossListeners]) listener(problem);
     }).then((disk) => {
       for (const [key, value] of disk.load()) {
-        const space = key.indexOf(' ');
-        this.#entriesOf(key.slice(0, space) as NodeId).set(key.slice(space + 1), value);
+        const spaceIndex = key.indexOf(' ');
+        this.#entriesOf(key.slice(0, spaceIndex) as NodeId).set(key.slice(spaceIndex + 1), value);
       }
       return disk;
     });
-    // Each node that asks for its part gets the failure.
-    this.#opened.catch(() => {});
+    // This only prevents an unhandled rejection: `openPart` passes the failure on to each node.
+    this.#openingDisk.catch(() => {});
   }
 
-  /** Like `TabDisk.open`. */
-  async partOf(id: NodeId, onLost: (problem: DiskProblem) => void): Promise<DiskPart> {
-    const disk = await this.#opened;
+  /** Opens one node's disk. Rejects with a DiskFailure if there's no storage. `onLost` is called if it fails later. */
+  async openPart(id: NodeId, onLost: (problem: DiskProblem) => void): Promise<DiskPart> {
+    const disk = await this.#openingDisk;
     const entries = this.#entriesOf(id);
     /** Rises with each crash. Writes of an earlier incarnation may become durable, but nobody is told. */
     let incarnation = 0;
@@ -45,14 +46,14 @@ export class SharedDisk {
       for (const { key, value } of batch)
         if (value === undefined) entries.delete(key);
         else entries.set(key, value);
-      const writtenIn = incarnation;
+      const incarnationAtWrite = incarnation;
       disk.write(
         batch.map(({ key, value }) => ({ key: `${id} ${key}`, value })),
         () => {
           try {
-            if (writtenIn === incarnation) done();
+            if (incarnationAtWrite === incarnation) done();
           } catch (error) {
-            // Other nodes wait for the same transaction.
+            // Rethrowing would skip the callbacks of other nodes, which wait for the same transaction.
             reportError(error);
           }
         },
@@ -60,13 +61,13 @@ export class SharedDisk {
     };
 
     // A new incarnation begins with what is durable, so it waits for the writes of the last one.
-    const reset = (keep: boolean): Promise<void> =>
+    const reset = (keepContents: boolean): Promise<void> =>
       new Promise((resolve, reject) => {
         incarnation += 1;
         const fail = (problem: DiskProblem) => reject(new DiskFailure(problem));
         if (this.#problem !== null) return fail(this.#problem);
         this.#lossListeners.add(fail);
-        write(keep ? [] : [...entries.keys()].map((key) => ({ key, value: undefined })), () => {
+        write(keepContents ? [] : [...entries.keys()].map((key) => ({ key, value: undefined })), () => {
           this.#lossListeners.delete(fail);
           resolve();
         });

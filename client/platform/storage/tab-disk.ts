@@ -10,7 +10,7 @@ import { DiskFailure, type DiskProblem, diskProblemOf } from './disk-problem.ts'
 /** Opening the database usually takes milliseconds, but up to a second while a class starts on one old laptop. */
 const OPEN_TIMEOUT_MS: Milliseconds = 5_000;
 
-interface Entry {
+interface StoredEntry {
   /** The key's rank by first write. A `Disk` must list keys in that order, but IndexedDB sorts them. */
   readonly order: number;
   readonly value: Json;
@@ -20,39 +20,42 @@ interface Entry {
  * The database's only store. Its number is the disk's format: raise it with every change of what a protocol stores,
  * because protocols trust what they load.
  */
-const ENTRIES = 'entries 2';
+const STORE_NAME = 'entries 3';
 
 interface Schema extends DBSchema {
   /** The node's keys are strings. Numbers are for fencing. */
-  [ENTRIES]: { key: string | number; value: Entry };
+  [STORE_NAME]: { key: string | number; value: StoredEntry };
 }
 
-const FENCE: Entry = { order: 0, value: null };
-const nodeKeys = () => IDBKeyRange.lowerBound('');
+/** A dummy value. Only its key matters: a number that is stored as a key is a token that may no longer write. */
+const FENCE: StoredEntry = { order: 0, value: null };
+/** The range of all string keys. IndexedDB sorts numbers before them. */
+const nodeKeyRange = () => IDBKeyRange.lowerBound('');
 
 type Database = IDBPDatabase<Schema>;
 
 /**
- * A node's disk in IndexedDB. Only one transaction runs at a time; everything written during it goes into the next one.
- * So batches become durable in order, each as a whole, and a slow disk gets fewer, larger ones. README.md has DISK-1
- * to DISK-4.
+ * A node's disk in IndexedDB. Only one transaction runs at a time; everything written during it goes into the next one
+ * (group commit). So batches become durable in order, each as a whole, and a slow disk gets fewer, larger ones. On a
+ * phone, a newer tab can take the disk over, and fences off the older ones. See ‘A node's disk’ in ../README.md.
  */
 export class TabDisk implements Disk {
   #database: Database;
   /** A fencing token: how often the database had been taken over when this tab opened it. */
   #token = 0;
-  /** Each read or write is one task, including its second try. */
-  readonly #uses = new TaskQueue();
+  /** Runs reads and writes one after the other. Each is one task, including its retry. */
+  readonly #operations = new TaskQueue();
   readonly #timers: Timers;
   #onLost: (problem: DiskProblem) => void;
+  /** The entries that were last read from the database, until `load` hands them to the node. */
   #loaded: [string, Json][] = [];
-  #orders = new Map<string, number>();
+  #orderByKey = new Map<string, number>();
   #nextOrder = 0;
   /** The writes for the next transaction. Undefined deletes the key. */
-  #queued = new Map<string, Entry | undefined>();
+  #queuedWrites = new Map<string, StoredEntry | undefined>();
   /** The `done` callbacks of the queued writes. */
-  #waiting: (() => void)[] = [];
-  #writing = false;
+  #doneCallbacks: (() => void)[] = [];
+  #isWriting = false;
   #isClosed = false;
 
   private constructor(database: Database, timers: Timers, onLost: (problem: DiskProblem) => void) {
@@ -65,7 +68,7 @@ export class TabDisk implements Disk {
    * Rejects with a DiskFailure if the browser provides no storage, or the disk has another format. `onLost` is called
    * at most once, if the disk fails later.
    *
-   * @param takesOver tabs that have opened it before can no longer write to it
+   * @param takesOver if true, tabs that have opened the disk before can no longer write to it
    */
   static async open(
     name: string,
@@ -74,14 +77,14 @@ export class TabDisk implements Disk {
     takesOver = false,
   ): Promise<TabDisk> {
     const database = await openWithTimeout(timers, () =>
-      openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore(ENTRIES) }),
+      openDB<Schema>(name, 1, { upgrade: (created) => void created.createObjectStore(STORE_NAME) }),
     );
-    if (!database.objectStoreNames.contains(ENTRIES)) {
+    if (!database.objectStoreNames.contains(STORE_NAME)) {
       database.close();
       throw new DiskFailure('format');
     }
     const disk = new TabDisk(database, timers, onLost);
-    await disk.#read(async (opened) => void (disk.#token = await takeToken(opened, takesOver)));
+    await disk.#readAll(async (opened) => void (disk.#token = await takeToken(opened, takesOver)));
     return disk;
   }
 
@@ -91,25 +94,28 @@ export class TabDisk implements Disk {
 
   write(batch: readonly DiskWrite[], done: () => void): void {
     for (const { key, value } of batch) this.#queue(key, value);
-    this.#waiting.push(done);
-    if (!this.#writing) this.#writeQueued();
+    this.#doneCallbacks.push(done);
+    if (!this.#isWriting) this.#writeQueued();
   }
 
-  /** Writes that haven't started are lost. `load` then returns what is durable, or nothing if `keep` is false. */
-  reset(keep: boolean): Promise<void> {
-    this.#queued.clear();
-    this.#waiting = [];
-    return this.#read(async (database) => {
-      if (!keep) await commit(database, this.#token, [[nodeKeys(), undefined]]);
+  /**
+   * Prepares for a restart of the node. Writes that haven't started are lost. `load` then returns what is durable, or
+   * nothing if `keepContents` is false.
+   */
+  reset(keepContents: boolean): Promise<void> {
+    this.#queuedWrites.clear();
+    this.#doneCallbacks = [];
+    return this.#readAll(async (database) => {
+      if (!keepContents) await commit(database, this.#token, [[nodeKeyRange(), undefined]]);
     });
   }
 
-  async #read(prepare: (database: Database) => Promise<void>): Promise<void> {
+  async #readAll(prepare: (database: Database) => Promise<void>): Promise<void> {
     try {
-      const [keys, entries] = await this.#use(async (database) => {
+      const [keys, entries] = await this.#withRetry(async (database) => {
         await prepare(database);
-        const { store, done } = database.transaction(ENTRIES);
-        return Promise.all([store.getAllKeys(nodeKeys()), store.getAll(nodeKeys()), done]);
+        const { store, done } = database.transaction(STORE_NAME);
+        return Promise.all([store.getAllKeys(nodeKeyRange()), store.getAll(nodeKeyRange()), done]);
       });
       this.#adoptEntries(keys as string[], entries);
     } catch (error) {
@@ -125,36 +131,36 @@ export class TabDisk implements Disk {
 
   #queue(key: string, value: Json | undefined): void {
     if (value === undefined) {
-      this.#orders.delete(key);
-      this.#queued.set(key, undefined);
+      this.#orderByKey.delete(key);
+      this.#queuedWrites.set(key, undefined);
       return;
     }
-    const order = this.#orders.get(key) ?? this.#nextOrder++;
-    this.#orders.set(key, order);
-    this.#queued.set(key, { order, value });
+    const order = this.#orderByKey.get(key) ?? this.#nextOrder++;
+    this.#orderByKey.set(key, order);
+    this.#queuedWrites.set(key, { order, value });
   }
 
-  #adoptEntries(keys: readonly string[], entries: readonly Entry[]): void {
-    const found = keys.map((key, i) => ({ key, ...entries[i]! })).sort((a, b) => a.order - b.order);
-    this.#loaded = found.map(({ key, value }) => [key, value]);
-    this.#orders = new Map(found.map(({ key, order }) => [key, order]));
-    this.#nextOrder = (found.at(-1)?.order ?? -1) + 1;
+  #adoptEntries(keys: readonly string[], entries: readonly StoredEntry[]): void {
+    const sorted = keys.map((key, i) => ({ key, ...entries[i]! })).sort((a, b) => a.order - b.order);
+    this.#loaded = sorted.map(({ key, value }) => [key, value]);
+    this.#orderByKey = new Map(sorted.map(({ key, order }) => [key, order]));
+    this.#nextOrder = (sorted.at(-1)?.order ?? -1) + 1;
   }
 
   #writeQueued(): void {
     if (this.#isClosed) return;
-    const writes = this.#queued;
-    const waiting = this.#waiting;
-    this.#queued = new Map();
-    this.#waiting = [];
-    this.#writing = true;
-    this.#use((database) => commit(database, this.#token, [...writes])).then(
+    const writes = this.#queuedWrites;
+    const doneCallbacks = this.#doneCallbacks;
+    this.#queuedWrites = new Map();
+    this.#doneCallbacks = [];
+    this.#isWriting = true;
+    this.#withRetry((database) => commit(database, this.#token, [...writes])).then(
       () => {
-        this.#writing = false;
+        this.#isWriting = false;
         try {
-          for (const done of waiting) done();
+          for (const done of doneCallbacks) done();
         } finally {
-          if (this.#waiting.length > 0 && !this.#writing) this.#writeQueued();
+          if (this.#doneCallbacks.length > 0 && !this.#isWriting) this.#writeQueued();
         }
       },
       (error: unknown) => this.#fail(diskProblemOf(error)),
@@ -162,17 +168,17 @@ export class TabDisk implements Disk {
   }
 
   /**
-   * Uses the database once all earlier uses have ended. Safari closes the databases of a tab in the background, so after
-   * a failure it's opened again, and `act` runs a second time. That must do no harm.
+   * Runs `operation` once all earlier ones have ended. Safari closes the databases of a tab in the background, so after
+   * a failure the database is opened again, and `operation` runs a second time. It must therefore be idempotent.
    */
-  #use<Result>(act: (database: Database) => Promise<Result>): Promise<Result> {
-    return this.#uses.add(async () => {
+  #withRetry<Result>(operation: (database: Database) => Promise<Result>): Promise<Result> {
+    return this.#operations.add(async () => {
       try {
-        return await act(this.#database);
+        return await operation(this.#database);
       } catch (error) {
         if (this.#isClosed || diskProblemOf(error) !== 'broken') throw error;
         await this.#reopen();
-        return act(this.#database);
+        return operation(this.#database);
       }
     });
   }
@@ -181,7 +187,7 @@ export class TabDisk implements Disk {
     const { name } = this.#database;
     this.#database.close();
     this.#database = await openWithTimeout(this.#timers, () =>
-      // If it has to be created, it was deleted. A new one would pretend that the node had never written anything.
+      // If the database has to be created, it was deleted. An empty one would hide that the node has lost its data.
       openDB<Schema>(name, 1, {
         upgrade(_created, _from, _to, creation) {
           creation.done.catch(() => {});
@@ -199,24 +205,28 @@ export class TabDisk implements Disk {
   }
 }
 
-/** A tab that takes over fences the token of those before, by storing it as a key. @returns this tab's token */
+/**
+ * Returns this tab's fencing token: the number of tokens that are fenced. A tab that takes over first fences the
+ * current token, by storing it as a key.
+ */
 async function takeToken(database: Database, takesOver: boolean): Promise<number> {
-  const previous = await database.count(ENTRIES, IDBKeyRange.upperBound(Infinity));
-  if (!takesOver) return previous;
-  await database.add(ENTRIES, FENCE, previous);
-  return previous + 1;
+  const fencedCount = await database.count(STORE_NAME, IDBKeyRange.upperBound(Infinity));
+  if (!takesOver) return fencedCount;
+  await database.add(STORE_NAME, FENCE, fencedCount);
+  return fencedCount + 1;
 }
 
 /**
- * If the token has been fenced, adding it fails, and the whole transaction with it. Reading it first wouldn't do: a tab
+ * Writes in one transaction, which first adds the token as a key and deletes it again. If the token has been fenced,
+ * that key exists, so adding it fails, and the whole transaction with it. Reading the key instead wouldn't do: a tab
  * that is frozen between the read and the write would block all others.
  */
 async function commit(
   database: Database,
   token: number,
-  writes: readonly (readonly [string | IDBKeyRange, Entry | undefined])[],
+  writes: readonly (readonly [string | IDBKeyRange, StoredEntry | undefined])[],
 ): Promise<void> {
-  const transaction = database.transaction(ENTRIES, 'readwrite', { durability: 'strict' });
+  const transaction = database.transaction(STORE_NAME, 'readwrite', { durability: 'strict' });
   const { store } = transaction;
   const requests = [
     store.add(FENCE, token),
@@ -228,10 +238,10 @@ async function commit(
 }
 
 async function openWithTimeout(timers: Timers, open: () => Promise<Database>): Promise<Database> {
-  let late = false;
+  let hasTimedOut = false;
   return new Promise((resolve, reject) => {
     const cancel = timers.after(OPEN_TIMEOUT_MS, () => {
-      late = true;
+      hasTimedOut = true;
       reject(new DiskFailure('blocked'));
     });
     // If storage is forbidden, even reading `indexedDB` may throw.
@@ -240,7 +250,7 @@ async function openWithTimeout(timers: Timers, open: () => Promise<Database>): P
       .then(
         (database) => {
           cancel();
-          if (late) database.close();
+          if (hasTimedOut) database.close();
           else resolve(database);
         },
         (error: unknown) => {
@@ -251,7 +261,7 @@ async function openWithTimeout(timers: Timers, open: () => Promise<Database>): P
   });
 }
 
-/** A tab can't clean up when it closes for good, so others delete its disk later. */
+/** The rest of this file deletes old disks. A tab can't clean up when it closes for good, so other tabs do it later. */
 
 /** The start of the localStorage key that says when a disk was last used. The room and the id follow. */
 const LAST_USED_PREFIX = 'netsplit.disk.';
@@ -269,11 +279,11 @@ export async function openNodeDisk(
   takesOver = false,
 ): Promise<TabDisk> {
   const disk = await TabDisk.open(diskName(room, id), timers, onLost, takesOver);
-  noteDiskInUse(room, id);
+  markDiskInUse(room, id);
   return disk;
 }
 
-export function noteDiskInUse(room: RoomCode, id: NodeId): void {
+export function markDiskInUse(room: RoomCode, id: NodeId): void {
   try {
     // One entry per disk, so that tabs never overwrite each other's.
     localStorage.setItem(`${LAST_USED_PREFIX}${room}.${id}`, String(Math.round(trueTime())));
@@ -283,7 +293,8 @@ export function noteDiskInUse(room: RoomCode, id: NodeId): void {
 }
 
 /**
- * Disks of closed tabs are kept, because a browser may restore its last windows. Few windows have more tabs than this.
+ * The most recently used disks are kept even if their tabs are closed, because a browser may restore its last window.
+ * Few windows have more tabs than this.
  */
 export const MAX_KEPT_DISKS = 16;
 

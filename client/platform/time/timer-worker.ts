@@ -1,19 +1,24 @@
-/** Browsers throttle a hidden tab's own timers to once a second or less, but not those of its workers. */
-export type TimerOrder = { readonly id: number; readonly delayMs: number } | { readonly cancel: number };
+/**
+ * The worker that runs a hidden tab's timers, and posts a timer's id back when it fires. Browsers throttle a hidden
+ * tab's own timers to once a second or less, but not those of its workers.
+ */
 
-const pending = new Map<number, ReturnType<typeof setTimeout>>();
+/** Starts a timer, or cancels the one whose id is `cancel`. */
+export type TimerRequest = { readonly id: number; readonly delayMs: number } | { readonly cancel: number };
 
-self.onmessage = (event: MessageEvent<TimerOrder>) => {
-  const order = event.data;
-  if ('cancel' in order) {
-    clearTimeout(pending.get(order.cancel));
-    pending.delete(order.cancel);
+const timersById = new Map<number, ReturnType<typeof setTimeout>>();
+
+self.onmessage = (event: MessageEvent<TimerRequest>) => {
+  const request = event.data;
+  if ('cancel' in request) {
+    clearTimeout(timersById.get(request.cancel));
+    timersById.delete(request.cancel);
     return;
   }
-  const { id, delayMs } = order;
+  const { id, delayMs } = request;
   const timer = setTimeout(() => {
-    pending.delete(id);
+    timersById.delete(id);
     self.postMessage(id);
   }, delayMs);
-  pending.set(id, timer);
+  timersById.set(id, timer);
 };

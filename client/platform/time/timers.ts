@@ -1,27 +1,27 @@
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { TimerOrder } from './timer-worker.ts';
+import type { TimerRequest } from './timer-worker.ts';
 
 export interface Timers {
-  /** Since the page opened; never goes back. */
+  /** The time since the page opened. It never goes back. */
   now(): Milliseconds;
   after(delayMs: Milliseconds, callback: () => void): Cancel;
 }
 
-interface Pending {
-  readonly at: Milliseconds;
+interface PendingTimer {
+  readonly dueAt: Milliseconds;
   readonly callback: () => void;
   readonly pageTimer: ReturnType<typeof setTimeout>;
 }
 
 /**
- * In a hidden page, the browser's own timers only run once a second. So when it's first hidden, a worker starts to
- * count as well, and the first of the two fires. Starting a worker is expensive: with one for every tab, two dozen tabs
- * on one machine would pay for it just when they join.
+ * Timers that stay on time in a hidden page, where the browser's own only run once a second. Once the page has been
+ * hidden, each timer also runs in a worker, and the first of the two fires. The worker isn't started earlier because
+ * that's expensive: two dozen tabs on one machine would all pay for it just when they join.
  */
 export class TabTimers implements Timers {
   #worker: Worker | undefined;
-  #pending = new Map<number, Pending>();
+  #pending = new Map<number, PendingTimer>();
   #lastId = 0;
   #stopWatching: Cancel | undefined;
 
@@ -43,12 +43,12 @@ export class TabTimers implements Timers {
     return performance.now();
   }
 
-  /** Never fires early: browsers drop fractions of a millisecond. */
+  /** Never fires early. The delay is rounded up, because browsers drop fractions of a millisecond. */
   after(exactMs: Milliseconds, callback: () => void): Cancel {
     const delayMs = Math.ceil(exactMs);
     const id = ++this.#lastId;
     const pageTimer = setTimeout(() => this.#fire(id), delayMs);
-    this.#pending.set(id, { at: this.now() + delayMs, callback, pageTimer });
+    this.#pending.set(id, { dueAt: this.now() + delayMs, callback, pageTimer });
     this.#postToWorker({ id, delayMs });
     return () => {
       const pending = this.#pending.get(id);
@@ -67,16 +67,16 @@ export class TabTimers implements Timers {
     pending.callback();
   }
 
-  #postToWorker(order: TimerOrder): void {
-    this.#worker?.postMessage(order);
+  #postToWorker(request: TimerRequest): void {
+    this.#worker?.postMessage(request);
   }
 
   #onVisibility = (): void => {
     if (!document.hidden || this.#worker) return;
     this.#worker = new Worker(new URL('./timer-worker.ts', import.meta.url), { type: 'module' });
     this.#worker.onmessage = (event: MessageEvent<number>) => this.#fire(event.data);
-    for (const [id, { at }] of this.#pending) {
-      this.#postToWorker({ id, delayMs: Math.max(0, at - this.now()) });
+    for (const [id, { dueAt }] of this.#pending) {
+      this.#postToWorker({ id, delayMs: Math.max(0, dueAt - this.now()) });
     }
   };
 }
@@ -86,12 +86,12 @@ export class TabTimers implements Timers {
  * scheduled again.
  */
 export function coalesced(timers: Pick<Timers, 'after'>, waitMs: () => Milliseconds, run: () => boolean): () => void {
-  let isDue = false;
+  let isScheduled = false;
   const request = (): void => {
-    if (isDue) return;
-    isDue = true;
+    if (isScheduled) return;
+    isScheduled = true;
     timers.after(waitMs(), () => {
-      isDue = false;
+      isScheduled = false;
       if (run()) request();
     });
   };
@@ -99,13 +99,13 @@ export function coalesced(timers: Pick<Timers, 'after'>, waitMs: () => Milliseco
 }
 
 const channel = new MessageChannel();
-const waiting: (() => void)[] = [];
-channel.port1.onmessage = () => waiting.shift()?.();
+const nextTaskCallbacks: (() => void)[] = [];
+channel.port1.onmessage = () => nextTaskCallbacks.shift()?.();
 
 /** Yields to the event loop, so the page can draw and handle input. It's faster than a timer, which browsers delay. */
 export function nextTask(): Promise<void> {
   return new Promise((resolve) => {
-    waiting.push(resolve);
+    nextTaskCallbacks.push(resolve);
     channel.port2.postMessage(null);
   });
 }

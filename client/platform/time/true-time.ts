@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** The real time since 1970, which faults of the node's clocks don't affect. */
+/** The device's time since 1970. It's ‘true’ in that the skew and drift which a teacher injects don't affect it. */
 export function trueTime(): Milliseconds {
   return performance.timeOrigin + performance.now();
 }

@@ -2,11 +2,12 @@ import sodium from 'libsodium-wrappers';
 import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
 
 /**
- * Puts libsodium in front of another Ed25519. Its WebAssembly is much faster than JavaScript's big integers.
+ * Speeds up an implementation of Ed25519 with libsodium, whose WebAssembly is much faster than JavaScript's big
+ * integers. Rejects if this browser can't run it.
  *
- * Libraries disagree about odd signatures, such as those with a point of small order, and a class would fall apart over
- * an edit that only some of its nodes accept. So libsodium only ever says yes: whatever it accepts, ZIP 215 accepts too,
- * and whatever it refuses is left to `portable`. Rejects if this browser can't run it.
+ * Libraries disagree about odd signatures, such as those with a point of small order, and replicas would diverge over
+ * an edit that only some nodes accept. So libsodium may only accept: whatever it accepts is also valid by ZIP 215, the
+ * rules that the given `verify` follows. Whatever it refuses is checked again by that `verify`.
  */
 export async function withLibsodium({ getPublicKey, verify }: Ed25519): Promise<Ed25519> {
   await sodium.ready;

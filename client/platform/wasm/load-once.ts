@@ -1,7 +1,7 @@
 import { canFetchBytes, fetchBytes, type DownloadProgress } from './fetch-bytes.ts';
 import type { Timers } from '../time/timers.ts';
 
-/** Trying again won't help. Apple's Lockdown Mode, for one, switches WebAssembly off. */
+/** This browser can't run WebAssembly, so trying again won't help. Apple's Lockdown Mode, for one, switches it off. */
 export class CannotRunHere extends Error {
   constructor() {
     super('this browser can’t run it');
@@ -14,16 +14,16 @@ export class CannotRunHere extends Error {
  */
 export function loadOnce<Library>(
   address: string,
-  size: number,
+  sizeBytes: number,
   start: (bytes: Uint8Array<ArrayBuffer>) => Promise<Library>,
 ) {
-  let ready: Promise<Library> | null = null;
+  let loading: Promise<Library> | null = null;
   return async (timers: Pick<Timers, 'after'>, onProgress: (progress: DownloadProgress) => void): Promise<Library> => {
     if (typeof WebAssembly === 'undefined' || !canFetchBytes()) throw new CannotRunHere();
-    return (ready ??= fetchBytes(address, size, timers, onProgress)
+    return (loading ??= fetchBytes(address, sizeBytes, timers, onProgress)
       .then(start)
       .catch((error: unknown) => {
-        ready = null;
+        loading = null;
         throw error instanceof WebAssembly.CompileError ? new CannotRunHere() : error;
       }));
   };

@@ -1,15 +1,24 @@
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { SendOutcome } from '#src/node/wire/lane.ts';
-import type { Path } from '#src/node/wire/link-messages.ts';
+import type { LinkPath } from '#src/node/wire/link-messages.ts';
 import type { Signal } from '#src/node/wire/signaling-messages.ts';
 
-/** Room for four frames of the largest size. */
+/**
+ * The contract of a connection between two tabs. `data-channels.ts` implements it with WebRTC, and `../in-page/` in
+ * memory.
+ */
+
+/** Room for four of the largest messages that a node may send. */
 export const MAX_STREAM_BACKLOG_BYTES = 4 * 1024 * 1024;
 
 /** If this much is waiting, new datagrams are dropped, because old ones are of no use. */
 export const MAX_DATAGRAM_BACKLOG_BYTES = 64 * 1024;
 
+/**
+ * A connection's three channels. The node's protocols use `stream`, which is reliable and ordered, and `datagram`,
+ * which is neither. `management` is reliable, and carries the link's own messages and the reports to the teacher.
+ */
 export type ConnectionLane = 'stream' | 'datagram' | 'management';
 
 export type CloseReason =
@@ -21,7 +30,9 @@ export type CloseReason =
   /** WebRTC itself failed: bad signals, or no support. */
   | 'failed';
 
-/** Signals that make a connection. The others only request, cancel or refuse one. */
+/**
+ * The signals that make a connection: offer, answer and ICE candidate. The excluded ones request, cancel or refuse one.
+ */
 export type AttemptSignal = Exclude<Signal, { type: 'knock' | 'never-mind' | 'cut' }>;
 
 export interface ConnectionListener {
@@ -41,17 +52,20 @@ export interface Connection {
   /** Reliable and in order. Either all `chunks` are sent, or none. The connection keeps them, so don't change them. */
   sendStream(chunks: readonly Uint8Array[]): SendOutcome;
   sendDatagram(bytes: Uint8Array): SendOutcome;
-  /** Management messages are small and rare, and the teacher's faults never affect them. */
+  /** Management messages are small and rare. The faults that a teacher injects, such as loss, never affect them. */
   sendManagement(bytes: Uint8Array): void;
   readonly managementBacklogBytes: number;
-  /** A path has been found, although the lanes may not be open yet. */
+  /** Whether ICE has found a path, although the lanes may not be open yet. */
   readonly hasPath: boolean;
   /** The kind of path that is in use. Null until it's known. */
-  path(): Promise<Path | null>;
+  path(): Promise<LinkPath | null>;
   close(): void;
 }
 
-/** Starts connecting at once. It throws while the browser allows no more connections. */
+/**
+ * Starts connecting at once. The caller is the side that sends the offer. Throws while the browser allows no more
+ * connections.
+ */
 export type Connect = (isCaller: boolean, configuration: RTCConfiguration, listener: ConnectionListener) => Connection;
 
 /** How a tab reaches other tabs. */

@@ -1,23 +1,23 @@
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import { chunksOf, type Lane, MAX_CARRIED_BYTES, Reassembler, type SendOutcome } from '#src/node/wire/lane.ts';
+import { splitIntoChunks, type Lane, MAX_CARRIED_BYTES, Reassembler, type SendOutcome } from '#src/node/wire/lane.ts';
 import {
   decodeLinkMessage,
   encodeLinkMessage,
   LINK_VERSION,
   type LinkMessage,
-  type Path,
+  type LinkPath,
   type ConnectionStage,
 } from '#src/node/wire/link-messages.ts';
-import type { Member } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember } from '#src/node/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason, ConnectionLane } from './connection.ts';
 import { FairShare } from './fair-share.ts';
 import { PathRace, type PathRaceOptions } from './path-race.ts';
 import type { Timers } from '../time/timers.ts';
 
-/** How much can arrive before the other side's hello, because lanes can overtake each other. */
+/** How much data is buffered before the other side's hello. Lanes can overtake each other, so some may come early. */
 const MAX_EARLY_BYTES = 256 * 1024;
 
-/** A neighbour that sends more is disconnected. The busiest lab sends a tenth of this over a link. */
+/** A neighbour that sends more is disconnected. The busiest experiment sends a tenth of this over a link. */
 const MAX_MESSAGES_PER_SECOND = 3_000;
 
 /** One unreadable message may be our own bug. This many are the other side's fault. */
@@ -28,8 +28,8 @@ export type ManagementMessage = Exclude<LinkMessage, { type: 'hello' }>;
 export interface ConversationListener {
   signal(signal: AttemptSignal): void;
   reachedStage(connectionStage: ConnectionStage): void;
-  /** Both have said hello. */
-  joined(hello: Member): void;
+  /** The handshake is complete. `hello` is how the other side describes itself. */
+  joined(hello: RoomMember): void;
   frame(bytes: Uint8Array, lane: Lane): void;
   management(message: ManagementMessage): void;
   /** Called once, as the last event. */
@@ -42,11 +42,13 @@ export interface ConversationOptions extends PathRaceOptions {
   /**
    * This tab's own description. It's a function, because the student may rename the node while the two tabs connect.
    */
-  readonly self: () => Member;
+  readonly self: () => RoomMember;
   readonly shares: TimeShares;
 }
 
-/** How much of this tab's time one neighbour may take. Beyond that, its datagrams are dropped and other messages wait. */
+/**
+ * How much of this tab's time one neighbour may take. Beyond that, its datagrams are dropped and other messages wait.
+ */
 export interface TimeShares {
   readonly datagram: FairShare;
   readonly reliable: FairShare;
@@ -55,27 +57,28 @@ export interface TimeShares {
 /** A backlog of this size would take minutes to handle. No honest neighbour sends so much. */
 const MAX_WAITING_BYTES = 16 * 1024 * 1024;
 
-export const sharesOf = (timers: Timers): TimeShares => ({
+export const createTimeShares = (timers: Timers): TimeShares => ({
   datagram: new FairShare(timers, 0),
   reliable: new FairShare(timers, MAX_WAITING_BYTES),
 });
 
 /**
- * The protocol between two tabs on one connection: a hello in each direction, then frames and management messages. Too
- * many unreadable ones close it.
+ * The protocol between two tabs on one connection. It begins with a handshake: each side sends a `hello` that describes
+ * it. Then it carries frames (the messages of the nodes' protocols) and management messages (those of the tabs
+ * themselves). A lane is one of the connection's channels. A side that floods it, or sends garbage, is disconnected.
  */
 export class Conversation {
   #options: ConversationOptions;
   #listener: ConversationListener | null;
   #race: PathRace;
   #reassembler = new Reassembler();
-  #lanesOpen = false;
-  #hello: Member | null = null;
+  #areLanesOpen = false;
+  #peerHello: RoomMember | null = null;
   /** This tab's description, as last sent to the other side. */
-  #sentMember: Member | null = null;
-  #joined = false;
+  #sentMember: RoomMember | null = null;
+  #hasJoined = false;
   /** Data that has arrived before both sides have said hello. */
-  #early: { lane: Lane; bytes: Uint8Array }[] = [];
+  #earlyData: { lane: Lane; bytes: Uint8Array }[] = [];
   #earlyBytes = 0;
   #unreadableCount = 0;
   #messagesThisSecond = 0;
@@ -112,7 +115,7 @@ export class Conversation {
     if (frame.length > MAX_CARRIED_BYTES[lane]) return 'too-large';
     const connection = this.#race.winner;
     if (connection === null) return 'no-link';
-    return lane === 'datagram' ? connection.sendDatagram(frame) : connection.sendStream(chunksOf(frame));
+    return lane === 'datagram' ? connection.sendDatagram(frame) : connection.sendStream(splitIntoChunks(frame));
   }
 
   sendManagement(message: LinkMessage): void {
@@ -123,14 +126,14 @@ export class Conversation {
     return this.#race.winner?.managementBacklogBytes ?? 0;
   }
 
-  async path(): Promise<Path | null> {
+  async path(): Promise<LinkPath | null> {
     return this.#race.winner?.path() ?? null;
   }
 
   /** The listener hears nothing more, but the connection stays open until `close`. */
   ignore(): void {
     this.#listener = null;
-    this.#early = [];
+    this.#earlyData = [];
   }
 
   close(): void {
@@ -139,7 +142,7 @@ export class Conversation {
   }
 
   #sayHello(): void {
-    this.#lanesOpen = true;
+    this.#areLanesOpen = true;
     this.#listener?.reachedStage('channel');
     const { room, self } = this.#options;
     this.#sentMember = self();
@@ -160,23 +163,23 @@ export class Conversation {
   #onMessage(lane: ConnectionLane, bytes: Uint8Array): void {
     if (!this.#listener) return;
     if (lane === 'management') return this.#onManagement(bytes);
-    if (this.#joined) return this.#onData(lane, bytes);
+    if (this.#hasJoined) return this.#onData(lane, bytes);
     this.#earlyBytes += bytes.length;
     if (this.#earlyBytes > MAX_EARLY_BYTES) return this.#closeForMisbehaviour();
-    this.#early.push({ lane, bytes });
+    this.#earlyData.push({ lane, bytes });
   }
 
   #onManagement(bytes: Uint8Array): void {
     const message = decodeLinkMessage(bytes);
     if (!message) return this.#onUnreadable();
     if (message.type === 'hello') return this.#onHello(message);
-    if (this.#joined) this.#listener?.management(message);
+    if (this.#hasJoined) this.#listener?.management(message);
   }
 
-  #onHello({ room, member }: { room: RoomCode; member: Member }): void {
-    if (this.#joined) return;
+  #onHello({ room, member }: { room: RoomCode; member: RoomMember }): void {
+    if (this.#hasJoined) return;
     if (room !== this.#options.room || member.id !== this.#options.peerId) return this.#closeForMisbehaviour();
-    this.#hello = member;
+    this.#peerHello = member;
     this.#joinIfReady();
   }
 
@@ -192,14 +195,15 @@ export class Conversation {
   }
 
   #joinIfReady(): void {
-    if (!this.#hello || !this.#lanesOpen || this.#joined) return;
-    this.#joined = true;
-    const early = this.#early;
-    this.#early = [];
+    if (!this.#peerHello || !this.#areLanesOpen || this.#hasJoined) return;
+    this.#hasJoined = true;
+    const earlyData = this.#earlyData;
+    this.#earlyData = [];
     const self = this.#options.self();
+    // This tab's description has changed since its hello. A roster with one member updates it.
     if (self !== this.#sentMember) this.sendManagement({ type: 'roster', members: [self] });
-    this.#listener?.joined(this.#hello);
-    for (const { lane, bytes } of early) this.#onData(lane, bytes);
+    this.#listener?.joined(this.#peerHello);
+    for (const { lane, bytes } of earlyData) this.#onData(lane, bytes);
   }
 
   #closeForMisbehaviour(): void {

@@ -1,7 +1,7 @@
 import SimplePeer, { type SimplePeerSignal } from 'simple-peer';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { SendOutcome } from '#src/node/wire/lane.ts';
-import type { Path } from '#src/node/wire/link-messages.ts';
+import type { LinkPath } from '#src/node/wire/link-messages.ts';
 import {
   type AttemptSignal,
   type CloseReason,
@@ -14,13 +14,19 @@ import {
 } from './connection.ts';
 import { gatherInTurn, withoutTransports } from './webkit.ts';
 
-/** A connection over WebRTC, with a data channel for each lane. No other file knows simple-peer. */
+/**
+ * A connection over WebRTC, with a data channel for each of its three lanes: `stream` (reliable), `datagram`
+ * (unreliable) and `management` (reliable, for the link's own messages). No other file uses the library simple-peer.
+ */
 
-/** The ids of the extra channels. They must be negotiated in advance, or they would replace simple-peer's own. */
+/** simple-peer opens the stream's channel. These two must be negotiated in advance, or they would replace that one. */
 const DATAGRAM_CHANNEL = 10;
 const MANAGEMENT_CHANNEL = 12;
 
-/** How much the browser may buffer: enough to fill a fast LAN, but a bye waits behind it for less than a second. */
+/**
+ * How much of the stream the browser may buffer: enough to fill a fast LAN, yet little enough that the link's closing
+ * message waits behind it for less than a second.
+ */
 const STREAM_HIGH_WATER_BYTES = 256 * 1024;
 const STREAM_LOW_WATER_BYTES = 64 * 1024;
 
@@ -35,18 +41,18 @@ const MAX_STALE_BACKLOG_BYTES = 4 * 1024;
 /** A closing connection is destroyed after this long, because Chrome sometimes never finishes closing a channel. */
 const CLOSING_LIMIT_MS: Milliseconds = 5_000;
 
-const COLLECT_EVERY_MS: Milliseconds = 1_000;
-let collectedAt = -Infinity;
+const MIN_COLLECTION_GAP_MS: Milliseconds = 1_000;
+let lastCollectionAt = -Infinity;
 
 /**
  * Browsers allow 500 connections, and count closed ones until they're garbage collected, even after a reload.
  * Allocating a lot of memory forces a collection.
  */
 function forceGarbageCollection(): void {
-  if (performance.now() - collectedAt < COLLECT_EVERY_MS) return;
-  collectedAt = performance.now();
+  if (performance.now() - lastCollectionAt < MIN_COLLECTION_GAP_MS) return;
+  lastCollectionAt = performance.now();
   try {
-    // The buffer must be read, or the minifier removes the allocation.
+    // Eight buffers of 64 MiB. Each must be read, or the minifier removes the allocation.
     for (let i = 0; i < 8; i++) if (new ArrayBuffer(2 ** 26).byteLength === 0) return;
   } catch {
     // Running out of memory makes the browser collect, too.
@@ -63,19 +69,21 @@ export class DataChannels implements Connection {
   #peer: SimplePeer;
   #datagram: RTCDataChannel;
   #management: RTCDataChannel;
-  #waiting = new WaitingDatagrams();
+  #waitingDatagrams = new WaitingDatagrams();
   #listener: ConnectionListener;
+  /** Chunks of the stream that wait for room in the browser's buffer. */
   #backlog: Uint8Array[] = [];
   #backlogBytes = 0;
-  #reason: CloseReason = 'closed-there';
-  #opened = false;
-  #streamReady = false;
-  #closed = false;
+  #closeReason: CloseReason = 'closed-there';
+  #hasOpened = false;
+  #isStreamReady = false;
+  #isClosed = false;
 
   /** Starts connecting at once. */
   constructor(isCaller: boolean, config: RTCConfiguration, listener: ConnectionListener) {
     this.#listener = listener;
     this.#peer = newPeer(isCaller, config);
+    // Safari may have refused the TURN URLs as they were.
     if (!this.#peer._pc) this.#peer = newPeer(isCaller, withoutTransports(config));
     this.#peer.getStats = answerWithoutStatistics;
     const peerConnection = this.#peer._pc;
@@ -98,7 +106,7 @@ export class DataChannels implements Connection {
   }
 
   signal(signal: AttemptSignal): void {
-    if (this.#closed || this.#peer.destroyed) return;
+    if (this.#isClosed || this.#peer.destroyed) return;
     if (signal.type !== 'candidate') return this.#peer.signal(signal);
     const { candidate, sdpMid, sdpMLineIndex } = signal.candidate;
     this.#peer.signal({
@@ -108,7 +116,7 @@ export class DataChannels implements Connection {
   }
 
   sendStream(chunks: readonly Uint8Array[]): SendOutcome {
-    if (!this.#opened || this.#closed) return 'no-link';
+    if (!this.#hasOpened || this.#isClosed) return 'no-link';
     const bytes = totalBytes(chunks);
     if (this.#backlogBytes + bytes > MAX_STREAM_BACKLOG_BYTES) return 'overflow';
     this.#backlog.push(...chunks);
@@ -118,13 +126,13 @@ export class DataChannels implements Connection {
   }
 
   sendDatagram(bytes: Uint8Array): SendOutcome {
-    if (!this.#opened || this.#closed || this.#datagram.readyState !== 'open') return 'no-link';
+    if (!this.#hasOpened || this.#isClosed || this.#datagram.readyState !== 'open') return 'no-link';
     const { bufferedAmount } = this.#datagram;
     const now = performance.now();
-    const isStale = this.#waiting.oldestMs(bufferedAmount, now) > STALE_MS;
+    const isStale = this.#waitingDatagrams.oldestMs(bufferedAmount, now) > STALE_MS;
     const limit = isStale ? MAX_STALE_BACKLOG_BYTES : MAX_DATAGRAM_BACKLOG_BYTES;
     if (bufferedAmount > limit) return 'overflow';
-    this.#waiting.add(bytes.length, now);
+    this.#waitingDatagrams.add(bytes.length, now);
     this.#datagram.send(bytes as Uint8Array<ArrayBuffer>);
     return 'sent';
   }
@@ -148,19 +156,19 @@ export class DataChannels implements Connection {
     return state === 'connected' || state === 'completed';
   }
 
-  async path(): Promise<Path | null> {
+  async path(): Promise<LinkPath | null> {
     const peerConnection = this.#peer._pc;
     if (!peerConnection) return null;
-    const kinds = selectedCandidateTypes(peerConnection) ?? (await candidateTypesFromStats(peerConnection));
-    if (kinds.length === 0) return null;
-    if (kinds.includes('relay')) return 'relay';
-    // If only the other side saw an address (prflx), it was discovered from outside, just as with STUN.
-    return kinds.some((kind) => kind === 'srflx' || kind === 'prflx') ? 'srflx' : 'host';
+    const candidateTypes = selectedCandidateTypes(peerConnection) ?? (await candidateTypesFromStats(peerConnection));
+    if (candidateTypes.length === 0) return null;
+    if (candidateTypes.includes('relay')) return 'relay';
+    // A peer-reflexive candidate (prflx) is an address as seen from outside, so it counts like one from STUN (srflx).
+    return candidateTypes.some((kind) => kind === 'srflx' || kind === 'prflx') ? 'srflx' : 'host';
   }
 
   close(): void {
-    if (this.#closed) return;
-    this.#reason = 'closed-here';
+    if (this.#isClosed) return;
+    this.#closeReason = 'closed-here';
     this.#peer.destroy();
   }
 
@@ -179,20 +187,20 @@ export class DataChannels implements Connection {
       this.#stream().addEventListener('closing', () => {
         setTimeout(() => peer.destroy(), CLOSING_LIMIT_MS);
       });
-      this.#streamReady = true;
+      this.#isStreamReady = true;
       this.#openIfReady();
     });
     peer.on('data', (bytes) => {
       if (typeof bytes !== 'string') this.#listener.message('stream', bytes);
     });
     peer.on('error', (error) => {
-      if (this.#reason === 'closed-there') this.#reason = reasonOf(error.code);
+      if (this.#closeReason === 'closed-there') this.#closeReason = closeReasonOf(error.code);
     });
     peer.on('close', () => {
-      if (this.#closed) return;
-      this.#closed = true;
+      if (this.#isClosed) return;
+      this.#isClosed = true;
       this.#backlog = [];
-      this.#listener.close(this.#reason);
+      this.#listener.close(this.#closeReason);
     });
     for (const [lane, channel] of [
       ['datagram', this.#datagram],
@@ -201,16 +209,16 @@ export class DataChannels implements Connection {
       channel.binaryType = 'arraybuffer';
       channel.onopen = () => this.#openIfReady();
       channel.onmessage = (event: MessageEvent<ArrayBuffer | string>) => {
-        if (this.#closed || typeof event.data === 'string') return;
+        if (this.#isClosed || typeof event.data === 'string') return;
         this.#listener.message(lane, new Uint8Array(event.data));
       };
     }
   }
 
   #openIfReady(): void {
-    const lanesOpen = this.#datagram.readyState === 'open' && this.#management.readyState === 'open';
-    if (this.#opened || this.#closed || !this.#streamReady || !lanesOpen) return;
-    this.#opened = true;
+    const areLanesOpen = this.#datagram.readyState === 'open' && this.#management.readyState === 'open';
+    if (this.#hasOpened || this.#isClosed || !this.#isStreamReady || !areLanesOpen) return;
+    this.#hasOpened = true;
     const stream = this.#stream();
     stream.bufferedAmountLowThreshold = STREAM_LOW_WATER_BYTES;
     stream.addEventListener('bufferedamountlow', () => this.#drain());
@@ -218,16 +226,16 @@ export class DataChannels implements Connection {
   }
 
   #drain(): void {
-    if (this.#closed || this.#peer.destroyed) return;
+    if (this.#isClosed || this.#peer.destroyed) return;
     const stream = this.#stream();
-    let sent = 0;
-    while (sent < this.#backlog.length && stream.readyState === 'open') {
+    let sentCount = 0;
+    while (sentCount < this.#backlog.length && stream.readyState === 'open') {
       if (stream.bufferedAmount >= STREAM_HIGH_WATER_BYTES) break;
-      const chunk = this.#backlog[sent++]!;
+      const chunk = this.#backlog[sentCount++]!;
       this.#backlogBytes -= chunk.length;
       stream.send(chunk as Uint8Array<ArrayBuffer>);
     }
-    this.#backlog.splice(0, sent);
+    this.#backlog.splice(0, sentCount);
   }
 
   #stream(): RTCDataChannel {
@@ -252,7 +260,9 @@ function answerWithoutStatistics(answer: (error: null, reports: readonly object[
   answer(null, [{ id: 'in use', type: 'candidate-pair' }]);
 }
 
-/** Some browsers offer the pair in use directly, which is much cheaper than statistics. */
+/**
+ * The types of the two ICE candidates in use. Some browsers offer them directly, which is much cheaper than statistics.
+ */
 function selectedCandidateTypes(connection: RTCPeerConnection): string[] | undefined {
   const transport = connection.sctp?.transport.iceTransport as Partial<RTCIceTransport> | undefined;
   const pair = transport?.getSelectedCandidatePair?.();
@@ -260,7 +270,7 @@ function selectedCandidateTypes(connection: RTCPeerConnection): string[] | undef
   return [pair.local.type, pair.remote.type];
 }
 
-interface Stats {
+interface RtcStatsEntry {
   readonly id: string;
   readonly type: string;
   readonly selectedCandidatePairId?: string;
@@ -270,7 +280,7 @@ interface Stats {
 }
 
 async function candidateTypesFromStats(connection: RTCPeerConnection): Promise<string[]> {
-  const report = (await connection.getStats()) as unknown as ReadonlyMap<string, Stats>;
+  const report = (await connection.getStats()) as unknown as ReadonlyMap<string, RtcStatsEntry>;
   const stats = [...report.values()];
   const transport = stats.find((each) => each.type === 'transport' && each.selectedCandidatePairId);
   const pair = stats.find((each) => each.id === transport?.selectedCandidatePairId);
@@ -289,9 +299,9 @@ function asSignal(signal: SimplePeerSignal): AttemptSignal | undefined {
   return { type: 'candidate', candidate: { candidate: candidate ?? '', sdpMid, sdpMLineIndex } };
 }
 
-function reasonOf(code: string | undefined): CloseReason {
+function closeReasonOf(code: string | undefined): CloseReason {
   switch (code) {
-    // If a tab reloads or closes, its channel reports an error. That's a departure.
+    // If the other tab reloads or closes, the channel reports an error, although nothing has failed.
     case 'ERR_DATA_CHANNEL':
     case 'ERR_ICE_CONNECTION_CLOSED':
       return 'closed-there';
@@ -304,26 +314,26 @@ function reasonOf(code: string | undefined): CloseReason {
 }
 
 interface SentDatagram {
-  /** All bytes since the first datagram, including this one. */
-  readonly end: number;
-  readonly at: Milliseconds;
+  /** How many bytes had been sent in all, including this datagram. */
+  readonly endOffset: number;
+  readonly sentAt: Milliseconds;
 }
 
 /** Works out how long datagrams wait in the browser's buffer, which only reports its size. */
 export class WaitingDatagrams {
   #sent: SentDatagram[] = [];
-  #bytes = 0;
+  #totalBytes = 0;
 
   add(bytes: number, now: Milliseconds): void {
-    this.#bytes += bytes;
-    this.#sent.push({ end: this.#bytes, at: now });
+    this.#totalBytes += bytes;
+    this.#sent.push({ endOffset: this.#totalBytes, sentAt: now });
   }
 
-  /** @param buffered how many bytes are still waiting */
-  oldestMs(buffered: number, now: Milliseconds): Milliseconds {
-    const departed = this.#bytes - buffered;
-    const first = this.#sent.findIndex(({ end }) => end > departed);
-    this.#sent.splice(0, first === -1 ? this.#sent.length : first);
-    return this.#sent.length === 0 ? 0 : now - this.#sent[0]!.at;
+  /** How long the oldest datagram in the buffer has waited. 0 if the buffer is empty. */
+  oldestMs(bufferedBytes: number, now: Milliseconds): Milliseconds {
+    const flushedBytes = this.#totalBytes - bufferedBytes;
+    const firstWaiting = this.#sent.findIndex(({ endOffset }) => endOffset > flushedBytes);
+    this.#sent.splice(0, firstWaiting === -1 ? this.#sent.length : firstWaiting);
+    return this.#sent.length === 0 ? 0 : now - this.#sent[0]!.sentAt;
   }
 }

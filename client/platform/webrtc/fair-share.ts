@@ -10,14 +10,17 @@ const MAX_BURST_MS: Milliseconds = 50;
 /** A message that waits takes memory besides its bytes. */
 const MESSAGE_OVERHEAD_BYTES = 256;
 
-/** A neighbour that has taken too much of the tab's time has to wait, so none can keep the page busy. */
+/**
+ * Limits the share of this tab's processor time that one neighbour's messages take, so that no neighbour can keep the
+ * page busy. It's a leaky bucket of time: messages wait while the bucket is full.
+ */
 export class FairShare {
   readonly #timers: Timers;
   readonly #maxWaitingBytes: number;
   #waiting: { readonly bytes: number; readonly handle: () => void }[] = [];
   #waitingBytes = 0;
-  /** The moment from which the time that the neighbour has used is within its share again. */
-  #debtPaidAt: Milliseconds = 0;
+  /** When the bucket will be empty. Each message moves this on by its handling time, divided by `MAX_TIME_SHARE`. */
+  #bucketEmptyAt: Milliseconds = 0;
 
   /** @param maxWaitingBytes 0 if nothing may wait */
   constructor(timers: Timers, maxWaitingBytes: number) {
@@ -28,7 +31,7 @@ export class FairShare {
   /** Handles a message now, or queues it. Returns false, and drops it, if too much is waiting already. */
   submit(bytes: number, handle: () => void): boolean {
     if (this.#waiting.length === 0 && this.#hasBudget()) {
-      this.#spend(handle);
+      this.#handleAndCharge(handle);
       return true;
     }
     const costBytes = bytes + MESSAGE_OVERHEAD_BYTES;
@@ -39,26 +42,26 @@ export class FairShare {
   }
 
   #hasBudget(): boolean {
-    return this.#debtPaidAt - this.#timers.now() < MAX_BURST_MS;
+    return this.#bucketEmptyAt - this.#timers.now() < MAX_BURST_MS;
   }
 
-  #spend(handle: () => void): void {
+  #handleAndCharge(handle: () => void): void {
     const startedAt = this.#timers.now();
     handle();
-    this.#debtPaidAt = Math.max(startedAt, this.#debtPaidAt) + (this.#timers.now() - startedAt) / MAX_TIME_SHARE;
+    this.#bucketEmptyAt = Math.max(startedAt, this.#bucketEmptyAt) + (this.#timers.now() - startedAt) / MAX_TIME_SHARE;
   }
 
   #drainLater(): void {
     this.#timers.after(MAX_BURST_MS, () => {
-      let done = 0;
+      let handledCount = 0;
       try {
-        while (done < this.#waiting.length && this.#hasBudget()) {
-          const { bytes, handle } = this.#waiting[done++]!;
+        while (handledCount < this.#waiting.length && this.#hasBudget()) {
+          const { bytes, handle } = this.#waiting[handledCount++]!;
           this.#waitingBytes -= bytes;
-          this.#spend(handle);
+          this.#handleAndCharge(handle);
         }
       } finally {
-        this.#waiting.splice(0, done);
+        this.#waiting.splice(0, handledCount);
         if (this.#waiting.length > 0) this.#drainLater();
       }
     });

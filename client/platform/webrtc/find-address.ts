@@ -3,12 +3,14 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 /** A server answers within milliseconds, but this leaves time to resend a lost packet four times. */
 const TIMEOUT_MS: Milliseconds = 5_000;
 
-/** Whether ICE finds a candidate of this kind: `srflx` comes from STUN, `relay` from TURN. */
+/**
+ * Tests STUN or TURN servers: whether ICE gathers a candidate of this kind. `srflx` comes from STUN, `relay` from TURN.
+ */
 export async function findsAddress(kind: 'srflx' | 'relay', iceServers: RTCIceServer[]): Promise<boolean> {
   const connection = new RTCPeerConnection({ iceServers, iceTransportPolicy: kind === 'relay' ? 'relay' : 'all' });
-  /** Phones reveal their own address, and leave out the one from STUN if it's the same. */
+  /** Phones give their real address instead of an mDNS name, and then leave out the one from STUN if it's the same. */
   let revealsOwnAddress = false;
-  const found = new Promise<boolean>((resolve) => {
+  const gathering = new Promise<boolean>((resolve) => {
     setTimeout(() => resolve(false), TIMEOUT_MS);
     connection.onicecandidate = ({ candidate }) => {
       if (candidate === null) resolve(kind === 'srflx' && revealsOwnAddress && iceServers.length > 0);
@@ -18,7 +20,7 @@ export async function findsAddress(kind: 'srflx' | 'relay', iceServers: RTCIceSe
   });
   connection.createDataChannel('');
   await connection.setLocalDescription();
-  const answer = await found;
+  const isFound = await gathering;
   connection.close();
-  return answer;
+  return isFound;
 }

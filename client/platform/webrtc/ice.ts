@@ -1,6 +1,6 @@
 import type { IceAdvice } from '#src/node/wire/signaling-messages.ts';
 
-/** How a tab looks for paths to another: first for a direct one, and then through a relay. */
+/** The WebRTC configurations with which a tab connects to another: first directly, and then through a TURN relay. */
 export interface IceSetup {
   readonly direct: RTCConfiguration;
   /** Null if there's no relay. */
@@ -9,33 +9,40 @@ export interface IceSetup {
 
 export const WITHOUT_SERVERS: IceSetup = { direct: { iceServers: [] }, relayed: null };
 
-type Address = Pick<URL, 'protocol' | 'hostname' | 'port'>;
+type ServerAddress = Pick<URL, 'protocol' | 'hostname' | 'port'>;
 
 export const isTurn = ({ urls }: RTCIceServer) => String(urls).startsWith('turn');
 
 /**
- * The ICE servers to use: our own, and those that the site adds. No others are contacted: a school may have no
- * internet, and students may want to stay unknown. Each entry of `iceServers` has one URL.
+ * The ICE servers to use: the STUN server and relay that are built into Netsplit's server, and those that its operator
+ * has configured (`servers`). No others are contacted: a school may have no internet, and no third party should see
+ * students' addresses. Each entry of `iceServers` has one URL.
  */
-export function iceSetupFor({ stunPort, relay, servers }: IceAdvice, server: Address): IceSetup {
-  const ofSite = servers.flatMap(({ urls, ...login }) => [urls].flat().map((url) => ({ ...login, urls: url })));
-  const ownStun = stunPort === null ? [] : [{ urls: `stun:${server.hostname}:${stunPort}` }];
-  const all = [...ownStun, ...ofSite];
-  const direct = { iceServers: all.filter((each) => !isTurn(each)) };
-  if (relay === null) return { direct, relayed: all.some(isTurn) ? { iceServers: all } : null };
+export function iceSetupFor({ stunPort, relay, servers }: IceAdvice, server: ServerAddress): IceSetup {
+  const configuredServers = servers.flatMap(({ urls, ...login }) =>
+    [urls].flat().map((url) => ({ ...login, urls: url })),
+  );
+  const builtInStun = stunPort === null ? [] : [{ urls: `stun:${server.hostname}:${stunPort}` }];
+  const allServers = [...builtInStun, ...configuredServers];
+  const direct = { iceServers: allServers.filter((each) => !isTurn(each)) };
+  if (relay === null) return { direct, relayed: allServers.some(isTurn) ? { iceServers: allServers } : null };
 
-  const [scheme, usualPort] = server.protocol === 'https:' ? ['turns', 443] : ['turn', 80];
-  const overTcp = `${scheme}:${server.hostname}:${server.port || usualPort}?transport=tcp`;
+  const [scheme, defaultPort] = server.protocol === 'https:' ? ['turns', 443] : ['turn', 80];
+  const overTcp = `${scheme}:${server.hostname}:${server.port || defaultPort}?transport=tcp`;
   const overUdp = stunPort === null ? [] : [`turn:${server.hostname}:${stunPort}?transport=udp`];
   const { username, credential } = relay;
   const iceServers = [...overUdp, overTcp].map((urls) => ({ urls, username, credential }));
-  // The relay's addresses are made up. Without this policy, browsers would also send packets straight to them.
+  // The built-in relay hands out addresses that only exist inside it. Without this policy, browsers would also send
+  // packets straight to those addresses.
   return { direct, relayed: { iceServers, iceTransportPolicy: 'relay' } };
 }
 
-/** The page's own address. For localhost, it's the server's network address, because WebRTC finds no paths there. */
-export function serverAddress(page: Address, joinUrls: readonly string[]): Address {
-  const isLoopback = ({ hostname }: Address) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname);
+/**
+ * The address at which to reach the server's STUN and TURN. It's the page's own, unless that is localhost, where WebRTC
+ * finds no paths. Then it's the server's address on the network, from the URLs at which students join.
+ */
+export function serverAddress(page: ServerAddress, joinUrls: readonly string[]): ServerAddress {
+  const isLoopback = ({ hostname }: ServerAddress) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(hostname);
   return (isLoopback(page) && joinUrls.map((url) => new URL(url)).find((url) => !isLoopback(url))) || page;
 }
 
@@ -45,11 +52,11 @@ export interface RelayMemory {
   remember(): void;
 }
 
-const KEY = 'netsplit.needed-relay';
+const STORAGE_KEY = 'netsplit.needed-relay';
 
 export const relayMemory: RelayMemory = {
   get wasNeeded() {
-    return sessionStorage.getItem(KEY) !== null;
+    return sessionStorage.getItem(STORAGE_KEY) !== null;
   },
-  remember: () => sessionStorage.setItem(KEY, 'yes'),
+  remember: () => sessionStorage.setItem(STORAGE_KEY, 'yes'),
 };

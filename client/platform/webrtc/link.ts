@@ -1,30 +1,42 @@
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Incarnation, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/node/wire/lane.ts';
-import type { ByeReason, LinkMessage, Path, ConnectionStage } from '#src/node/wire/link-messages.ts';
-import type { Member, Signal } from '#src/node/wire/signaling-messages.ts';
+import type { ByeReason, LinkMessage, LinkPath, ConnectionStage } from '#src/node/wire/link-messages.ts';
+import type { RoomMember, Signal } from '#src/node/wire/signaling-messages.ts';
 import type { AttemptSignal, CloseReason, PeerNetwork } from './connection.ts';
-import { Conversation, type ManagementMessage, type TimeShares, sharesOf } from './conversation.ts';
+import { Conversation, type ManagementMessage, type TimeShares, createTimeShares } from './conversation.ts';
 import type { IceSetup, RelayMemory } from './ice.ts';
 import { type Pacer, SLOW_CALL_MS } from './pacer.ts';
 import { randomBytes, randomUnit } from '../random.ts';
 import type { Timers } from '../time/timers.ts';
 
+/**
+ * Setting up a link is described like a phone call. To call is to send a WebRTC offer, and to knock is to ask the other
+ * tab for a call. Offers, answers, candidates and knocks are signals. A nonce says which attempt a signal belongs to.
+ */
+
 /** How signals reach the other tab: through the server, or through a tab that's linked to both. */
 export type SignalRoute = 'server' | NodeId;
 
+/** Why a link has closed, or an attempt to make it has failed. */
 export type LostReason =
   | CloseReason
   | 'no-answer'
   /** The other tab replied, and then went silent. */
   | 'timeout'
+  /** Neither the server nor a neighbour could pass on a signal. */
   | 'no-route'
+  /** The other tab has sent unreadable messages, or far too many. */
   | 'garbage'
+  /** A new attempt has taken its place. */
   | 'replaced'
   | 'unwanted'
+  /** One end has been taken off the network, as a deliberate fault. */
   | 'unplugged'
+  /** The teacher or a student has cut this one link. */
   | 'cut';
 
+/** What a link needs from the mesh that it belongs to, and the events that it reports there. */
 export interface LinkOwner {
   readonly room: RoomCode;
   readonly timers: Timers;
@@ -35,27 +47,31 @@ export interface LinkOwner {
    * Limits how many calls (WebRTC offers) run at once. Answers aren't limited, because the caller has already waited.
    */
   readonly callPacer: Pacer;
-  /** How many times longer than usual to wait, in a class of this size. */
+  /** The factor by which waits are stretched in a large class. It's 1 in a small one. */
   readonly slowdown: number;
-  selfMember(): Member;
-  /** Whether a lost link reconnects. */
+  /** This tab's own description. */
+  selfMember(): RoomMember;
+  /** Whether the link should exist. If so, it reconnects after a loss. */
   wantsLinkTo(to: NodeId): boolean;
   /** Whether this tab must knock (ask for a call), because the other may not know that it should call. */
   mustKnock(to: NodeId): boolean;
   route(to: NodeId): SignalRoute | null;
   sendSignal(route: SignalRoute, to: NodeId, nonce: string, signal: Signal): void;
 
-  joined(link: Link, hello: Member): void;
+  /** The link has opened. `hello` is how the other tab describes itself. */
+  onJoined(link: Link, hello: RoomMember): void;
   /** Called when an open link has closed. */
-  lost(link: Link, reason: LostReason): void;
+  onLost(link: Link, reason: LostReason): void;
   /** An attempt has failed, or an open link has closed. The link then checks whether to retry. */
-  failed(link: Link, reason: LostReason): void;
-  frame(link: Link, bytes: Uint8Array, lane: Lane): void;
-  management(link: Link, message: MeshMessage): void;
+  onFailed(link: Link, reason: LostReason): void;
+  /** A message for the node's protocols has arrived, on the reliable or the unreliable channel (`lane`). */
+  onFrame(link: Link, bytes: Uint8Array, lane: Lane): void;
+  /** A message for the mesh itself has arrived. */
+  onManagement(link: Link, message: MeshMessage): void;
   changed(): void;
 }
 
-/** A link deals with probes by itself. */
+/** The management messages that a link passes on to the mesh. It handles `ping` and `pong` by itself. */
 export type MeshMessage = Exclude<ManagementMessage, { type: 'ping' | 'pong' }>;
 
 type Knock = Extract<Signal, { type: 'knock' }>;
@@ -75,33 +91,35 @@ export class Link {
   readonly id: NodeId;
   readonly isCaller: boolean;
   phase: LinkPhase = 'idle';
+  /** How far the current attempt has got. `signaled` means that it has begun, but no answer has been exchanged yet. */
   connectionStage: ConnectionStage = 'waiting';
-  path: Path | null = null;
+  path: LinkPath | null = null;
   /** Failed attempts in a row. */
   failures = 0;
   lastLostReason: LostReason | null = null;
-  /** The other node's incarnation when this link was joined. */
+  /** The other node's incarnation when this link opened. */
   incarnation: Incarnation = 0;
-  /** The link looks open, but hasn't answered a probe yet. */
+  /** Whether the link looks open, but the other end hasn't answered the ping of `probe` yet. */
   isInDoubt = false;
 
   #mesh: LinkOwner;
   #conversation: Conversation | null = null;
   /** Identifies the current attempt in its signals. */
   #nonce = '';
-  /** The other end has received a call or a knock, so it believes that the link is wanted. */
+  /** Whether this end has sent a call or a knock, so that the other end believes that the link is wanted. */
   #hasRequested = false;
   #calledAt: Milliseconds = -Infinity;
   /** The other end has knocked since the last call. */
   #peerHasKnocked = false;
-  /** The next call doesn't wait for its turn, because calls to sleeping phones can hold up the others for seconds. */
+  /** Whether the next call skips the pacer's queue, where calls to sleeping phones can hold it up for seconds. */
   #isUrgent = false;
   #answeredPingAt: Milliseconds = -Infinity;
-  /** The newest nonce with which the other end has called, knocked or changed its mind. */
+  /** The newest nonce with which the other end has called, knocked, refused a call or withdrawn its request. */
   #newestPeerNonce = '';
   /** When the other end recently asked for an answer or a call, for rate limiting. */
   #requestTimes: Milliseconds[] = [];
-  readonly #shares: TimeShares;
+  /** Limits how much of this tab's time the other end's messages take. It outlasts reconnects. */
+  readonly #timeShares: TimeShares;
   /** The other end is ignored until then, because it has sent garbage, or far too much. */
   #ignoredUntil: Milliseconds = 0;
   /** Signals that the current attempt has sent so far. */
@@ -114,35 +132,36 @@ export class Link {
     this.id = id;
     this.isCaller = isCallerOf(mesh.selfMember().id, id);
     this.#mesh = mesh;
-    this.#shares = sharesOf(mesh.timers);
+    this.#timeShares = createTimeShares(mesh.timers);
   }
 
   get open(): boolean {
     return this.phase === 'open';
   }
 
-  /** A relay could carry the link if there's no direct path. */
+  /** Whether there's a TURN relay, which could carry the link if there's no direct path. */
   get hasRelay(): boolean {
     return this.#mesh.ice.relayed !== null;
   }
 
+  /** Starts connecting, and reconnects after each loss. */
   want(): void {
     this.#transition('want', 'unwanted');
   }
 
   /** Closes the link, and stops reconnecting. `bye` is the reason to send to the other end, or null to send none. */
   unwant(bye: ByeReason | null, reason: LostReason = 'unwanted'): void {
-    const leaving = this.#conversation;
-    if (leaving && bye) {
-      leaving.sendManagement({ type: 'bye', reason: bye });
-      leaving.ignore();
-      this.#mesh.timers.after(BYE_FLUSH_MS, () => leaving.close());
+    const conversation = this.#conversation;
+    if (conversation && bye) {
+      conversation.sendManagement({ type: 'bye', reason: bye });
+      conversation.ignore();
+      this.#mesh.timers.after(BYE_FLUSH_MS, () => conversation.close());
       this.#conversation = null;
     }
     this.#transition('unwant', reason);
   }
 
-  /** This end no longer wants the link, so the other can stop trying. */
+  /** Tells the other end that this one no longer wants the link that it has asked for, so that it can stop trying. */
   withdrawRequest(): void {
     if (!this.#hasRequested || this.open) return;
     this.#hasRequested = false;
@@ -150,17 +169,23 @@ export class Link {
     if (route) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'never-mind' });
   }
 
-  /** The other end has changed its mind. Unless it knows that this end wants the link, it has dropped the attempt. */
+  /**
+   * The other end has withdrawn its request. Unless it knows that this end wants the link, it has also dropped the
+   * attempt, so this end starts over.
+   */
   requestWithdrawn(): void {
     if (this.phase === 'connecting' && !this.#hasRequested) this.renew();
   }
 
   /** Answers a call by saying that this end's student has cut the link. A flood of calls gets few answers. */
   refuse(route: SignalRoute): void {
-    if (this.#admitRequest()) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'cut' });
+    if (this.#isWithinRateLimit()) this.#mesh.sendSignal(route, this.id, this.#makeNonce(), { type: 'cut' });
   }
 
-  /** Knocks at once, because the other end believes that the link is still cut, and won't call by itself. */
+  /**
+   * Call it when this end has undone its cut. It knocks at once, because the other end believes that the link is still
+   * cut, and won't call by itself.
+   */
   mended(): void {
     if (!this.isCaller && this.phase === 'waiting' && this.connectionStage === 'waiting') this.#knock();
   }
@@ -185,7 +210,11 @@ export class Link {
     this.sendManagement({ type: 'ping' });
   }
 
-  /** Starts over, and tells the other end, which may believe that the link works. */
+  /**
+   * Starts over, and tells the other end, which may believe that the link works. It's for a tab that has slept.
+   *
+   * @param isUrgent whether this end's call skips the pacer's queue
+   */
   replace(isUrgent: boolean): void {
     this.#isUrgent = isUrgent;
     this.renew();
@@ -207,7 +236,7 @@ export class Link {
   signal(route: SignalRoute, nonce: string, signal: AttemptSignal | Knock): boolean {
     if (this.#mesh.timers.now() < this.#ignoredUntil) return false;
     if (signal.type === 'knock') {
-      if (!this.isCaller || !this.acceptNonce(nonce) || !this.#admitRequest()) return false;
+      if (!this.isCaller || !this.acceptNonce(nonce) || !this.#isWithinRateLimit()) return false;
       if (signal.isUrgent) this.#callAtOnce();
       else if (this.#callSeemsLost()) this.#resendCall();
       else {
@@ -219,7 +248,7 @@ export class Link {
     // An offer through the relay belongs to an attempt that has already begun.
     if (signal.type === 'offer' && !signal.viaRelay) {
       if (nextPhase(this.isCaller, this.phase, 'offer') === null) return false;
-      if (!this.acceptNonce(nonce) || !this.#admitRequest()) return false;
+      if (!this.acceptNonce(nonce) || !this.#isWithinRateLimit()) return false;
       this.#nonce = nonce;
       this.#route = route;
       this.#transition('offer', 'replaced');
@@ -232,7 +261,7 @@ export class Link {
     return true;
   }
 
-  /** A neighbour couldn't forward a signal of this attempt. */
+  /** Call it when a neighbour couldn't forward a signal with this nonce. */
   unreachable(nonce: string): void {
     if (nonce === this.#nonce && this.phase === 'connecting') this.#fail('no-route');
   }
@@ -249,7 +278,7 @@ export class Link {
     if (this.open) this.#conversation?.sendManagement(message);
   }
 
-  /** Gives up whatever there is, even an attempt that is under way. */
+  /** Drops the connection or the running attempt, and calls without waiting for the pacer. */
   #callAtOnce(): void {
     this.#isUrgent = true;
     this.#transition('lost', 'replaced');
@@ -282,7 +311,7 @@ export class Link {
     this.#releasePacerSlot = null;
     if (next !== 'open') this.#closeConversation();
     this.phase = next;
-    if (wasOpen) this.#mesh.lost(this, reason);
+    if (wasOpen) this.#mesh.onLost(this, reason);
     this.#enter(next);
     this.#mesh.changed();
   }
@@ -299,7 +328,7 @@ export class Link {
         if (!this.isCaller) this.#attempt();
         else if (this.#isUrgent) this.#call();
         else
-          this.#releasePacerSlot = this.#mesh.callPacer.enter(
+          this.#releasePacerSlot = this.#mesh.callPacer.request(
             () => this.#call(),
             () => this.#peerHasKnocked,
           );
@@ -312,7 +341,7 @@ export class Link {
     }
   }
 
-  /** The caller waits before it calls again. The other gives it time to call, and then knocks. */
+  /** The caller backs off before it calls again. The other end gives it time to call, and then knocks. */
   #wait(): void {
     if (!this.isCaller && (this.failures > 0 || this.#mesh.mustKnock(this.id))) this.#knock();
     const graceMs = this.isCaller ? 0 : KNOCK_AFTER_MS * this.#mesh.slowdown;
@@ -339,30 +368,38 @@ export class Link {
     this.#calledAt = this.#mesh.timers.now();
     this.#route = route;
     this.#attempt();
-    this.#makeWayIfUnanswered(this.#nonce);
+    this.#freeSlotIfUnanswered(this.#nonce);
   }
 
-  /** A call to a sleeping phone rings for up to 40 seconds, and costs nothing meanwhile. So others needn't wait for it. */
-  #makeWayIfUnanswered(nonce: string): void {
+  /**
+   * Frees the pacer's slot if the call isn't answered soon. A call to a sleeping phone takes up to 40 seconds to time
+   * out, and costs nothing meanwhile, so other calls needn't wait for it.
+   */
+  #freeSlotIfUnanswered(nonce: string): void {
     this.#mesh.timers.after(SLOW_CALL_MS * this.#mesh.slowdown, () => {
       if (this.#nonce === nonce && this.connectionStage === 'signaled') this.#releasePacerSlot?.();
     });
   }
 
-  /** Nonces can't be guessed, and each is higher than all before it, over reloads, too. */
+  /**
+   * A nonce is the incarnation and the time, in fixed widths, and then random digits, all in base 36. So it can't be
+   * guessed, and sorts after all earlier ones, even after a reload.
+   */
   #makeNonce(): string {
     const { timers } = this.#mesh;
     lastNonceAt = Math.max(lastNonceAt + 1, Math.floor(timers.now()));
-    const order = [this.#mesh.selfMember().incarnation, lastNonceAt].map((n) => n.toString(36).padStart(8, '0'));
-    return order.join('') + Array.from(randomBytes(6), (byte) => (byte % 36).toString(36)).join('');
+    const sortablePrefix = [this.#mesh.selfMember().incarnation, lastNonceAt].map((n) =>
+      n.toString(36).padStart(8, '0'),
+    );
+    return sortablePrefix.join('') + Array.from(randomBytes(6), (byte) => (byte % 36).toString(36)).join('');
   }
 
   /**
    * Rate-limits the other tab's requests to connect. Each costs work, and only a broken or hostile tab keeps asking.
    */
-  #admitRequest(): boolean {
+  #isWithinRateLimit(): boolean {
     const now = this.#mesh.timers.now();
-    this.#requestTimes = this.#requestTimes.filter((at) => now - at < REQUEST_WINDOW_MS);
+    this.#requestTimes = this.#requestTimes.filter((requestedAt) => now - requestedAt < REQUEST_WINDOW_MS);
     return this.#requestTimes.length < MAX_REQUESTS && this.#requestTimes.push(now) > 0;
   }
 
@@ -392,11 +429,12 @@ export class Link {
       timers: this.#mesh.timers,
       headStartMs: this.#mesh.slowdown * (this.#mesh.relayMemory.wasNeeded ? SHORT_HEAD_START_MS : HEAD_START_MS),
       trustsDirectPath: this.lastLostReason !== 'timeout',
-      shares: this.#shares,
+      shares: this.#timeShares,
     };
     return new Conversation(options, {
       signal: (signal) => {
-        // Not sooner: a never-mind that overtook the offer would make the other end ignore it as stale.
+        // It's only set once the offer leaves. A withdrawal that overtook the offer would make the other end ignore the
+        // offer as stale.
         if (signal.type === 'offer') this.#hasRequested = true;
         if (this.isCaller) this.#sentSignals.push(signal);
         this.#mesh.sendSignal(this.#route, this.id, this.#nonce, signal);
@@ -405,9 +443,9 @@ export class Link {
       joined: (hello) => {
         this.incarnation = hello.incarnation;
         this.#transition('joined', 'unwanted');
-        this.#mesh.joined(this, hello);
+        this.#mesh.onJoined(this, hello);
       },
-      frame: (bytes, lane) => this.#mesh.frame(this, bytes, lane),
+      frame: (bytes, lane) => this.#mesh.onFrame(this, bytes, lane),
       management: (message) => this.#onManagement(message),
       ended: (reason) => this.#fail(reason),
     });
@@ -419,7 +457,7 @@ export class Link {
       if (now - this.#answeredPingAt < MIN_PING_GAP_MS) return;
       this.#answeredPingAt = now;
       this.sendManagement({ type: 'pong' });
-    } else if (message.type !== 'pong') this.#mesh.management(this, message);
+    } else if (message.type !== 'pong') this.#mesh.onManagement(this, message);
     else if (this.isInDoubt) {
       this.isInDoubt = false;
       this.#mesh.changed();
@@ -430,7 +468,7 @@ export class Link {
     this.failures++;
     this.lastLostReason = reason;
     if (reason === 'garbage') this.#ignoredUntil = this.#mesh.timers.now() + IGNORE_MS;
-    this.#mesh.failed(this, reason);
+    this.#mesh.onFailed(this, reason);
     this.#transition(this.#mesh.wantsLinkTo(this.id) ? 'lost' : 'unwant', reason);
   }
 
@@ -450,14 +488,16 @@ export class Link {
     this.#mesh.changed();
   }
 
+  /** Restarts the timeout of the running attempt. */
   #expectProgress(): void {
     if (this.phase !== 'connecting') return;
     this.#cancelTimer?.();
-    this.#cancelTimer = this.#mesh.timers.after(stepTimeoutMs(this.failures, this.#mesh.slowdown), () =>
+    this.#cancelTimer = this.#mesh.timers.after(progressTimeoutMs(this.failures, this.#mesh.slowdown), () =>
       this.#fail(this.connectionStage === 'signaled' ? 'no-answer' : 'timeout'),
     );
   }
 
+  /** Finds out whether the open link is direct or relayed, and checks that again periodically. */
   async #learnPath(): Promise<void> {
     const conversation = this.#conversation;
     const path = (await conversation?.path()) ?? null;
@@ -488,15 +528,15 @@ export type LinkEvent =
 
 /** Returns null if nothing changes. Re-entering a phase restarts it, with a new call, knock or backoff. */
 export function nextPhase(isCaller: boolean, phase: LinkPhase, event: LinkEvent): LinkPhase | null {
-  const first = isCaller ? 'connecting' : 'waiting';
-  if (phase === 'idle') return event === 'want' ? first : null;
+  const initialPhase = isCaller ? 'connecting' : 'waiting';
+  if (phase === 'idle') return event === 'want' ? initialPhase : null;
   switch (event) {
     case 'want':
       return null;
     case 'unwant':
       return 'idle';
     case 'retry':
-      return phase === 'waiting' ? first : null;
+      return phase === 'waiting' ? initialPhase : null;
     case 'knock':
       return isCaller && phase !== 'connecting' ? 'connecting' : null;
     case 'offer':
@@ -509,12 +549,12 @@ export function nextPhase(isCaller: boolean, phase: LinkPhase, event: LinkEvent)
 }
 
 /**
- * Whether `self` is the one that calls. Both tabs agree on it. Everybody calls about half of the others: if the lower
- * id always called, the lowest would call the whole class.
+ * Whether `self` is the one that calls. Both tabs agree on it. The parity of the ids' last characters decides whether
+ * the lower or the higher id calls. If the lower one always did, the lowest would call the whole class.
  */
 export function isCallerOf(self: NodeId, other: NodeId): boolean {
-  const even = (self.charCodeAt(self.length - 1) + other.charCodeAt(other.length - 1)) % 2 === 0;
-  return even === self < other;
+  const hasEvenParity = (self.charCodeAt(self.length - 1) + other.charCodeAt(other.length - 1)) % 2 === 0;
+  return hasEvenParity === self < other;
 }
 
 /** When the last nonce was made. Each nonce gets a later millisecond than the one before. */
@@ -523,7 +563,9 @@ let lastNonceAt: Milliseconds = 0;
 /** How long a connection stays open after a bye, so that the bye gets out. */
 export const BYE_FLUSH_MS: Milliseconds = 40;
 
-/** How long a direct connection looks for a path before the relay is tried, too. On a LAN, it needs a tenth of a second. */
+/**
+ * How long a direct connection looks for a path before the relay is tried, too. On a LAN, it needs a tenth of a second.
+ */
 const HEAD_START_MS: Milliseconds = 1_000;
 
 /**
@@ -537,7 +579,9 @@ const PATH_CHECK_EVERY_MS: Milliseconds = 10_000;
 /** How long to ignore a tab that has sent garbage. A node ignores a neighbour's invalid frames for the same time. */
 const IGNORE_MS: Milliseconds = 30_000;
 
-/** An honest tab backs off, so it makes about six requests in six seconds. More than this many are ignored. */
+/**
+ * An honest tab backs off, so it makes about six requests in six seconds. More than this many in a window are ignored.
+ */
 const MAX_REQUESTS = 10;
 const REQUEST_WINDOW_MS: Milliseconds = 10_000;
 
@@ -547,15 +591,21 @@ const MIN_PING_GAP_MS: Milliseconds = 100;
 /** The caller normally calls without being asked. If no call has come after this long, the other tab knocks. */
 const KNOCK_AFTER_MS: Milliseconds = 1_500;
 
+const FIRST_PROGRESS_TIMEOUT_MS: Milliseconds = 10_000;
+const MAX_PROGRESS_TIMEOUT_MS: Milliseconds = 40_000;
+
+const FIRST_BACKOFF_MS: Milliseconds = 300;
+const MAX_BACKOFF_MS: Milliseconds = 8_000;
+
 /**
  * How long an attempt may go without progress. On a LAN, all of it takes well under a second. If two dozen tabs start
  * on one old laptop, attempts fail because the machine is slow, so the time doubles with each failure.
  */
-function stepTimeoutMs(failures: number, slowdown: number): Milliseconds {
-  return Math.min(40_000, 10_000 * slowdown * 2 ** failures);
+function progressTimeoutMs(failures: number, slowdown: number): Milliseconds {
+  return Math.min(MAX_PROGRESS_TIMEOUT_MS, FIRST_PROGRESS_TIMEOUT_MS * slowdown * 2 ** failures);
 }
 
 /** Exponential backoff, with jitter so that a class doesn't call all at once. */
 function backoffMs(failures: number): Milliseconds {
-  return Math.min(8_000, 300 * 2 ** failures) * (0.5 + randomUnit() / 2);
+  return Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** failures) * (0.5 + randomUnit() / 2);
 }

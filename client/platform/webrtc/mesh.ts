@@ -1,13 +1,13 @@
-import type { Links } from '#src/protocols/membership/overlay.ts';
+import type { LinkControl } from '#src/protocols/membership/overlay.ts';
 import { LinkRules } from '#src/node/network/link-rule.ts';
 import type { Signer, Transport, TransportListener } from '#src/node/runtime/environment.ts';
-import { slowdownOf } from '#src/room/choices.ts';
+import { slowdownOf } from '#src/room/protocol-options.ts';
 import { freeName } from '#src/room/identity/names.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { Lane, SendOutcome } from '#src/node/wire/lane.ts';
 import type { Introduce, Introduced, LinkMessage, SelfReport, WatchRequest } from '#src/node/wire/link-messages.ts';
 import { MAX_CAPACITY, MAX_OBSERVERS } from '#src/node/wire/signaling-limits.ts';
-import type { Member, Relay, Signal } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember, RelayRequest, Signal } from '#src/node/wire/signaling-messages.ts';
 import type { PeerNetwork } from './connection.ts';
 import { type IceSetup, type RelayMemory, WITHOUT_SERVERS } from './ice.ts';
 import { Link, type LinkOwner, type LostReason, type MeshMessage, type SignalRoute } from './link.ts';
@@ -15,6 +15,12 @@ import { callsAtOnce, Pacer } from './pacer.ts';
 import { randomUnit } from '../random.ts';
 import type { Timers } from '../time/timers.ts';
 import { WantedLinks } from './wanted-links.ts';
+
+/**
+ * A room's members are nodes, which run the protocols, and observers, such as the teacher's page, which only watch. Two
+ * faults are made on purpose: a cut closes one link until it's mended, and an unplugged node loses its links to all
+ * other nodes. Signals set up a link: an offer (a call), a knock (a request for a call), an answer and ICE candidates.
+ */
 
 /**
  * How long a member that the server no longer lists is kept after its link has closed, in case it finds another path.
@@ -26,47 +32,53 @@ const UNLISTED_GRACE_MS: Milliseconds = 60_000;
 const MAX_MEMBERS = MAX_CAPACITY + MAX_OBSERVERS;
 
 /** How many names of former nodes are remembered: enough for a room that was refilled a few times. */
-export const MAX_NAMES_KEPT = 256;
+export const MAX_FORMER_NAMES = 256;
 
 /** Who has cut a link: the teacher, this tab's student, or the one at the other end. */
 export type CutBy = 'teacher' | 'self' | 'peer';
 
+/** The connection to the signalling server. */
 export interface SignalSender {
   readonly connected: boolean;
-  signal(relay: Relay): void;
+  signal(relay: RelayRequest): void;
 }
 
-/** Carries events from nodes to observers. Only a node is called with `subscribed`, and only an observer with `eventsReceived`. */
+/**
+ * Receives the messages by which nodes report their trace events to observers. Only a node is called with `subscribed`,
+ * and only an observer with `eventsReceived`.
+ */
 export interface TelemetryListener {
   linked?(to: NodeId): void;
-  subscribed?(via: NodeId, watch: WatchRequest): void;
-  /** `batch` hasn't been checked yet. */
+  subscribed?(via: NodeId, request: WatchRequest): void;
+  /** `batch` holds encoded events, and hasn't been validated yet. */
   eventsReceived?(via: NodeId, batch: Uint8Array): void;
 }
 
 export interface MeshOptions {
-  readonly self: Member;
+  readonly self: RoomMember;
   readonly room: RoomCode;
   readonly timers: Timers;
   readonly network: PeerNetwork;
   readonly signer: Signer;
-  /** Whether the member's ticket proves that the server has admitted it. */
-  readonly hasTicket: (member: Member) => boolean;
+  /** Whether the member has a valid ticket: the server's signed proof that it was admitted to the room. */
+  readonly hasTicket: (member: RoomMember) => boolean;
   readonly signaling: SignalSender;
   /** Called whenever a link or a member changes. That's often, so draw at most once per frame. */
   readonly changed: () => void;
   /** Whether, in a class of this size, the node will choose its own links instead of linking to everybody. */
   readonly willChoose?: (classSize: number) => boolean;
+  /** Called at an observer when a node reports its own state. */
   readonly reported?: (from: NodeId, report: SelfReport) => void;
   readonly telemetry?: TelemetryListener;
-  readonly teacherMessage?: (what: Json) => void;
+  /** Called with what a teacher's page sends in the server's place, while the server is down. */
+  readonly teacherMessage?: (message: Json) => void;
 }
 
 /**
- * All links of one tab, and the transport of its node. Observers are always linked to nodes. Two nodes are if nobody
- * has cut the link, both are plugged in and running, and either end wants it. LINKS-1 to 30 are in README.md.
+ * All links of one tab, and the transport of its node. Observers are always linked to nodes. Two nodes are linked if
+ * nobody has cut the link, both are plugged in and running, and either end wants it. See ‘Links’ in ../README.md.
  */
-export class Mesh implements Transport, Links, LinkOwner {
+export class Mesh implements Transport, LinkControl, LinkOwner {
   readonly room: RoomCode;
   readonly timers: Timers;
   readonly network: PeerNetwork;
@@ -76,8 +88,10 @@ export class Mesh implements Transport, Links, LinkOwner {
     () => callsAtOnce(this.#members.size),
     () => this.timers.now(),
   );
+  /** For debugging. To introduce two neighbours is to forward a signal between them, in the server's place. */
   readonly counters = {
     staleSignals: 0,
+    /** Signals from a tab that isn't a known member. */
     strangerSignals: 0,
     /** Signals that a neighbour has forwarded without a valid signature of their sender. */
     forgedSignals: 0,
@@ -85,16 +99,21 @@ export class Mesh implements Transport, Links, LinkOwner {
     introductionsUnreachable: 0,
     cutSignals: 0,
     cutIntroductions: 0,
+    /** How many links and attempts have failed, by reason. */
     lost: {} as { [reason in LostReason]?: number },
   };
 
-  /** What this tab calls a member. Only `members` and `nameOf` use it, so other tabs are told the real names. */
+  /**
+   * The name to show for a member, which differs if the teacher has hidden its real one. Only `members` and `nameOf`
+   * use it, so other tabs are told the real names.
+   */
   shownName = (_id: NodeId, name: string): string => name;
 
   #options: MeshOptions;
-  #self: Member;
-  #members = new Map<NodeId, Member>();
+  #self: RoomMember;
+  #members = new Map<NodeId, RoomMember>();
   #links = new Map<NodeId, Link>();
+  /** The teacher's faults for links. The mesh only applies the cuts among them. */
   #rules = new LinkRules();
   #wanted = new WantedLinks();
   /** The links that this tab's student has cut. They stay cut while the other end reloads. */
@@ -107,11 +126,11 @@ export class Mesh implements Transport, Links, LinkOwner {
   #unlisted = new Set<NodeId>();
   /** Members that the teacher has removed: nobody can bring them back. The server limits how many there are. */
   #removed = new Set<NodeId>();
-  /** The names of former nodes, to show beside the edits that they have left. */
+  /** The names of former members, oldest first, to show beside their edits on the shared board. */
   #formerNames = new Map<NodeId, string>();
-  #node: TransportListener | null = null;
+  #nodeListener: TransportListener | null = null;
   #isNodeUp = true;
-  #running = true;
+  #isRunning = true;
 
   constructor(options: MeshOptions) {
     this.#options = options;
@@ -121,14 +140,16 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.network = options.network;
   }
 
-  setRoster(members: readonly Member[]): void {
-    const listed = new Set(members.map((member) => member.id));
-    for (const id of this.#members.keys()) if (!listed.has(id)) this.markUnlisted(id);
-    const updated = members.filter((member) => this.#storeMember(member));
+  /** Takes the server's list of all members. */
+  setRoster(members: readonly RoomMember[]): void {
+    const listedIds = new Set(members.map((member) => member.id));
+    for (const id of this.#members.keys()) if (!listedIds.has(id)) this.markUnlisted(id);
+    const storedMembers = members.filter((member) => this.#storeMember(member));
     const { willChoose } = this.#options;
+    // A node that will choose its links calls nobody until it has chosen, because every useless link costs both ends.
     if (this.#wanted.chosen === null && this.neighbours().length === 0 && willChoose?.(this.classSize()))
       this.#wanted.chosen = new Set();
-    for (const member of updated) this.#reconcileLink(member);
+    for (const member of storedMembers) this.#reconcileLink(member);
   }
 
   /** The server no longer lists this member. If it's still linked, it stays, because the mesh outlives the server. */
@@ -137,7 +158,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     else this.dropMember(id);
   }
 
-  updateMember(member: Member): void {
+  updateMember(member: RoomMember): void {
     if (this.#storeMember(member)) this.#reconcileLink(member);
   }
 
@@ -147,8 +168,8 @@ export class Mesh implements Transport, Links, LinkOwner {
     if (member) {
       this.#formerNames.delete(id);
       this.#formerNames.set(id, member.name);
-      const [first] = this.#formerNames.keys();
-      if (this.#formerNames.size > MAX_NAMES_KEPT) this.#formerNames.delete(first!);
+      const [oldestId] = this.#formerNames.keys();
+      if (this.#formerNames.size > MAX_FORMER_NAMES) this.#formerNames.delete(oldestId!);
     }
     this.#links.get(id)?.unwant(null, 'closed-there');
     this.#links.delete(id);
@@ -157,7 +178,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.changed();
   }
 
-  /** @returns whether any of them was a member until now */
+  /** Removes these members for good. Returns whether any of them was a member until now. */
   banMembers(ids: readonly NodeId[]): boolean {
     const members = ids.filter((id) => this.#members.has(id));
     for (const id of ids) this.#removed.add(id);
@@ -208,6 +229,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     for (const member of this.#members.values()) this.#reconcileLink(member);
   }
 
+  /** The nodes to which this tab's student has cut the link. */
   get ownCuts(): ReadonlySet<NodeId> {
     return this.#cutBySelf;
   }
@@ -216,7 +238,8 @@ export class Mesh implements Transport, Links, LinkOwner {
   setCut(id: NodeId, isCut: boolean): void {
     if (isCut) this.#cutBySelf.add(id);
     else this.#cutBySelf.delete(id);
-    // If both ends had cut it, this one has refused the call by which the other mended it.
+    // If both ends had cut the link, the other may have mended its cut meanwhile: this end would have refused that
+    // call. So it forgets the other's cut, and finds out by calling.
     this.#cutByPeer.delete(id);
     if (this.#cutBySelf.size > MAX_MEMBERS)
       for (const other of this.#cutBySelf) if (!this.#members.has(other)) this.#cutBySelf.delete(other);
@@ -232,7 +255,7 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** Changes this tab's own description, and sends it to the neighbours, which needs no server. */
-  setSelf(self: Member): void {
+  setSelf(self: RoomMember): void {
     // Nobody calls an unplugged node, so it may have missed that a link was mended.
     if (self.plugged && !this.#self.plugged) this.#cutByPeer.clear();
     this.#self = self;
@@ -245,7 +268,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     this.#sendToAll(report, 'observer');
   }
 
-  members(): readonly Member[] {
+  members(): readonly RoomMember[] {
     return Array.from(this.#members.values(), (member) => {
       const name = this.shownName(member.id, member.name);
       return name === member.name ? member : { ...member, name };
@@ -260,7 +283,7 @@ export class Mesh implements Transport, Links, LinkOwner {
     return slowdownOf(this.classSize());
   }
 
-  member(id: NodeId): Member | undefined {
+  member(id: NodeId): RoomMember | undefined {
     return this.#members.get(id);
   }
 
@@ -276,20 +299,23 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** How many links are in their first attempt to open. */
-  get openingLinks(): number {
+  get openingLinkCount(): number {
     return [...this.#links.values()].filter((link) => link.phase !== 'idle' && !link.open && !link.failures).length;
   }
 
-  /** Links to other nodes close without a bye. Observers stay linked, because they watch the machine, not the node. */
+  /**
+   * Simulates a crash of the node: its links to other nodes close without a `bye` message. Observers stay linked, so
+   * that they can show the crash.
+   */
   crash(): void {
-    this.#node = null;
+    this.#nodeListener = null;
     this.#isNodeUp = false;
     this.#wanted.chosen = new Set();
     for (const member of this.#members.values()) this.#reconcileLink(member);
   }
 
   /** Reopens the links after a crash. Call `start` first, with the new incarnation's listener. */
-  revive(self: Member): void {
+  revive(self: RoomMember): void {
     this.#isNodeUp = true;
     this.setSelf(self);
   }
@@ -303,8 +329,9 @@ export class Mesh implements Transport, Links, LinkOwner {
     for (const link of this.#links.values()) if (link.path === 'relay' || !link.open) link.renew();
   }
 
+  /** Closes all links at once, because the page is closing. */
   abandon(): void {
-    this.#running = false;
+    this.#isRunning = false;
     for (const link of this.#links.values()) link.abandon();
   }
 
@@ -313,39 +340,40 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   start(listener: TransportListener): void {
-    this.#node = listener;
+    this.#nodeListener = listener;
   }
 
   stop(): void {
-    this.#node = null;
-    this.#running = false;
+    this.#nodeListener = null;
+    this.#isRunning = false;
     for (const link of this.#links.values()) link.unwant('leaving');
   }
 
   neighbours(): readonly NodeId[] {
     return [...this.#links.values()]
-      .filter((link) => link.open && this.#isNode(link.id))
+      .filter((link) => link.open && this.#areBothNodes(link.id))
       .map((link) => link.id)
       .sort();
   }
 
   send(to: NodeId, frame: Uint8Array, lane: Lane): SendOutcome {
     const link = this.#links.get(to);
-    return link && this.#isNode(to) ? link.send(frame, lane) : 'no-link';
+    return link && this.#areBothNodes(to) ? link.send(frame, lane) : 'no-link';
   }
 
-  #isNode(id: NodeId): boolean {
+  /** Whether both this tab and that member are nodes, not observers. */
+  #areBothNodes(id: NodeId): boolean {
     return this.#self.role === 'node' && this.#members.get(id)?.role === 'node';
   }
 
-  /** Links to observers are never cut. */
+  /** Whether the teacher has cut this link. Links to observers are never cut. */
   isCut(id: NodeId): boolean {
-    return this.#isNode(id) && this.#rules.isCut(this.self, id);
+    return this.#areBothNodes(id) && this.#rules.isCut(this.self, id);
   }
 
   /** Whether the teacher has cut the direction from this node to that one. The other direction may still work. */
   isSendingCutTo(id: NodeId): boolean {
-    return this.#isNode(id) && this.#rules.cutsDirection(this.self, id);
+    return this.#areBothNodes(id) && this.#rules.cutsDirection(this.self, id);
   }
 
   /** Who keeps this node from sending to that one. Null if nobody does. */
@@ -360,41 +388,43 @@ export class Mesh implements Transport, Links, LinkOwner {
     return this.isCut(id) || this.#cutBySelf.has(id) || this.#cutByPeer.has(id);
   }
 
-  #mayLinkTo({ id, plugged }: Member): boolean {
-    return this.#isNode(id) && !this.isCutByAnybody(id) && this.#isNodeUp && this.#self.plugged && plugged;
+  #mayLinkTo({ id, plugged }: RoomMember): boolean {
+    return this.#areBothNodes(id) && !this.isCutByAnybody(id) && this.#isNodeUp && this.#self.plugged && plugged;
   }
 
-  #shouldLinkTo(member: Member): boolean {
-    if (!this.#running) return false;
+  #shouldLinkTo(member: RoomMember): boolean {
+    if (!this.#isRunning) return false;
     if (this.#self.role === 'observer') return member.role === 'node';
     return member.role === 'observer' || (this.#mayLinkTo(member) && this.#wanted.isWantedByEither(member.id));
   }
 
   /** Nodes that this one could be linked to now. */
   contacts(): readonly NodeId[] {
-    // Without a server, `present` is out of date, so every member counts as reachable.
-    const isReachable = ({ id, present }: Member) =>
+    // `present` says whether a member is connected to the server. Without a server it's out of date, so every member
+    // counts as reachable.
+    const isReachable = ({ id, present }: RoomMember) =>
       present || !this.#options.signaling.connected || this.#links.get(id)?.open === true;
     return this.members()
       .filter((member) => this.#mayLinkTo(member) && isReachable(member))
       .map(({ id }) => id);
   }
 
+  /** Sets the nodes that this one wants links to. Null means all of them. */
   choose(ids: ReadonlySet<NodeId> | null): void {
     const { chosen } = this.#wanted;
     if (ids === chosen || (ids !== null && chosen?.size === ids.size && [...ids].every((id) => chosen.has(id)))) return;
     this.#wanted.chosen = ids;
-    // Deferred, because a node must not be told about links in the middle of one of its steps.
+    // Deferred, because the node's code has called this, and mustn't be re-entered with events about links.
     queueMicrotask(() => {
       for (const member of this.members()) {
-        if (this.#isNode(member.id) && !this.#wanted.isWantedHere(member.id))
+        if (this.#areBothNodes(member.id) && !this.#wanted.isWantedHere(member.id))
           this.#links.get(member.id)?.withdrawRequest();
         this.#reconcileLink(member);
       }
     });
   }
 
-  selfMember(): Member {
+  selfMember(): RoomMember {
     return this.#self;
   }
 
@@ -404,14 +434,17 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   mustKnock(to: NodeId): boolean {
-    return this.#isNode(to) && this.#wanted.chosen?.has(to) === true;
+    return this.#areBothNodes(to) && this.#wanted.chosen?.has(to) === true;
   }
 
-  /** Through the server if both are connected to it, otherwise through any linked tab. */
+  /**
+   * How a signal reaches that tab: through the server if both are connected to it, otherwise through a random
+   * neighbour.
+   */
   route(to: NodeId): SignalRoute | null {
     if (this.#options.signaling.connected && this.#members.get(to)?.present) return 'server';
-    const relays = [...this.#links.values()].filter((link) => link.open && link.id !== to);
-    return relays[Math.floor(randomUnit() * relays.length)]?.id ?? null;
+    const forwarders = [...this.#links.values()].filter((link) => link.open && link.id !== to);
+    return forwarders[Math.floor(randomUnit() * forwarders.length)]?.id ?? null;
   }
 
   sendSignal(route: SignalRoute, to: NodeId, nonce: string, signal: Signal): void {
@@ -422,37 +455,37 @@ export class Mesh implements Transport, Links, LinkOwner {
     }
   }
 
-  joined(link: Link, hello: Member): void {
-    if (this.#isNode(link.id)) this.#wanted.opened(link.id);
+  onJoined(link: Link, hello: RoomMember): void {
+    if (this.#areBothNodes(link.id)) this.#wanted.opened(link.id);
     this.updateMember(this.#sanitiseMember(hello));
     if (!link.open) return;
     if (!this.#options.signaling.connected) {
       const members = [this.#self, ...this.#members.values()].slice(0, MAX_MEMBERS);
       link.sendManagement({ type: 'roster', members });
     }
-    if (this.#isNode(link.id)) this.#node?.up(link.id);
+    if (this.#areBothNodes(link.id)) this.#nodeListener?.up(link.id);
     this.#sendWant(link);
     this.#options.telemetry?.linked?.(link.id);
     this.changed();
   }
 
-  lost(link: Link, reason: LostReason): void {
+  onLost(link: Link, reason: LostReason): void {
     this.#wanted.closed(link.id);
-    if (this.#isNode(link.id)) this.#node?.down(link.id, reason);
+    if (this.#areBothNodes(link.id)) this.#nodeListener?.down(link.id, reason);
     if (!this.#unlisted.has(link.id)) return;
     this.timers.after(UNLISTED_GRACE_MS, () => {
       if (this.#unlisted.has(link.id)) this.markUnlisted(link.id);
     });
   }
 
-  failed(link: Link, reason: LostReason): void {
+  onFailed(link: Link, reason: LostReason): void {
     // If the other tab still wants the link, it calls again.
     this.#wanted.closed(link.id);
     this.counters.lost[reason] = (this.counters.lost[reason] ?? 0) + 1;
   }
 
-  frame(link: Link, bytes: Uint8Array, lane: Lane): void {
-    if (this.#isNode(link.id)) this.#node?.receive(link.id, bytes, lane);
+  onFrame(link: Link, bytes: Uint8Array, lane: Lane): void {
+    if (this.#areBothNodes(link.id)) this.#nodeListener?.receive(link.id, bytes, lane);
   }
 
   changed(): void {
@@ -460,7 +493,7 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** Handles a management message. This is where it's decided how far the other tab is trusted. */
-  management(link: Link, message: MeshMessage): void {
+  onManagement(link: Link, message: MeshMessage): void {
     const { telemetry, reported, teacherMessage } = this.#options;
     const member = this.#members.get(link.id);
     switch (message.type) {
@@ -477,7 +510,7 @@ export class Mesh implements Transport, Links, LinkOwner {
       case 'introduce':
         return this.#introduce(link, message);
       case 'introduced':
-        return this.#introduced(link.id, message);
+        return this.#onIntroduced(link.id, message);
       case 'unreachable':
         return this.#links.get(message.to)?.unreachable(message.nonce);
       case 'roster':
@@ -493,7 +526,8 @@ export class Mesh implements Transport, Links, LinkOwner {
         if (member?.role === 'node') telemetry?.eventsReceived?.(link.id, message.batch);
         return;
       case 'teach':
-        if (member?.teaches === true) teacherMessage?.(message.what);
+        // Only the server can declare that a member is a teacher's page.
+        if (member?.teaches === true) teacherMessage?.(message.body);
     }
   }
 
@@ -501,7 +535,7 @@ export class Mesh implements Transport, Links, LinkOwner {
    * Whether to keep a member in spite of its bye, because the server still lists it. Otherwise a node could say bye to
    * the teacher's page alone, and nobody could remove it.
    */
-  #mustStayListed({ present }: Member): boolean {
+  #mustStayListed({ present }: RoomMember): boolean {
     return this.#self.role === 'observer' && this.#options.signaling.connected && present;
   }
 
@@ -518,10 +552,10 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /**
-   * The server knows who has sent a signal, but a neighbour could invent one, or put itself between two others. So the
-   * sender signs its description, which names the certificate of its connection.
+   * Takes a signal that a neighbour has forwarded. A neighbour could invent one, or put itself between two others. So
+   * the sender signs the signal, including its SDP, which holds the fingerprint of its connection's certificate.
    */
-  #introduced(via: NodeId, { from, nonce, signal, proof }: Introduced): void {
+  #onIntroduced(via: NodeId, { from, nonce, signal, proof }: Introduced): void {
     const { signer } = this.#options;
     const isProven = () =>
       proof !== null && signer.hasSigned(from, this.#signedText(from, this.self, nonce, signal), proof);
@@ -537,7 +571,7 @@ export class Mesh implements Transport, Links, LinkOwner {
    * A tab may describe itself. About others, it may only say that the server has admitted a node, and must show its
    * ticket. Nobody becomes an observer that way, and the node itself says the rest once its link opens.
    */
-  #onPeerRoster(sender: NodeId, members: readonly Member[]): void {
+  #onPeerRoster(sender: NodeId, members: readonly RoomMember[]): void {
     const { signaling, hasTicket } = this.#options;
     for (const member of members) {
       const { id, role } = member;
@@ -555,32 +589,34 @@ export class Mesh implements Transport, Links, LinkOwner {
    * Removes from a peer's description of a member whatever only the server may decide: who teaches, and which names are
    * taken. While the server is down, this tab makes the names unique.
    */
-  #sanitiseMember(claimed: Member): Member {
-    const known = this.#members.get(claimed.id);
+  #sanitiseMember(claimed: RoomMember): RoomMember {
+    const stored = this.#members.get(claimed.id);
     const names = [this.#self, ...this.#members.values()].filter(({ id }) => id !== claimed.id).map(({ name }) => name);
-    const name = known && this.#options.signaling.connected ? known.name : freeName(claimed.name, names);
-    const { role, present, teaches = false, ticket } = known ?? { ...claimed, teaches: false };
+    const name = stored && this.#options.signaling.connected ? stored.name : freeName(claimed.name, names);
+    const { role, present, teaches = false, ticket } = stored ?? { ...claimed, teaches: false };
     return { ...claimed, role, present, teaches, name, ...(ticket !== undefined && { ticket }) };
   }
 
-  #sendToAll(message: LinkMessage, role: Member['role']): void {
+  #sendToAll(message: LinkMessage, role: RoomMember['role']): void {
     for (const link of this.#links.values())
       if (link.open && this.#members.get(link.id)?.role === role) link.sendManagement(message);
   }
 
-  /** @returns false if nothing is new */
-  #storeMember(member: Member): boolean {
+  /**
+   * @returns false if the member is ignored: it's this tab, was removed, is an older incarnation, or the room is full
+   */
+  #storeMember(member: RoomMember): boolean {
     if (member.id === this.self || this.#removed.has(member.id)) return false;
-    const known = this.#members.get(member.id);
-    if (!known && this.#members.size >= MAX_MEMBERS) return false;
-    if (known && known.incarnation > member.incarnation) return false;
-    const isBackAtServer = member.present && (known?.present === false || this.#unlisted.has(member.id));
+    const stored = this.#members.get(member.id);
+    if (!stored && this.#members.size >= MAX_MEMBERS) return false;
+    if (stored && stored.incarnation > member.incarnation) return false;
+    const isBackAtServer = member.present && (stored?.present === false || this.#unlisted.has(member.id));
     this.#members.set(member.id, member);
     if (member.present) this.#unlisted.delete(member.id);
-    if (known && known.incarnation < member.incarnation) this.#cutByPeer.delete(member.id);
+    if (stored && stored.incarnation < member.incarnation) this.#cutByPeer.delete(member.id);
     const link = this.#linkTo(member.id);
-    const joinedIn = link.open ? link.incarnation : known?.incarnation;
-    if (joinedIn !== undefined && joinedIn < member.incarnation) link.renew();
+    const linkIncarnation = link.open ? link.incarnation : stored?.incarnation;
+    if (linkIncarnation !== undefined && linkIncarnation < member.incarnation) link.renew();
     // The member may have answered a call with credentials that the relay no longer knows.
     else if (isBackAtServer && this.relayMemory.wasNeeded && link.phase === 'connecting') link.renew();
     return true;
@@ -593,8 +629,8 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   /** Links to observers can't be cut. */
-  #onPeerCut(member: Member): void {
-    if (!this.#isNode(member.id)) return;
+  #onPeerCut(member: RoomMember): void {
+    if (!this.#areBothNodes(member.id)) return;
     this.#cutByPeer.add(member.id);
     this.#reconcileLink(member);
   }
@@ -605,7 +641,8 @@ export class Mesh implements Transport, Links, LinkOwner {
     if (member) this.#reconcileLink(member);
   }
 
-  #reconcileLink(member: Member): void {
+  /** Opens or closes the link to this member, according to whether it should exist now. */
+  #reconcileLink(member: RoomMember): void {
     const link = this.#linkTo(member.id);
     if (this.#shouldLinkTo(member)) {
       link.want();
@@ -622,7 +659,7 @@ export class Mesh implements Transport, Links, LinkOwner {
   }
 
   #sendWant(link: Link): void {
-    const update = this.#isNode(link.id) ? this.#wanted.takeUpdate(link.id) : null;
+    const update = this.#areBothNodes(link.id) ? this.#wanted.takeUpdate(link.id) : null;
     if (update) link.sendManagement({ type: 'want', ...update });
   }
 }

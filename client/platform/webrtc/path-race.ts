@@ -19,18 +19,21 @@ export interface PathRaceOptions {
   readonly trustsDirectPath: boolean;
 }
 
-/** A busy machine gets a longer head start, but the attempt must not time out before the relay is tried. */
+/**
+ * A busy machine gets a longer head start, but only so much: the attempt mustn't time out before the relay is tried.
+ */
 const MAX_EXTRA_HEAD_START_MS: Milliseconds = 5_000;
 
 type PathKind = 'direct' | 'relayed';
 
 /**
- * Direct first, in the manner of Happy Eyeballs (RFC 8305). A direct connection gets a head start. If it has found no
- * path by then, a second one starts through the relay, and the first goes on trying. So a machine that's only slow still
- * ends up with the direct one.
+ * Races a direct WebRTC connection against one through a TURN relay, in the manner of Happy Eyeballs (RFC 8305). The
+ * direct one gets a head start. If it has found no path by then, the relayed one starts, and the direct one goes on
+ * trying. So a machine that's only slow still ends up with a direct connection.
  *
- * Both sides choose the same winner: the caller takes the first that opens, and only speaks on that one. While the other
- * side has two connections, it waits to be spoken to. The listener only hears the winner open and speak.
+ * Both sides choose the same winner: the caller takes the first connection that opens, and only sends on that one. If
+ * the other side has two, it takes the one on which the first message arrives. The listener only gets the winner's
+ * `open` and messages.
  */
 export class PathRace {
   /** Null until the race is decided. */
@@ -39,7 +42,7 @@ export class PathRace {
   readonly #listener: ConnectionListener;
   /** The connections that are still in the race. */
   readonly #connections = new Map<PathKind, Connection>();
-  readonly #opened = new Set<PathKind>();
+  readonly #openPaths = new Set<PathKind>();
   /** An attempt has one relayed connection at most. */
   #mayStartRelayed: boolean;
   #cancelHeadStart: Cancel | null = null;
@@ -64,7 +67,7 @@ export class PathRace {
     this.#cancelHeadStart?.();
     this.#answeredAfterMs ??= timers.now() - this.#startedAt;
     this.#cancelHeadStart = timers.after(headStartMs + Math.min(this.#answeredAfterMs, MAX_EXTRA_HEAD_START_MS), () => {
-      if (!this.#isDirectOnItsWay()) this.#startRelayed();
+      if (!this.#isDirectPromising()) this.#startRelayed();
     });
   }
 
@@ -73,7 +76,8 @@ export class PathRace {
     this.#keepOnly(null);
   }
 
-  #isDirectOnItsWay(): boolean {
+  /** Whether the direct connection has found a path, and can be expected to open. */
+  #isDirectPromising(): boolean {
     return this.#options.trustsDirectPath && this.#connections.get('direct')?.hasPath === true;
   }
 
@@ -112,10 +116,10 @@ export class PathRace {
   }
 
   #onOpen(kind: PathKind): void {
-    this.#opened.add(kind);
+    this.#openPaths.add(kind);
     if (this.winner !== null) return this.#listener.open();
     const { isCaller } = this.#options;
-    if (isCaller && kind === 'relayed' && this.#isDirectOnItsWay()) this.#drop(kind);
+    if (isCaller && kind === 'relayed' && this.#isDirectPromising()) this.#drop(kind);
     else if (isCaller || this.#connections.size === 1) this.#declareWinner(kind);
   }
 
@@ -123,7 +127,7 @@ export class PathRace {
     this.#connections.delete(kind);
     const [other] = this.#connections.keys();
     if (other !== undefined) {
-      if (this.#opened.has(other)) this.#declareWinner(other);
+      if (this.#openPaths.has(other)) this.#declareWinner(other);
     } else if (reason === 'unreachable' && this.#mayStartRelayed) {
       // The browser has given up by itself. The other side waits for the caller's second offer.
       if (this.#options.isCaller) this.#startRelayed();
@@ -136,13 +140,13 @@ export class PathRace {
   #declareWinner(kind: PathKind): void {
     this.winner = this.#connections.get(kind)!;
     this.#keepOnly(kind);
-    if (this.#opened.has(kind)) this.#listener.open();
+    if (this.#openPaths.has(kind)) this.#listener.open();
   }
 
-  #keepOnly(kept: PathKind | null): void {
+  #keepOnly(survivor: PathKind | null): void {
     this.#mayStartRelayed = false;
     this.#cancelHeadStart?.();
-    for (const kind of this.#connections.keys()) if (kind !== kept) this.#drop(kind);
+    for (const kind of this.#connections.keys()) if (kind !== survivor) this.#drop(kind);
   }
 
   #drop(kind: PathKind): void {

@@ -19,9 +19,9 @@ declare module 'simple-peer' {
     readonly destroyed: boolean;
     /** Null once destroyed. */
     readonly _pc: RTCPeerConnection | null;
-    /** The in-band channel. The side that answers has none until the caller's arrives. */
+    /** The data channel that simple-peer opens itself. The side that answers has none until the caller's arrives. */
     readonly _channel: RTCDataChannel | null;
-    /** Checks whether the in-band channel is stuck while it closes. */
+    /** The timer with which simple-peer polls whether its channel is stuck while closing. */
     readonly _closingInterval: ReturnType<typeof setInterval> | undefined;
     /** simple-peer calls this when a connection opens, only to find out the addresses in use. */
     getStats(answer: (error: Error | null, reports: readonly object[]) => void): void;

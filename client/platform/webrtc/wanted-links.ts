@@ -1,6 +1,6 @@
 import type { NodeId } from '#src/node/vocabulary.ts';
 
-/** A link exists while either end wants it. */
+/** Tracks which end wants each link of this tab, by the other end's id. A link exists while either end wants it. */
 export class WantedLinks {
   /** The links that this end wants. Null if it wants all of them. */
   chosen: ReadonlySet<NodeId> | null = null;
@@ -22,6 +22,7 @@ export class WantedLinks {
     else this.#wantedByPeer.delete(id);
   }
 
+  /** The other end of a new link is assumed to want it, until it says otherwise. */
   opened(id: NodeId): void {
     this.#wantedByPeer.add(id);
     this.#announcedUnwanted.delete(id);
@@ -31,7 +32,7 @@ export class WantedLinks {
     this.#wantedByPeer.delete(id);
   }
 
-  /** What the other end of an open link must be told now, or null. */
+  /** Whether this end wants the open link, if that has changed since the other end was last told. Otherwise null. */
   takeUpdate(id: NodeId): { readonly wanted: boolean } | null {
     const wanted = this.isWantedHere(id);
     if (wanted === !this.#announcedUnwanted.has(id)) return null;

@@ -1,17 +1,20 @@
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** Ways around two faults in Safari's WebRTC. Both are known from its bug reports, and were never seen on a device here. */
+/**
+ * Workarounds for two bugs in Safari's WebRTC. Both are known from WebKit's bug reports, and were only tested against a
+ * fake, never on a device.
+ */
 
 /** The first candidate comes within milliseconds. A connection that finds none mustn't hold up the others for long. */
 export const MAX_TURN_MS: Milliseconds = 100;
 
-const turns = new TaskQueue();
+const gatheringQueue = new TaskQueue();
 
 /**
- * If n connections begin to gather candidates at once, WebKit opens n² sockets (its bug 321225). Gathering begins with
- * the local description, so that waits until the connection before has its first candidate. It's the same for answers,
- * which no `Pacer` holds back.
+ * Makes this connection wait for its turn to gather ICE candidates. If n connections begin at once, WebKit opens n²
+ * sockets (its bug 321225). Gathering begins with `setLocalDescription`, so that call waits until the previous
+ * connection has its first candidate. This covers answers too, which the limit on calls in `pacer.ts` doesn't.
  */
 export function gatherInTurn(connection: RTCPeerConnection): void {
   const setLocalDescription = connection.setLocalDescription.bind(connection);
@@ -22,16 +25,19 @@ export function gatherInTurn(connection: RTCPeerConnection): void {
     });
   connection.setLocalDescription = (description?: RTCLocalSessionDescriptionInit) =>
     new Promise((resolve) => {
-      void turns.add(() => {
+      void gatheringQueue.add(() => {
         resolve(setLocalDescription(description));
         return firstCandidate();
       });
     });
 }
 
-/** Some builds throw on `?transport=` in a TURN address. Without it, `turn:` means UDP, and `turns:` means TCP. */
+/**
+ * Some builds of WebKit throw on `?transport=` in a TURN URL. Without it, `turn:` means UDP, and `turns:` means TCP. So
+ * a page that is served over plain http then only reaches the relay through UDP.
+ */
 export function withoutTransports(configuration: RTCConfiguration): RTCConfiguration {
   const { iceServers = [] } = configuration;
-  const plain = iceServers.map((server) => ({ ...server, urls: String(server.urls).split('?')[0]! }));
-  return { ...configuration, iceServers: plain };
+  const plainServers = iceServers.map((server) => ({ ...server, urls: String(server.urls).split('?')[0]! }));
+  return { ...configuration, iceServers: plainServers };
 }

@@ -1,9 +1,10 @@
 /**
- * Calls between a page and its worker, through a port. A call returns nothing, and calls on one port arrive in order.
- * Its arguments are copied, except that a port is handed over, and that a function in the last place can be called
- * back once.
+ * One-way remote procedure calls between a page and its worker, through a port. A call returns nothing, and calls on
+ * one port arrive in order. Arguments are copied, except that ports are transferred. If the last argument is a
+ * function, the other side can call it back once.
  */
 
+/** The constraint that every member of `Handlers` is a function. */
 type Calls<Handlers> = { readonly [Name in keyof Handlers]: (...args: never[]) => void };
 
 type Port = Pick<MessagePort, 'addEventListener'> & {
@@ -11,12 +12,13 @@ type Port = Pick<MessagePort, 'addEventListener'> & {
   start?(): void;
 };
 
-interface Call {
+interface CallMessage {
   readonly name: string;
   readonly args: readonly unknown[];
   readonly replyTo: MessagePort | null;
 }
 
+/** Calls the other side's handler of that name. */
 export type Caller<Handlers extends Calls<Handlers>> = <Name extends keyof Handlers & string>(
   name: Name,
   ...args: Parameters<Handlers[Name]>
@@ -24,17 +26,17 @@ export type Caller<Handlers extends Calls<Handlers>> = <Name extends keyof Handl
 
 const isPort = (value: unknown): value is MessagePort => value instanceof MessagePort;
 
-export function callerOf<Handlers extends Calls<Handlers>>(port: Port): Caller<Handlers> {
-  return (name, ...given) => {
-    const last: unknown = given.at(-1);
-    const replyTo = typeof last === 'function' ? replyPortFor(last as (...answer: unknown[]) => void) : null;
-    const args: unknown[] = replyTo ? given.slice(0, -1) : given;
-    port.postMessage({ name, args, replyTo } satisfies Call, { transfer: [...args, replyTo].filter(isPort) });
+export function createCaller<Handlers extends Calls<Handlers>>(port: Port): Caller<Handlers> {
+  return (name, ...allArgs) => {
+    const lastArg: unknown = allArgs.at(-1);
+    const replyTo = typeof lastArg === 'function' ? replyPortFor(lastArg as (...answer: unknown[]) => void) : null;
+    const args: unknown[] = replyTo ? allArgs.slice(0, -1) : allArgs;
+    port.postMessage({ name, args, replyTo } satisfies CallMessage, { transfer: [...args, replyTo].filter(isPort) });
   };
 }
 
 export function handleCalls<Handlers extends Calls<Handlers>>(port: Port, handlers: Handlers): void {
-  port.addEventListener('message', ({ data: { name, args, replyTo } }: MessageEvent<Call>) => {
+  port.addEventListener('message', ({ data: { name, args, replyTo } }: MessageEvent<CallMessage>) => {
     const reply = replyTo ? [(...answer: unknown[]) => replyTo.postMessage(answer, answer.filter(isPort))] : [];
     handlers[name as keyof Handlers](...([...args, ...reply] as never[]));
   });

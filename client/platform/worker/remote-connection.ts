@@ -1,6 +1,6 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { SendOutcome } from '#src/node/wire/lane.ts';
-import type { Path } from '#src/node/wire/link-messages.ts';
+import type { LinkPath } from '#src/node/wire/link-messages.ts';
 import { coalesced, type Timers } from '../time/timers.ts';
 import {
   type AttemptSignal,
@@ -10,44 +10,49 @@ import {
   MAX_STREAM_BACKLOG_BYTES,
   totalBytes,
 } from '../webrtc/connection.ts';
-import { type Caller, callerOf, handleCalls } from './calls.ts';
+import { type Caller, createCaller, handleCalls } from './calls.ts';
 
 /** A worker has no WebRTC. So its page makes the connection, and the worker uses it through a port. */
 
-/** How soon the worker learns that a queue has drained, or that a path is found. */
+/** How often the page tells the worker its status, while it's connecting or has bytes queued. */
 const STATUS_EVERY_MS: Milliseconds = 100;
 
-/** Bytes since the connection began, by reliable lane. */
-interface Counts {
+/** Bytes since the connection began, for each of its two reliable channels. */
+interface ByteCounts {
   stream: number;
   management: number;
 }
 
+/** What the worker calls in the page. */
 interface PageEnd {
   signal(signal: AttemptSignal): void;
   sendStream(chunks: readonly Uint8Array[]): void;
   sendDatagram(bytes: Uint8Array): void;
   sendManagement(bytes: Uint8Array): void;
-  path(reply: (path: Path | null) => void): void;
+  path(reply: (path: LinkPath | null) => void): void;
   close(): void;
 }
 
+/** What the page calls in the worker. */
 interface WorkerEnd extends ConnectionListener {
-  /** @param departed how much of what the worker has sent is no longer waiting in the page */
-  status(hasPath: boolean, departed: Counts): void;
+  /** @param flushed how many of the bytes that the worker has sent are no longer queued in the page */
+  status(hasPath: boolean, flushed: ByteCounts): void;
 }
 
-/** The worker's end. It never has more on its way than the page's connection can queue. */
+/**
+ * The worker's proxy for the connection. Bytes count as backlog until they have left the page, so the page's queue
+ * never overflows, and it never has to drop reliable data.
+ */
 export class RemoteConnection implements Connection {
   hasPath = false;
   readonly #call: Caller<PageEnd>;
-  readonly #sent: Counts = { stream: 0, management: 0 };
-  #departed: Counts = { stream: 0, management: 0 };
+  readonly #sentBytes: ByteCounts = { stream: 0, management: 0 };
+  #flushedBytes: ByteCounts = { stream: 0, management: 0 };
   #isOpen = false;
 
   /** @param port its other end has gone to `serveConnection` */
   constructor(port: MessagePort, listener: ConnectionListener) {
-    this.#call = callerOf<PageEnd>(port);
+    this.#call = createCaller<PageEnd>(port);
     handleCalls<WorkerEnd>(port, {
       ...listener,
       open: () => {
@@ -59,9 +64,9 @@ export class RemoteConnection implements Connection {
         port.close();
         listener.close(reason);
       },
-      status: (hasPath, departed) => {
+      status: (hasPath, flushed) => {
         this.hasPath = hasPath;
-        this.#departed = departed;
+        this.#flushedBytes = flushed;
       },
     });
   }
@@ -73,29 +78,29 @@ export class RemoteConnection implements Connection {
   sendStream(chunks: readonly Uint8Array[]): SendOutcome {
     if (!this.#isOpen) return 'no-link';
     const bytes = totalBytes(chunks);
-    if (this.#sent.stream - this.#departed.stream + bytes > MAX_STREAM_BACKLOG_BYTES) return 'overflow';
-    this.#sent.stream += bytes;
+    if (this.#sentBytes.stream - this.#flushedBytes.stream + bytes > MAX_STREAM_BACKLOG_BYTES) return 'overflow';
+    this.#sentBytes.stream += bytes;
     this.#call('sendStream', chunks);
     return 'sent';
   }
 
   sendDatagram(bytes: Uint8Array): SendOutcome {
     if (!this.#isOpen) return 'no-link';
-    // Of a view, the whole buffer would be copied.
+    // Without `slice`, posting a view would copy the whole buffer under it.
     this.#call('sendDatagram', bytes.slice());
     return 'sent';
   }
 
   sendManagement(bytes: Uint8Array): void {
-    this.#sent.management += bytes.length;
+    this.#sentBytes.management += bytes.length;
     this.#call('sendManagement', bytes.slice());
   }
 
   get managementBacklogBytes(): number {
-    return this.#sent.management - this.#departed.management;
+    return this.#sentBytes.management - this.#flushedBytes.management;
   }
 
-  path(): Promise<Path | null> {
+  path(): Promise<LinkPath | null> {
     return new Promise((resolve) => this.#call('path', resolve));
   }
 
@@ -107,14 +112,14 @@ export class RemoteConnection implements Connection {
 
 type QueuingConnection = Connection & { readonly streamBacklogBytes: number };
 
-/** The page's end. */
+/** Makes the real connection in the page, and serves it to the `RemoteConnection` at the port's other end. */
 export function serveConnection(
   port: MessagePort,
   timers: Pick<Timers, 'after'>,
   connect: (listener: ConnectionListener) => QueuingConnection,
 ): void {
-  const call = callerOf<WorkerEnd>(port);
-  const received: Counts = { stream: 0, management: 0 };
+  const call = createCaller<WorkerEnd>(port);
+  const receivedBytes: ByteCounts = { stream: 0, management: 0 };
   let state: 'connecting' | 'open' | 'closed' = 'connecting';
   const close = (reason: CloseReason) => {
     state = 'closed';
@@ -144,8 +149,8 @@ export function serveConnection(
       if (state === 'closed') return false;
       const { hasPath, streamBacklogBytes, managementBacklogBytes } = connection;
       call('status', hasPath, {
-        stream: received.stream - streamBacklogBytes,
-        management: received.management - managementBacklogBytes,
+        stream: receivedBytes.stream - streamBacklogBytes,
+        management: receivedBytes.management - managementBacklogBytes,
       });
       return state === 'connecting' || streamBacklogBytes + managementBacklogBytes > 0;
     },
@@ -155,13 +160,13 @@ export function serveConnection(
   handleCalls<PageEnd>(port, {
     signal: (signal) => connection.signal(signal),
     sendStream: (chunks) => {
-      received.stream += totalBytes(chunks);
+      receivedBytes.stream += totalBytes(chunks);
       connection.sendStream(chunks);
       sendStatusSoon();
     },
     sendDatagram: (bytes) => connection.sendDatagram(bytes),
     sendManagement: (bytes) => {
-      received.management += bytes.length;
+      receivedBytes.management += bytes.length;
       connection.sendManagement(bytes);
       sendStatusSoon();
     },

@@ -1,9 +1,13 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { TabLink } from '../../route.ts';
-import { type Caller, callerOf, handleCalls } from './calls.ts';
+import { type Caller, createCaller, handleCalls } from './calls.ts';
 
-/** Lets a tab in a worker use the signaling server that runs in its page. */
+/**
+ * Lets a simulated student in a worker use the signalling server that runs in its page. `TabLink` is the part of a
+ * socket.io socket that a tab needs, and the worker gets a proxy for one.
+ */
 
+/** What the worker calls in the page. */
 interface PageEnd {
   listen(event: string): void;
   connect(): void;
@@ -12,9 +16,10 @@ interface PageEnd {
   emit(timeoutMs: Milliseconds | null, event: string, ...args: unknown[]): void;
 }
 
+/** What the page calls in the worker. */
 interface WorkerEnd {
-  /** @param id that of the connection at the time; undefined if there was none */
-  hear(id: string | undefined, event: string, ...args: unknown[]): void;
+  /** Passes on an event of the socket. `id` is the socket's id at that moment, or undefined if it wasn't connected. */
+  onEvent(id: string | undefined, event: string, ...args: unknown[]): void;
 }
 
 export class RemoteServerLink implements TabLink {
@@ -24,9 +29,9 @@ export class RemoteServerLink implements TabLink {
 
   /** @param port its other end has gone to `serveServerLink` */
   constructor(port: MessagePort) {
-    this.#call = callerOf<PageEnd>(port);
+    this.#call = createCaller<PageEnd>(port);
     handleCalls<WorkerEnd>(port, {
-      hear: (id, event, ...args) => {
+      onEvent: (id, event, ...args) => {
         this.id = id;
         this.#listeners.get(event)?.(...args);
       },
@@ -59,10 +64,11 @@ export class RemoteServerLink implements TabLink {
   }
 }
 
+/** Runs in the page, and serves `link` to the `RemoteServerLink` at the port's other end. */
 export function serveServerLink(port: MessagePort, link: TabLink): void {
-  const call = callerOf<WorkerEnd>(port);
+  const call = createCaller<WorkerEnd>(port);
   handleCalls<PageEnd>(port, {
-    listen: (event) => link.on(event, (...args) => call('hear', link.id, event, ...args)),
+    listen: (event) => link.on(event, (...args) => call('onEvent', link.id, event, ...args)),
     connect: () => link.connect(),
     disconnect: () => link.disconnect(),
     emit: (timeoutMs, event, ...args) => (timeoutMs === null ? link : link.timeout(timeoutMs)).emit(event, ...args),

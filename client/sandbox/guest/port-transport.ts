@@ -1,49 +1,56 @@
 import { hasSignedInRound, signAsDelegate } from '#src/lesson/lab-kit/signatures.ts';
 import { TicketVerifier } from '#src/room/identity/tickets.ts';
 import { type Signer, signedText } from '#src/node/runtime/environment.ts';
-import type { Calls } from '#src/workshop/student-code/dispatcher.ts';
-import { copyOf, encode } from '#src/workshop/student-code/json.ts';
+import type { CallTable } from '#src/workshop/student-code/dispatcher.ts';
+import { jsonCopyOf, encode } from '#src/workshop/student-code/json.ts';
 import { signingCalls } from '#src/workshop/student-code/lab/calls.ts';
 import { Stub, type CallTransport } from '#src/workshop/student-code/stub.ts';
-import { labLoader, placeOf, problemOf, raftLoader } from '../compile.ts';
+import { labLoader, sourceLocationOf, problemOf, raftLoader } from '../compile.ts';
 import { resetLoopGuard } from '../loop-guard.ts';
 import {
   MAX_CALLS_PER_SECOND,
-  MAX_JSON_PER_SECOND,
-  type PlayRequest,
-  type RaftPlayRequest,
-  type Step,
-  type ToPlayer,
+  MAX_JSON_LENGTH_PER_SECOND,
+  type PlayLabRequest,
+  type PlayRaftRequest,
+  type CodeStep,
+  type NodeEventMessage,
 } from '../player-messages.ts';
 
-/** The transport of a live class, at the code's end. `../port-transport.ts` is the node's end. */
-export function playInClass(order: PlayRequest | RaftPlayRequest, port: MessagePort): void {
-  /** The node's clocks when it sent the current event. As in the simulator, they stand still during a step. */
-  let clocks: ToPlayer['clocks'] = [0, 0];
-  const calls: Step['calls'] = [];
+/**
+ * Runs a student's protocol or Raft for a node of a live class, inside the sandbox's worker. Each event from the node
+ * is one step, whose calls are collected and sent back together. `../port-transport.ts` is the node's end.
+ */
+export function playInClass(request: PlayLabRequest | PlayRaftRequest, port: MessagePort): void {
+  /**
+   * The node's monotonic clock and wall clock when it sent the current event. As in the simulator, they stand still
+   * during a step.
+   */
+  let clocks: NodeEventMessage['clocks'] = [0, 0];
+  const calls: CodeStep['calls'] = [];
   let jsonLength = 0;
-  const endStep = (problem: Step['problem']) => {
-    port.postMessage({ calls: calls.splice(0), problem } satisfies Step);
+  const endStep = (problem: CodeStep['problem']) => {
+    port.postMessage({ calls: calls.splice(0), problem } satisfies CodeStep);
     jsonLength = 0;
   };
 
   /** A port can't wait for a result, so the calls that have one are answered on this side. */
-  const localCalls: Calls = {
+  const localCalls: CallTable = {
     random: () => Math.random(),
     monotonic: () => clocks[0],
     wallClock: () => clocks[1],
-    ...(order.does === 'play' && delegatedSigning(order)),
+    ...(request.kind === 'play' && delegatedSigning(request)),
   };
   const transport: CallTransport = {
     post(name, args) {
-      // One call too many is enough for the node to stop the code.
-      if (calls.length > MAX_CALLS_PER_SECOND || jsonLength > MAX_JSON_PER_SECOND) return;
+      // Beyond a limit, further calls are dropped: the first one over it already makes the node stop the code.
+      if (calls.length > MAX_CALLS_PER_SECOND || jsonLength > MAX_JSON_LENGTH_PER_SECOND) return;
       const json = encode(args);
       jsonLength += json.length;
-      calls.push({ name, args: json, ...placeOf(new Error()) });
+      calls.push({ name, args: json, ...sourceLocationOf(new Error()) });
     },
-    // What is left is the board, which the node refuses: labs that have one never run students' code in class.
-    call: (name, args) => (localCalls[name] ? localCalls[name](...copyOf(args)) : transport.post(name, args)),
+    // The only other calls with a result are to the shared board, and the node refuses them. Labs that use the board
+    // never run students' code in a live class.
+    call: (name, args) => (localCalls[name] ? localCalls[name](...jsonCopyOf(args)) : transport.post(name, args)),
   };
 
   const runStep = (step: () => void) => {
@@ -57,16 +64,19 @@ export function playInClass(order: PlayRequest | RaftPlayRequest, port: MessageP
   };
   let stub: Stub | undefined;
   runStep(() => {
-    const load = order.does === 'play' ? labLoader(order.lab, order.code) : raftLoader(order.code);
+    const load = request.kind === 'play' ? labLoader(request.lab, request.code) : raftLoader(request.code);
     stub = new Stub(transport, load());
   });
-  port.onmessage = ({ data }: MessageEvent<ToPlayer>) => {
+  port.onmessage = ({ data }: MessageEvent<NodeEventMessage>) => {
     ({ clocks } = data);
     runStep(() => stub?.receive(data.event));
   };
 }
 
-function delegatedSigning({ lab, keys: { delegation, room, issuerKey } }: PlayRequest): Calls {
+/**
+ * The calls `sign` and `hasSigned`. The code signs with a key that its node has delegated to it for this round only.
+ */
+function delegatedSigning({ lab, keys: { delegation, room, issuerKey } }: PlayLabRequest): CallTable {
   const tickets = new TicketVerifier(issuerKey);
   const verifier: Pick<Signer, 'hasSigned'> = {
     hasSigned: (id, text, proof) => tickets.hasSigned(id, signedText(room, lab, text), proof),

@@ -1,4 +1,4 @@
-import { carryOut, crdtIn, type Exports, type Method } from '#src/workshop/student-code/crdt/calls.ts';
+import { callCrdt, exportedCrdt, type CrdtExports, type CrdtMethod } from '#src/workshop/student-code/crdt/calls.ts';
 import type { CrdtCaller } from '#src/workshop/projects/build-crdt/checked-crdt.ts';
 import type { Crdt, CrdtAction, CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
 import { replayField } from '#src/workshop/projects/build-crdt/replay.ts';
@@ -8,17 +8,19 @@ import { compileCrdt, problemOf } from '../compile.ts';
 import type { CrdtReport, ReplayCrdtRequest, ReplayReport, TryCrdtRequest } from '../crdt-requests.ts';
 import { resetLoopGuard } from '../loop-guard.ts';
 
-/** What the sandbox's worker does with a student's CRDTs. */
+/** Handles the requests about a student's CRDTs inside the sandbox's worker: checking them, and replaying edits. */
 
-const BUSY_EVERY_MS = 1_000;
+/** The page stops a worker that reports nothing, so a long replay says this often that it's still busy. */
+const BUSY_REPORT_EVERY_MS = 1_000;
 
+/** Compiles a student's file for `checkSteps`. Each call of the code gets a fresh budget against endless loops. */
 export function checkOptionsOf(code: string): CheckOptions {
   const runFile = compileCrdt(code);
   const load = (): CrdtCaller => {
     const exports = runFile();
     return (type, method, args) => {
       resetLoopGuard();
-      return carryOut(exports, type, method, args);
+      return callCrdt(exports, type, method, args);
     };
   };
   return { load, problemOf };
@@ -27,8 +29,8 @@ export function checkOptionsOf(code: string): CheckOptions {
 export async function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtReport) => void): Promise<void> {
   try {
     const options = checkOptionsOf(code);
-    const numbers = CRDT_STEPS.map((_, i) => i + 1);
-    for await (const [step, result] of checkSteps(numbers, () => options)) if (result) report({ step, ...result });
+    const stepNumbers = CRDT_STEPS.map((_, i) => i + 1);
+    for await (const [step, result] of checkSteps(stepNumbers, () => options)) if (result) report({ step, ...result });
     report({ isOver: true });
   } catch (error) {
     report({ problem: problemOf(error) });
@@ -39,9 +41,9 @@ export async function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtRep
 export function replayCrdt({ code, fields }: ReplayCrdtRequest, report: (report: ReplayReport) => void): void {
   let reportedAt = performance.now();
   const beforeCall = () => {
-    // Each call gets a fresh budget of steps, because the board may have any number of edits to replay.
+    // Each call gets a fresh budget against endless loops, because the board may have any number of edits to replay.
     resetLoopGuard();
-    if (performance.now() - reportedAt < BUSY_EVERY_MS) return;
+    if (performance.now() - reportedAt < BUSY_REPORT_EVERY_MS) return;
     reportedAt = performance.now();
     report({ isBusy: true });
   };
@@ -51,7 +53,7 @@ export function replayCrdt({ code, fields }: ReplayCrdtRequest, report: (report:
       try {
         report({
           outcome:
-            exports[type] === undefined ? null : replayField(instrumented(exports, type, beforeCall), type, edits),
+            exports[type] === undefined ? null : replayField(withBeforeCall(exports, type, beforeCall), type, edits),
         });
       } catch (error) {
         report({ stopped: problemOf(error) });
@@ -62,13 +64,13 @@ export function replayCrdt({ code, fields }: ReplayCrdtRequest, report: (report:
   }
 }
 
-function instrumented(exports: Exports, type: CrdtType, beforeCall: () => void): Crdt<unknown, CrdtAction> {
-  const crdt = crdtIn(exports, type);
-  const callOf =
-    (method: Method) =>
+function withBeforeCall(exports: CrdtExports, type: CrdtType, beforeCall: () => void): Crdt<unknown, CrdtAction> {
+  const crdt = exportedCrdt(exports, type);
+  const wrap =
+    (method: CrdtMethod) =>
     (...args: unknown[]): unknown => {
       beforeCall();
       return Reflect.apply(crdt[method], crdt, args);
     };
-  return { start: callOf('start'), edit: callOf('edit'), merge: callOf('merge'), value: callOf('value') };
+  return { start: wrap('start'), edit: wrap('edit'), merge: wrap('merge'), value: wrap('value') };
 }

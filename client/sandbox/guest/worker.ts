@@ -1,66 +1,76 @@
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { Search } from '#src/simulator/search/search.ts';
+import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { triedText } from '#src/simulator/search/aimed-runs.ts';
-import { type SimulatedRound, type WhatIf, whatIf } from '#src/simulator/what-if/what-if.ts';
-import { play as playRun } from '#src/workshop/projects/build-raft/play.ts';
+import { type SimulatedRound, type WhatIfResult, whatIf } from '#src/simulator/what-if/what-if.ts';
+import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
 import { trySteps } from '#src/workshop/projects/build-raft/search.ts';
-import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
-import { whatIfOf } from '#src/workshop/projects/build-raft/story.ts';
-import { builtInLab, compileLab, compileRaft, lineNow, problemOf } from '../compile.ts';
+import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import { whatIfOf } from '#src/workshop/projects/build-raft/counterexample.ts';
+import { builtInLab, compileLab, compileRaft, currentSourceLine, problemOf } from '../compile.ts';
 import { playInClass } from './port-transport.ts';
-import type { PlayRequest, RaftPlayRequest } from '../player-messages.ts';
+import type { PlayLabRequest, PlayRaftRequest } from '../player-messages.ts';
 import type {
   LoadRequest,
   RaftReport,
-  TryRequest,
+  TryLabRequest,
   TryRaftRequest,
-  TryReport,
-  WhatIfRequest,
+  TryLabReport,
+  WhatIfLabRequest,
   WhatIfRaftRequest,
-} from '../protocol-code.ts';
+} from '../requests.ts';
 import { replayCrdt, tryCrdt } from './sandboxed-crdt.ts';
 import type { ReplayCrdtRequest, TryCrdtRequest } from '../crdt-requests.ts';
 
-/** Runs students' code. Its port is its only connection to anything else. */
+/**
+ * The entry point of the sandbox's worker, which runs students' code. It takes requests from the page on one message
+ * port, which is its only connection to anything else.
+ */
 
 const REPORT_EVERY_MS = 150;
 
 /** The student's line may be deep in the stack, below the simulator's own calls. */
 (Error as { stackTraceLimit?: number }).stackTraceLimit = 60;
 
-/** The sandbox's policy allows workers. If code could start its own, they might outlive this one. */
+/** The iframe's Content-Security-Policy allows workers. If code could start its own, they might outlive this one. */
 Reflect.deleteProperty(globalThis, 'Worker');
 
-function search({ lab, code, builtIn, runs, firstRun, aimed }: TryRequest, report: (report: TryReport) => void): void {
+/**
+ * Tests a student's protocol for a lab: first in classes with random faults, then with faults aimed at chosen messages.
+ */
+function tryLab(
+  { lab, code, builtInCode, runs, firstRun, aimedShare }: TryLabRequest,
+  report: (report: TryLabReport) => void,
+): void {
   try {
-    const usual = withSystemModels(builtInLab(lab, builtIn));
-    const searching = new Search(compileLab(usual, code), usual);
-    let [totalRuns, done, reportedAt] = [runs, 0, performance.now()];
+    // The lab with its own protocol, to which the student's is compared.
+    const referenceLab = withSystemModels(builtInLab(lab, builtInCode));
+    const search = new CounterexampleSearch(compileLab(referenceLab, code), referenceLab);
+    let [totalRuns, playedCount, reportedAt] = [runs, 0, performance.now()];
     const playAll = (numbers: readonly number[], play: (number: number) => void) => {
       for (const number of numbers) {
         play(number);
-        done += 1;
-        if (done < totalRuns && performance.now() - reportedAt < REPORT_EVERY_MS) continue;
+        playedCount += 1;
+        if (playedCount < totalRuns && performance.now() - reportedAt < REPORT_EVERY_MS) continue;
         reportedAt = performance.now();
-        report({ runs: totalRuns, done, measures: searching.measures, properties: searching.properties });
+        report({ runs: totalRuns, playedCount, measures: search.measures, properties: search.properties });
       }
     };
     const randomRuns = Array.from({ length: runs }, (_, i) => firstRun + i);
-    playAll(randomRuns, (number) => searching.playRandom(number));
+    playAll(randomRuns, (number) => search.playRandom(number));
     // Planning the faults at chosen messages takes a while, so the random classes are played and reported first.
-    const isForThisWorker = (number: number) => aimed !== null && number % aimed.step === aimed.first;
-    const aimedRuns = aimed ? [...searching.aimed.runs.keys()].filter(isForThisWorker) : [];
+    const isForThisWorker = (number: number) => aimedShare !== null && number % aimedShare.stride === aimedShare.first;
+    const aimedRuns = aimedShare ? [...search.aimed.runs.keys()].filter(isForThisWorker) : [];
     totalRuns += aimedRuns.length;
-    playAll(aimedRuns, (number) => searching.playAimed(number));
-    const tried = aimedRuns.length > 0 ? triedText(searching.aimed) : null;
-    report({ shortest: searching.shortest(lineNow), tried });
+    playAll(aimedRuns, (number) => search.playAimed(number));
+    const aimedSummary = aimedRuns.length > 0 ? triedText(search.aimed) : null;
+    report({ shortest: search.shortest(currentSourceLine), aimedSummary });
   } catch (error) {
     report({ problem: problemOf(error) });
   }
 }
 
-function tryRaft({ code, runs, again }: TryRaftRequest, report: (report: RaftReport) => void): void {
+function tryRaft({ code, runs, lastFailure }: TryRaftRequest, report: (report: RaftReport) => void): void {
   try {
     const runsByStep = new Map<number, number>();
     let reportedAt = performance.now();
@@ -70,17 +80,18 @@ function tryRaft({ code, runs, again }: TryRaftRequest, report: (report: RaftRep
       reportedAt = performance.now();
       report({ step, runs: runsByStep.get(step)! });
     };
-    const steps = STEPS.map((_, i) => i + 1);
-    for (const tried of trySteps({ raft: compileRaft(code), steps, runs, again, lineNow, onRun })) report(tried);
+    const steps = RAFT_STEPS.map((_, i) => i + 1);
+    for (const trial of trySteps({ raft: compileRaft(code), steps, runs, lastFailure, currentSourceLine, onRun }))
+      report(trial);
     report({ isOver: true });
   } catch (error) {
     report({ problem: problemOf(error) });
   }
 }
 
-function playRaftAgain({ code, step, seed, changes }: WhatIfRaftRequest): WhatIf | null {
+function whatIfRaft({ code, step, seed, changes }: WhatIfRaftRequest): WhatIfResult | null {
   try {
-    return whatIfOf(playRun(STEPS[step - 1]!, compileRaft(code), seed, { changes }));
+    return whatIfOf(playRaftRun(RAFT_STEPS[step - 1]!, compileRaft(code), seed, { messageFaults: changes }));
   } catch {
     return null;
   }
@@ -89,21 +100,27 @@ function playRaftAgain({ code, step, seed, changes }: WhatIfRaftRequest): WhatIf
 /** A class that's small enough to follow each message. */
 const SMALL_CLASS_SIZE = 3;
 
-/** Enough nodes for one group or, in a lab without groups, for each reserved role and two more. */
-const fewestNodes = ({ groups, reservedRoles = 0 }: AnyLab, settings: object) =>
+/**
+ * Enough nodes for one group or, in a lab without groups, one for each special role (such as a server) and two more.
+ */
+const minNodeCount = ({ groups, reservedRoles = 0 }: AnyLab, settings: object) =>
   groups?.(settings as never)[0] ?? reservedRoles + 2;
 
 function smallestRound(lab: AnyLab): SimulatedRound {
   const settings = startingSettings(lab);
-  return { settings, nodes: Math.max(SMALL_CLASS_SIZE, fewestNodes(lab, settings)), seed: 1, changes: [] };
+  return { settings, nodes: Math.max(SMALL_CLASS_SIZE, minNodeCount(lab, settings)), seed: 1, changes: [] };
 }
 
 /** Null if the protocol throws. The student sees the error by pressing ‘Try it’. */
-function playAgain({ lab, code, builtIn, round, changes, before }: WhatIfRequest) {
+function whatIfLab({ lab, code, builtInCode, round, changes, baselineChanges }: WhatIfLabRequest) {
   try {
-    const compiled = compileLab(withSystemModels(builtInLab(lab, builtIn)), code);
-    const baseRound = round ?? smallestRound(compiled);
-    return whatIf(compiled, { ...baseRound, changes }, before ? { ...baseRound, changes: before } : undefined);
+    const studentsLab = compileLab(withSystemModels(builtInLab(lab, builtInCode)), code);
+    const baseRound = round ?? smallestRound(studentsLab);
+    return whatIf(
+      studentsLab,
+      { ...baseRound, changes },
+      baselineChanges ? { ...baseRound, changes: baselineChanges } : undefined,
+    );
   } catch {
     return null;
   }
@@ -113,26 +130,26 @@ self.addEventListener(
   'message',
   ({ ports: [port] }) => {
     port!.onmessage = ({
-      data: order,
+      data: request,
     }: MessageEvent<
       | LoadRequest
-      | TryRequest
-      | PlayRequest
-      | RaftPlayRequest
-      | WhatIfRequest
+      | TryLabRequest
+      | PlayLabRequest
+      | PlayRaftRequest
+      | WhatIfLabRequest
       | TryRaftRequest
       | WhatIfRaftRequest
       | TryCrdtRequest
       | ReplayCrdtRequest
     >) => {
-      if (order.does === 'load') port!.postMessage('loaded');
-      else if (order.does === 'play' || order.does === 'play raft') playInClass(order, port!);
-      else if (order.does === 'what if') port!.postMessage(playAgain(order));
-      else if (order.does === 'try raft') tryRaft(order, (report) => port!.postMessage(report));
-      else if (order.does === 'what if raft') port!.postMessage(playRaftAgain(order));
-      else if (order.does === 'try crdt') void tryCrdt(order, (report) => port!.postMessage(report));
-      else if (order.does === 'replay crdt') replayCrdt(order, (report) => port!.postMessage(report));
-      else search(order, (report) => port!.postMessage(report));
+      if (request.kind === 'load') port!.postMessage('loaded');
+      else if (request.kind === 'play' || request.kind === 'play raft') playInClass(request, port!);
+      else if (request.kind === 'what if') port!.postMessage(whatIfLab(request));
+      else if (request.kind === 'try raft') tryRaft(request, (report) => port!.postMessage(report));
+      else if (request.kind === 'what if raft') port!.postMessage(whatIfRaft(request));
+      else if (request.kind === 'try crdt') void tryCrdt(request, (report) => port!.postMessage(report));
+      else if (request.kind === 'replay crdt') replayCrdt(request, (report) => port!.postMessage(report));
+      else tryLab(request, (report) => port!.postMessage(report));
     };
   },
   { once: true },

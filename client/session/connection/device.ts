@@ -15,34 +15,36 @@ import type { CodeRunner } from '../../sandbox/port-transport.ts';
 /** Deleting the disks of closed tabs waits this long, so that it doesn't slow down joining. */
 export const DELETE_OLD_DISKS_AFTER_MS: Milliseconds = 15_000;
 
+/** A node's disk, which survives a reload of the page. */
 export interface DurableDisk extends Disk {
-  /** Empties it unless `keep`. Rejects with a DiskFailure. */
-  reset(keep: boolean): Promise<void>;
+  /** Prepares the disk for a restart of the node, and empties it unless `keepContents`. Rejects with a DiskFailure. */
+  reset(keepContents: boolean): Promise<void>;
   close(): void;
 }
 
-/** What a node or an observer runs on: a browser's tab, or the phone of a simulated student. */
+/** What a node, or a page that only observes the class, runs on: a browser's tab, or a simulated student's phone. */
 export interface Device {
-  /** The key under which its identity is stored. Each device of a page has its own. */
+  /** The key under which the device's identity is stored. Each device of a page has its own. */
   readonly storageName: string;
-  /** Only if all its tabs are one node. Otherwise each tab has an identity of its own. */
-  readonly phone?: PhoneStorage;
+  /** Only a real phone has this, so that all its tabs are one node. Elsewhere each tab has an identity of its own. */
+  readonly phoneStorage?: PhoneStorage;
   readonly isSimulated: boolean;
-  /** Whether it makes a lab's choices without being asked. */
+  /** Whether the choices that a lab offers to a student are made automatically. Only true of simulated students. */
   choosesByItself(): boolean;
   readonly timers: Pick<TabTimers, 'now' | 'after' | 'start' | 'stop'>;
   readonly network: PeerNetwork;
+  /** The socket to the signalling server. */
   readonly server: TabLink;
   /** Rejects with a DiskFailure if the browser provides no storage. */
   openDisk(id: NodeId, onLost: (problem: DiskProblem) => void): Promise<DurableDisk>;
   /** Resolves to a function that makes a sandbox for a student's code. */
   loadSandbox(): Promise<() => CodeRunner>;
-  /** Only a page can tell when it wakes up. */
-  loadWaking?(): Promise<typeof import('./waking.ts')>;
-  /** Whether it's a phone or tablet on which the page is hidden. A laptop's tab in the background plays on. */
+  /** Loads the code that checks connections after the device has slept. It needs a document, so a worker lacks it. */
+  loadWakeDetector?(): Promise<typeof import('./waking.ts')>;
+  /** Whether it's a phone or tablet on which the page is hidden. A laptop's hidden tab keeps running. */
   readonly mayBeSuspended: () => boolean;
   onVisibilityChange(listener: () => void): Cancel;
-  /** Starts again from nothing, after the identity has been forgotten. */
+  /** Restarts as a new node, after the stored identity has been deleted. A tab reloads for that. */
   startAnew(): void;
 }
 
@@ -57,13 +59,13 @@ export function tabDevice(room: RoomCode, storageName: string, network = webRtc)
     server: linkToServer(room),
     openDisk(id, onLost) {
       timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
-      return openNodeDisk(room, id, timers, onLost, this.phone !== undefined);
+      return openNodeDisk(room, id, timers, onLost, this.phoneStorage !== undefined);
     },
     async loadSandbox() {
       const { Sandbox } = await import('../../sandbox/sandbox.ts');
       return () => new Sandbox();
     },
-    loadWaking: () => import('./waking.ts'),
+    loadWakeDetector: () => import('./waking.ts'),
     mayBeSuspended,
     onVisibilityChange(listener) {
       document.addEventListener('visibilitychange', listener);
@@ -75,5 +77,5 @@ export function tabDevice(room: RoomCode, storageName: string, network = webRtc)
 
 /** The device of a student's page. On a phone, all tabs are one node. */
 export function studentDevice(room: RoomCode): Device {
-  return { ...tabDevice(room, 'node'), ...(isOneNode() && { phone: new PhoneStorage(room) }) };
+  return { ...tabDevice(room, 'node'), ...(isOneNode() && { phoneStorage: new PhoneStorage(room) }) };
 }

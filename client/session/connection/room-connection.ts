@@ -1,12 +1,12 @@
-import type { ActAnswer, Admission } from '#src/room/control-plane.ts';
+import type { OrderAnswer, Admission } from '#src/room/control-plane.ts';
 import { shownName } from '#src/room/hidden.ts';
-import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
+import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { SUPERSEDED_TEXT } from '#src/node/wire/refusal-texts.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
-import type { Member, Present, Refusal, RoomInfo, Signal } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember, PresenceUpdate, Refusal, RoomInfo, Signal } from '#src/node/wire/signaling-messages.ts';
 import { animalName } from '../../platform/identity/animal-names.ts';
 import { iceSetupFor, relayMemory, serverAddress } from '../../platform/webrtc/ice.ts';
 import { IdentityHolder } from '../../platform/identity/identity.ts';
@@ -14,34 +14,37 @@ import { BYE_FLUSH_MS } from '../../platform/webrtc/link.ts';
 import { Mesh, type MeshOptions } from '../../platform/webrtc/mesh.ts';
 import { SignalingClient, type SignalingListener } from '../../platform/signaling/signaling-client.ts';
 import type { Device } from './device.ts';
-import type { Waking } from './waking.ts';
+import type { WakeDetector } from './waking.ts';
 
-export type ServerView = 'connecting' | 'connected' | 'gone';
+/** The state of the tab's socket to the signalling server. */
+export type ServerStatus = 'connecting' | 'connected' | 'gone';
 
+/** How far the tab has got in joining its room. */
 export type JoinPhase =
-  | { readonly at: 'no-webrtc' }
-  | { readonly at: 'entering' }
-  | { readonly at: 'inside' }
-  /** Trying again may help. */
-  | { readonly at: 'refused'; readonly code: RefusalCode; readonly message: string }
-  /** Out for good: removed, superseded, or the room has ended. */
-  | { readonly at: 'out'; readonly code: RefusalCode; readonly message: string };
+  | { readonly status: 'no-webrtc' }
+  | { readonly status: 'entering' }
+  | { readonly status: 'inside' }
+  /** The server has rejected the tab, but trying again may help. */
+  | { readonly status: 'refused'; readonly code: RefusalCode; readonly message: string }
+  /** Out for good: the teacher has removed the tab, a newer tab has taken over its node, or the room has ended. */
+  | { readonly status: 'out'; readonly code: RefusalCode; readonly message: string };
 
 /** The delay before joining again: long enough to relieve a busy server, and too short for anybody to notice. */
 const RETRY_MS: Milliseconds = 1_000;
 
-/** After these errors, this tab must not retry, not even on request. */
+/** After these errors, the tab never retries. 'god-view-off': students may no longer watch the whole class. */
 const FINAL_REFUSALS: ReadonlySet<RefusalCode> = new Set(['removed', 'superseded', 'room-ended', 'god-view-off']);
 
 /**
- * After these errors, the tab soon retries without a word. A full disk (`not-saved`) may take longer, so it's shown.
+ * After a transient error, the tab soon retries. The silent ones pass so quickly that the page doesn't show them,
+ * unlike a full server or its full disk ('not-saved').
  */
 const SILENT_REFUSALS: ReadonlySet<RefusalCode> = new Set(['too-fast', 'closing']);
 const TRANSIENT_REFUSALS: ReadonlySet<RefusalCode> = new Set([...SILENT_REFUSALS, 'not-saved', 'server-full']);
 
 const SUPERSEDED: Refusal = { code: 'superseded', message: SUPERSEDED_TEXT };
 
-/** A message from a teacher's page to a node while the server is away. */
+/** What a teacher's page sends straight to a node while the server is down: a new state of the room, or an order. */
 export interface TeacherMessage {
   readonly roomState?: RoomState;
   readonly act?: NodeOrder;
@@ -51,52 +54,59 @@ export interface RoomConnectionOptions extends Pick<
   MeshOptions,
   'room' | 'changed' | 'reported' | 'telemetry' | 'willChoose'
 > {
+  /** An observer, such as the teacher's page, is linked to the nodes but runs no protocols. */
   readonly kind: 'node' | 'observer';
   readonly device: Device;
   /** The teacher's key. An observer without it can only watch. */
   readonly key?: string;
+  /** Returns the name to join with. It's called once the identity has been claimed. */
   readonly name: (identityHolder: IdentityHolder) => string;
   /** Called once the tab has claimed its identity, before it joins the room. */
-  readonly ready?: () => void;
+  readonly onReady?: () => void;
   /** Called whenever the server admits the tab, for the first time or again. */
-  readonly admitted?: () => void;
-  readonly network?: (roomState: RoomState) => void;
-  /** Returns null, or a sentence that says why it failed. */
-  readonly act?: (act: NodeOrder) => string | null | Promise<string | null>;
+  readonly onAdmitted?: () => void;
+  readonly onRoomState?: (roomState: RoomState) => void;
+  /** Carries out a teacher's order, such as a crash. Returns null, or a sentence that says why it failed. */
+  readonly carryOutOrder?: (act: NodeOrder) => string | null | Promise<string | null>;
   /** The server has lost its connection to that node. */
-  readonly memberDisconnected?: (id: NodeId) => void;
+  readonly onMemberDisconnected?: (id: NodeId) => void;
   /** The teacher has just removed somebody. */
-  readonly removed?: () => void;
+  readonly onRemoved?: () => void;
   /** The page is closing. Messages sent now may still arrive. */
-  readonly leaving?: () => void;
-  /** Another tab continues this node. */
-  readonly superseded?: () => void;
+  readonly onLeaving?: () => void;
+  /** A newer tab has taken over this node. */
+  readonly onSuperseded?: () => void;
 }
 
-/** A tab's presence in a room: claims an identity, joins, and rejoins whenever the server returns. */
+/**
+ * A tab's presence in a room: claims an identity, joins, and rejoins whenever the server returns. It passes the
+ * server's news about members on to the mesh, which holds the tab's WebRTC links. The methods from `connected` to `out`
+ * handle the server's events (`SignalingListener`), and most are named after them.
+ */
 export class RoomConnection implements SignalingListener {
   readonly code: RoomCode;
   readonly timers: Device['timers'];
   readonly signaling: SignalingClient;
   readonly identityHolder: IdentityHolder;
   readonly mesh: Mesh;
-  phase: JoinPhase = { at: 'entering' };
-  server: ServerView = 'connecting';
+  phase: JoinPhase = { status: 'entering' };
+  server: ServerStatus = 'connecting';
   roomInfo: RoomInfo | null = null;
+  /** The server's reply when it last let this tab in. */
   admission: Admission | null = null;
-  roomState: RoomState = UNTOUCHED;
-  /** It's loaded once the tab has been admitted. */
-  waking: Waking | undefined;
+  roomState: RoomState = INITIAL_ROOM_STATE;
+  /** Undefined until the tab has been admitted and the detector's code has loaded. */
+  wakeDetector: WakeDetector | undefined;
 
   #options: RoomConnectionOptions;
-  /** No other tab has this one's identity. */
+  /** True once it's certain that no other tab uses the same identity. */
   #hasClaimedIdentity = false;
   #cancelRetry: Cancel | null = null;
-  #detach: Cancel | undefined;
-  #stopped = false;
-  #onAdmitted!: () => void;
-  /** Resolves once the tab has its ticket, and can sign. */
-  readonly whenAdmitted = new Promise<void>((resolve) => (this.#onAdmitted = resolve));
+  #detachFromNetwork: Cancel | undefined;
+  #isStopped = false;
+  #resolveWhenAdmitted!: () => void;
+  /** Resolves once the tab has its ticket (its key, signed by the server), and so can sign messages. */
+  readonly whenAdmitted = new Promise<void>((resolve) => (this.#resolveWhenAdmitted = resolve));
 
   constructor(options: RoomConnectionOptions) {
     const { room, kind, device, changed, reported, telemetry, willChoose } = options;
@@ -104,7 +114,7 @@ export class RoomConnection implements SignalingListener {
     this.code = room;
     this.timers = device.timers;
     this.signaling = new SignalingClient(this, device.server);
-    this.identityHolder = new IdentityHolder(device.storageName, device.phone);
+    this.identityHolder = new IdentityHolder(device.storageName, device.phoneStorage);
     const { id, incarnation } = this.identityHolder.identity;
     this.mesh = new Mesh({
       self: { id, incarnation, name: '', role: kind, plugged: true, present: true },
@@ -118,56 +128,58 @@ export class RoomConnection implements SignalingListener {
       ...(reported && { reported }),
       ...(telemetry && { telemetry }),
       ...(willChoose && { willChoose }),
-      teacherMessage: (what) => this.#onTeacherMessage(what as unknown as TeacherMessage),
+      teacherMessage: (message) => this.#onTeacherMessage(message as unknown as TeacherMessage),
     });
     this.mesh.relayMemory = relayMemory;
     this.mesh.shownName = (id, name) => shownName(this.roomState.choices.hidden, id, name);
   }
 
-  get self(): Member {
+  get self(): RoomMember {
     return this.mesh.selfMember();
   }
 
   start(): void {
-    if (!this.mesh.network.isAvailable) return this.#setPhase({ at: 'no-webrtc' });
+    if (!this.mesh.network.isAvailable) return this.#setPhase({ status: 'no-webrtc' });
     this.timers.start();
     this.signaling.start();
     addEventListener('pagehide', this.#onPageHide);
     addEventListener('pageshow', this.#onPageShow);
-    addEventListener('storage', this.stepBackIfSuperseded);
+    addEventListener('storage', this.leaveIfSuperseded);
     void this.#identify();
   }
 
   stop(): void {
-    this.#stopped = true;
+    this.#isStopped = true;
     removeEventListener('pagehide', this.#onPageHide);
     removeEventListener('pageshow', this.#onPageShow);
-    removeEventListener('storage', this.stepBackIfSuperseded);
-    this.waking?.stop();
+    removeEventListener('storage', this.leaveIfSuperseded);
+    this.wakeDetector?.stop();
     this.#cancelRetry?.();
-    this.#detach?.();
+    this.#detachFromNetwork?.();
     this.mesh.stop();
     this.signaling.leave();
     this.identityHolder.release();
-    // Links close once their bye is on its way. Without the timers, their connections would stay open for good.
+    // Each link sends a last message, and closes by a timer. Stopping the timers now would leave it open for good.
     this.timers.after(2 * BYE_FLUSH_MS, () => this.timers.stop());
   }
 
-  /** Announces a new name or plug state: to the peers at once, and to the server if it's connected. */
+  /** Announces a new name, or that the node is plugged in or not: to the peers, and to the server if it's connected. */
   announce(change: { name?: string; plugged?: boolean }): void {
     this.mesh.setSelf({ ...this.self, ...change });
     if (this.signaling.connected) void this.#sendPresence(change);
     this.#options.changed();
   }
 
-  async #sendPresence(change: Present): Promise<void> {
+  async #sendPresence(change: PresenceUpdate): Promise<void> {
     const answer = await this.signaling.present(change);
     // Another tab has taken this name first. Joining again gets a free one.
     if (!answer.ok && answer.refusal.code === 'name-taken') void this.enter();
   }
 
-  /** Starts a new incarnation. To the others, a restarted node looks like a reloaded page. */
-  renew(): void {
+  /**
+   * Rejoins with the same id and the next incarnation number. To others, a restarted node looks like a reloaded page.
+   */
+  startNewIncarnation(): void {
     this.identityHolder.renew();
     const { incarnation } = this.identityHolder.identity;
     this.mesh.revive({ ...this.self, incarnation });
@@ -182,21 +194,23 @@ export class RoomConnection implements SignalingListener {
     this.signaling.start();
   }
 
-  /** On a phone, only the newest tab is the node. */
-  readonly stepBackIfSuperseded = (): void => {
-    if (this.#options.device.phone?.isSuperseded && this.#hasClaimedIdentity && this.phase.at !== 'out')
+  /** On a phone, only the newest tab is the node. An older one leaves the room. */
+  readonly leaveIfSuperseded = (): void => {
+    if (this.#options.device.phoneStorage?.isSuperseded && this.#hasClaimedIdentity && this.phase.status !== 'out')
       this.out(SUPERSEDED);
   };
 
+  /** Asks the server to let this tab in. It does nothing until the identity is claimed and the socket is connected. */
   async enter(): Promise<void> {
-    this.stepBackIfSuperseded();
-    if (!this.#hasClaimedIdentity || this.server !== 'connected' || this.phase.at === 'out') return;
+    this.leaveIfSuperseded();
+    if (!this.#hasClaimedIdentity || this.server !== 'connected' || this.phase.status === 'out') return;
     const { room, key, device } = this.#options;
-    const takesOver = this.admission !== null || device.phone !== undefined;
+    // This tab knows that it's no duplicate, so it may replace another connection that has its id.
+    const takesOver = this.admission !== null || device.phoneStorage !== undefined;
     const { id, incarnation, name, role, plugged } = this.self;
     const request = { room, id, incarnation, name, role, plugged, takesOver, ...(key !== undefined && { key }) };
     const answer = await this.signaling.enter(request, this.identityHolder.keys);
-    if (this.#stopped || (this.phase as JoinPhase).at === 'out') return;
+    if (this.#isStopped || (this.phase as JoinPhase).status === 'out') return;
     if (answer.ok) this.#admit(answer, name);
     else this.refused(answer.refusal);
   }
@@ -212,24 +226,27 @@ export class RoomConnection implements SignalingListener {
     this.#options.changed();
   }
 
-  member(member: Member): void {
+  /** A member has joined or changed. It's `present` while the server has a connection to it. */
+  member(member: RoomMember): void {
     const before = this.mesh.member(member.id);
     this.mesh.updateMember(member);
     const wasPresentInThisIncarnation = before?.present === true && before.incarnation === member.incarnation;
-    if (wasPresentInThisIncarnation && !member.present) this.#options.memberDisconnected?.(member.id);
+    if (wasPresentInThisIncarnation && !member.present) this.#options.onMemberDisconnected?.(member.id);
   }
 
+  /** A member has left the room. */
   gone(id: NodeId): void {
     this.mesh.dropMember(id);
-    this.#options.memberDisconnected?.(id);
+    this.#options.onMemberDisconnected?.(id);
   }
 
+  /** The teacher has removed these members. */
   removed(ids: readonly NodeId[]): void {
     this.mesh.banMembers(ids);
-    this.#options.removed?.();
+    this.#options.onRemoved?.();
   }
 
-  /** The server has dropped a member that stayed away. `memberDisconnected` was already called for it. */
+  /** The server has dropped a member that stayed away. `onMemberDisconnected` was already called for it. */
   expired(id: NodeId): void {
     this.mesh.markUnlisted(id);
   }
@@ -243,25 +260,28 @@ export class RoomConnection implements SignalingListener {
     this.mesh.receiveSignal('server', from, nonce, signal);
   }
 
-  network(roomState: RoomState): void {
+  receiveRoomState(roomState: RoomState): void {
     if (roomState.version <= this.roomState.version) return;
     this.roomState = roomState;
-    this.#options.network?.(roomState);
+    this.#options.onRoomState?.(roomState);
     this.#options.changed();
   }
 
-  async act(act: NodeOrder): Promise<ActAnswer> {
-    const { act: perform } = this.#options;
+  /** Carries out a teacher's order for this node. */
+  async act(act: NodeOrder): Promise<OrderAnswer> {
+    const { carryOutOrder: perform } = this.#options;
     const message = perform ? await perform(act) : 'This tab takes no orders.';
     return message === null ? { ok: true } : { ok: false, message };
   }
 
   #onTeacherMessage({ roomState, act }: TeacherMessage): void {
-    if (roomState) this.network(roomState);
+    if (roomState) this.receiveRoomState(roomState);
     if (act) void this.act(act);
   }
 
-  /** If a single message is rejected, nothing changes. If joining is rejected, the tab has to react. */
+  /**
+   * Handles a rejected attempt to join. Once the tab is in the room, a refusal is about one message, and is ignored.
+   */
   refused(refusal: Refusal): void {
     if (this.signaling.connected) return;
     if (FINAL_REFUSALS.has(refusal.code)) return this.out(refusal);
@@ -270,20 +290,22 @@ export class RoomConnection implements SignalingListener {
       this.#cancelRetry?.();
       this.#cancelRetry = this.timers.after(RETRY_MS, () => void this.enter());
     }
-    if (!SILENT_REFUSALS.has(refusal.code)) this.#setPhase({ at: 'refused', ...refusal });
+    if (!SILENT_REFUSALS.has(refusal.code)) this.#setPhase({ status: 'refused', ...refusal });
   }
 
+  /** Leaves the room for good. */
   out(refusal: Refusal): void {
     this.mesh.stop();
     this.signaling.stop();
+    // A phone's next tab mustn't inherit the removed identity.
     if (refusal.code === 'removed') this.identityHolder.leaveToThisTab();
-    if (refusal.code === 'superseded') this.#options.superseded?.();
-    this.#setPhase({ at: 'out', ...refusal });
+    if (refusal.code === 'superseded') this.#options.onSuperseded?.();
+    this.#setPhase({ status: 'out', ...refusal });
   }
 
   /**
-   * Joins as a new node. The device reloads for that, so that nothing of the old one stays. A phone's tab that has
-   * stepped back can't make the phone forget its node, and so takes it back.
+   * Joins as a new node. The device reloads for that, so that nothing of the old one stays. A superseded tab can't
+   * delete the phone's identity, so after the reload it takes that node over again.
    */
   startAnew(): void {
     this.identityHolder.forget();
@@ -292,43 +314,44 @@ export class RoomConnection implements SignalingListener {
 
   async #identify(): Promise<void> {
     await this.identityHolder.claim(this.timers);
-    if (this.#stopped) return;
+    if (this.#isStopped) return;
     const { id, incarnation } = this.identityHolder.identity;
     this.mesh.setSelf({ ...this.self, id, incarnation, name: this.#options.name(this.identityHolder) });
     this.#hasClaimedIdentity = true;
-    this.#detach = this.mesh.network.attach(id);
-    this.#options.ready?.();
+    this.#detachFromNetwork = this.mesh.network.attach(id);
+    this.#options.onReady?.();
     void this.enter();
   }
 
   #admit(admission: Admission, requestedName: string): void {
     const relayBefore = this.admission?.ice.relay;
     this.admission = admission;
-    this.identityHolder.admitted(admission);
-    this.#onAdmitted();
+    this.identityHolder.setTicket(admission);
+    this.#resolveWhenAdmitted();
     this.roomInfo = admission.room;
     this.mesh.ice = iceSetupFor(admission.ice, serverAddress(location, admission.joinUrls));
-    this.network(admission.network);
-    if (this.mesh.banMembers(admission.removed)) this.#options.removed?.();
+    this.receiveRoomState(admission.roomState);
+    if (this.mesh.banMembers(admission.removed)) this.#options.onRemoved?.();
     this.mesh.setRoster(admission.members);
+    // A restart of the server has ended all links through its relay.
     if (relayBefore && relayBefore.instance !== admission.ice.relay?.instance) this.mesh.renewRelayedLinks();
-    this.#setPhase({ at: 'inside' });
-    this.#options.admitted?.();
-    if (this.waking) this.waking.admitted();
-    else void this.#watchWaking();
+    this.#setPhase({ status: 'inside' });
+    this.#options.onAdmitted?.();
+    if (this.wakeDetector) this.wakeDetector.onAdmitted();
+    else void this.#startWakeDetector();
     // The tab takes the name that the server assigned, unless its student has just chosen another.
     const assignedName = admission.members.find(({ id }) => id === this.self.id)?.name;
     if (assignedName && assignedName !== requestedName && this.self.name === requestedName)
       this.mesh.setSelf({ ...this.self, name: assignedName });
   }
 
-  async #watchWaking(): Promise<void> {
+  async #startWakeDetector(): Promise<void> {
     const { device, changed } = this.#options;
     // If it can't be loaded, the next admission tries again.
-    const loaded = await device.loadWaking?.().catch(() => {});
-    if (!loaded || this.waking || this.#stopped) return;
-    this.waking = new loaded.Waking(this, changed);
-    this.waking.start();
+    const loaded = await device.loadWakeDetector?.().catch(() => {});
+    if (!loaded || this.wakeDetector || this.#isStopped) return;
+    this.wakeDetector = new loaded.WakeDetector(this, changed);
+    this.wakeDetector.start();
   }
 
   #setPhase(phase: JoinPhase): void {
@@ -337,7 +360,7 @@ export class RoomConnection implements SignalingListener {
   }
 
   #onPageHide = (): void => {
-    this.#options.leaving?.();
+    this.#options.onLeaving?.();
     this.mesh.abandon();
     this.signaling.leave();
   };
@@ -351,22 +374,27 @@ export class RoomConnection implements SignalingListener {
 /** How much of its id names an unknown node: enough to tell apart the few that left before this tab joined. */
 const ID_SUFFIX_LENGTH = 4;
 
-export function nameOf(identityHolder: IdentityHolder): string {
-  const { chosenName, givenName } = identityHolder.identity;
+/** The name that the student has chosen or, without one, the animal's name that the tab was given. */
+export function ownName(identityHolder: IdentityHolder): string {
+  const { chosenName, defaultName } = identityHolder.identity;
   if (chosenName !== undefined) return chosenName;
-  if (givenName === undefined) identityHolder.setGivenName(animalName(new Set()));
-  return identityHolder.identity.givenName!;
+  if (defaultName === undefined) identityHolder.setDefaultName(animalName(new Set()));
+  return identityHolder.identity.defaultName!;
 }
 
 /**
- * A new name if somebody else has this tab's name, and otherwise null. It's another animal, because that is easier to
- * call across a room than a name with a number.
+ * If another member has this tab's animal name, stores and returns a new one. Otherwise it returns null. Another animal
+ * is easier to call across a room than a name with a number.
  */
-export function anotherName(identityHolder: IdentityHolder, self: Member, others: readonly Member[]): string | null {
+export function renameIfTaken(
+  identityHolder: IdentityHolder,
+  self: RoomMember,
+  others: readonly RoomMember[],
+): string | null {
   if (identityHolder.identity.chosenName !== undefined || !others.some(({ name }) => name === self.name)) return null;
-  const another = animalName(new Set(others.map(({ name }) => name)));
-  identityHolder.setGivenName(another);
-  return another;
+  const newName = animalName(new Set(others.map(({ name }) => name)));
+  identityHolder.setDefaultName(newName);
+  return newName;
 }
 
 /** A name for a node that this page has never met, such as the author of an old edit. */

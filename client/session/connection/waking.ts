@@ -7,26 +7,26 @@ import type { Mesh } from '../../platform/webrtc/mesh.ts';
 
 /**
  * After a phone has slept, its socket and its links may look open and be dead. Their own timeouts would take up to half
- * a minute to find out, so a page that wakes up probes them all at once. WAKE-1 to WAKE-5 are in README.md.
+ * a minute to find out, so a page that wakes up probes them all at once. It replaces those that don't answer.
  */
 
-/** A time in which the browser ran none of this page's code, by the wall clock: a phone's other clocks may stop, too. */
-export interface Pause {
-  readonly from: Milliseconds;
-  readonly to: Milliseconds;
+/** A period in which the browser ran none of this page's code. It's by the wall clock, because others may stop, too. */
+export interface PagePause {
+  readonly startedAt: Milliseconds;
+  readonly endedAt: Milliseconds;
 }
 
-/** What `Waking` needs of a `RoomConnection`. */
+/** What `WakeDetector` needs of a `RoomConnection`. */
 interface WatchedConnection {
   readonly timers: Timers;
   readonly signaling: SignalingClient;
   readonly mesh: Mesh;
-  readonly phase: { readonly at: string };
+  readonly phase: { readonly status: string };
   reconnect(): void;
-  stepBackIfSuperseded(): void;
+  leaveIfSuperseded(): void;
 }
 
-/** How often a hidden page notes that it still runs. */
+/** How often a hidden page checks the time, to detect that it was paused. */
 const TICK_MS: Milliseconds = 1_000;
 
 /** A longer gap between two ticks is a pause. A shorter one may be a busy machine. */
@@ -35,48 +35,49 @@ const MIN_PAUSE_MS: Milliseconds = 3_000;
 /** How long an answer may take after a pause or a change of the network. On a LAN, it takes a few milliseconds. */
 const PROBE_TIMEOUT_MS: Milliseconds = 1_000;
 
-/** A page that was only hidden has little reason to doubt its connections, so it waits almost as long as a request does. */
-const PATIENT_PROBE_TIMEOUT_MS: Milliseconds = 4_000;
+/** The timeout if the page was hidden but never paused. Its connections probably work, so they get more time. */
+const LONG_PROBE_TIMEOUT_MS: Milliseconds = 4_000;
 
 /**
- * A probe's time is counted in steps. If the page is busy, each step is late, and answers that have long arrived get
- * their turn before the last one. Each step repeats the pings that have no answer yet.
+ * A probe's timeout is a chain of short timers. On a busy page each of them is late, so answers that have already
+ * arrived are handled before the timeout ends. Each step also repeats the pings that have no answer yet.
  */
-const STEP_MS: Milliseconds = 250;
+const PROBE_STEP_MS: Milliseconds = 250;
 
-/** The probe and new links take about a second and a half, once the Wi-Fi is back. */
+/**
+ * How long a page counts as just woken. The probe and new links take about a second and a half, once the Wi-Fi is back.
+ */
 const RELINK_MS: Milliseconds = 5_000;
 
-/** Browsers keep this many connections to one server. */
-const HTTP_CONNECTIONS = 6;
+/** Browsers keep up to this many HTTP/1.1 connections to one server. */
+const MAX_HTTP_CONNECTIONS = 6;
 
-/** Tells when a page wakes up, and then has its connections checked. */
-export class Waking {
-  /** The latest one. */
-  pause: Pause | null = null;
+/** Detects that the page has woken up or is on another network, and then probes its connections. */
+export class WakeDetector {
+  lastPause: PagePause | null = null;
   readonly #connection: WatchedConnection;
-  readonly #changed: () => void;
-  #ranAt: Milliseconds = Date.now();
+  readonly #onChange: () => void;
+  #lastRanAt: Milliseconds = Date.now();
   #cancelTick: Cancel | null = null;
   #cancelProbe: Cancel | null = null;
   /** There has been a pause or a change of the network since the last probe ended. */
-  #expectsDamage = false;
-  /** Calls and knocks since the page woke up may have been lost, because it had no server. */
+  #expectsDeadConnections = false;
+  /** The page has had no server since it woke up, so the signals that open new links may have been lost. */
   #awaitsServer = false;
-  readonly #listening = new AbortController();
+  readonly #listenerController = new AbortController();
 
-  constructor(connection: WatchedConnection, changed: () => void) {
+  constructor(connection: WatchedConnection, onChange: () => void) {
     this.#connection = connection;
-    this.#changed = changed;
+    this.#onChange = onChange;
   }
 
   /** For a moment after a pause, it's normal to have no links. */
   get hasJustWoken(): boolean {
-    return this.pause !== null && Date.now() - this.pause.to < RELINK_MS;
+    return this.lastPause !== null && Date.now() - this.lastPause.endedAt < RELINK_MS;
   }
 
   start(): void {
-    const { signal } = this.#listening;
+    const { signal } = this.#listenerController;
     for (const type of ['visibilitychange', 'resume']) document.addEventListener(type, this.#onLifecycle, { signal });
     addEventListener('online', this.#onNetworkChange, { signal });
     watchKindOfNetwork(this.#onNetworkChange, signal);
@@ -84,13 +85,13 @@ export class Waking {
   }
 
   stop(): void {
-    this.#listening.abort();
+    this.#listenerController.abort();
     this.#cancelTick?.();
     this.#cancelProbe?.();
   }
 
   /** The server has admitted the tab again, so its signals get through now. */
-  admitted(): void {
+  onAdmitted(): void {
     if (!this.#awaitsServer) return;
     this.#awaitsServer = false;
     this.#replace(this.#links().filter((link) => !link.open));
@@ -102,59 +103,61 @@ export class Waking {
   };
 
   #onNetworkChange = (): void => {
-    this.#expectsDamage = true;
+    this.#expectsDeadConnections = true;
     this.#probe();
   };
 
   /** Only a hidden page is ever paused, so a visible one needs no ticks. */
   #tick(): void {
     const now = Date.now();
-    const wasPaused = this.#cancelTick !== null && now - this.#ranAt > MIN_PAUSE_MS;
+    const wasPaused = this.#cancelTick !== null && now - this.#lastRanAt > MIN_PAUSE_MS;
     if (wasPaused) {
-      this.pause = { from: this.#ranAt, to: now };
-      this.#expectsDamage = true;
+      this.lastPause = { startedAt: this.#lastRanAt, endedAt: now };
+      this.#expectsDeadConnections = true;
       this.#probe();
     }
-    this.#ranAt = now;
+    this.#lastRanAt = now;
     this.#cancelTick?.();
     this.#cancelTick = document.hidden ? this.#connection.timers.after(TICK_MS, () => this.#tick()) : null;
   }
 
-  /** It replaces a probe that is under way. An answer to that one still counts for a link. */
+  /**
+   * Pings the server and all links. It replaces a probe that is under way, but a link's answer to that still counts.
+   */
   #probe(): void {
     // A tab that was frozen may have missed that a newer one has taken over.
-    this.#connection.stepBackIfSuperseded();
+    this.#connection.leaveIfSuperseded();
     const { signaling, timers, phase } = this.#connection;
-    if (phase.at === 'out') return;
+    if (phase.status === 'out') return;
     this.#cancelProbe?.();
     let isServerSilent = false;
     if (signaling.connected) {
       isServerSilent = true;
-      // A socket that closes meanwhile reconnects by itself.
+      // An empty update of the tab's presence serves as the ping. A socket that closes meanwhile reconnects by itself.
       void signaling.present({}).then(({ ok }) => (isServerSilent = !ok && signaling.connected));
-    } else if (this.#expectsDamage) this.#reconnect();
+    } else if (this.#expectsDeadConnections) this.#reconnect();
     for (const link of this.#links()) link.probe();
-    this.#changed();
+    this.#onChange();
 
-    const wait = (leftMs: Milliseconds): void => {
-      if (leftMs <= 0) return this.#endProbe(isServerSilent);
-      this.#cancelProbe = timers.after(STEP_MS, () => {
+    const wait = (remainingMs: Milliseconds): void => {
+      if (remainingMs <= 0) return this.#endProbe(isServerSilent);
+      this.#cancelProbe = timers.after(PROBE_STEP_MS, () => {
         for (const link of this.#links()) if (link.isInDoubt) link.probe();
-        wait(leftMs - STEP_MS);
+        wait(remainingMs - PROBE_STEP_MS);
       });
     };
-    wait(this.#expectsDamage ? PROBE_TIMEOUT_MS : PATIENT_PROBE_TIMEOUT_MS);
+    wait(this.#expectsDeadConnections ? PROBE_TIMEOUT_MS : LONG_PROBE_TIMEOUT_MS);
   }
 
   #endProbe(isServerSilent: boolean): void {
     const { signaling, phase } = this.#connection;
-    if (phase.at === 'out') return;
+    if (phase.status === 'out') return;
     if (isServerSilent) this.#reconnect();
     this.#awaitsServer = !signaling.connected;
-    // An attempt that has had no answer may be from before the pause, and would take seconds to time out.
+    // An unanswered attempt to connect may be from before the pause, and would take seconds to time out.
     const isStuck = ({ connectionStage }: Link) => connectionStage === 'waiting' || connectionStage === 'signaled';
-    this.#replace(this.#links().filter((link) => link.isInDoubt || (this.#expectsDamage && isStuck(link))));
-    this.#expectsDamage = false;
+    this.#replace(this.#links().filter((link) => link.isInDoubt || (this.#expectsDeadConnections && isStuck(link))));
+    this.#expectsDeadConnections = false;
   }
 
   #reconnect(): void {
@@ -163,7 +166,9 @@ export class Waking {
     dropIdleConnections();
   }
 
-  /** Links to observers don't wait for their turn, because the student's taps go that way. */
+  /**
+   * Reconnects these links. Those to observers, such as the teacher's page, go first: they carry the student's answers.
+   */
   #replace(links: readonly Link[]): void {
     for (const link of links) link.replace(this.#connection.mesh.member(link.id)?.role === 'observer');
   }
@@ -174,7 +179,10 @@ export class Waking {
   }
 }
 
-/** Only Android says so. It also reports each change of speed, which harms no connection. */
+/**
+ * Calls `onChange` when the device switches, say, from Wi-Fi to mobile data. Only Android reports that. Its event also
+ * fires for each change of speed, which harms no connection.
+ */
 function watchKindOfNetwork(onChange: () => void, signal: AbortSignal): void {
   const { connection } = navigator as { connection?: EventTarget & { readonly type?: string } };
   let kind = connection?.type;
@@ -186,11 +194,11 @@ function watchKindOfNetwork(onChange: () => void, signal: AbortSignal): void {
 }
 
 /**
- * If the socket was dead, so are the connections that the browser has kept for the next download. It closes one if a
- * request on it is aborted.
+ * If the socket was dead, so are the idle HTTP connections that the browser keeps for the next download. The browser
+ * closes a connection when a request on it is aborted, so this sends one on each, with a short timeout.
  */
 function dropIdleConnections(): void {
-  for (let i = 0; i < HTTP_CONNECTIONS; i++)
+  for (let i = 0; i < MAX_HTTP_CONNECTIONS; i++)
     fetch(location.href, {
       method: 'HEAD',
       cache: 'no-store',

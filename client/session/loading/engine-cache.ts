@@ -6,85 +6,85 @@ import { type DownloadProgress, NO_ANSWER_REASON } from '../../platform/wasm/fet
 import { CannotRunHere } from '../../platform/wasm/load-once.ts';
 
 interface LoadFailure {
-  /** Why, in a few words. */
+  /** Why the engine couldn't be loaded, in a few words. */
   readonly failed: string;
   /** Trying again won't help. */
   readonly isFinal: boolean;
 }
 
-interface Options {
+interface EngineCacheOptions {
   /** Called when a download has made progress, or has ended. */
   readonly onChange?: (name: EngineName) => void;
   /** A component passes `SvelteMap`, so that it reacts to what it has read. */
   readonly mapType?: new <Value>() => Map<EngineName, Value>;
 }
 
-/** The engines whose code a page or a worker has. The others are libraries, which are downloaded when they're asked for. */
+/**
+ * The merge engines (ways to merge edits of the shared board) that a page or a worker has loaded. The small ones are
+ * built in. Yjs, Automerge and Loro are downloaded when they're first asked for.
+ */
 export class EngineCache {
   readonly #loaded: Map<EngineName, EngineFactory>;
-  readonly #missing: Map<EngineName, { readonly share: number } | LoadFailure>;
+  /** For engines that aren't loaded: the share that has been downloaded, from 0 to 1, or why the download failed. */
+  readonly #downloadStates: Map<EngineName, { readonly share: number } | LoadFailure>;
   readonly #downloads = new Map<EngineName, Promise<void>>();
   readonly #onChange: (name: EngineName) => void;
 
   /** @param builtIn the engines that the caller has imported itself */
   constructor(
     builtIn: { readonly [Name in EngineName]?: EngineFactory },
-    { onChange = () => {}, mapType = Map }: Options = {},
+    { onChange = () => {}, mapType = Map }: EngineCacheOptions = {},
   ) {
     this.#loaded = new mapType();
-    this.#missing = new mapType();
+    this.#downloadStates = new mapType();
     this.#onChange = onChange;
     for (const [name, factory] of Object.entries(builtIn)) this.#loaded.set(name as EngineName, factory);
   }
 
-  /** Undefined until it's loaded. */
+  /** Undefined until the engine is loaded. */
   get(name: EngineName): EngineFactory | undefined {
     return this.#loaded.get(name);
   }
 
   /** From 0 to 1. Null unless its WebAssembly is being downloaded. */
   progressOf(name: EngineName): number | null {
-    const missing = this.#missing.get(name);
-    return missing && 'share' in missing ? missing.share : null;
+    const state = this.#downloadStates.get(name);
+    return state && 'share' in state ? state.share : null;
   }
 
   /** Null unless its last download has failed. */
   failureOf(name: EngineName): LoadFailure | null {
-    const missing = this.#missing.get(name);
-    return missing && 'failed' in missing ? missing : null;
+    const state = this.#downloadStates.get(name);
+    return state && 'failed' in state ? state : null;
   }
 
-  /**
-   * Resolves once the engine is there, or has a failure. Callers share a download that has begun.
-   *
-   * @param isNeeded whether to try again after a failure
-   */
-  load(name: EngineName, { isNeeded = false } = {}): Promise<void> {
-    if (this.#loaded.has(name) || (this.failureOf(name) !== null && !isNeeded)) return Promise.resolve();
-    if (!this.#downloads.has(name)) this.#downloads.set(name, this.#download(name as Library));
+  /** Resolves once the engine has loaded, or has failed to. Callers share a download that is under way. */
+  load(name: EngineName, { retriesAfterFailure = false } = {}): Promise<void> {
+    if (this.#loaded.has(name) || (this.failureOf(name) !== null && !retriesAfterFailure)) return Promise.resolve();
+    if (!this.#downloads.has(name)) this.#downloads.set(name, this.#download(name as LibraryEngine));
     return this.#downloads.get(name)!;
   }
 
-  async #download(name: Library): Promise<void> {
-    this.#missing.delete(name);
+  async #download(name: LibraryEngine): Promise<void> {
+    this.#downloadStates.delete(name);
     try {
       const factory = await loadEngine(name, ({ received, total }) => {
-        this.#missing.set(name, { share: received / total });
+        this.#downloadStates.set(name, { share: received / total });
         this.#onChange(name);
       });
       this.#loaded.set(name, factory);
-      this.#missing.delete(name);
+      this.#downloadStates.delete(name);
     } catch (error) {
       // A TypeError is how a browser says that it didn't get a script.
       const failed = error instanceof TypeError ? NO_ANSWER_REASON : (error as Error).message;
-      this.#missing.set(name, { failed, isFinal: error instanceof CannotRunHere });
+      this.#downloadStates.set(name, { failed, isFinal: error instanceof CannotRunHere });
     }
     this.#downloads.delete(name);
     this.#onChange(name);
   }
 }
 
-type Library = WebAssemblyEngine | 'yjs';
+type LibraryEngine = WebAssemblyEngine | 'yjs';
 
 const PAGE_TIMERS: Pick<Timers, 'after'> = {
   after(ms, act) {
@@ -93,7 +93,10 @@ const PAGE_TIMERS: Pick<Timers, 'after'> = {
   },
 };
 
-async function loadEngine(name: Library, onProgress: (fetched: DownloadProgress) => void): Promise<EngineFactory> {
+async function loadEngine(
+  name: LibraryEngine,
+  onProgress: (fetched: DownloadProgress) => void,
+): Promise<EngineFactory> {
   if (name === 'yjs') {
     const { YjsEngine } = await import('#src/protocols/merge/yjs/yjs-engine.ts');
     return (world) => new YjsEngine(world);

@@ -2,10 +2,10 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 
 /** How often to retry a download: rarely enough not to flood the server, and soon enough once it's back. */
-export const FETCH_AGAIN_MS: Milliseconds = 10_000;
+export const DOWNLOAD_RETRY_MS: Milliseconds = 10_000;
 
-/** For a file that people are waiting for. */
-export const FETCH_AGAIN_SOON_MS: Milliseconds = 2_000;
+/** The shorter delay, for a file that people are waiting for. */
+export const URGENT_DOWNLOAD_RETRY_MS: Milliseconds = 2_000;
 
 /** Calls `attempt` at once, and again after each rejection, until it resolves. */
 export async function retryDownload<Result>(

@@ -5,6 +5,10 @@ import { ownQuestion } from '#src/lesson/plan/own-question.ts';
 
 export const UNREADABLE_RESULT = 'Somebody’s node reported what this lab can’t read.';
 
+/**
+ * Downloads a lab (an experiment that the class plays), and guards its functions. Null if no lab has this name. A
+ * teacher's own question is a built-in lab that needs no download.
+ */
 export async function fetchLab(name: string): Promise<AnyLab | null> {
   if (name === ownQuestion.name) return ownQuestion;
   const lab = await labNamed(name).catch(() => {
@@ -14,22 +18,22 @@ export async function fetchLab(name: string): Promise<AnyLab | null> {
 }
 
 /**
- * Wraps a lab's functions so that they return a fallback instead of throwing. The types of reports are checked, but a
- * hostile tab may still report what a lab can't handle. Then the page shows less, and the lesson goes on.
+ * Wraps a lab's functions so that they return a fallback instead of throwing. They read what nodes report, and
+ * although its types are checked, a hostile tab may report what a lab can't handle. Then the page shows less, and the
+ * lesson goes on.
  */
 function withFallbacks(lab: AnyLab): AnyLab {
-  // reason: functions of any lab are wrapped alike.
   const orFallback =
-    <Given extends unknown[], Value>(act: (...given: Given) => Value, otherwise: Value) =>
-    (...given: Given): Value => {
+    <Args extends unknown[], Value>(call: (...args: Args) => Value, fallback: Value) =>
+    (...args: Args): Value => {
       try {
-        return act(...given);
+        return call(...args);
       } catch (error) {
         reportError(error);
-        return otherwise;
+        return fallback;
       }
     };
-  const { badge, live, links, personalResult: own, chart, choices = {}, measures } = lab;
+  const { badge, live, links, personalResult, chart, choices = {}, measures } = lab;
   return {
     ...lab,
     role: orFallback(lab.role, { title: 'A node', text: '' }),
@@ -38,7 +42,7 @@ function withFallbacks(lab: AnyLab): AnyLab {
     ...(badge && { badge: orFallback(badge, null) }),
     ...(live && { live: orFallback(live, null) }),
     ...(links && { links: orFallback(links, []) }),
-    ...(own && { personalResult: orFallback(own, null) }),
+    ...(personalResult && { personalResult: orFallback(personalResult, null) }),
     ...(chart?.kind === 'dots' && { chart: { ...chart, of: orFallback(chart.of, null) } }),
     properties: (settings) =>
       propertiesOf(lab, settings).map((property) => ({ ...property, holds: orFallback(property.holds, true) })),

@@ -1,30 +1,34 @@
 import { type Remote, wrap } from 'comlink';
-import type { Assumptions, Ending } from '#src/lesson/lab-kit/system-models.ts';
-import type { StoryView } from '#src/room/lesson/story.ts';
-import type { Outcomes } from '#src/simulator/rounds/lab-proof.ts';
+import type { Assumptions, RunEnding } from '#src/lesson/lab-kit/system-models.ts';
+import type { Timeline } from '#src/room/activity/timeline.ts';
+import type { OutcomeCounts } from '#src/simulator/rounds/lab-statistics.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import type { PlayedPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { ClassRound, RoundToChange } from '#src/simulator/what-if/round-to-change.ts';
-import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
-import { FETCH_AGAIN_SOON_MS } from './fetch-again.ts';
-import type { Tasks } from './simulator-worker.ts';
+import type { SimulatedRound, WhatIfResult } from '#src/simulator/what-if/what-if.ts';
+import { URGENT_DOWNLOAD_RETRY_MS } from './fetch-again.ts';
+import type { SimulatorTasks } from './simulator-worker.ts';
 
-/** The page's simulator, in a worker. Simulated students share it. If a task throws there, its promise rejects here. */
+/**
+ * Runs the deterministic simulator in a worker (`simulator-worker.ts`, which describes each task). If a task throws
+ * there, its promise rejects here. A round is one playing of a lab, and `changes` say which of its messages are to be
+ * treated differently, such as lost or delayed.
+ */
 
 interface PendingTask {
-  send(tasks: Remote<Tasks>): void;
+  send(tasks: Remote<SimulatorTasks>): void;
   reject(error: Error): void;
 }
 
-/** One worker, which does one task after the other. It starts with the first of them. */
+/** One worker, which does one task after the other. It's started for the first task. */
 class SimulatorWorker {
   /** Comlink doesn't notice when a worker fails as a whole, and would leave these waiting for ever. */
   readonly #pendingTasks = new Set<PendingTask>();
-  #started: { readonly worker: Worker; readonly tasks: Remote<Tasks> } | null = null;
+  #running: { readonly worker: Worker; readonly tasks: Remote<SimulatorTasks> } | null = null;
 
-  run<Result>(call: (tasks: Remote<Tasks>) => Promise<Result>): Promise<Result> {
+  run<Result>(call: (tasks: Remote<SimulatorTasks>) => Promise<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
       const pending: PendingTask = {
         send: (tasks) =>
@@ -34,27 +38,27 @@ class SimulatorWorker {
         reject,
       };
       this.#pendingTasks.add(pending);
-      if (this.#started === null) this.#start();
-      else pending.send(this.#started.tasks);
+      if (this.#running === null) this.#start();
+      else pending.send(this.#running.tasks);
     });
   }
 
   /** Terminates the worker. The promises of pending tasks never settle. */
   stop(): void {
-    this.#started?.worker.terminate();
-    this.#started = null;
+    this.#running?.worker.terminate();
+    this.#running = null;
     this.#pendingTasks.clear();
   }
 
   #start(): void {
     const worker = new Worker(new URL('./simulator-worker.ts', import.meta.url), { type: 'module' });
-    const tasks = wrap<Tasks>(worker);
-    this.#started = { worker, tasks };
+    const tasks = wrap<SimulatorTasks>(worker);
+    this.#running = { worker, tasks };
     // An error without a message is how a browser says that it didn't get the script.
     worker.onerror = ({ message }) => {
       if (message) return this.#fail(new Error(message));
       worker.terminate();
-      setTimeout(() => this.#started?.worker === worker && this.#start(), FETCH_AGAIN_SOON_MS);
+      setTimeout(() => this.#running?.worker === worker && this.#start(), URGENT_DOWNLOAD_RETRY_MS);
     };
     for (const pending of this.#pendingTasks) pending.send(tasks);
   }
@@ -65,39 +69,43 @@ class SimulatorWorker {
   }
 }
 
-const shared = new SimulatorWorker();
+const sharedWorker = new SimulatorWorker();
 
-export const simulate = (assumed: Assumptions, run: number): Promise<Ending> =>
-  shared.run((tasks) => tasks.runOf(assumed, run));
+/** Simulates an algorithm under a system model. The assumptions and `runNumber` determine all that happens. */
+export const simulate = (assumptions: Assumptions, runNumber: number): Promise<RunEnding> =>
+  sharedWorker.run((tasks) => tasks.runOf(assumptions, runNumber));
 
-export const recordingOfRun = async (assumed: Assumptions, run: number): Promise<Blob> =>
-  new Blob([await shared.run((tasks) => tasks.recordRun(assumed, run, trueTime()))]);
+export const recordingOfRun = async (assumptions: Assumptions, runNumber: number): Promise<Blob> =>
+  new Blob([await sharedWorker.run((tasks) => tasks.recordRun(assumptions, runNumber, trueTime()))]);
 
-export const storyOfRun = (assumed: Assumptions, run: number): Promise<StoryView> =>
-  shared.run((tasks) => tasks.storyOfRun(assumed, run));
+export const timelineOfRun = (assumptions: Assumptions, runNumber: number): Promise<Timeline> =>
+  sharedWorker.run((tasks) => tasks.timelineOfRun(assumptions, runNumber));
 
-export const usualOutcomes = (lab: string, settings: object, nodes: number): Promise<Outcomes | null> =>
-  shared.run((tasks) => tasks.outcomesOf(lab, settings, nodes));
+/** How often each outcome occurs if a lab is played many times. */
+export const usualOutcomes = (lab: string, settings: object, nodeCount: number): Promise<OutcomeCounts | null> =>
+  sharedWorker.run((tasks) => tasks.outcomesOf(lab, settings, nodeCount));
 
-/** With `before`, the story says what is different from the round with those changes. */
+/** Replays a round with `changes`, and says how it differs from the same round under `baselineChanges`. */
 export type PlayAgain = (
   changes: readonly MessageAction[],
-  before: readonly MessageAction[] | null,
-) => Promise<WhatIf | null>;
+  baselineChanges: readonly MessageAction[] | null,
+) => Promise<WhatIfResult | null>;
 
+/** Whether the simulator can reproduce a round that a class has played. */
 export const canRepeat = (lab: string, recorded: RecordedRound): Promise<boolean> =>
-  shared.run((tasks) => tasks.canRepeat(lab, recorded));
+  sharedWorker.run((tasks) => tasks.canRepeat(lab, recorded));
 
-export const roundToChange = (lab: string, played: ClassRound): Promise<RoundToChange | null> =>
-  shared.run((tasks) => tasks.findRound(lab, played));
+/** The round that the button ‘What if?’ lets people change: the class's own, or a simulated one like it. */
+export const roundToChange = (lab: string, classRound: ClassRound): Promise<RoundToChange | null> =>
+  sharedWorker.run((tasks) => tasks.findRound(lab, classRound));
 
 export const playAgain =
   (lab: string, round: SimulatedRound): PlayAgain =>
-  (changes, before) =>
-    shared.run((tasks) => tasks.playAgain(lab, round, changes, before));
+  (changes, baselineChanges) =>
+    sharedWorker.run((tasks) => tasks.playAgain(lab, round, changes, baselineChanges));
 
-/** Null if the simulator doesn't know the lab. */
-export type ResultWith = (changes: readonly MessageAction[]) => Promise<Pick<WhatIf, 'result'> | null>;
+/** Replays a round with `changes`, and only returns its result. Null if the simulator doesn't know the lab. */
+export type ResultWith = (changes: readonly MessageAction[]) => Promise<Pick<WhatIfResult, 'result'> | null>;
 
 /** Plays in a worker of its own, so that no click has to wait for it. The signal ends that worker. */
 export function playInBackground(lab: string, round: SimulatedRound, signal: AbortSignal): ResultWith {
@@ -107,4 +115,4 @@ export function playInBackground(lab: string, round: SimulatedRound, signal: Abo
 }
 
 export const playPuzzle = (puzzle: string, changes: readonly MessageAction[]): Promise<PlayedPuzzle | null> =>
-  shared.run((tasks) => tasks.playPuzzle(puzzle, changes));
+  sharedWorker.run((tasks) => tasks.playPuzzle(puzzle, changes));

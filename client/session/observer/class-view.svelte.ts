@@ -4,46 +4,56 @@ import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../platform/time/true-time.ts';
 import { Observer } from './observer.ts';
 import { Publisher } from '../publishing/publisher.ts';
-import { liveScene, type Observed, type Scene } from '#src/lesson/observer/class-moment.ts';
-import type { JoinPhase, ServerView } from '../connection/room-connection.ts';
+import { liveMoment, type ObservedMesh, type ClassMoment } from '#src/lesson/observer/class-moment.ts';
+import type { JoinPhase, ServerStatus } from '../connection/room-connection.ts';
 import type { LinkQueue } from '#src/lesson/observer/observed.ts';
+
+/**
+ * Snapshots of the whole class, for the views that draw it. They come from an `Observer`, which is linked to every node
+ * and collects the nodes' trace events.
+ */
 
 /** Moving messages are drawn this late: events arrive every 200 ms, and both ends must have reported a message. */
 const ANIMATION_DELAY_MS: Milliseconds = 600;
 
+/** The time that live animations show now: a little behind the real clock. */
 export const liveAnimationTime = (): Milliseconds => trueTime() - ANIMATION_DELAY_MS;
 
 export interface ClassSnapshot {
-  readonly scene: Scene;
+  /** The nodes and links, as they are at this moment. */
+  readonly classMoment: ClassMoment;
   readonly traceIndex: TraceIndex;
-  /** `TraceIndex.changes` when it was drawn. */
+  /**
+   * `traceIndex.changeCount` when the snapshot was taken. The index is changed in place, so only this shows a change.
+   */
   readonly version: number;
-  /** Null in a recording, because events don't include queues. */
+  /** The bytes that wait to be sent on each link. Null in a replay, because events don't include queues. */
   readonly queues: readonly LinkQueue[] | null;
-  /** Names a node that has left. A recording needs none, because its scenes have all nodes. */
+  /** Looks up the name of a node that has left. A replay doesn't need it, because its moments include all nodes. */
   readonly formerNameOf?: (id: NodeId) => string | undefined;
 }
 
-export function classSnapshotOf(observer: Observer, observed: Observed): ClassSnapshot {
+export function classSnapshotOf(observer: Observer, observed: ObservedMesh): ClassSnapshot {
   const { traceIndex } = observer.collector;
   return {
-    scene: liveScene(observed, observer.network, traceIndex, trueTime()),
+    classMoment: liveMoment(observed, observer.roomState, traceIndex, trueTime()),
     traceIndex,
-    version: traceIndex.changes,
+    version: traceIndex.changeCount,
     queues: observer.queues(),
     formerNameOf: observer.formerNameOf,
   };
 }
 
-export interface GodViewSnapshot extends ClassSnapshot {
+export interface WholeClassSnapshot extends ClassSnapshot {
   readonly phase: JoinPhase;
-  readonly server: ServerView;
+  readonly server: ServerStatus;
+  /** The students' names and texts that the teacher has hidden from the class. */
   readonly hidden: Hidden;
 }
 
 /** Lets a student watch the whole class, through an observer in this tab that has its own links to all nodes. */
-export class GodView {
-  snapshot: GodViewSnapshot;
+export class WholeClassView {
+  snapshot: WholeClassSnapshot;
 
   #observer: Observer;
   #publisher = new Publisher(() => {
@@ -51,7 +61,7 @@ export class GodView {
   });
 
   constructor(room: RoomCode, name: string) {
-    this.#observer = new Observer({ room, name, changed: () => this.#publisher.soon() });
+    this.#observer = new Observer({ room, name, onChange: () => this.#publisher.publishSoon() });
     this.snapshot = $state.raw(this.#takeSnapshot());
   }
 
@@ -65,11 +75,12 @@ export class GodView {
     this.#observer.roomConnection.stop();
   }
 
+  /** Tries to enter the room again. */
   retry(): void {
     void this.#observer.roomConnection.enter();
   }
 
-  #takeSnapshot(): GodViewSnapshot {
+  #takeSnapshot(): WholeClassSnapshot {
     const { phase, server, roomState } = this.#observer.roomConnection;
     const { hidden } = roomState.choices;
     return { phase, server, hidden, ...classSnapshotOf(this.#observer, this.#observer.observed()) };

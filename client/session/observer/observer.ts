@@ -1,8 +1,8 @@
-import { isFullMesh } from '#src/room/choices.ts';
+import { isFullMesh } from '#src/room/protocol-options.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import type { DeviceReport, Report } from '#src/node/wire/link-messages.ts';
+import type { DeviceReport, LinkReport } from '#src/node/wire/link-messages.ts';
 import { pageNetwork } from '../../platform/in-page/this-page.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
@@ -12,122 +12,131 @@ import { byName } from '#src/room/identity/by-name.ts';
 import { tabDevice } from '../connection/device.ts';
 import { Recording } from './recording.ts';
 import { RoomConnection, type RoomConnectionOptions } from '../connection/room-connection.ts';
-import { cutByScene, type Observed } from '#src/lesson/observer/class-moment.ts';
+import { sceneCutsOf, type ObservedMesh } from '#src/lesson/observer/class-moment.ts';
 import type { Habit, ObservedLink, ObservedNode, LinkQueue } from '#src/lesson/observer/observed.ts';
 import { Sleepers } from '#src/lesson/observer/sleepers.ts';
 import { EventCollector } from './event-collector.ts';
 
-/** More devices than a room sees in a day. Later ones are left out of the report. */
+/** More devices than a room sees in a day. The reports of later ones aren't kept. */
 const MAX_DEVICES = 1_000;
 
-export interface ObserverOptions extends Pick<RoomConnectionOptions, 'ready' | 'admitted' | 'network'> {
+export interface ObserverOptions extends Pick<RoomConnectionOptions, 'onReady' | 'onAdmitted' | 'onRoomState'> {
   readonly room: RoomCode;
+  /** The room's secret key, which only a teacher's page has. */
   readonly key?: string;
   readonly name: string;
-  /** Whether it keeps a recording. */
+  /** Whether the events are saved on this device, for a replay. */
   readonly keepsRecords?: boolean;
-  readonly changed: () => void;
+  readonly onChange: () => void;
   /** Called when a link to a node has opened. */
-  readonly linked?: (id: NodeId) => void;
-  /** Undefined unless that node is a simulated student of this page. */
-  readonly classmateOf?: (id: NodeId) => { readonly habit: Habit | null } | undefined;
+  readonly onLinked?: (id: NodeId) => void;
+  /**
+   * Returns undefined unless that node is a simulated student of this page. A habit is a quirk, such as coming late.
+   */
+  readonly simulatedStudentOf?: (id: NodeId) => { readonly habit: Habit | null } | undefined;
 }
 
-/** Watches the whole mesh from outside. It's linked to every node, but isn't one itself, and changes nothing. */
+/**
+ * Watches the whole mesh from outside, for the teacher's page or a student's view of the class. It's linked to every
+ * node, and collects their reports and trace events. It isn't a node itself, and changes nothing.
+ */
 export class Observer {
   readonly roomConnection: RoomConnection;
   readonly collector = new EventCollector({
     trueTime,
-    linked: () => this.linkedNodes(),
+    linkedNodes: () => this.linkedNodes(),
     subscribe: (node, watch) => this.roomConnection.mesh.link(node)?.sendManagement(watch),
     onEvent: (event) => {
-      this.recording?.event(event);
-      this.#listener?.(event);
+      this.recording?.addEvent(event);
+      this.#eventListener?.(event);
     },
-    onSummary: (node, summary) => this.recording?.account(node, summary),
+    onSummary: (node, summary) => this.recording?.addSummary(node, summary),
   });
+  /** Tracks which nodes' pages are hidden or suspended. */
   readonly sleepers: Sleepers;
-  /** The latest that each real device has said about itself, also after it has left. */
+  /** Each real device's latest report about itself, such as its browser. It's kept after the device has left. */
   readonly devices = new Map<NodeId, DeviceReport>();
-  /** Null if the page only watches, or keeps no records. */
+  /** Null unless `keepsRecords` is set. */
   readonly recording: Recording | null;
-  #reports = new Map<NodeId, Report>();
-  /** What each node has reported about its link to each other one. */
-  #linkReports = new Map<NodeId, ReadonlyMap<NodeId, Report['links'][number]>>();
+  /** Each node's latest report about its state and its links. */
+  #reports = new Map<NodeId, LinkReport>();
+  /** The same reports, by reporting node and then by the node at the other end of the link. */
+  #linkReports = new Map<NodeId, ReadonlyMap<NodeId, LinkReport['links'][number]>>();
   readonly room: RoomCode;
-  readonly #classmateOf: NonNullable<ObserverOptions['classmateOf']>;
-  #listener: ((event: TraceEvent) => void) | null = null;
+  readonly #simulatedStudentOf: NonNullable<ObserverOptions['simulatedStudentOf']>;
+  #eventListener: ((event: TraceEvent) => void) | null = null;
 
   constructor(options: ObserverOptions) {
-    const { room, key, name, keepsRecords = false, changed } = options;
+    const { room, key, name, keepsRecords = false, onChange } = options;
     this.room = room;
-    this.#classmateOf = options.classmateOf ?? (() => undefined);
+    this.#simulatedStudentOf = options.simulatedStudentOf ?? (() => undefined);
     this.roomConnection = new RoomConnection({
       room,
       ...(key === undefined ? {} : { key }),
       kind: 'observer',
       device: tabDevice(room, 'observer', pageNetwork()),
       name: () => name,
-      ready: () => {
+      onReady: () => {
         void this.recording?.start(room, this.roomConnection.mesh.self);
         this.sleepers.start();
-        options.ready?.();
+        options.onReady?.();
       },
       changed: () => {
         this.collector.rebalance();
-        changed();
+        onChange();
       },
-      network: (roomState) => options.network?.(roomState),
-      admitted: () => options.admitted?.(),
+      onRoomState: (roomState) => options.onRoomState?.(roomState),
+      onAdmitted: () => options.onAdmitted?.(),
       telemetry: {
         linked: (to) => {
-          this.collector.linked(to);
-          options.linked?.(to);
+          this.collector.onLinked(to);
+          options.onLinked?.(to);
         },
         eventsReceived: (node, batch) => {
-          this.#heard(node);
+          this.#heardFrom(node);
           this.collector.receiveBatch(node, batch);
         },
       },
       reported: (from, report) => {
-        this.#heard(from, report.type === 'heartbeat' ? report.isHidden : undefined);
+        this.#heardFrom(from, report.type === 'heartbeat' ? report.isHidden : undefined);
         if (report.type === 'device' && (this.devices.has(from) || this.devices.size < MAX_DEVICES))
           this.devices.set(from, report);
         if (report.type !== 'report') return;
         this.#reports.set(from, report);
         this.#linkReports.set(from, new Map(report.links.map((link) => [link.id, link])));
-        changed();
+        onChange();
       },
-      // The link to a killed tab looks open for another 15 seconds. A living node reports again.
-      memberDisconnected: (id) => {
+      // The link to a killed tab looks open for another 15 seconds, so its report is dropped now. A node that is still
+      // alive sends a new one.
+      onMemberDisconnected: (id) => {
         this.#reports.delete(id);
-        this.sleepers.disconnected(id);
+        this.sleepers.onDisconnected(id);
       },
     });
     const { timers, mesh } = this.roomConnection;
-    this.recording = keepsRecords ? new Recording({ timers, trueTime, openStore: openRecordingStore, changed }) : null;
+    this.recording = keepsRecords ? new Recording({ timers, trueTime, openStore: openRecordingStore, onChange }) : null;
     const nodes = () =>
       mesh.members().map(({ id, incarnation }) => ({ id, incarnation, isLinked: mesh.link(id)?.open ?? false }));
-    this.sleepers = new Sleepers({ timers, nodes, changed });
+    this.sleepers = new Sleepers({ timers, nodes, onChange });
   }
 
-  #heard(id: NodeId, isHidden?: boolean): void {
+  #heardFrom(id: NodeId, isHidden?: boolean): void {
     const member = this.roomConnection.mesh.member(id);
-    if (member?.role === 'node') this.sleepers.heard(id, member.incarnation, isHidden);
+    if (member?.role === 'node') this.sleepers.onMessage(id, member.incarnation, isHidden);
   }
 
-  get network(): RoomState {
+  get roomState(): RoomState {
     return this.roomConnection.roomState;
   }
 
   /** The name of a node that may have left. The mesh only remembers recent ones, but the recording has all of them. */
   readonly formerNameOf = (id: NodeId): string | undefined => {
     const { mesh } = this.roomConnection;
-    const recorded = this.recording?.nameOf(id);
-    return mesh.nameOf(id) ?? (recorded && mesh.shownName(id, recorded));
+    const recordedName = this.recording?.nameOf(id);
+    return mesh.nameOf(id) ?? (recordedName && mesh.shownName(id, recordedName));
   };
 
-  observed(): Observed {
+  observed(): ObservedMesh {
     const nodes = this.nodes();
     return { nodes, links: this.#links(nodes) };
   }
@@ -138,51 +147,59 @@ export class Observer {
     const members = mesh.members().filter((member) => member.role === 'node');
     const ids = new Set(members.map(({ id }) => id));
     for (const id of this.#reports.keys()) if (!ids.has(id)) this.#reports.delete(id);
-    for (const { id, name } of members) this.recording?.name(id, name);
+    for (const { id, name } of members) this.recording?.setName(id, name);
     return members
       .map(({ id, name, incarnation, plugged: wasPlugged, present }) => {
+        // `watched`: this page has a link to the node. `present`: the node is connected to the server. `plugged`: it
+        // hasn't been unplugged, a simulated fault that closes its links to other nodes.
         const watched = mesh.link(id)?.open ?? false;
-        const reported = watched ? (this.#reports.get(id)?.state ?? null) : null;
-        const state = this.sleepers.depthOf(id) === null ? reported : ('asleep' as const);
-        // Without the server, only a node's report says that its plug has come out or gone back in.
-        const isReported =
-          !signaling.connected && (reported === 'unplugged' || reported === 'joined' || reported === 'isolated');
-        const plugged = isReported ? reported !== 'unplugged' : wasPlugged;
-        const classmate = this.#classmateOf(id);
-        const [isClassmate, habit] = [classmate !== undefined, classmate?.habit];
-        return { id, name, incarnation, isClassmate, ...(habit && { habit }), plugged, present, watched, state };
+        const reportedState = watched ? (this.#reports.get(id)?.state ?? null) : null;
+        const state = this.sleepers.depthOf(id) === null ? reportedState : ('asleep' as const);
+        // Without the server, only a node's own report says whether it has been unplugged or plugged back in.
+        const usesReportedPlug =
+          !signaling.connected &&
+          (reportedState === 'unplugged' || reportedState === 'joined' || reportedState === 'isolated');
+        const plugged = usesReportedPlug ? reportedState !== 'unplugged' : wasPlugged;
+        const simulated = this.#simulatedStudentOf(id);
+        const [isSimulated, habit] = [simulated !== undefined, simulated?.habit];
+        return { id, name, incarnation, isSimulated, ...(habit && { habit }), plugged, present, watched, state };
       })
       .sort(byName);
   }
 
   #links(nodes: readonly ObservedNode[]): ObservedLink[] {
-    const watched = new Set(nodes.filter((node) => node.watched).map((node) => node.id));
+    const watchedIds = new Set(nodes.filter((node) => node.watched).map((node) => node.id));
     return this.#pairs(nodes.map((node) => node.id).sort()).map(([a, b]) => {
-      const atA = watched.has(a) ? this.#linkReport(a, b) : undefined;
-      const atB = watched.has(b) ? this.#linkReport(b, a) : undefined;
+      const reportOfA = watchedIds.has(a) ? this.#linkReport(a, b) : undefined;
+      const reportOfB = watchedIds.has(b) ? this.#linkReport(b, a) : undefined;
       return {
         a,
         b,
-        fromA: atA?.link ?? null,
-        fromB: atB?.link ?? null,
-        // The end that answered the call may not know that a relay is used.
-        path: atB?.path === 'relay' ? 'relay' : (atA?.path ?? atB?.path ?? null),
-        rttMs: atA?.rttMs ?? atB?.rttMs ?? null,
+        fromA: reportOfA?.link ?? null,
+        fromB: reportOfB?.link ?? null,
+        // The end that answered the WebRTC offer may not know that a TURN relay is used.
+        path: reportOfB?.path === 'relay' ? 'relay' : (reportOfA?.path ?? reportOfB?.path ?? null),
+        rttMs: reportOfA?.rttMs ?? reportOfB?.rttMs ?? null,
       };
     });
   }
 
-  /** All pairs of nodes or, in a large class, only those with a link or a rule: 150 nodes make over 11,000 pairs. */
+  /**
+   * The pairs of nodes to show. In a large class, only pairs with a link or a fault count, because 150 nodes make over
+   * 11,000 pairs.
+   */
   #pairs(ids: readonly NodeId[]): readonly (readonly [NodeId, NodeId])[] {
-    const { rules, choices } = this.network;
+    const { rules, choices } = this.roomState;
     if (isFullMesh(ids.length, choices)) return ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
-    const later = new Map(ids.map((id) => [id, new Set<NodeId>()]));
-    const add = (a: NodeId, b: NodeId) => later.has(a) && later.has(b) && later.get(a < b ? a : b)!.add(a < b ? b : a);
-    for (const from of ids) for (const to of this.#linkReports.get(from)?.keys() ?? []) add(from, to);
-    for (const { from, to } of [...rules, ...(choices.lesson?.links ?? []), ...cutByScene(choices)]) add(from, to);
-    return [...later].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
+    const higherIdsById = new Map(ids.map((id) => [id, new Set<NodeId>()]));
+    const addPair = (a: NodeId, b: NodeId) =>
+      higherIdsById.has(a) && higherIdsById.has(b) && higherIdsById.get(a < b ? a : b)!.add(a < b ? b : a);
+    for (const from of ids) for (const to of this.#linkReports.get(from)?.keys() ?? []) addPair(from, to);
+    for (const { from, to } of [...rules, ...(choices.lesson?.links ?? []), ...sceneCutsOf(choices)]) addPair(from, to);
+    return [...higherIdsById].flatMap(([a, others]) => [...others].map((b) => [a, b] as const));
   }
 
+  /** What each node's failure detector believes about the others. */
   beliefs(nodes: readonly ObservedNode[]): ClassBeliefs {
     return beliefsOf(nodes, this.#reports);
   }
@@ -193,6 +210,7 @@ export class Observer {
     );
   }
 
+  /** Saves the recording as a file. Returns null, or a sentence that says why it failed. */
   async exportRecording(): Promise<string | null> {
     if (!this.recording) return 'Only the teacher’s page records.';
     try {
@@ -204,14 +222,15 @@ export class Observer {
     }
   }
 
+  /** Whether all links within each team are open, as both of their ends report. */
   areLinked(teams: readonly (readonly NodeId[])[]): boolean {
     const isOpen = (a: NodeId, b: NodeId) => a === b || this.#linkReport(a, b)?.link === 'open';
     return teams.every((team) => team.every((a) => team.every((b) => isOpen(a, b))));
   }
 
   /** Sets the one listener that gets every event. It replaces any earlier one. */
-  listen(listener: (event: TraceEvent) => void): void {
-    this.#listener = listener;
+  setEventListener(listener: (event: TraceEvent) => void): void {
+    this.#eventListener = listener;
   }
 
   linkedNodes(): NodeId[] {
@@ -220,16 +239,20 @@ export class Observer {
     return members.flatMap(({ id }) => (mesh.link(id)?.open ? [id] : []));
   }
 
-  /** Neither this page nor any node that it's linked to has a link to these. */
+  /**
+   * The nodes that are connected to the server, but have no open link to this page or to a node that it's linked to.
+   */
   unlinkedNodes(): NodeId[] {
     const linked = this.linkedNodes();
-    const reported = linked.flatMap((id) => this.#reports.get(id)?.links ?? []).filter(({ link }) => link === 'open');
-    const known = new Set([...linked, ...reported.map(({ id }) => id)]);
+    const openLinks = linked.flatMap((id) => this.#reports.get(id)?.links ?? []).filter(({ link }) => link === 'open');
+    const idsWithLinks = new Set([...linked, ...openLinks.map(({ id }) => id)]);
     const members = this.roomConnection.mesh.members();
-    return members.flatMap(({ id, role, present }) => (role === 'node' && present && !known.has(id) ? [id] : []));
+    return members.flatMap(({ id, role, present }) =>
+      role === 'node' && present && !idsWithLinks.has(id) ? [id] : [],
+    );
   }
 
-  #linkReport(at: NodeId, other: NodeId): Report['links'][number] | undefined {
-    return this.#linkReports.get(at)?.get(other);
+  #linkReport(reporter: NodeId, other: NodeId): LinkReport['links'][number] | undefined {
+    return this.#linkReports.get(reporter)?.get(other);
   }
 }

@@ -1,15 +1,15 @@
 import type { Tick } from '#src/node/clocks/vector-clock.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import type { LeftOut } from '#src/node/trace/metrics.ts';
-import { tickOf } from '#src/node/trace/timeline.ts';
+import type { LeftOutCounts } from '#src/node/trace/metrics.ts';
+import { tickOf } from '#src/node/trace/node-history.ts';
 import type { BatchSummary } from '#src/node/trace/batch-summary.ts';
 import {
   endLine,
   eventLine,
   headLine,
-  type LessonAt,
-  lessonLine,
+  type ActivityAt,
+  activityLine,
   MAX_FILE_EVENTS,
   summaryLine,
   TRACE_FILE_VERSION,
@@ -17,16 +17,24 @@ import {
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { diskProblemOf } from '../../platform/storage/disk-problem.ts';
-import type { Chunk, RecordingInfo, RecordingStore } from '../../platform/storage/recording-store.ts';
+import type { RecordingChunk, RecordingInfo, RecordingStore } from '../../platform/storage/recording-store.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 
+/**
+ * Records the trace events that a teacher's page receives, in the browser's storage, so that the lesson can be exported
+ * as a file and replayed. All times are `trueTime`: this machine's wall clock, without any simulated fault.
+ */
+
+/** The recording's size and state, as the page and the console show them. */
 export interface RecordingView {
+  /** How many events are saved. */
   readonly events: number;
   readonly bytes: number;
-  /** True time; null until it has begun. */
+  /** When the recording began. Null until it has. */
   readonly since: Milliseconds | null;
-  /** Events that were deleted to make room, or never saved. */
+  /** How many events were deleted to free space, or never saved. */
   readonly dropped: number;
+  /** A sentence for the teacher, if something was lost or could not be stored. */
   readonly problem: string | null;
 }
 
@@ -36,7 +44,7 @@ export const SAVE_EVERY_MS: Milliseconds = 2_000;
 /** The limit for all recordings on this device together. Disks have that much, and browsers grant it without asking. */
 export const MAX_STORED_BYTES = 1024 * 1024 * 1024;
 
-/** How much can wait while the device is slow or not ready: ten seconds of the busiest class. */
+/** How much text can wait to be saved while the storage is slow: ten seconds of the busiest class. */
 const MAX_WAITING_CHARACTERS = 32 * 1024 * 1024;
 
 /** How many events can wait for the store to open. That takes milliseconds, or a few seconds on a slow machine. */
@@ -46,21 +54,21 @@ const MAX_EARLY_EVENTS = 20_000;
 export const SAME_LESSON_MS: Milliseconds = 12 * 3_600_000;
 
 export interface RecordingLimits {
-  readonly storedBytes: number;
-  readonly events: number;
+  readonly maxBytes: number;
+  readonly maxEvents: number;
 }
 
 export interface RecordingOptions {
   readonly timers: Timers;
   readonly trueTime: () => Milliseconds;
   readonly openStore: () => Promise<RecordingStore>;
-  readonly changed: () => void;
+  readonly onChange: () => void;
   readonly limits?: RecordingLimits;
 }
 
-const LIMITS: RecordingLimits = { storedBytes: MAX_STORED_BYTES, events: MAX_FILE_EVENTS };
+const DEFAULT_LIMITS: RecordingLimits = { maxBytes: MAX_STORED_BYTES, maxEvents: MAX_FILE_EVENTS };
 
-/** The trace of a session, saved on this device as chunks of a trace file. After a reload, the page continues it. */
+/** One recording, saved as numbered chunks of a trace file. After a reload, the page continues it. */
 export class Recording {
   #options: RecordingOptions;
   #limits: RecordingLimits;
@@ -68,35 +76,39 @@ export class Recording {
   #info: RecordingInfo | null = null;
   /** Events that arrived before the page knew which recording to continue. */
   #earlyEvents: TraceEvent[] = [];
-  #lines = new RecordingLines();
+  #unsavedLines = new RecordingLines();
+  /** For each node, the tick (sequence number) of its newest recorded event. Events that arrive again are skipped. */
   #newestTicks = new Map<NodeId, Tick>();
   #names = new Map<NodeId, string>();
-  #notSaved = 0;
+  #unsavedCount = 0;
   #problem: string | null = null;
   /** The size of all other recordings on this device. */
   #otherBytes = 0;
-  readonly #saves = new TaskQueue();
-  #timer: Cancel | null = null;
+  readonly #saveQueue = new TaskQueue();
+  #cancelSave: Cancel | null = null;
 
   constructor(options: RecordingOptions) {
     this.#options = options;
-    this.#limits = options.limits ?? LIMITS;
+    this.#limits = options.limits ?? DEFAULT_LIMITS;
   }
 
-  /** @param recordedBy the page that records: its id is the same after a reload */
+  /**
+   * Opens the store, and continues this lesson's recording or begins a new one.
+   * @param recordedBy the id of the page that records, which is the same after a reload
+   */
   async start(room: RoomCode, recordedBy: NodeId): Promise<void> {
-    let found: RecordingInfo[] = [];
+    let storedRecordings: RecordingInfo[] = [];
     try {
       this.#store = await this.#options.openStore();
-      found = await this.#store.list();
+      storedRecordings = await this.#store.list();
     } catch {
       this.#store = new MemoryStore();
       this.#problem =
         'This browser keeps nothing on this device: the recording lasts only as long as this page. Export it before you close it.';
     }
     const now = this.#options.trueTime();
-    const latest = found
-      .filter((info) => info.room === room && info.by === recordedBy)
+    const latest = storedRecordings
+      .filter((info) => info.room === room && info.recordedBy === recordedBy)
       .filter(({ updatedAt }) => now - updatedAt < SAME_LESSON_MS)
       .sort((a, b) => a.startedAt - b.startedAt)
       .at(-1);
@@ -104,46 +116,47 @@ export class Recording {
     if (latest && !resumed)
       this.#problem = 'Another version of Netsplit began this lesson’s recording, so a new one begins here.';
     this.#info = resumed ?? newRecording(room, recordedBy, now);
-    this.#newestTicks = new Map(this.#info.newest);
+    this.#newestTicks = new Map(this.#info.latestTicks);
     this.#names = new Map([...this.#info.names, ...this.#names]);
-    this.#otherBytes = found.filter((info) => info !== resumed).reduce((sum, i) => sum + i.bytes, 0);
-    for (const event of this.#earlyEvents.splice(0)) this.event(event);
-    this.#timer = this.#saveLater();
-    this.#options.changed();
+    this.#otherBytes = storedRecordings.filter((info) => info !== resumed).reduce((sum, i) => sum + i.bytes, 0);
+    for (const event of this.#earlyEvents.splice(0)) this.addEvent(event);
+    this.#cancelSave = this.#saveLater();
+    this.#options.onChange();
   }
 
   stop(): Promise<void> {
-    this.#timer?.();
-    this.#timer = null;
+    this.#cancelSave?.();
+    this.#cancelSave = null;
     return this.save().then(() => this.#store.close());
   }
 
-  event(event: TraceEvent): void {
+  addEvent(event: TraceEvent): void {
     if (this.#info === null) {
       if (this.#earlyEvents.length < MAX_EARLY_EVENTS) this.#earlyEvents.push(event);
-      else this.#notSaved += 1;
+      else this.#unsavedCount += 1;
       return;
     }
     const tick = tickOf(event);
     if (tick <= (this.#newestTicks.get(event.node) ?? 0)) return;
-    if (this.#lines.characters > MAX_WAITING_CHARACTERS) {
-      this.#notSaved += 1;
+    if (this.#unsavedLines.characters > MAX_WAITING_CHARACTERS) {
+      this.#unsavedCount += 1;
       return;
     }
-    this.#lines.event(event);
+    this.#unsavedLines.addEvent(event);
     this.#newestTicks.set(event.node, tick);
   }
 
-  /** Records the lesson's current state, a `LessonNote`. */
-  lesson(is: unknown): void {
-    this.#lines.lesson({ at: this.#options.trueTime(), is });
+  /** Records the current state of the activity (the open lab or question), as an `ActivityAnnotation`. */
+  addActivity(state: unknown): void {
+    this.#unsavedLines.addActivity({ at: this.#options.trueTime(), state });
   }
 
-  account(node: NodeId, summary: BatchSummary): void {
-    this.#lines.account(node, summary);
+  /** Records how many events a node has reported in one batch, and how many it has sampled out or lost. */
+  addSummary(node: NodeId, summary: BatchSummary): void {
+    this.#unsavedLines.addSummary(node, summary);
   }
 
-  name(node: NodeId, name: string): void {
+  setName(node: NodeId, name: string): void {
     this.#names.set(node, name);
   }
 
@@ -152,12 +165,12 @@ export class Recording {
   }
 
   view(): RecordingView {
-    const { events = 0, bytes = 0, startedAt = null, dropped = 0 } = this.#info ?? {};
+    const { eventCount = 0, bytes = 0, startedAt = null, droppedCount = 0 } = this.#info ?? {};
     return {
-      events,
+      events: eventCount,
       bytes,
       since: startedAt,
-      dropped: dropped + this.#notSaved,
+      dropped: droppedCount + this.#unsavedCount,
       problem: this.#problem,
     };
   }
@@ -167,52 +180,52 @@ export class Recording {
     const info = this.#info;
     if (info === null) throw new Error('The recording has not begun yet. Try again in a moment.');
     const pieces: Blob[] = [];
-    let events = 0;
-    let summaries = 0;
-    for (let number = info.first; number < info.next; number++) {
-      const chunk = await this.#store.chunk(info.id, number);
+    let eventCount = 0;
+    let summaryCount = 0;
+    for (let chunkNumber = info.firstChunk; chunkNumber < info.nextChunk; chunkNumber++) {
+      const chunk = await this.#store.chunk(info.id, chunkNumber);
       if (chunk === undefined) continue;
       pieces.push(new Blob([chunk.text]));
-      events += chunk.events;
-      summaries += chunk.told;
+      eventCount += chunk.eventCount;
+      summaryCount += chunk.summaryCount;
     }
     const names = Object.fromEntries(this.#names);
     const head = headLine({ room: info.room, exportedAt: this.#options.trueTime(), names });
-    const lines = [head, ...pieces, endLine(events, summaries)];
+    const lines = [head, ...pieces, endLine(eventCount, summaryCount)];
     return { room: info.room, file: new Blob(lines, { type: 'application/x-ndjson' }) };
   }
 
-  /** Resolves when everything so far is saved, or can't be. */
+  /** Resolves when everything so far is saved, or saving it has failed. */
   save(): Promise<void> {
-    return this.#saves.add(() => this.#saveNow());
+    return this.#saveQueue.add(() => this.#saveNow());
   }
 
   #saveLater(): Cancel {
     return this.#options.timers.after(SAVE_EVERY_MS, () => {
       void this.save().finally(() => {
-        if (this.#timer !== null) this.#timer = this.#saveLater();
+        if (this.#cancelSave !== null) this.#cancelSave = this.#saveLater();
       });
     });
   }
 
   async #saveNow(): Promise<void> {
     if (this.#info === null) return;
-    const chunk = this.#lines.take();
+    const chunk = this.#unsavedLines.take();
     if (chunk === null) return;
     try {
       await this.#appendFreeingSpace(chunk);
     } catch {
-      this.#notSaved += chunk.events;
+      this.#unsavedCount += chunk.eventCount;
       this.#problem =
         'This device has no room left for the recording. Nothing more is recorded: export the recording, and free some space.';
     }
-    this.#options.changed();
+    this.#options.onChange();
   }
 
   /**
    * If the device is full before our own limit is reached, deletes other recordings, one at a time, and tries again.
    */
-  async #appendFreeingSpace(chunk: Chunk): Promise<void> {
+  async #appendFreeingSpace(chunk: RecordingChunk): Promise<void> {
     try {
       await this.#append(chunk);
     } catch (error) {
@@ -223,42 +236,42 @@ export class Recording {
     }
   }
 
-  async #append(chunk: Chunk): Promise<void> {
-    await this.#makeRoom(chunk.text.length);
-    let { events, told: summaries, bytes, dropped, first } = this.#info!;
-    const { id, next } = this.#info!;
-    events += chunk.events;
-    summaries += chunk.told;
+  async #append(chunk: RecordingChunk): Promise<void> {
+    await this.#freeSpaceFor(chunk.text.length);
+    let { eventCount, summaryCount, bytes, droppedCount, firstChunk } = this.#info!;
+    const { id, nextChunk } = this.#info!;
+    eventCount += chunk.eventCount;
+    summaryCount += chunk.summaryCount;
     bytes += chunk.text.length;
-    const evicted: number[] = [];
-    while (first < next && this.#isTooLarge(events, bytes)) {
-      const oldest = await this.#store.chunk(id, first);
-      evicted.push(first);
-      first += 1;
-      events -= oldest?.events ?? 0;
-      summaries -= oldest?.told ?? 0;
+    const evictedChunks: number[] = [];
+    while (firstChunk < nextChunk && this.#isTooLarge(eventCount, bytes)) {
+      const oldest = await this.#store.chunk(id, firstChunk);
+      evictedChunks.push(firstChunk);
+      firstChunk += 1;
+      eventCount -= oldest?.eventCount ?? 0;
+      summaryCount -= oldest?.summaryCount ?? 0;
       bytes -= oldest?.text.length ?? 0;
-      dropped += oldest?.events ?? 0;
+      droppedCount += oldest?.eventCount ?? 0;
     }
     const info: RecordingInfo = {
       ...this.#info!,
       updatedAt: this.#options.trueTime(),
-      events,
-      told: summaries,
+      eventCount,
+      summaryCount,
       bytes,
-      dropped,
-      first,
-      next: next + 1,
-      newest: new Map(this.#newestTicks),
+      droppedCount,
+      firstChunk,
+      nextChunk: nextChunk + 1,
+      latestTicks: new Map(this.#newestTicks),
       names: new Map(this.#names),
     };
-    await this.#store.append(info, chunk, evicted);
+    await this.#store.append(info, chunk, evictedChunks);
     this.#info = info;
-    if (evicted.length > 0) this.#problem = fullText(this.#limits.events);
+    if (evictedChunks.length > 0) this.#problem = recordingFullText(this.#limits.maxEvents);
   }
 
-  async #makeRoom(added: number): Promise<void> {
-    const isFull = () => this.#otherBytes + this.#info!.bytes + added > this.#limits.storedBytes;
+  async #freeSpaceFor(addedBytes: number): Promise<void> {
+    const isFull = () => this.#otherBytes + this.#info!.bytes + addedBytes > this.#limits.maxBytes;
     if (!isFull()) return;
     for (const other of await this.#otherRecordings()) if (isFull()) await this.#delete(other);
   }
@@ -275,8 +288,8 @@ export class Recording {
     this.#problem = `An older recording, of room ${room}, was deleted to make room for this one.`;
   }
 
-  #isTooLarge(events: number, bytes: number): boolean {
-    return events > this.#limits.events || bytes > this.#limits.storedBytes;
+  #isTooLarge(eventCount: number, bytes: number): boolean {
+    return eventCount > this.#limits.maxEvents || bytes > this.#limits.maxBytes;
   }
 }
 
@@ -285,28 +298,31 @@ function newRecording(room: RoomCode, recordedBy: NodeId, startedAt: Millisecond
     id: `${room} ${new Date(startedAt).toISOString()} ${recordedBy}`,
     format: TRACE_FILE_VERSION,
     room,
-    by: recordedBy,
+    recordedBy,
     startedAt,
     updatedAt: startedAt,
-    events: 0,
-    told: 0,
+    eventCount: 0,
+    summaryCount: 0,
     bytes: 0,
-    dropped: 0,
-    first: 0,
-    next: 0,
-    newest: new Map(),
+    droppedCount: 0,
+    firstChunk: 0,
+    nextChunk: 0,
+    latestTicks: new Map(),
     names: new Map(),
   };
 }
 
-function fullText(events: number): string {
-  return `The recording is full. It keeps the newest ${events.toLocaleString('en')} events, as many as a file may have: export it if you need the older ones.`;
+function recordingFullText(maxEvents: number): string {
+  return `The recording is full. It keeps the newest ${maxEvents.toLocaleString('en')} events, as many as a file may have: export it if you need the older ones.`;
 }
 
-/** The lines of the next chunk. A node's repeated statistics take only one line. */
+/**
+ * Collects the lines of the next chunk. A node's summaries are added up into one line while its sampling level stays
+ * the same.
+ */
 class RecordingLines {
   #lines: string[] = [];
-  #events = 0;
+  #eventCount = 0;
   #summaryCount = 0;
   #characters = 0;
   #pendingSummaries = new Map<NodeId, BatchSummary>();
@@ -315,36 +331,37 @@ class RecordingLines {
     return this.#characters;
   }
 
-  event(event: TraceEvent): void {
+  addEvent(event: TraceEvent): void {
     this.#putLine(eventLine(event));
-    this.#events += 1;
+    this.#eventCount += 1;
   }
 
-  lesson(lesson: LessonAt): void {
-    this.#putLine(lessonLine(lesson));
+  addActivity(activity: ActivityAt): void {
+    this.#putLine(activityLine(activity));
   }
 
-  account(node: NodeId, summary: BatchSummary): void {
-    const before = this.#pendingSummaries.get(node);
-    if (before !== undefined && before.level !== summary.level) this.#putSummary(node, before);
-    const isSame = before?.level === summary.level;
-    this.#pendingSummaries.set(node, isSame ? sumOf(before, summary) : summary);
+  addSummary(node: NodeId, summary: BatchSummary): void {
+    const pending = this.#pendingSummaries.get(node);
+    if (pending !== undefined && pending.level !== summary.level) this.#putSummary(node, pending);
+    const isSameLevel = pending?.level === summary.level;
+    this.#pendingSummaries.set(node, isSameLevel ? sumOf(pending, summary) : summary);
   }
 
-  take(): Chunk | null {
+  /** Returns the lines so far as a chunk, and begins the next one. Null if there are none. */
+  take(): RecordingChunk | null {
     for (const [node, summary] of this.#pendingSummaries) this.#putSummary(node, summary);
     this.#pendingSummaries.clear();
     if (this.#lines.length === 0) return null;
-    const chunk = { text: this.#lines.join(''), events: this.#events, told: this.#summaryCount };
+    const chunk = { text: this.#lines.join(''), eventCount: this.#eventCount, summaryCount: this.#summaryCount };
     this.#lines = [];
-    this.#events = 0;
+    this.#eventCount = 0;
     this.#summaryCount = 0;
     this.#characters = 0;
     return chunk;
   }
 
   #putSummary(node: NodeId, summary: BatchSummary): void {
-    this.#putLine(summaryLine({ node, told: summary }));
+    this.#putLine(summaryLine({ node, summary }));
     this.#summaryCount += 1;
   }
 
@@ -355,7 +372,7 @@ class RecordingLines {
 }
 
 function sumOf(a: BatchSummary, b: BatchSummary): BatchSummary {
-  const leftOut = new Map<string, LeftOut>(a.leftOut);
+  const leftOut = new Map<string, LeftOutCounts>(a.leftOut);
   for (const [protocol, added] of b.leftOut) {
     const existing = leftOut.get(protocol);
     leftOut.set(protocol, {
@@ -368,24 +385,24 @@ function sumOf(a: BatchSummary, b: BatchSummary): BatchSummary {
   return { ...b, events: a.events + b.events, lost: a.lost + b.lost, leftOut };
 }
 
-/** For browsers that can't store anything. */
+/** The fallback for browsers that can't store anything. Its recordings last as long as the page. */
 export class MemoryStore implements RecordingStore {
-  #recordings = new Map<string, { info: RecordingInfo; chunks: Map<number, Chunk> }>();
+  #recordings = new Map<string, { info: RecordingInfo; chunks: Map<number, RecordingChunk> }>();
 
   async list(): Promise<RecordingInfo[]> {
     return Promise.resolve([...this.#recordings.values()].map(({ info }) => info));
   }
 
-  async append(info: RecordingInfo, chunk: Chunk, evicted: readonly number[]): Promise<void> {
-    const chunks = this.#recordings.get(info.id)?.chunks ?? new Map<number, Chunk>();
-    chunks.set(info.next - 1, chunk);
-    for (const number of evicted) chunks.delete(number);
+  async append(info: RecordingInfo, chunk: RecordingChunk, evicted: readonly number[]): Promise<void> {
+    const chunks = this.#recordings.get(info.id)?.chunks ?? new Map<number, RecordingChunk>();
+    chunks.set(info.nextChunk - 1, chunk);
+    for (const chunkNumber of evicted) chunks.delete(chunkNumber);
     this.#recordings.set(info.id, { info, chunks });
     return Promise.resolve();
   }
 
-  async chunk(id: string, number: number): Promise<Chunk | undefined> {
-    return Promise.resolve(this.#recordings.get(id)?.chunks.get(number));
+  async chunk(id: string, chunkNumber: number): Promise<RecordingChunk | undefined> {
+    return Promise.resolve(this.#recordings.get(id)?.chunks.get(chunkNumber));
   }
 
   async delete(id: string): Promise<void> {

@@ -3,18 +3,18 @@ import { randomUnit } from '../../platform/random.ts';
 import { setStalled, stalledSources } from './stalled.svelte.ts';
 
 /** How often to redraw durations that grow without any event, such as a node's silence. */
-export const TICK_MS: Milliseconds = 250;
+export const REFRESH_EVERY_MS: Milliseconds = 250;
 
 /** People can't follow more than ten redraws a second. */
 const MIN_GAP_MS: Milliseconds = 100;
 
-/** The largest share of its time that an observer's tab spends drawing. */
-const OBSERVER_SHARE = 1 / 40;
+/** The largest share of its time that a tab which only observes, such as the teacher's, spends drawing. */
+const OBSERVER_TIME_SHARE = 1 / 40;
 
 /**
  * The largest share of its time that a node's tab spends drawing: on a slow or crowded machine, the node comes first.
  */
-export const NODE_SHARE = 1 / 200;
+export const NODE_TIME_SHARE = 1 / 200;
 
 /**
  * A gap between redraws is shortened at random by up to this share, so that a machine's pages don't all draw at once.
@@ -26,35 +26,40 @@ export const MAX_GAP_MS: Milliseconds = 2_000;
 
 export interface PublisherOptions {
   /** The largest share of the tab's time that drawing may take. */
-  readonly share?: number;
+  readonly maxTimeShare?: number;
   /** How long until the page must be redrawn even if nothing happens. */
-  readonly staleIn?: () => Milliseconds;
+  readonly staleInMs?: () => Milliseconds;
 }
 
-/** Redraws after a change, as often as the machine can afford, and never while the page is hidden. */
+/**
+ * Throttles a page's redraws. After a change it calls `draw`, which publishes a new snapshot to the components, as
+ * often as the machine can afford, and never while the page is hidden. It uses the browser's own timers, which may be
+ * slowed down in the background, unlike the node's.
+ */
 export class Publisher {
   #draw: () => void;
-  #share: number;
-  #staleIn: () => Milliseconds;
-  #drawAgainAt: Milliseconds = -Infinity;
+  #maxTimeShare: number;
+  #staleInMs: () => Milliseconds;
+  #earliestDrawAt: Milliseconds = -Infinity;
   /** When the next redraw was first requested. */
   #requestedAt: Milliseconds | null = null;
   #afterPaint = new MessageChannel();
-  #frame: number | null = null;
+  #frameRequest: number | null = null;
   #delayTimer: ReturnType<typeof setTimeout> | null = null;
   #staleTimer: ReturnType<typeof setTimeout> | null = null;
   #isStopped = false;
 
-  constructor(draw: () => void, { share = OBSERVER_SHARE, staleIn = () => TICK_MS }: PublisherOptions = {}) {
+  constructor(
+    draw: () => void,
+    { maxTimeShare = OBSERVER_TIME_SHARE, staleInMs = () => REFRESH_EVERY_MS }: PublisherOptions = {},
+  ) {
     this.#draw = draw;
-    this.#share = share;
-    this.#staleIn = staleIn;
+    this.#maxTimeShare = maxTimeShare;
+    this.#staleInMs = staleInMs;
   }
 
-  // Uses the browser's timers, which may slow down in the background. The node's timers must not.
-
   start(): void {
-    this.soon();
+    this.publishSoon();
   }
 
   /** This is final, so work that ends later, such as a download, can't start the redraws again. */
@@ -62,65 +67,65 @@ export class Publisher {
     this.#isStopped = true;
     if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
     if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
-    if (this.#frame !== null) cancelAnimationFrame(this.#frame);
+    if (this.#frameRequest !== null) cancelAnimationFrame(this.#frameRequest);
     this.#staleTimer = null;
     this.#delayTimer = null;
-    this.#frame = null;
+    this.#frameRequest = null;
     setStalled(this, false);
   }
 
   /** Requests a redraw, as soon as the time budget allows. */
-  soon(minWaitMs: Milliseconds = 0): void {
-    if (this.#isStopped || this.#delayTimer !== null || this.#frame !== null) return;
+  publishSoon(minWaitMs: Milliseconds = 0): void {
+    if (this.#isStopped || this.#delayTimer !== null || this.#frameRequest !== null) return;
     const now = performance.now();
     this.#requestedAt ??= now;
-    const wait = Math.min(this.#requestedAt + MAX_GAP_MS - now, Math.max(minWaitMs, this.#drawAgainAt - now));
-    if (wait <= 0) return this.#nextFrame();
+    const waitMs = Math.min(this.#requestedAt + MAX_GAP_MS - now, Math.max(minWaitMs, this.#earliestDrawAt - now));
+    if (waitMs <= 0) return this.#drawInNextFrame();
     this.#delayTimer = setTimeout(() => {
       this.#delayTimer = null;
-      this.#nextFrame();
-    }, wait);
+      this.#drawInNextFrame();
+    }, waitMs);
   }
 
-  /** Like `soon`, but it also moves a redraw that is waiting already, to a later time or an earlier one. */
+  /** Like `publishSoon`, but it also moves a redraw that is waiting already, to a later time or an earlier one. */
   reschedule(minWaitMs: Milliseconds): void {
     if (this.#delayTimer !== null) clearTimeout(this.#delayTimer);
     this.#delayTimer = null;
-    this.soon(minWaitMs);
+    this.publishSoon(minWaitMs);
   }
 
   /** Redraws in the next frame, to answer something that the user has just done. */
   publishNextFrame(): void {
-    this.#drawAgainAt = -Infinity;
+    this.#earliestDrawAt = -Infinity;
     this.reschedule(0);
   }
 
-  /** Redraws without waiting for a frame, for a caller that goes on with what is drawn. */
+  /** Redraws without waiting for a frame, for a caller that reads the new snapshot at once. */
   publishNow(): void {
     if (!this.#isStopped) this.#tryToDraw();
   }
 
-  #nextFrame(): void {
-    this.#frame = requestAnimationFrame(() => {
-      this.#frame = null;
+  #drawInNextFrame(): void {
+    this.#frameRequest = requestAnimationFrame(() => {
+      this.#frameRequest = null;
       this.#requestedAt = null;
       const startedAt = performance.now();
-      this.#drawAgainAt = startedAt + MIN_GAP_MS;
-      // A message posted within a frame arrives after it has been painted, and painting costs most.
+      this.#earliestDrawAt = startedAt + MIN_GAP_MS;
+      // Painting costs most, so the time is taken after it: a message posted within a frame arrives only then.
       this.#afterPaint.port1.onmessage = () => {
         const costMs = performance.now() - startedAt;
-        const fairGapMs = Math.min(MAX_GAP_MS, costMs / this.#share);
+        const fairGapMs = Math.min(MAX_GAP_MS, costMs / this.#maxTimeShare);
         const gapMs = fairGapMs * (1 - JITTER * randomUnit());
-        this.#drawAgainAt = startedAt + Math.max(MIN_GAP_MS, gapMs);
+        this.#earliestDrawAt = startedAt + Math.max(MIN_GAP_MS, gapMs);
       };
       this.#tryToDraw();
       this.#afterPaint.port2.postMessage(null);
       if (this.#staleTimer !== null) clearTimeout(this.#staleTimer);
-      this.#staleTimer = setTimeout(() => this.soon(), this.#staleIn());
+      this.#staleTimer = setTimeout(() => this.publishSoon(), this.#staleInMs());
     });
   }
 
-  /** A drawing that throws is repeated like any other, so the page recovers by itself when the cause has gone. */
+  /** If `draw` throws, the page warns that it's stalled. Redraws go on, so it recovers once the cause has gone. */
   #tryToDraw(): void {
     try {
       this.#draw();

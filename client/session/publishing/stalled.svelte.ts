@@ -1,19 +1,20 @@
 /**
- * Something that makes snapshots for a page. That happens in a timer, where no `Boundary` catches an error. The page
- * would silently go on showing the last snapshot, so `Page.svelte` warns that it's out of date.
+ * Tracks which sources of a page's data have stalled, because making their latest snapshot threw. Snapshots are made in
+ * a timer, where no error boundary catches that. The page would silently go on showing old data, so `Page.svelte` reads
+ * this list and warns that it's out of date.
  */
 
-interface Source {
+interface SnapshotSource {
   /** Makes another snapshot in the next frame. */
   publishNextFrame(): void;
 }
 
 /** The sources whose latest snapshot has failed. */
-let sources = $state.raw<readonly Source[]>([]);
+let sources = $state.raw<readonly SnapshotSource[]>([]);
 
-export const stalledSources = (): readonly Source[] => sources;
+export const stalledSources = (): readonly SnapshotSource[] => sources;
 
-export function setStalled(source: Source, isStalled: boolean): void {
+export function setStalled(source: SnapshotSource, isStalled: boolean): void {
   if (sources.includes(source) !== isStalled)
     sources = isStalled ? [...sources, source] : sources.filter((other) => other !== source);
 }

@@ -1,25 +1,29 @@
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** At 0.25 you can follow a single message, at 4 the course of a lesson. */
+/** Multiples of real time. At 0.25 you can follow a single message, and at 4 a whole lesson. */
 export const SPEEDS = [0.25, 1, 4] as const;
 export type Speed = (typeof SPEEDS)[number];
 
-/** The position in a recording, as it's played, paused and moved. All times are those of the trace. */
+/**
+ * The position in a recording, as it's played, paused and moved. Positions are times of the recording's events, while
+ * `now` is the viewer's clock.
+ */
 export class Playback {
-  readonly from: Milliseconds;
-  readonly to: Milliseconds;
+  readonly startTime: Milliseconds;
+  readonly endTime: Milliseconds;
   #traceIndex: TraceIndex;
   #now: () => Milliseconds;
   #speed: Speed = 1;
-  /** The position at `#playingSince`, which is null while paused. */
+  /** The position at which playback was last started, paused or moved. */
   #basePosition: Milliseconds;
+  /** When that was, by `now`. Null while paused. */
   #playingSince: Milliseconds | null = null;
 
   constructor(traceIndex: TraceIndex, now: () => Milliseconds) {
-    const { from, to } = traceIndex.span ?? { from: 0, to: 0 };
-    this.from = from;
-    this.to = to;
+    const { from, to } = traceIndex.timeRange ?? { from: 0, to: 0 };
+    this.startTime = from;
+    this.endTime = to;
     this.#traceIndex = traceIndex;
     this.#now = now;
     this.#basePosition = from;
@@ -27,11 +31,11 @@ export class Playback {
 
   get position(): Milliseconds {
     if (this.#playingSince === null) return this.#basePosition;
-    return Math.min(this.to, this.#basePosition + (this.#now() - this.#playingSince) * this.#speed);
+    return Math.min(this.endTime, this.#basePosition + (this.#now() - this.#playingSince) * this.#speed);
   }
 
-  get playing(): boolean {
-    return this.#playingSince !== null && this.position < this.to;
+  get isPlaying(): boolean {
+    return this.#playingSince !== null && this.position < this.endTime;
   }
 
   get speed(): Speed {
@@ -40,31 +44,31 @@ export class Playback {
 
   /** Restarts from the beginning if it's at the end. */
   play(): void {
-    this.#move(this.position < this.to ? this.position : this.from, true);
+    this.#moveTo(this.position < this.endTime ? this.position : this.startTime, true);
   }
 
   pause(): void {
-    this.#move(this.position, false);
+    this.#moveTo(this.position, false);
   }
 
   setSpeed(speed: Speed): void {
-    this.#move(this.position, this.playing);
+    this.#moveTo(this.position, this.isPlaying);
     this.#speed = speed;
   }
 
   seek(position: Milliseconds): void {
-    this.#move(position, this.playing);
+    this.#moveTo(position, this.isPlaying);
   }
 
   /** Pauses at the next event or the previous one. */
   step(direction: 1 | -1): void {
     const { position } = this;
     const event = direction === 1 ? this.#traceIndex.after(position) : this.#traceIndex.before(position);
-    this.#move(event?.at ?? (direction === 1 ? this.to : this.from), false);
+    this.#moveTo(event?.at ?? (direction === 1 ? this.endTime : this.startTime), false);
   }
 
-  #move(position: Milliseconds, plays: boolean): void {
-    this.#basePosition = Math.min(this.to, Math.max(this.from, position));
-    this.#playingSince = plays ? this.#now() : null;
+  #moveTo(position: Milliseconds, shouldPlay: boolean): void {
+    this.#basePosition = Math.min(this.endTime, Math.max(this.startTime, position));
+    this.#playingSince = shouldPlay ? this.#now() : null;
   }
 }

@@ -1,27 +1,31 @@
-import { assumedIn } from '#src/lesson/lab-kit/system-models.ts';
+import { parseAssumptions } from '#src/lesson/lab-kit/system-models.ts';
 import type { TraceFileHead } from '#src/node/trace/file/trace-file.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { type Imported, importTrace } from './import-trace.ts';
+import { type ImportResult, importTrace } from './import-trace.ts';
 import { Playback, type Speed, SPEEDS } from './playback.ts';
 import { Publisher } from '../publishing/publisher.ts';
-import { ReplayedLesson } from './replayed-lesson.ts';
-import { replayScene, type Scene } from '#src/lesson/observer/class-moment.ts';
-import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+import { ReplayedActivity } from './replayed-activity.ts';
+import { replayMoment, type ClassMoment } from '#src/lesson/observer/class-moment.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 
-/** Shorter recordings play slowly at first, or nobody would see them. */
-const SHORT_MS: Milliseconds = 5_000;
+/** The state of the replay page, which opens a recorded lesson or a simulated run and plays it back. */
 
-const LABS_LEFT_OUT =
+/** Recordings shorter than this start at the slowest speed, or they would be over before anybody saw them. */
+const SHORT_RECORDING_MS: Milliseconds = 5_000;
+
+const LABS_LEFT_OUT_TEXT =
   'Some labs in this recording are left out, because they’re damaged or this page can’t load them. You can still watch the nodes and their messages.';
 
+/** What the page draws at one position of the playback. */
 export interface ReplayFrame {
-  readonly at: Milliseconds;
-  readonly playing: boolean;
+  readonly position: Milliseconds;
+  readonly isPlaying: boolean;
   readonly speed: Speed;
-  readonly scene: Scene;
-  /** Null while no lab was open. */
-  readonly lesson: TeacherLessonView | null;
+  /** The nodes and links, as they were at that time. */
+  readonly classMoment: ClassMoment;
+  /** The lab or question that was open at that time, if any. */
+  readonly activity: TeacherActivityView | null;
 }
 
 export class OpenRecording {
@@ -29,7 +33,8 @@ export class OpenRecording {
   readonly head: TraceFileHead;
   readonly traceIndex: TraceIndex;
   readonly playback: Playback;
-  readonly lesson: Pick<ReplayedLesson, 'at' | 'labs'> | null;
+  /** The labs of the recording. Null if it has none. */
+  readonly activity: Pick<ReplayedActivity, 'viewAt' | 'labs'> | null;
   #names: ReadonlyMap<NodeId, string>;
 
   constructor(
@@ -37,40 +42,41 @@ export class OpenRecording {
     head: TraceFileHead,
     traceIndex: TraceIndex,
     names: ReadonlyMap<NodeId, string>,
-    lesson: OpenRecording['lesson'] = null,
+    activity: OpenRecording['activity'] = null,
   ) {
-    this.lesson = lesson;
+    this.activity = activity;
     this.name = name;
     this.head = head;
     this.traceIndex = traceIndex;
     this.#names = names;
     this.playback = new Playback(traceIndex, () => performance.now());
-    const { from, to } = this.playback;
-    if (to - from < SHORT_MS) this.playback.setSpeed(SPEEDS[0]);
+    const { startTime, endTime } = this.playback;
+    if (endTime - startTime < SHORT_RECORDING_MS) this.playback.setSpeed(SPEEDS[0]);
   }
 
-  moment(): ReplayFrame {
-    const { position, playing, speed } = this.playback;
+  currentFrame(): ReplayFrame {
+    const { position, isPlaying, speed } = this.playback;
     return {
-      at: position,
-      playing,
+      position,
+      isPlaying,
       speed,
-      scene: replayScene(this.traceIndex, this.#names, position),
-      lesson: this.lesson?.at(position) ?? null,
+      classMoment: replayMoment(this.traceIndex, this.#names, position),
+      activity: this.activity?.viewAt(position) ?? null,
     };
   }
 }
 
 export type ReplayState =
-  | { readonly at: 'empty' }
-  | { readonly at: 'reading'; readonly name: string; readonly share: number }
-  | { readonly at: 'open'; readonly opened: OpenRecording; readonly moment: ReplayFrame };
+  | { readonly status: 'empty' }
+  | { readonly status: 'reading'; readonly name: string; readonly progress: number }
+  | { readonly status: 'open'; readonly recording: OpenRecording; readonly frame: ReplayFrame };
 
 export class ReplaySession {
-  state = $state.raw<ReplayState>({ at: 'empty' });
+  state = $state.raw<ReplayState>({ status: 'empty' });
+  /** A sentence that says why a file, or a part of it, could not be opened. */
   problem = $state<string | null>(null);
 
-  #publisher = new Publisher(() => this.#draw());
+  #publisher = new Publisher(() => this.#updateFrame());
 
   start(): void {
     this.#publisher.start();
@@ -85,59 +91,63 @@ export class ReplaySession {
     await this.#read(file.name, async () => file);
   }
 
-  /** Opens a simulated run, if the address's hash names one. */
-  async simulate(hash: string): Promise<void> {
+  /**
+   * Opens a run of the simulator, if the URL's hash names one: by a system model's assumptions and the run's number.
+   */
+  async openSimulatedRun(hash: string): Promise<void> {
     const params = new URLSearchParams(hash.slice(1));
-    const [assumed, run] = [assumedIn((name) => params.get(name)), Number(params.get('run'))];
-    if (assumed === null || !Number.isSafeInteger(run)) return;
-    const name = `${Object.values(assumed).join(', ')}: run ${run}`;
+    const [assumptions, runNumber] = [parseAssumptions((name) => params.get(name)), Number(params.get('run'))];
+    if (assumptions === null || !Number.isSafeInteger(runNumber)) return;
+    const name = `${Object.values(assumptions).join(', ')}: run ${runNumber}`;
     await this.#read(name, async () => {
       const simulator = await import('../loading/simulator.ts').catch(() => null);
-      return simulator && simulator.recordingOfRun(assumed, run);
+      return simulator && simulator.recordingOfRun(assumptions, runNumber);
     });
   }
 
-  async #read(name: string, fileOf: () => Promise<Blob | null>): Promise<void> {
-    const before = this.state;
+  async #read(name: string, getFile: () => Promise<Blob | null>): Promise<void> {
+    const previousState = this.state;
     const fail = (reason: string) => {
       this.problem = `${name} could not be opened. ${reason}`;
-      this.state = before.at === 'open' ? before : { at: 'empty' };
+      this.state = previousState.status === 'open' ? previousState : { status: 'empty' };
     };
     this.problem = null;
-    this.state = { at: 'reading', name, share: 0 };
+    this.state = { status: 'reading', name, progress: 0 };
     try {
-      const file = await fileOf();
-      const imported = file && (await importTrace(file, (share) => (this.state = { at: 'reading', name, share })));
-      if (!imported?.ok || imported.traceIndex.span === null) return fail(failureText(imported));
-      const { head, traceIndex, names, lessons } = imported;
-      const lesson = await ReplayedLesson.of(lessons, traceIndex, names);
-      const opened = new OpenRecording(name, head, traceIndex, names, lesson.labs.length > 0 ? lesson : null);
-      this.state = { at: 'open', opened, moment: opened.moment() };
-      if (!lesson.isComplete) this.problem = LABS_LEFT_OUT;
+      const file = await getFile();
+      const imported =
+        file && (await importTrace(file, (progress) => (this.state = { status: 'reading', name, progress })));
+      if (!imported?.ok || imported.traceIndex.timeRange === null) return fail(failureText(imported));
+      const { head, traceIndex, names, activities } = imported;
+      const activity = await ReplayedActivity.load(activities, traceIndex, names);
+      const recording = new OpenRecording(name, head, traceIndex, names, activity.labs.length > 0 ? activity : null);
+      this.state = { status: 'open', recording, frame: recording.currentFrame() };
+      if (!activity.isComplete) this.problem = LABS_LEFT_OUT_TEXT;
     } catch (error) {
       reportError(error);
       fail('This page couldn’t read it. Try again, or export it once more.');
     }
   }
 
-  control(act: (playback: Playback) => void): void {
-    if (this.state.at !== 'open') return;
-    act(this.state.opened.playback);
+  /** Plays, pauses or moves the open recording, and redraws. */
+  control(action: (playback: Playback) => void): void {
+    if (this.state.status !== 'open') return;
+    action(this.state.recording.playback);
     this.#publisher.publishNextFrame();
   }
 
-  #draw(): void {
+  #updateFrame(): void {
     const { state } = this;
-    if (state.at !== 'open') return;
-    const { position, playing, speed } = state.opened.playback;
-    const { moment } = state;
-    if (moment.at === position && moment.playing === playing && moment.speed === speed) return;
-    this.state = { ...state, moment: state.opened.moment() };
-    if (playing) this.#publisher.soon();
+    if (state.status !== 'open') return;
+    const { position, isPlaying, speed } = state.recording.playback;
+    const { frame } = state;
+    if (frame.position === position && frame.isPlaying === isPlaying && frame.speed === speed) return;
+    this.state = { ...state, frame: state.recording.currentFrame() };
+    if (isPlaying) this.#publisher.publishSoon();
   }
 }
 
-function failureText(imported: Imported | null): string {
+function failureText(imported: ImportResult | null): string {
   if (imported === null) return 'The server does not answer: try again when it does.';
   return imported.ok ? 'There are no events in this recording.' : imported.problem;
 }

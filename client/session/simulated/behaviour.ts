@@ -1,55 +1,65 @@
 import type { Habit } from '#src/lesson/observer/observed.ts';
-import { ANSWERS, type Offers } from '#src/lesson/board-scene/edits.ts';
-import { type BoardAction, MAX_TAKEN } from '#src/protocols/merge/edit.ts';
-import type { Watch } from '#src/room/choices.ts';
+import { GUESS_ANSWERS, type Offers } from '#src/lesson/board-scene/edits.ts';
+import { type BoardAction, MAX_ERASED_LENGTH } from '#src/protocols/merge/edit.ts';
+import type { Service } from '#src/room/protocol-options.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Random } from '#src/node/runtime/random.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
-import { USUAL_KEYS } from '../student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '../student/board/default-board-fields.ts';
 import { NOTES, RUMOURS } from '../student/things-to-say.ts';
 import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, SNACKS, THINGS } from './words.ts';
 
 /**
- * What simulated students do without being asked. They only see what a student's page shows, and only do what it
- * offers. README.md has ALIVE-1 to ALIVE-9.
+ * What simulated students do without being asked: answer questions, write on the shared board, start rumours and so on.
+ * Each behaviour is a generator that yields its pauses. They only see what a student's page shows, and only do what it
+ * offers. A student's seat is their index in the simulated class, from 0.
  */
 
 /** What a student's page shows. */
-export interface Screen {
-  /** Null while a lab or an exercise hides it. */
-  readonly watching: Watch | null;
-  /** The question that can be answered now. `right` is empty if the lab has no right answer, or the teacher keeps it. */
+export interface StudentScreen {
+  /** The service that the page shows. Null if there is none, or a lab or an exercise hides it. */
+  readonly watching: Service | null;
+  /**
+   * The question that can be answered now. `right` lists its right answers, if there are any and the node knows them.
+   */
   readonly question: {
     readonly round: number;
     readonly answers: readonly string[];
     readonly right: readonly string[];
   } | null;
-  /** Of the free board. Null until the board has loaded, and during its scene. */
+  /**
+   * How often the teacher has wiped the free board, which is the board outside of its scene. Null until the board has
+   * loaded, and during the scene.
+   */
   readonly boardEdition: number | null;
-  /** The board's scene. `moment` differs whenever there may be something new to do. */
-  readonly scene: { readonly moment: string; readonly hasWall: boolean; offers(): Offers } | null;
+  /**
+   * The board's scene, in which the teacher leads the class through scripted steps. `stepKey` changes whenever there
+   * may be something new to do, and `hasWall` says whether the scene has split the class.
+   */
+  readonly scene: { readonly stepKey: string; readonly hasWall: boolean; offers(): Offers } | null;
+  /** Whether a link of this node is cut, or loses every message. */
   readonly isSplit: boolean;
-  /** Differs for each rumour. Null if this node knows none. */
-  readonly rumour: string | null;
+  /** Identifies the current rumour. Null if this node knows none. */
+  readonly rumourKey: string | null;
   readonly leader: NodeId | null;
+  /** Whether students may pull each other's plugs, which takes a node off the network for a while. */
   readonly mayPullPlugs: boolean;
-  /** Whether anybody's plug is out. */
-  readonly isPlugOut: boolean;
-  /** All other nodes of the room. */
-  readonly others: readonly NodeId[];
+  /** Whether a plug that a student has pulled is still out. */
+  readonly isAnyPlugOut: boolean;
+  readonly otherNodeIds: readonly NodeId[];
 }
 
-/** A student at their phone. */
-export interface Person {
+/** What a simulated student can see and do on their phone. */
+export interface PhoneUser {
   readonly id: NodeId;
   readonly habit: Habit | null;
   /** Null while there's nothing to do: the node is joining, paused or crashed, or the phone sleeps. */
-  screen(): Screen | null;
-  /** The key of the text that this student's page offers: their team's. */
+  screen(): StudentScreen | null;
+  /** The key of the board's text field that this student's team writes in. */
   textKey(): string;
-  /** That text, as this student sees it. */
+  /** The content of that text field, as this student sees it. */
   text(): string;
   answer(text: string): void;
   edit(action: BoardAction): void;
@@ -61,23 +71,23 @@ export interface Person {
   reload(): void;
 }
 
-/** Something that goes on for a while. It yields how long it pauses. */
-type Activity<Result = void> = Generator<Milliseconds, Result>;
+/** A behaviour, written as a coroutine. It yields how long to pause, and `runRoutine` then resumes it. */
+type Routine<Result = void> = Generator<Milliseconds, Result>;
 
-type Range = readonly [min: Milliseconds, max: Milliseconds];
+type RangeMs = readonly [min: Milliseconds, max: Milliseconds];
 
 /** How often a student looks at the screen while waiting for it to change. */
-const GLANCE_MS: Milliseconds = 300;
+const POLL_SCREEN_MS: Milliseconds = 300;
 
-/** All pauses, from the shortest to the longest. They're guesses at people, not measurements. */
-export const PAUSES = {
+/** Each pause is drawn uniformly from its range. The ranges are guesses at how people behave, not measurements. */
+export const PAUSES_MS = {
   beforeAnswering: [2_000, 9_000],
-  /** In a larger class, the last ones begin later: see `WRITERS_BEGIN_EVERY_MS`. */
+  /** In a larger class, a further delay is added: see `WRITERS_BEGIN_EVERY_MS`. */
   beforeWriting: [1_000, 2_000],
   /** A phone sends what was typed about this often. */
   betweenWords: [800, 1_800],
   beforeErasing: [25_000, 35_000],
-  /** Simulated students go first only if no real one is there. */
+  /** Only used if the room has no real student, who should be the one to start the first rumour. */
   beforeFirstRumour: [2_000, 4_000],
   /** Long enough for a rumour to reach everybody, and for a real student to start the next. */
   betweenRumours: [25_000, 35_000],
@@ -87,18 +97,18 @@ export const PAUSES = {
   /** Shorter than the 45 seconds after which the server gives up on a silent tab. */
   asleep: [20_000, 40_000],
   betweenReloads: [30_000, 150_000],
-} as const satisfies { [pause: string]: Range };
+} as const satisfies { [pause: string]: RangeMs };
 
-/** Each writer in the class adds this much to the time over which they begin. */
+/** Writers are staggered by about this much each, so that they don't all begin at once. */
 const WRITERS_BEGIN_EVERY_MS: Milliseconds = 400;
 
-/** In the board's scene. It's the same for all, or two turns could fall together. */
+/** The pause before seat 0 acts in a step of the board's scene. It isn't random, or two turns could coincide. */
 const FIRST_TURN_AFTER_MS: Milliseconds = 1_500;
 
 /**
- * Behind a new wall, every node suspects half of the class and opens new links. Real phones share that work, but here
- * one thread does it all. Meanwhile an edit takes a second for each hop, and last write wins would lose things that it
- * keeps in a real class.
+ * How long to wait after the teacher has split the class, for each node. Every node then suspects half of the class and
+ * opens new links. Real phones share that work, but here one thread does it all. Meanwhile an edit takes a second for
+ * each hop, and last write wins would lose edits that it keeps in a real class.
  */
 const WALL_SETTLES_MS_PER_NODE: Milliseconds = 150;
 
@@ -106,252 +116,288 @@ const WALL_SETTLES_MS_PER_NODE: Milliseconds = 150;
  * Every node of the page has to merge every edit, all on one thread. So in a class larger than this, fewer write: in a
  * lecture of 100, every seventh.
  */
-const ALL_WRITE_UP_TO = 28;
+const MAX_CLASS_WHERE_ALL_WRITE = 28;
 
-const WORDS_AT_ONCE = 2;
+const WORDS_PER_EDIT = 2;
 
-/** The share of students who know the answer. The others guess among the wrong ones. */
-const KNOWS_THE_ANSWER = 0.45;
+/** A student who doesn't give a right answer picks one of the wrong ones. */
+const RIGHT_ANSWER_PROBABILITY = 0.45;
 
-/** The share of writers who also add a snack, and the share who tap the counter. */
-const DOES_MORE = 0.2;
+/** How likely a writer is to also add a snack to the board's list and, independently, to increment its counter. */
+const EXTRA_EDIT_PROBABILITY = 0.2;
 
 /** Notes pass among this many students, so that many are answers to others, and some are concurrent. */
-const NOTE_WRITERS = 5;
+const MAX_NOTE_WRITERS = 5;
 
-/** Gives life to one student. Returns a function that ends it. */
-export function enliven(person: Person, seat: number, classSize: () => number, random: Random, timers: Timers): Cancel {
-  const own = random.fork(`seat ${seat}`);
-  const activities = [sleeping(person, own.fork('sleep')), reloading(person, own.fork('reload'))];
-  if (person.habit !== 'never answers')
-    activities.push(
-      answering(person, own.fork('answers')),
-      writing(person, { seat, classSize, deck: shuffled(SENTENCES, random.fork('sentences').next) }, own.fork('board')),
-      erasing(person, own.fork('erase')),
-      playingScene(person, { seat, classSize, deck: shuffled(THINGS, random.fork('things').next) }, own.fork('scene')),
+/** Starts the routines of one student. Returns a function that stops them. */
+export function startBehaviour(
+  student: PhoneUser,
+  seat: number,
+  classSize: () => number,
+  random: Random,
+  timers: Timers,
+): Cancel {
+  const seatRandom = random.fork(`seat ${seat}`);
+  const routines = [sleeping(student, seatRandom.fork('sleep')), reloading(student, seatRandom.fork('reload'))];
+  if (student.habit !== 'never answers')
+    routines.push(
+      answering(student, seatRandom.fork('answers')),
+      writing(
+        student,
+        { seat, classSize, phrases: shuffled(SENTENCES, random.fork('sentences').next) },
+        seatRandom.fork('board'),
+      ),
+      erasing(student, seatRandom.fork('erase')),
+      playingScene(
+        student,
+        { seat, classSize, phrases: shuffled(THINGS, random.fork('things').next) },
+        seatRandom.fork('scene'),
+      ),
     );
-  const cancels = activities.map((activity) => run(activity, timers));
+  const cancels = routines.map((routine) => runRoutine(routine, timers));
   return () => {
     for (const cancel of cancels) cancel();
-    person.wake();
+    student.wake();
   };
 }
 
-/** Starts what only one student of a class does at a time. Returns a function that ends it. */
-export function enlivenClass(people: () => readonly Person[], random: Random, timers: Timers): Cancel {
-  const cancels = [gossiping, passingNotes, pullingPlugs].map((activity, nth) =>
-    run(activity(people, random.fork(`class ${nth}`)), timers),
+/** Starts the routines in which one student at a time acts for the whole class. Returns a function that stops them. */
+export function startClassBehaviour(students: () => readonly PhoneUser[], random: Random, timers: Timers): Cancel {
+  const cancels = [gossiping, passingNotes, pullingPlugs].map((routine, nth) =>
+    runRoutine(routine(students, random.fork(`class ${nth}`)), timers),
   );
   return () => cancels.forEach((cancel) => cancel());
 }
 
-function* answering(person: Person, random: Random): Activity {
-  let answered: number | null = null;
+function* answering(student: PhoneUser, random: Random): Routine {
+  let answeredRound: number | null = null;
   for (;;) {
     const { round, answers, right } = yield* until(() => {
-      const question = person.screen()?.question;
-      return question?.round !== answered && question;
+      const question = student.screen()?.question;
+      return question?.round !== answeredRound && question;
     });
-    yield pause(PAUSES.beforeAnswering, random);
-    if (person.screen()?.question?.round !== round) continue;
+    yield randomPauseMs(PAUSES_MS.beforeAnswering, random);
+    if (student.screen()?.question?.round !== round) continue;
     const wrong = answers.filter((answer) => !right.includes(answer));
-    const knows = wrong.length === 0 || (right.length > 0 && random.next() < KNOWS_THE_ANSWER);
-    person.answer(oneOf(knows ? right : wrong, random));
-    answered = round;
+    const knowsAnswer = wrong.length === 0 || (right.length > 0 && random.next() < RIGHT_ANSWER_PROBABILITY);
+    student.answer(oneOf(knowsAnswer ? right : wrong, random));
+    answeredRound = round;
   }
 }
 
-interface Writer {
+interface WriterSetup {
   readonly seat: number;
   readonly classSize: () => number;
-  /** The class's sentences. Seats take them in turn, so that no two write the same. */
-  readonly deck: readonly string[];
+  /** What there is to write, in the same order for all. Writers take phrases in turn, so that no two write the same. */
+  readonly phrases: readonly string[];
 }
 
-/** One sentence on each new board, and one more in each split. After a heal they read, so that the merge stays in sight. */
-function* writing(person: Person, { seat, classSize, deck }: Writer, random: Random): Activity {
-  let last: Pick<Screen, 'boardEdition' | 'isSplit'> | null = null;
-  for (let written = 0; ; written++) {
+/**
+ * Writes a sentence on each occasion: when the board is new, and when the class has been split. Nothing is written
+ * after a split has healed, so that the merged text stays in sight.
+ */
+function* writing(student: PhoneUser, { seat, classSize, phrases }: WriterSetup, random: Random): Routine {
+  let lastSeen: Pick<StudentScreen, 'boardEdition' | 'isSplit'> | null = null;
+  for (let occasion = 0; ; occasion++) {
     yield* until(() => {
-      const screen = boardOn(person);
+      const screen = freeBoardScreenOf(student);
       if (screen === null) return null;
-      const isDue = screen.boardEdition !== last?.boardEdition || (screen.isSplit && !last.isSplit);
-      last = screen;
+      const isDue = screen.boardEdition !== lastSeen?.boardEdition || (screen.isSplit && !lastSeen.isSplit);
+      lastSeen = screen;
       return isDue;
     });
-    const oneIn = Math.ceil(Math.max(1, classSize() / ALL_WRITE_UP_TO) ** 1.5);
-    const isSilly = person.habit === 'is silly';
-    if (!isSilly && (seat + written) % oneIn !== 0) continue;
-    const writers = Math.ceil(classSize() / oneIn);
-    // The teacher may split the class or begin a new board during the pause. The sentence is for what is there then.
+    // With an exponent above 1, a lecture has fewer writers than a class, because each edit costs more there.
+    const seatsPerWriter = Math.ceil(Math.max(1, classSize() / MAX_CLASS_WHERE_ALL_WRITE) ** 1.5);
+    const isSilly = student.habit === 'is silly';
+    if (!isSilly && (seat + occasion) % seatsPerWriter !== 0) continue;
+    const writerCount = Math.ceil(classSize() / seatsPerWriter);
+    // The writers of a lecture are spread out further, by the square root of `seatsPerWriter`. If the teacher splits
+    // the class or wipes the board during this pause, the sentence counts for that occasion, too.
     do {
-      yield* until(() => boardOn(person));
-      yield pause(PAUSES.beforeWriting, random) + random.next() * writers * oneIn ** 0.5 * WRITERS_BEGIN_EVERY_MS;
-      last = boardOn(person);
-    } while (last === null);
+      yield* until(() => freeBoardScreenOf(student));
+      yield (
+        randomPauseMs(PAUSES_MS.beforeWriting, random) +
+        random.next() * writerCount * seatsPerWriter ** 0.5 * WRITERS_BEGIN_EVERY_MS
+      );
+      lastSeen = freeBoardScreenOf(student);
+    } while (lastSeen === null);
 
-    const { boardEdition } = last;
-    const turn = Math.floor(seat / oneIn) + written * writers;
-    const sentence = isSilly ? SILLY_SENTENCES[written % SILLY_SENTENCES.length]! : deck[turn % deck.length]!;
-    const isSameBoard = () => boardOn(person)?.boardEdition === boardEdition;
-    yield* typing(person, sentence, isSameBoard, random);
-    if (isSameBoard() && random.next() < DOES_MORE)
-      person.edit({ do: 'insert', key: USUAL_KEYS.list, position: 0, item: SNACKS[turn % SNACKS.length]! });
-    if (isSameBoard() && random.next() < DOES_MORE) person.edit({ do: 'increment', key: USUAL_KEYS.counter, by: 1 });
+    const { boardEdition } = lastSeen;
+    const phraseIndex = Math.floor(seat / seatsPerWriter) + occasion * writerCount;
+    const sentence = isSilly
+      ? SILLY_SENTENCES[occasion % SILLY_SENTENCES.length]!
+      : phrases[phraseIndex % phrases.length]!;
+    const isSameBoard = () => freeBoardScreenOf(student)?.boardEdition === boardEdition;
+    yield* typing(student, sentence, isSameBoard, random);
+    if (isSameBoard() && random.next() < EXTRA_EDIT_PROBABILITY)
+      student.edit({ do: 'insert', key: DEFAULT_KEYS.list, position: 0, item: SNACKS[phraseIndex % SNACKS.length]! });
+    if (isSameBoard() && random.next() < EXTRA_EDIT_PROBABILITY)
+      student.edit({ do: 'increment', key: DEFAULT_KEYS.counter, by: 1 });
   }
 }
 
-/** Begins at the end of the text, and goes on behind its own words, whatever others have added. */
-function* typing(person: Person, sentence: string, mayGoOn: () => boolean, random: Random): Activity {
+/** Types a sentence bit by bit: first at the end of the text, and then after its own words, wherever those are now. */
+function* typing(student: PhoneUser, sentence: string, mayGoOn: () => boolean, random: Random): Routine {
   const words = sentence.split(' ');
   let typed = '';
   while (words.length > 0 && mayGoOn()) {
-    const text = person.text();
-    const ownAt = text.lastIndexOf(typed);
-    const next = `${words.splice(0, WORDS_AT_ONCE).join(' ')} `;
-    const position = ownAt === -1 ? text.length : ownAt + typed.length;
-    person.edit({ do: 'type', key: person.textKey(), position, text: next });
-    typed += next;
-    yield pause(PAUSES.betweenWords, random);
+    const text = student.text();
+    const typedIndex = text.lastIndexOf(typed);
+    const nextWords = `${words.splice(0, WORDS_PER_EDIT).join(' ')} `;
+    const position = typedIndex === -1 ? text.length : typedIndex + typed.length;
+    student.edit({ do: 'type', key: student.textKey(), position, text: nextWords });
+    typed += nextWords;
+    yield randomPauseMs(PAUSES_MS.betweenWords, random);
   }
 }
 
-/** Does once what each step of the board's scene offers. */
-function* playingScene(person: Person, { seat, classSize, deck }: Writer, random: Random): Activity {
-  let done: string | null = null;
+/** In each step of the board's scene, makes one of the edits that the student's page offers. */
+function* playingScene(student: PhoneUser, { seat, classSize, phrases }: WriterSetup, random: Random): Routine {
+  let doneStepKey: string | null = null;
   let hadWall = false;
-  for (let added = 0; ;) {
-    const { moment, hasWall } = yield* until(() => {
-      const scene = person.screen()?.scene;
-      return scene?.moment !== done && scene;
+  for (let addedCount = 0; ;) {
+    const { stepKey, hasWall } = yield* until(() => {
+      const scene = student.screen()?.scene;
+      return scene?.stepKey !== doneStepKey && scene;
     });
     const settlingMs = hasWall && !hadWall ? classSize() * WALL_SETTLES_MS_PER_NODE : 0;
     hadWall = hasWall;
-    const oneIn = Math.ceil(classSize() / ALL_WRITE_UP_TO);
-    const writers = Math.ceil(classSize() / oneIn);
+    const seatsPerWriter = Math.ceil(classSize() / MAX_CLASS_WHERE_ALL_WRITE);
+    const writerCount = Math.ceil(classSize() / seatsPerWriter);
     // They take turns by seat. In a lecture, their one thread needs about a second to bring an edit to all.
     yield settlingMs + FIRST_TURN_AFTER_MS + seat * WRITERS_BEGIN_EVERY_MS;
-    const scene = person.screen()?.scene;
-    if (scene?.moment !== moment) continue;
-    done = moment;
-    const isSilly = person.habit === 'is silly';
-    if (!isSilly && seat % oneIn !== 0) continue;
-    const { add, guess, disagree, lead } = scene.offers();
-    const turn = Math.floor(seat / oneIn) + added * writers;
-    const thing = isSilly ? SILLY_THINGS[added % SILLY_THINGS.length]! : deck[turn % deck.length]!;
-    const answer = guess?.choose(random.below(ANSWERS[guess.act].length));
-    for (const action of add?.(thing) ?? answer ?? disagree ?? lead ?? []) person.edit(action);
-    if (add) added += 1;
+    const scene = student.screen()?.scene;
+    if (scene?.stepKey !== stepKey) continue;
+    doneStepKey = stepKey;
+    const isSilly = student.habit === 'is silly';
+    if (!isSilly && seat % seatsPerWriter !== 0) continue;
+    const { add, guess, disagree, becomeCaptain } = scene.offers();
+    const phraseIndex = Math.floor(seat / seatsPerWriter) + addedCount * writerCount;
+    const thing = isSilly ? SILLY_THINGS[addedCount % SILLY_THINGS.length]! : phrases[phraseIndex % phrases.length]!;
+    const answer = guess?.choose(random.below(GUESS_ANSWERS[guess.act].length));
+    for (const action of add?.(thing) ?? answer ?? disagree ?? becomeCaptain ?? []) student.edit(action);
+    if (add) addedCount += 1;
   }
 }
 
-/** Once on each board: select all, and delete. */
-function* erasing(person: Person, random: Random): Activity {
-  let erased: number | null = null;
-  while (person.habit === 'erases everything') {
+/** A student with this habit erases their team's whole text, once on each new board. */
+function* erasing(student: PhoneUser, random: Random): Routine {
+  let erasedEdition: number | null = null;
+  while (student.habit === 'erases everything') {
     const { boardEdition } = yield* until(() => {
-      const screen = boardOn(person);
-      return screen?.boardEdition !== erased && screen;
+      const screen = freeBoardScreenOf(student);
+      return screen?.boardEdition !== erasedEdition && screen;
     });
-    yield pause(PAUSES.beforeErasing, random);
-    if (boardOn(person)?.boardEdition !== boardEdition) continue;
-    const count = Math.min(person.text().length, MAX_TAKEN);
+    yield randomPauseMs(PAUSES_MS.beforeErasing, random);
+    if (freeBoardScreenOf(student)?.boardEdition !== boardEdition) continue;
+    const count = Math.min(student.text().length, MAX_ERASED_LENGTH);
     if (count === 0) continue;
-    person.edit({ do: 'erase', key: person.textKey(), position: 0, count });
-    erased = boardEdition;
+    student.edit({ do: 'erase', key: student.textKey(), position: 0, count });
+    erasedEdition = boardEdition;
   }
 }
 
-function* sleeping(person: Person, random: Random): Activity {
-  while (person.habit === 'falls asleep') {
-    yield* until(() => person.screen());
-    yield pause(PAUSES.awake, random);
-    person.sleep();
-    yield pause(PAUSES.asleep, random);
-    person.wake();
+function* sleeping(student: PhoneUser, random: Random): Routine {
+  while (student.habit === 'falls asleep') {
+    yield* until(() => student.screen());
+    yield randomPauseMs(PAUSES_MS.awake, random);
+    student.sleep();
+    yield randomPauseMs(PAUSES_MS.asleep, random);
+    student.wake();
   }
 }
 
-function* reloading(person: Person, random: Random): Activity {
-  while (person.habit === 'reloads') {
-    yield pause(PAUSES.betweenReloads, random);
+function* reloading(student: PhoneUser, random: Random): Routine {
+  while (student.habit === 'reloads') {
+    yield randomPauseMs(PAUSES_MS.betweenReloads, random);
     // A reload would undo the teacher's crash or pause.
-    if (person.screen() !== null) person.reload();
+    if (student.screen() !== null) student.reload();
   }
 }
 
-/** They only write a rumour when none has started for a long time, so that real students' come first in the queue. */
-function* gossiping(people: () => readonly Person[], random: Random): Activity {
-  for (let started = 0; ;) {
-    const { person, screen } = yield* until(() =>
-      somebodyWho(people(), ({ watching }) => watching === 'gossip', random),
+/**
+ * Only writes a rumour when none has started for a long time, so that real students come first in the teacher's queue.
+ */
+function* gossiping(students: () => readonly PhoneUser[], random: Random): Routine {
+  for (let rumourCount = 0; ;) {
+    const { student, screen } = yield* until(() =>
+      pickStudent(students(), ({ watching }) => watching === 'gossip', random),
     );
-    const isAlone = screen.others.every((id) => people().some((each) => each.id === id));
-    const isFirst = isAlone && screen.rumour === null;
-    yield pause(isFirst ? PAUSES.beforeFirstRumour : PAUSES.betweenRumours, random);
-    const now = person.screen();
-    if (now?.watching === 'gossip' && now.rumour === screen.rumour)
-      person.startRumour(RUMOURS[started++ % RUMOURS.length]!);
+    const hasNoRealStudents = screen.otherNodeIds.every((id) => students().some((each) => each.id === id));
+    const isFirst = hasNoRealStudents && screen.rumourKey === null;
+    yield randomPauseMs(isFirst ? PAUSES_MS.beforeFirstRumour : PAUSES_MS.betweenRumours, random);
+    const screenNow = student.screen();
+    if (screenNow?.watching === 'gossip' && screenNow.rumourKey === screen.rumourKey)
+      student.startRumour(RUMOURS[rumourCount++ % RUMOURS.length]!);
   }
 }
 
-function* passingNotes(people: () => readonly Person[], random: Random): Activity {
-  for (let sent = 0; ;) {
-    yield pause(PAUSES.betweenNotes, random);
-    const writers = people().filter((person) => isWilling(person) && person.screen()?.watching === 'clocks');
-    const [from, to] = shuffled(writers.slice(0, NOTE_WRITERS), random.next);
-    const receiver = to?.id ?? from?.screen()?.others[0];
-    if (from && receiver) from.sendNote(NOTES[sent++ % NOTES.length]!, receiver);
+/** While the class watches vector clocks, sends notes between students, so that the clocks have events to count. */
+function* passingNotes(students: () => readonly PhoneUser[], random: Random): Routine {
+  for (let noteCount = 0; ;) {
+    yield randomPauseMs(PAUSES_MS.betweenNotes, random);
+    const writers = students().filter((student) => takesPart(student) && student.screen()?.watching === 'clocks');
+    const [from, to] = shuffled(writers.slice(0, MAX_NOTE_WRITERS), random.next);
+    const receiver = to?.id ?? from?.screen()?.otherNodeIds[0];
+    if (from && receiver) from.sendNote(NOTES[noteCount++ % NOTES.length]!, receiver);
   }
 }
 
-/** Only each other's, and only while none is out: the few plugs that may be out at once are left to real students. */
-function* pullingPlugs(people: () => readonly Person[], random: Random): Activity {
-  const mayPull = ({ mayPullPlugs, isPlugOut }: Screen) => mayPullPlugs && !isPlugOut;
+/**
+ * Pulls the plug of another simulated student, preferably the leader's. It waits until no plug is out, because only a
+ * few may be out at once, and those are left to real students.
+ */
+function* pullingPlugs(students: () => readonly PhoneUser[], random: Random): Routine {
+  const mayPull = ({ mayPullPlugs, isAnyPlugOut }: StudentScreen) => mayPullPlugs && !isAnyPlugOut;
   for (;;) {
-    yield* until(() => somebodyWho(people(), mayPull, random));
-    yield pause(PAUSES.betweenPulls, random);
-    const puller = somebodyWho(people(), mayPull, random);
+    yield* until(() => pickStudent(students(), mayPull, random));
+    yield randomPauseMs(PAUSES_MS.betweenPulls, random);
+    const puller = pickStudent(students(), mayPull, random);
     if (puller === null) continue;
-    const victims = people().filter((each) => each !== puller.person && each.screen() !== null);
+    const victims = students().filter((each) => each !== puller.student && each.screen() !== null);
     const victim = victims.find(({ id }) => id === puller.screen.leader) ?? shuffled(victims, random.next)[0];
-    if (victim) puller.person.pullPlug(victim.id);
+    if (victim) puller.student.pullPlug(victim.id);
   }
 }
 
-const isWilling = ({ habit }: Person) => habit !== 'never answers';
+const takesPart = ({ habit }: PhoneUser) => habit !== 'never answers';
 
-/** It only draws a number if somebody fits, so that the time spent waiting doesn't change later choices. */
-function somebodyWho(people: readonly Person[], sees: (screen: Screen) => boolean, random: Random) {
-  const fitting = people.filter(isWilling).flatMap((person) => {
-    const screen = person.screen();
-    return screen !== null && sees(screen) ? { person, screen } : [];
+/**
+ * A random student whose screen fits, or null. It only draws a random number if one fits, so that the time spent
+ * polling doesn't change later draws.
+ */
+function pickStudent(students: readonly PhoneUser[], isFitting: (screen: StudentScreen) => boolean, random: Random) {
+  const fitting = students.filter(takesPart).flatMap((student) => {
+    const screen = student.screen();
+    return screen !== null && isFitting(screen) ? { student, screen } : [];
   });
   return fitting.length === 0 ? null : oneOf(fitting, random);
 }
 
-function boardOn(person: Person): Screen | null {
-  const screen = person.screen();
+/** Null unless the student sees the board, outside of its scene. */
+function freeBoardScreenOf(student: PhoneUser): StudentScreen | null {
+  const screen = student.screen();
   return screen?.watching === 'board' && screen.boardEdition !== null ? screen : null;
 }
 
-function* until<Found>(look: () => Found | false | null | undefined): Activity<Found> {
+/** Polls `look` until it returns something. */
+function* until<Found>(look: () => Found | false | null | undefined): Routine<Found> {
   for (;;) {
     const found = look();
     if (found) return found;
-    yield GLANCE_MS;
+    yield POLL_SCREEN_MS;
   }
 }
 
-function run(activity: Activity, timers: Timers): Cancel {
-  const step = (): void => {
-    const { done, value: pauseMs } = activity.next();
-    if (!done) cancel = timers.after(pauseMs, step);
+function runRoutine(routine: Routine, timers: Timers): Cancel {
+  const resume = (): void => {
+    const { done, value: pauseMs } = routine.next();
+    if (!done) cancel = timers.after(pauseMs, resume);
   };
-  let cancel = timers.after(0, step);
+  let cancel = timers.after(0, resume);
   return () => cancel();
 }
 
-export const pause = ([min, max]: Range, random: Random): Milliseconds => min + random.next() * (max - min);
+export const randomPauseMs = ([min, max]: RangeMs, random: Random): Milliseconds => min + random.next() * (max - min);
 
 const oneOf = <Item>(items: readonly Item[], random: Random): Item => items[random.below(items.length)]!;

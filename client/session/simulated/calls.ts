@@ -1,40 +1,48 @@
 import type { Habit } from '#src/lesson/observer/observed.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { NetsplitConsole } from '../student/console/console.ts';
-import type { ClassmateSettings } from './settings.ts';
+import type { SimulatedSettings } from './settings.ts';
 
-/** What the teacher's page (`classmates.ts`) and the worker of its simulated students (`classmates-worker.ts`) say to each other. */
+/**
+ * The calls between the teacher's page (`simulated-students.ts`) and the worker in which its simulated students run
+ * (`simulated-students-worker.ts`). A student's seat is their index in the simulated class, from 0.
+ */
 
-export interface ClassmateView {
+/** What the page knows about one simulated student. */
+export interface SimulatedStudentView {
+  /** What `netsplit.self()` returns in this student's console. */
   readonly self: ReturnType<NetsplitConsole['self']>;
   readonly habit: Habit | null;
-  /** Whether it's in the room, or on its way. */
+  /** Whether the student is in the room or joining it. Latecomers and removed students aren't. */
   readonly isExpected: boolean;
 }
 
 export interface WorkerSetup {
   readonly room: RoomCode;
-  /** The observer's id. The students' disk is kept for as long as a tab has it. */
-  readonly owner: NodeId;
+  /** The id of the teacher's page. The students' shared disk is named after it, and is kept while a tab has this id. */
+  readonly observerId: NodeId;
   /** A copy of the page's sessionStorage. */
   readonly storage: readonly (readonly [key: string, value: string])[];
-  readonly isShared: boolean;
+  /** The page's `site.hasServer`. */
+  readonly hasServer: boolean;
+  /** Whether the signalling server runs inside the page. Then the worker can only reach it through the page. */
   readonly isServerInPage: boolean;
 }
 
-export type Outcome = { readonly value: unknown } | { readonly error: unknown };
+export type CallOutcome = { readonly value: unknown } | { readonly error: unknown };
 
+/** What the page asks of the worker. */
 export interface WorkerCalls {
-  /** @param memoryPort joins the two threads' memory networks */
-  start(setup: WorkerSetup, memoryPort: MessagePort, started: () => void): void;
-  /** @param reply its value lists the functions of a student's console, such as 'board.type' */
-  set(settings: ClassmateSettings, reply: (outcome: Outcome) => void): void;
-  callConsole(seat: number, name: string, args: readonly unknown[], reply: (outcome: Outcome) => void): void;
+  /** @param memoryPort connects the in-memory networks of the two threads */
+  start(setup: WorkerSetup, memoryPort: MessagePort, onStarted: () => void): void;
+  /** @param reply gets the names of all functions of a student's console, such as 'board.type' */
+  set(settings: SimulatedSettings, reply: (outcome: CallOutcome) => void): void;
+  callConsole(seat: number, name: string, args: readonly unknown[], reply: (outcome: CallOutcome) => void): void;
 }
 
-/** The worker asks for what only a page has. */
+/** What the worker asks of the page, which alone has sessionStorage, WebRTC and frames. Each port serves one object. */
 export interface PageCalls {
-  changed(classmates: readonly ClassmateView[]): void;
+  changed(views: readonly SimulatedStudentView[]): void;
   /** @param value null to remove the item */
   store(key: string, value: string | null): void;
   connectByWebRtc(port: MessagePort, isCaller: boolean, configuration: RTCConfiguration): void;
@@ -42,6 +50,7 @@ export interface PageCalls {
   openSandbox(port: MessagePort): void;
 }
 
+/** Controls the sandbox in which a simulated student's node runs code that a student has written. */
 export interface SandboxCalls {
   start(reply: (port: MessagePort) => void): void;
   stop(): void;

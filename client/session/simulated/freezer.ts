@@ -4,7 +4,9 @@ import type { Timers } from '../../platform/time/timers.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
 import type { TabLink } from '../../route.ts';
 
-/** Far more than arrives during one sleep. Beyond it the tab wakes up, because dropping events would break its links. */
+/**
+ * Far more than arrive during one sleep. At this limit the tab thaws, because dropping events would break its links.
+ */
 export const MAX_FROZEN_EVENTS = 100_000;
 
 /**
@@ -12,21 +14,21 @@ export const MAX_FROZEN_EVENTS = 100_000;
  * open. Timers and messages wait, and come in order when it thaws.
  */
 export class Freezer {
-  /** Null unless it's frozen. */
-  #waiting: (() => void)[] | null = null;
+  /** Null unless the tab is frozen. */
+  #queuedEvents: (() => void)[] | null = null;
 
   get isFrozen(): boolean {
-    return this.#waiting !== null;
+    return this.#queuedEvents !== null;
   }
 
   freeze(): void {
-    this.#waiting ??= [];
+    this.#queuedEvents ??= [];
   }
 
   thaw(): void {
-    const waiting = this.#waiting ?? [];
-    this.#waiting = null;
-    for (const event of waiting)
+    const events = this.#queuedEvents ?? [];
+    this.#queuedEvents = null;
+    for (const event of events)
       try {
         event();
       } catch (error) {
@@ -37,11 +39,12 @@ export class Freezer {
   /** Returns a function whose calls wait while the tab is frozen. */
   gated<Args extends unknown[]>(listener: (...args: Args) => void): (...args: Args) => void {
     return (...args) => {
-      if (this.#waiting === null) listener(...args);
-      else if (this.#waiting.push(() => listener(...args)) >= MAX_FROZEN_EVENTS) this.thaw();
+      if (this.#queuedEvents === null) listener(...args);
+      else if (this.#queuedEvents.push(() => listener(...args)) >= MAX_FROZEN_EVENTS) this.thaw();
     };
   }
 
+  /** Like `timers.after`, but the callback waits while the tab is frozen. */
   after(timers: Timers, delayMs: Milliseconds, callback: () => void): Cancel {
     let isCancelled = false;
     const cancel = timers.after(
@@ -54,6 +57,7 @@ export class Freezer {
     };
   }
 
+  /** Wraps a network so that its connections' events wait while the tab is frozen. */
   gateNetwork(network: PeerNetwork): PeerNetwork {
     return {
       ...network,
@@ -68,6 +72,7 @@ export class Freezer {
     };
   }
 
+  /** Changes the socket in place, so that the server's events wait while the tab is frozen. */
   gateServer(link: TabLink): TabLink {
     const on = link.on.bind(link);
     return Object.assign(link, { on: (event, listener) => on(event, this.gated(listener)) } satisfies Partial<TabLink>);

@@ -1,8 +1,8 @@
 import type { Habit } from '#src/lesson/observer/observed.ts';
 
 /**
- * Who has which habit, by seat. It's dealt and not drawn, so that every class of 28 has all of them: five sleep, three
- * are late, two reload, two never answer, one is silly and one erases. A seminar gets the first three.
+ * The bad habits of simulated students, by seat (their index in the class). The table is fixed and not random, so that
+ * every class of 28 has all habits. A seminar of six gets the first three.
  */
 const HABIT_BY_SEAT: ReadonlyMap<number, Habit> = new Map([
   [1, 'falls asleep'],
@@ -21,7 +21,6 @@ const HABIT_BY_SEAT: ReadonlyMap<number, Habit> = new Map([
   [27, 'falls asleep'],
 ]);
 
-/** In a larger class, the habits repeat after this many seats. */
-const SEATS = 28;
+const REPEAT_AFTER_SEATS = 28;
 
-export const habitOf = (seat: number): Habit | null => HABIT_BY_SEAT.get(seat % SEATS) ?? null;
+export const habitOf = (seat: number): Habit | null => HABIT_BY_SEAT.get(seat % REPEAT_AFTER_SEATS) ?? null;

@@ -6,9 +6,12 @@ import { isLabOpen, mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { teamTextsOf, textsWrittenIn } from '../student/board/board-teams.ts';
 import type { StudentNode } from '../student/student-node.ts';
-import type { Screen } from './behaviour.ts';
+import type { StudentScreen } from './behaviour.ts';
 
-/** Reads and uses a node as a student does through its page. It doesn't know what device the node runs on. */
+/**
+ * Reads and uses a node as a student does through its page. This is the part of `PhoneUser` (`behaviour.ts`, which
+ * explains the screen's fields) that doesn't depend on the device that the node runs on.
+ */
 export abstract class NodeUser {
   abstract readonly node: StudentNode;
 
@@ -16,20 +19,20 @@ export abstract class NodeUser {
     return this.node.roomConnection.mesh.self;
   }
 
-  screen(): Screen | null {
-    const { roomConnection, lifecycle, choices, lesson, board, rumour, loadedConsensus } = this.node;
-    if (roomConnection.phase.at !== 'inside' || lifecycle.state !== 'up') return null;
+  screen(): StudentScreen | null {
+    const { roomConnection, lifecycle, choices, activity, board, rumour, loadedConsensus } = this.node;
+    if (roomConnection.phase.status !== 'inside' || lifecycle.state !== 'up') return null;
     const { roomState, mesh } = roomConnection;
     const others = () => mesh.members().filter(({ role }) => role === 'node');
     const scene = shownScene(choices);
     return {
       watching: isLabOpen(choices) || choices.exercise !== null ? null : choices.watching,
-      question: lesson?.openQuestion() ?? null,
+      question: activity?.openQuestion() ?? null,
       boardEdition: scene ? null : (board?.edition ?? null),
       scene:
         scene && board?.edition === scene.edition
           ? {
-              moment: `${scene.edition} ${scene.step} ${sideOf(scene, mesh.self)}`,
+              stepKey: `${scene.edition} ${scene.step} ${sideOf(scene, mesh.self)}`,
               hasWall: scene.wall !== null,
               offers: () =>
                 offersFor(scene, {
@@ -40,22 +43,23 @@ export abstract class NodeUser {
                 }),
             }
           : null,
-      rumour: rumour && `${rumour.rumour.number} ${rumour.rumour.origin}`,
+      rumourKey: rumour && `${rumour.rumour.number} ${rumour.rumour.origin}`,
       mayPullPlugs: mayPull(choices),
-      isPlugOut: roomState.pulls.length > 0,
-      // Each student looks several times a second, so what takes a search is only worked out if it's read.
+      isAnyPlugOut: roomState.pulls.length > 0,
+      // Each student looks several times a second, so the costly fields are getters.
       get isSplit() {
         return roomState.rules.some(({ from, cut, loss }) => from === mesh.self && (cut === true || loss === 1));
       },
       get leader() {
         return loadedConsensus?.elections.state().leader ?? null;
       },
-      get others() {
+      get otherNodeIds() {
         return others().map(({ id }) => id);
       },
     };
   }
 
+  /** The key of the board's text field that this student's team writes in. */
   textKey(): string {
     const { roomConnection, board } = this.node;
     const others = roomConnection.mesh.members().flatMap(({ id, role }) => (role === 'node' ? id : []));
@@ -68,7 +72,7 @@ export abstract class NodeUser {
   }
 
   answer(text: string): void {
-    this.node.lesson?.answer(text);
+    this.node.activity?.answer(text);
   }
 
   edit(action: BoardAction): void {
@@ -76,12 +80,13 @@ export abstract class NodeUser {
     try {
       node?.step(() => board?.edit(action));
     } catch (error) {
-      // The board may be full. A student would shrug.
+      // The board may be full. A real student would just go on.
       if (!(error instanceof EditRefused)) throw error;
     }
   }
 
   startRumour(text: string): void {
+    // The rumour waits in the teacher's queue until it's picked.
     this.node.startRumour(text, 'when picked');
   }
 

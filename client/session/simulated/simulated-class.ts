@@ -3,80 +3,85 @@ import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { animalName } from '../../platform/identity/animal-names.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
-import { enliven, enlivenClass, pause } from './behaviour.ts';
-import { Classmate, type Surroundings } from './simulated-student.ts';
+import { startBehaviour, startClassBehaviour, randomPauseMs } from './behaviour.ts';
+import { SimulatedStudent, type SharedResources } from './simulated-student.ts';
 import { habitOf } from './habits.ts';
-import { type ClassmateSettings, NO_CLASSMATES } from './settings.ts';
+import { type SimulatedSettings, NO_SIMULATED_STUDENTS } from './settings.ts';
 
-const REVIEW_EVERY_MS: Milliseconds = 50;
+const ADVANCE_JOINING_EVERY_MS: Milliseconds = 50;
 
 /** Browsers delay a new WebSocket by seconds if many others are still opening, so only a few enter at a time. */
 const MAX_ENTERING = 6;
 
-/** How late a latecomer is. */
+/** The range of how late a student with the habit 'comes late' arrives. */
 const LATENESS_MS = [20_000, 90_000] as const;
 
-/** A link to a real phone takes well under a second, unless that phone is asleep. Then it's never made. */
-const LINKS_WITHIN_MS: Milliseconds = 5_000;
+/** How long a joining student waits for links to real phones. One takes under a second, unless that phone is asleep. */
+const MAX_LINK_WAIT_MS: Milliseconds = 5_000;
 
-interface Seat {
-  readonly classmate: Classmate;
-  /** When a latecomer arrives. Null for those who are on time. */
+interface SimulatedSeat {
+  readonly student: SimulatedStudent;
+  /** When a latecomer arrives. Null if the student is on time, or that moment has come. */
   lateUntil: Milliseconds | null;
-  /** When it had its first link. */
+  /** When the student's node first had a link. */
   firstLinkedAt: Milliseconds | null;
+  /** Whether joining is over: the node has its links or, if it came late, was rejected. */
   hasJoined: boolean;
-  endLife: Cancel | null;
+  stopBehaviour: Cancel | null;
 }
 
-/** The simulated students of a page. */
+/**
+ * All simulated students of a page: creates them, lets them join the room a few at a time, and starts their behaviour.
+ * Each has a seat, which is their index in this class.
+ */
 export class SimulatedClass {
-  readonly #surroundingsFor: (settings: ClassmateSettings) => Surroundings;
+  readonly #resourcesFor: (settings: SimulatedSettings) => SharedResources;
   readonly #timers = new TabTimers();
-  readonly #seats: Seat[] = [];
-  #settings = NO_CLASSMATES;
-  #endClassLife: Cancel | null = null;
+  readonly #seats: SimulatedSeat[] = [];
+  #settings = NO_SIMULATED_STUDENTS;
+  #stopClassBehaviour: Cancel | null = null;
   /** Calls of `set` that wait until all have joined. */
-  #waiting: { readonly resolve: () => void; readonly reject: (error: Error) => void }[] = [];
-  #cancelReview: Cancel | null = null;
+  #pendingSetCalls: { readonly resolve: () => void; readonly reject: (error: Error) => void }[] = [];
+  #cancelJoiningTimer: Cancel | null = null;
 
-  constructor(surroundingsFor: (settings: ClassmateSettings) => Surroundings) {
-    this.#surroundingsFor = surroundingsFor;
+  constructor(resourcesFor: (settings: SimulatedSettings) => SharedResources) {
+    this.#resourcesFor = resourcesFor;
   }
 
-  get classmates(): readonly Classmate[] {
-    return this.#seats.map(({ classmate }) => classmate);
+  get students(): readonly SimulatedStudent[] {
+    return this.#seats.map(({ student }) => student);
   }
 
   /** Whether a student is in the room, or on the way. Latecomers and removed students aren't. */
   isExpected(seat: number): boolean {
-    const { classmate, lateUntil } = this.#seats[seat]!;
-    return lateUntil === null && classmate.node.roomConnection.phase.at !== 'out';
+    const { student, lateUntil } = this.#seats[seat]!;
+    return lateUntil === null && student.node.roomConnection.phase.status !== 'out';
   }
 
   /**
-   * Resolves once all but the latecomers have joined. If the room rejects one, it and those after it leave, and the
-   * promise rejects.
+   * Resolves once all but the latecomers have joined. If the room rejects a student, all from that seat on leave, and
+   * the promise rejects.
    */
-  set(settings: ClassmateSettings): Promise<void> {
-    const before = this.#settings;
+  set(settings: SimulatedSettings): Promise<void> {
+    const previousSettings = this.#settings;
     this.#settings = settings;
-    this.#keepOnly(settings.count);
+    this.#truncateTo(settings.count);
     for (const seat of this.#seats) {
-      const { roomConnection } = seat.classmate.node;
-      if (roomConnection.phase.at !== 'out') continue;
+      const { roomConnection } = seat.student.node;
+      if (roomConnection.phase.status !== 'out') continue;
       // A node that was removed from the room can never return, but a new one can join.
       roomConnection.startAnew();
       seat.firstLinkedAt = null;
       seat.hasJoined = false;
     }
-    // Those who fill up a class are needed now, so only the first can be late.
+    // Students who are added to an existing class are needed at once, so only those of a new class may come late.
     const mayBeLate = this.#seats.length === 0;
     while (this.#seats.length < settings.count) this.#addSeat(mayBeLate);
-    if ((['alive', 'habits', 'seed'] as const).some((name) => settings[name] !== before[name])) this.#endLives();
-    this.#beginLives();
-    const joined = new Promise<void>((resolve, reject) => this.#waiting.push({ resolve, reject }));
-    this.#review();
+    if ((['alive', 'habits', 'seed'] as const).some((name) => settings[name] !== previousSettings[name]))
+      this.#stopBehaviours();
+    this.#startBehaviours();
+    const joined = new Promise<void>((resolve, reject) => this.#pendingSetCalls.push({ resolve, reject }));
+    this.#advanceJoining();
     return joined;
   }
 
@@ -86,94 +91,100 @@ export class SimulatedClass {
 
   #addSeat(mayBeLate: boolean): void {
     const seat = this.#seats.length;
-    const classmate = new Classmate(seat, this.#surroundingsFor(this.#settings));
-    const { identityHolder } = classmate.node.roomConnection;
-    const { givenName, incarnation } = identityHolder.identity;
-    // If they all drew a name at once, many would have to change it.
-    if (givenName === undefined) identityHolder.setGivenName(animalName(new Set(this.#givenNames())));
-    // After a reload of the teacher's page, those who had arrived are back at once.
+    const student = new SimulatedStudent(seat, this.#resourcesFor(this.#settings));
+    const { identityHolder } = student.node.roomConnection;
+    const { defaultName, incarnation } = identityHolder.identity;
+    // Names are handed out here. If each node drew its own at the same time, many would collide.
+    if (defaultName === undefined) identityHolder.setDefaultName(animalName(new Set(this.#givenNames())));
+    // A later incarnation means that the teacher's page was reloaded. Then the student is back at once.
     const isLate = mayBeLate && incarnation === 1 && this.#habitOf(seat) === 'comes late';
-    const lateness = pause(LATENESS_MS, new Random(this.#settings.seed).fork(`late ${seat}`));
+    const latenessMs = randomPauseMs(LATENESS_MS, new Random(this.#settings.seed).fork(`late ${seat}`));
     this.#seats.push({
-      classmate,
-      lateUntil: isLate ? this.#timers.now() + lateness : null,
+      student,
+      lateUntil: isLate ? this.#timers.now() + latenessMs : null,
       firstLinkedAt: null,
       hasJoined: false,
-      endLife: null,
+      stopBehaviour: null,
     });
   }
 
   #givenNames(): string[] {
-    return this.classmates.flatMap(({ node }) => node.roomConnection.identityHolder.identity.givenName ?? []);
+    return this.students.flatMap(({ node }) => node.roomConnection.identityHolder.identity.defaultName ?? []);
   }
 
-  #keepOnly(count: number): void {
-    for (const { classmate, endLife } of this.#seats.splice(count)) {
-      endLife?.();
-      classmate.leave();
+  #truncateTo(count: number): void {
+    for (const { student, stopBehaviour } of this.#seats.splice(count)) {
+      stopBehaviour?.();
+      student.leave();
     }
   }
 
-  #beginLives(): void {
+  #startBehaviours(): void {
     const random = new Random(this.#settings.seed);
     const classSize = () => this.#seats.length;
     for (const [index, seat] of this.#seats.entries()) {
-      seat.classmate.habit = this.#habitOf(index);
-      if (seat.classmate.habit !== 'comes late') seat.lateUntil = null;
-      if (this.#settings.alive) seat.endLife ??= enliven(seat.classmate, index, classSize, random, this.#timers);
+      seat.student.habit = this.#habitOf(index);
+      if (seat.student.habit !== 'comes late') seat.lateUntil = null;
+      if (this.#settings.alive)
+        seat.stopBehaviour ??= startBehaviour(seat.student, index, classSize, random, this.#timers);
     }
-    if (this.#settings.alive) this.#endClassLife ??= enlivenClass(() => this.classmates, random, this.#timers);
+    if (this.#settings.alive)
+      this.#stopClassBehaviour ??= startClassBehaviour(() => this.students, random, this.#timers);
   }
 
-  #endLives(): void {
+  #stopBehaviours(): void {
     for (const seat of this.#seats) {
-      seat.endLife?.();
-      seat.endLife = null;
+      seat.stopBehaviour?.();
+      seat.stopBehaviour = null;
     }
-    this.#endClassLife?.();
-    this.#endClassLife = null;
+    this.#stopClassBehaviour?.();
+    this.#stopClassBehaviour = null;
   }
 
-  /** Lets the next students in, and settles the calls of `set`. It runs for as long as somebody is missing. */
-  #review(): void {
-    this.#cancelReview?.();
+  /** Lets the next students in, and settles the calls of `set`. It repeats until all have joined. */
+  #advanceJoining(): void {
+    this.#cancelJoiningTimer?.();
     const now = this.#timers.now();
     for (const seat of this.#seats) if (seat.lateUntil !== null && seat.lateUntil <= now) seat.lateUntil = null;
-    const due = this.#seats.filter(({ hasJoined, lateUntil }) => !hasJoined && lateUntil === null);
-    const phaseOf = ({ classmate }: Seat) => classmate.node.roomConnection.phase;
+    const dueSeats = this.#seats.filter(({ hasJoined, lateUntil }) => !hasJoined && lateUntil === null);
+    const phaseOf = ({ student }: SimulatedSeat) => student.node.roomConnection.phase;
 
-    for (const seat of due) {
+    for (const seat of dueSeats) {
       const phase = phaseOf(seat);
-      if (phase.at !== 'refused' && phase.at !== 'out') continue;
-      // A latecomer who finds the door locked has nobody to tell, and takes nobody else out of the room.
-      if (this.#waiting.length === 0) seat.hasJoined = true;
+      if (phase.status !== 'refused' && phase.status !== 'out') continue;
+      // If no call of `set` waits, as with a latecomer, there's no promise to reject, and all other students stay.
+      if (this.#pendingSetCalls.length === 0) seat.hasJoined = true;
       else return this.#giveUp(seat, new Error(`${phase.code}: ${phase.message}`));
     }
 
-    const entering = due.filter((seat) => seat.classmate.hasScanned && phaseOf(seat).at === 'entering');
-    const outside = due.filter(({ classmate }) => !classmate.hasScanned);
-    for (const { classmate } of outside.slice(0, Math.max(0, MAX_ENTERING - entering.length))) classmate.scan();
+    const entering = dueSeats.filter((seat) => seat.student.hasStarted && phaseOf(seat).status === 'entering');
+    const notStarted = dueSeats.filter(({ student }) => !student.hasStarted);
+    for (const { student } of notStarted.slice(0, Math.max(0, MAX_ENTERING - entering.length))) student.start();
 
-    for (const seat of due) seat.hasJoined ||= this.#isLinked(seat, now);
-    if (due.every(({ hasJoined }) => hasJoined)) for (const { resolve } of this.#waiting.splice(0)) resolve();
+    for (const seat of dueSeats) seat.hasJoined ||= this.#isLinked(seat, now);
+    if (dueSeats.every(({ hasJoined }) => hasJoined))
+      for (const { resolve } of this.#pendingSetCalls.splice(0)) resolve();
     if (this.#seats.some(({ hasJoined }) => !hasJoined))
-      this.#cancelReview = this.#timers.after(REVIEW_EVERY_MS, () => this.#review());
+      this.#cancelJoiningTimer = this.#timers.after(ADVANCE_JOINING_EVERY_MS, () => this.#advanceJoining());
   }
 
-  #giveUp(seat: Seat, error: Error): void {
-    this.#keepOnly(this.#seats.indexOf(seat));
-    for (const { reject } of this.#waiting.splice(0)) reject(error);
-    this.#review();
+  #giveUp(seat: SimulatedSeat, error: Error): void {
+    this.#truncateTo(this.#seats.indexOf(seat));
+    for (const { reject } of this.#pendingSetCalls.splice(0)) reject(error);
+    this.#advanceJoining();
   }
 
-  /** A sleeper answers no call, so nobody waits for a link to one. Whether a real phone sleeps isn't known here. */
-  #isLinked(seat: Seat, now: Milliseconds): boolean {
-    const { node } = seat.classmate;
+  /**
+   * Whether the node has all links that are worth waiting for. A link to a sleeping phone never opens. So links to
+   * sleeping simulated students are ignored, and those to real phones, which may be asleep too, have a time limit.
+   */
+  #isLinked(seat: SimulatedSeat, now: Milliseconds): boolean {
+    const { node } = seat.student;
     if (node.state() === 'joining') return false;
     seat.firstLinkedAt ??= now;
-    const isPatient = now - seat.firstLinkedAt < LINKS_WITHIN_MS * node.roomConnection.mesh.slowdown;
-    const simulated = new Map(this.classmates.map((classmate) => [classmate.id, classmate]));
-    const isAwaited = (id: NodeId) => (simulated.has(id) ? !simulated.get(id)!.isAsleep : isPatient);
+    const waitsForRealPhones = now - seat.firstLinkedAt < MAX_LINK_WAIT_MS * node.roomConnection.mesh.slowdown;
+    const simulatedById = new Map(this.students.map((student) => [student.id, student]));
+    const isAwaited = (id: NodeId) => (simulatedById.has(id) ? !simulatedById.get(id)!.isAsleep : waitsForRealPhones);
     return !node.peers().some(({ id, link }) => link === 'connecting' && isAwaited(id));
   }
 }

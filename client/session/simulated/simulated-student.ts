@@ -7,12 +7,12 @@ import type { TabLink } from '../../route.ts';
 import type { CodeRunner } from '../../sandbox/port-transport.ts';
 import type { Device } from '../connection/device.ts';
 import { StudentNode } from '../student/student-node.ts';
-import type { Person, Screen } from './behaviour.ts';
+import type { PhoneUser, StudentScreen } from './behaviour.ts';
 import { Freezer } from './freezer.ts';
 import { NodeUser } from './node-user.ts';
 
 /** What all simulated students of a page have in common. */
-export interface Surroundings {
+export interface SharedResources {
   readonly room: RoomCode;
   readonly network: PeerNetwork;
   readonly disk: SharedDisk;
@@ -20,22 +20,22 @@ export interface Surroundings {
   newSandbox(): CodeRunner;
 }
 
-/** One simulated student: a real node on a simulated phone. It lasts through reloads, each of which makes a new node. */
-export class Classmate extends NodeUser implements Person {
+/** One simulated student: a real node on a simulated phone. Each simulated reload replaces the node. */
+export class SimulatedStudent extends NodeUser implements PhoneUser {
   habit: Habit | null = null;
   node: StudentNode;
-  /** False until it has opened the room's link. */
-  hasScanned = false;
-  readonly #surroundings: Surroundings;
-  /** Each seat has a stored identity, so a node that is started again in a seat is the next incarnation. */
+  /** False until the node has begun to join the room. */
+  hasStarted = false;
+  readonly #resources: SharedResources;
+  /** The student's index in the class. An identity is stored for each seat, so a restarted node keeps its id. */
   readonly #seat: number;
   readonly #freezer = new Freezer();
   readonly #visibilityListeners = new Set<() => void>();
 
-  constructor(seat: number, surroundings: Surroundings) {
+  constructor(seat: number, resources: SharedResources) {
     super();
     this.#seat = seat;
-    this.#surroundings = surroundings;
+    this.#resources = resources;
     this.node = this.#newNode();
   }
 
@@ -43,8 +43,8 @@ export class Classmate extends NodeUser implements Person {
     return this.#freezer.isFrozen;
   }
 
-  scan(): void {
-    this.hasScanned = true;
+  start(): void {
+    this.hasStarted = true;
     this.node.start();
   }
 
@@ -56,7 +56,7 @@ export class Classmate extends NodeUser implements Person {
   reload(): void {
     this.leave();
     this.node = this.#newNode();
-    this.scan();
+    this.start();
   }
 
   sleep(): void {
@@ -70,33 +70,33 @@ export class Classmate extends NodeUser implements Person {
     this.#announceVisibility();
   }
 
-  /** As on a phone, the page hears of it just before it stops, and just after it runs again. */
+  /** Plays the part of `visibilitychange`, which a phone fires just before a page freezes and just after it resumes. */
   #announceVisibility(): void {
     for (const listener of this.#visibilityListeners) listener();
   }
 
-  override screen(): Screen | null {
+  override screen(): StudentScreen | null {
     return this.isAsleep ? null : super.screen();
   }
 
   #newNode(): StudentNode {
-    const { room, network, disk, linkToServer, newSandbox } = this.#surroundings;
+    const { room, network, disk, linkToServer, newSandbox } = this.#resources;
     const freezer = this.#freezer;
     const timers = new TabTimers();
     const device: Device = {
-      storageName: `classmate.${this.#seat}`,
+      storageName: `simulated.${this.#seat}`,
       isSimulated: true,
       choosesByItself: () => this.habit !== 'never answers',
       timers: {
         now: () => timers.now(),
         after: (delayMs, callback) => freezer.after(timers, delayMs, callback),
-        // A worker's timers are never throttled, so they need no help.
+        // A worker's timers are never throttled, so there's nothing to start.
         start() {},
         stop: () => timers.stop(),
       },
       network: freezer.gateNetwork(network),
       server: freezer.gateServer(linkToServer()),
-      openDisk: (id, onLost) => disk.partOf(id, onLost),
+      openDisk: (id, onLost) => disk.openPart(id, onLost),
       loadSandbox: async () => newSandbox,
       mayBeSuspended: () => this.isAsleep,
       onVisibilityChange: (listener) => {

@@ -6,74 +6,83 @@ import { SharedDisk } from '../../platform/storage/shared-disk.ts';
 import { diskName } from '../../platform/storage/tab-disk.ts';
 import { nextTask, TabTimers } from '../../platform/time/timers.ts';
 import type { PeerNetwork } from '../../platform/webrtc/connection.ts';
-import { callerOf, handleCalls } from '../../platform/worker/calls.ts';
+import { createCaller, handleCalls } from '../../platform/worker/calls.ts';
 import { RemoteConnection } from '../../platform/worker/remote-connection.ts';
 import { RemoteServerLink } from '../../platform/worker/remote-server.ts';
 import { site } from '../../route.ts';
 import type { CodeRunner } from '../../sandbox/port-transport.ts';
-import { consoleOf, type NetsplitConsole, selfOf } from '../student/console/console.ts';
-import type { Outcome, PageCalls, SandboxCalls, WorkerCalls, WorkerSetup } from './calls.ts';
-import { withSharedVerdicts } from './shared-verdicts.ts';
+import { consoleOf, type NetsplitConsole, describeSelf } from '../student/console/console.ts';
+import type { CallOutcome, PageCalls, SandboxCalls, WorkerCalls, WorkerSetup } from './calls.ts';
+import { withVerificationCache } from './verification-cache.ts';
 import { SimulatedClass } from './simulated-class.ts';
 
-/** The thread on which a page's simulated students live, so that they never hold up the projector. */
+/**
+ * The worker in which a page's simulated students run, so that they never hold up the teacher's page on the projector.
+ * It lacks WebRTC, sessionStorage and frames, so it asks the page for those (`worker-host.ts`). A student's seat is
+ * their index in the class.
+ */
 
 /** How soon the page learns of a student's new name or state. */
 const PUBLISH_EVERY_MS: Milliseconds = 250;
 
-portableEd25519.verify = withSharedVerdicts(portableEd25519.verify);
+portableEd25519.verify = withVerificationCache(portableEd25519.verify);
 
-const page = callerOf<PageCalls>(self);
+const callPage = createCaller<PageCalls>(self);
 const timers = new TabTimers();
 let simulatedClass: SimulatedClass;
-let published = '';
+let lastViewsJson = '';
 
 handleCalls<WorkerCalls>(self, {
-  start(setup, memoryPort, started) {
-    Object.assign(site, { isShared: setup.isShared });
+  start(setup, memoryPort, onStarted) {
+    Object.assign(site, { hasServer: setup.hasServer });
     Object.assign(self, { sessionStorage: copyOfStorage(setup) });
-    simulatedClass = classIn(setup, memoryPort);
-    // For somebody who has chosen this thread in the browser's developer tools.
+    simulatedClass = createClass(setup, memoryPort);
+    // The students' consoles, for tests and for somebody who has chosen this worker in the developer tools.
     Object.defineProperty(self, 'classmates', {
-      get: () => simulatedClass.classmates.map(({ node }) => consoleOf(node)),
+      get: () => simulatedClass.students.map(({ node }) => consoleOf(node)),
     });
-    setInterval(publish, PUBLISH_EVERY_MS);
-    started();
+    setInterval(publishViews, PUBLISH_EVERY_MS);
+    onStarted();
   },
   set(settings, reply) {
     const joined = simulatedClass.set(settings);
-    publish();
-    void answer(reply, () => joined.then(() => (settings.count > 0 ? [...callsAt(0).keys()] : [])));
+    publishViews();
+    void replyWithOutcome(reply, () =>
+      joined.then(() => (settings.count > 0 ? [...consoleFunctionsOf(0).keys()] : [])),
+    );
   },
-  callConsole: (seat, name, args, reply) => void answer(reply, () => callsAt(seat).get(name)!(...args)),
+  callConsole: (seat, name, args, reply) =>
+    void replyWithOutcome(reply, () => consoleFunctionsOf(seat).get(name)!(...args)),
 });
 
-function classIn({ room, owner, isServerInPage }: WorkerSetup, memoryPort: MessagePort): SimulatedClass {
-  const memory = new InPageNetwork(nextTask);
-  memory.join(memoryPort);
-  const disk = new SharedDisk(diskName(room, owner), timers);
+function createClass({ room, observerId, isServerInPage }: WorkerSetup, memoryPort: MessagePort): SimulatedClass {
+  const inPageNetwork = new InPageNetwork(nextTask);
+  inPageNetwork.join(memoryPort);
+  const disk = new SharedDisk(diskName(room, observerId), timers);
   return new SimulatedClass(({ webrtc }) => ({
     room,
     disk,
-    network: webrtc ? webRtcOfPage : memory.before(webRtcOfPage),
+    // By default, the nodes of this page link in memory, and only use WebRTC for other tabs.
+    network: webrtc ? webRtcOfPage : inPageNetwork.withFallback(webRtcOfPage),
     linkToServer: () =>
-      isServerInPage ? new RemoteServerLink(portTo((port) => page('linkToServer', port))) : linkToServer(room),
+      isServerInPage ? new RemoteServerLink(openChannel((port) => callPage('linkToServer', port))) : linkToServer(room),
     newSandbox: sandboxOfPage,
   }));
 }
 
+/** WebRTC connections that the page makes for this worker. */
 const webRtcOfPage: PeerNetwork = {
   isAvailable: true,
   attach: () => () => {},
   connectTo: () => (isCaller, configuration, listener) =>
     new RemoteConnection(
-      portTo((port) => page('connectByWebRtc', port, isCaller, configuration)),
+      openChannel((port) => callPage('connectByWebRtc', port, isCaller, configuration)),
       listener,
     ),
 };
 
 function sandboxOfPage(): CodeRunner {
-  const call = callerOf<SandboxCalls>(portTo((port) => page('openSandbox', port)));
+  const call = createCaller<SandboxCalls>(openChannel((port) => callPage('openSandbox', port)));
   return {
     start: () => new Promise((resolve) => call('start', resolve)),
     stop: () => call('stop'),
@@ -82,7 +91,7 @@ function sandboxOfPage(): CodeRunner {
 }
 
 /** Makes a channel, hands one end over, and returns the other. */
-function portTo(handOver: (port: MessagePort) => void): MessagePort {
+function openChannel(handOver: (port: MessagePort) => void): MessagePort {
   const { port1, port2 } = new MessageChannel();
   handOver(port2);
   return port1;
@@ -95,33 +104,33 @@ function copyOfStorage({ storage }: WorkerSetup): Pick<Storage, 'getItem' | 'set
     getItem: (key) => items.get(key) ?? null,
     setItem(key, value) {
       items.set(key, value);
-      page('store', key, value);
+      callPage('store', key, value);
     },
     removeItem(key) {
       items.delete(key);
-      page('store', key, null);
+      callPage('store', key, null);
     },
   };
 }
 
-function publish(): void {
-  const views = simulatedClass.classmates.map(({ node, habit }, seat) => ({
-    self: selfOf(node),
+function publishViews(): void {
+  const views = simulatedClass.students.map(({ node, habit }, seat) => ({
+    self: describeSelf(node),
     habit,
     isExpected: simulatedClass.isExpected(seat),
   }));
-  const text = JSON.stringify(views);
-  if (text !== published) page('changed', views);
-  published = text;
+  const viewsJson = JSON.stringify(views);
+  if (viewsJson !== lastViewsJson) callPage('changed', views);
+  lastViewsJson = viewsJson;
 }
 
 type ConsoleCall = (...args: readonly unknown[]) => unknown;
 
 /** The functions of a student's console, by names such as 'crash' and 'board.type'. */
-function callsAt(seat: number): ReadonlyMap<string, ConsoleCall> {
-  const classmate = simulatedClass.classmates[seat];
-  if (classmate === undefined) throw new Error('This classmate has left again.');
-  const netsplit: NetsplitConsole = consoleOf(classmate.node);
+function consoleFunctionsOf(seat: number): ReadonlyMap<string, ConsoleCall> {
+  const student = simulatedClass.students[seat];
+  if (student === undefined) throw new Error('This classmate has left again.');
+  const netsplit: NetsplitConsole = consoleOf(student.node);
   const calls = Object.entries(netsplit).flatMap(([name, member]) =>
     typeof member === 'function'
       ? [[name, member]]
@@ -130,18 +139,19 @@ function callsAt(seat: number): ReadonlyMap<string, ConsoleCall> {
   return new Map(calls as [string, ConsoleCall][]);
 }
 
-async function answer(reply: (outcome: Outcome) => void, act: () => unknown): Promise<void> {
-  let outcome: Outcome;
+async function replyWithOutcome(reply: (outcome: CallOutcome) => void, act: () => unknown): Promise<void> {
+  let outcome: CallOutcome;
   try {
     outcome = { value: await act() };
   } catch (error) {
     outcome = { error };
   }
-  publish();
+  publishViews();
   try {
     reply(outcome);
   } catch {
     const advice = 'Choose their worker in the developer tools, where `classmates` has their consoles.';
+    // The outcome can't be cloned for `postMessage`.
     reply({ error: new Error(`This answer can’t leave the thread of the simulated students. ${advice}`) });
   }
 }

@@ -1,9 +1,16 @@
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { NetsplitConsole } from '../student/console/console.ts';
-import type { ClassmateView, Outcome } from './calls.ts';
-import { checkedSettings, type ClassmateSettings, loadClassmates, NO_CLASSMATES, saveClassmates } from './settings.ts';
-import type { ClassmateWorker } from './worker-host.ts';
+import type { SimulatedStudentView, CallOutcome } from './calls.ts';
+import {
+  checkedSettings,
+  type SimulatedSettings,
+  loadSimulatedSettings,
+  NO_SIMULATED_STUDENTS,
+  saveSimulatedSettings,
+} from './settings.ts';
+import type { SimulatedStudentsWorker } from './worker-host.ts';
 
+/** The same functions, also in nested objects, but each returns a promise. */
 type Async<Calls> = {
   readonly [Name in keyof Calls]: Calls[Name] extends (...args: infer Args) => infer Answer
     ? (...args: Args) => Promise<Awaited<Answer>>
@@ -11,64 +18,69 @@ type Async<Calls> = {
 };
 
 /** A simulated student's console. It lives on another thread, so every call but `self` returns a promise. */
-export type ClassmateConsole = Pick<NetsplitConsole, 'self'> & Async<Omit<NetsplitConsole, 'self'>>;
+export type SimulatedConsole = Pick<NetsplitConsole, 'self'> & Async<Omit<NetsplitConsole, 'self'>>;
 
-export interface ClassmatesOptions {
+export interface SimulatedStudentsOptions {
   readonly room: RoomCode;
-  /** The id of the page's observer. */
-  readonly owner: () => NodeId;
-  readonly changed: () => void;
+  /** The id that the teacher's page has in the room. */
+  readonly observerId: () => NodeId;
+  readonly onChange: () => void;
 }
 
-/** The teacher's page's handle on its simulated students. They live in a worker, which starts with the first of them. */
-export class Classmates {
-  settings = NO_CLASSMATES;
-  readonly #options: ClassmatesOptions;
-  #worker: Promise<ClassmateWorker> | null = null;
-  #views: readonly ClassmateView[] = [];
-  #viewsById = new Map<NodeId, ClassmateView>();
-  #changesUnderWay = 0;
+/** The teacher's page's handle on its simulated students. They run in a worker, which is started on demand. */
+export class SimulatedStudents {
+  settings = NO_SIMULATED_STUDENTS;
+  readonly #options: SimulatedStudentsOptions;
+  #worker: Promise<SimulatedStudentsWorker> | null = null;
+  /** By seat, which is a student's index in the class. */
+  #views: readonly SimulatedStudentView[] = [];
+  #viewsById = new Map<NodeId, SimulatedStudentView>();
+  #pendingSetCount = 0;
 
-  constructor(options: ClassmatesOptions) {
+  constructor(options: SimulatedStudentsOptions) {
     this.#options = options;
   }
 
   /** Undefined unless that node is one of this page's simulated students. */
-  viewOf(id: NodeId): ClassmateView | undefined {
+  viewOf(id: NodeId): SimulatedStudentView | undefined {
     return this.#viewsById.get(id);
   }
 
-  /** How many are on their way, and not yet among the room's `nodes`. Latecomers don't count. */
+  /** How many students are still joining, and not yet among the room's `nodes`. Latecomers don't count. */
   countMissing(nodes: readonly NodeId[]): number {
-    const unseated = this.#changesUnderWay > 0 ? Math.max(0, this.settings.count - this.#views.length) : 0;
-    return unseated + this.#views.filter(({ self, isExpected }) => isExpected && !nodes.includes(self.id)).length;
+    const notCreatedCount = this.#pendingSetCount > 0 ? Math.max(0, this.settings.count - this.#views.length) : 0;
+    return (
+      notCreatedCount + this.#views.filter(({ self, isExpected }) => isExpected && !nodes.includes(self.id)).length
+    );
   }
 
-  /** Starts those that ran here before a reload, or that the lobby asked for. */
+  /** Starts the students that this tab had before a reload, or that the teacher asked for in the lobby. */
   restore(): void {
-    const stored = loadClassmates(this.#options.room);
+    const stored = loadSimulatedSettings(this.#options.room);
     // If the room rejects them, the teacher can try again, and then sees why.
     if (stored !== null && this.#worker === null) void this.set(stored).catch(() => {});
   }
 
   /**
-   * Keeps the settings that are left out. Resolves once all but the latecomers have joined. If the room rejects one, it
-   * and those after it leave, and the promise rejects.
+   * Keeps the settings that are left out. Resolves once all but the latecomers have joined. If the room rejects a
+   * student, all from that seat on leave, and the promise rejects.
    */
-  async set(changes: Partial<ClassmateSettings>): Promise<ClassmateConsole[]> {
+  async set(changes: Partial<SimulatedSettings>): Promise<SimulatedConsole[]> {
     const settings = checkedSettings({ ...this.settings, ...changes });
-    this.#remember(settings);
+    this.#saveSettings(settings);
     if (settings.count === 0 && this.#worker === null) return [];
-    this.#changesUnderWay += 1;
+    this.#pendingSetCount += 1;
     try {
       const worker = await (this.#worker ??= this.#startWorker());
-      const names = valueOf(await new Promise<Outcome>((resolve) => worker.call('set', settings, resolve))) as string[];
-      return Array.from({ length: settings.count }, (_, seat) => this.#consoleAt(seat, names, worker));
+      const functionNames = valueOrThrow(
+        await new Promise<CallOutcome>((resolve) => worker.call('set', settings, resolve)),
+      ) as string[];
+      return Array.from({ length: settings.count }, (_, seat) => this.#consoleAt(seat, functionNames, worker));
     } catch (error) {
-      if (this.settings === settings) this.#remember({ ...settings, count: this.#views.length });
+      if (this.settings === settings) this.#saveSettings({ ...settings, count: this.#views.length });
       throw error;
     } finally {
-      this.#changesUnderWay -= 1;
+      this.#pendingSetCount -= 1;
     }
   }
 
@@ -76,20 +88,20 @@ export class Classmates {
     this.#worker?.then((worker) => worker.stop()).catch(() => {});
   }
 
-  #remember(settings: ClassmateSettings): void {
+  #saveSettings(settings: SimulatedSettings): void {
     this.settings = settings;
-    saveClassmates(this.#options.room, settings);
-    this.#options.changed();
+    saveSimulatedSettings(this.#options.room, settings);
+    this.#options.onChange();
   }
 
-  async #startWorker(): Promise<ClassmateWorker> {
-    const { room, owner, changed } = this.#options;
+  async #startWorker(): Promise<SimulatedStudentsWorker> {
+    const { room, observerId, onChange } = this.#options;
     try {
       const { startWorker } = await import('./worker-host.ts');
-      return await startWorker(room, owner(), (views) => {
+      return await startWorker(room, observerId(), (views) => {
         this.#views = views;
         this.#viewsById = new Map(views.map((view) => [view.self.id, view]));
-        changed();
+        onChange();
       });
     } catch (cause) {
       this.#worker = null;
@@ -99,11 +111,14 @@ export class Classmates {
     }
   }
 
-  #consoleAt(seat: number, names: readonly string[], worker: ClassmateWorker): ClassmateConsole {
+  /** A proxy for a student's console, which forwards each call to the worker. */
+  #consoleAt(seat: number, functionNames: readonly string[], worker: SimulatedStudentsWorker): SimulatedConsole {
     const calls: { [name: string]: object } = {};
-    for (const name of names) {
+    for (const name of functionNames) {
       const call = async (...args: unknown[]) =>
-        valueOf(await new Promise<Outcome>((resolve) => worker.call('callConsole', seat, name, args, resolve)));
+        valueOrThrow(
+          await new Promise<CallOutcome>((resolve) => worker.call('callConsole', seat, name, args, resolve)),
+        );
       const [group, part] = name.split('.') as [string, string?];
       calls[group] = part === undefined ? call : { ...calls[group], [part]: call };
     }
@@ -112,11 +127,11 @@ export class Classmates {
       if (view === undefined) throw new Error('This classmate has left again.');
       return view.self;
     };
-    return { ...calls, self } as ClassmateConsole;
+    return { ...calls, self } as SimulatedConsole;
   }
 }
 
-function valueOf(outcome: Outcome): unknown {
+function valueOrThrow(outcome: CallOutcome): unknown {
   if ('error' in outcome) throw outcome.error;
   return outcome.value;
 }

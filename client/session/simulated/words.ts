@@ -1,4 +1,4 @@
-/** What simulated students say. */
+/** What simulated students write on the shared board. The silly texts are for a student with the habit 'is silly'. */
 
 /** No two begin with the same two words, because a writer finds its place in the text by what it has typed so far. */
 export const SENTENCES = `
@@ -26,7 +26,9 @@ export const SILLY_SENTENCES = [
 
 export const SNACKS = ['popcorn', 'grapes', 'biscuits', 'carrots', 'waffles', 'peanuts', 'melon', 'toffee'];
 
-/** For the board's scene: enough for a class of 28 to add three each, and none twice. */
+/**
+ * Items for the list in the board's scene, its guided demonstration. A class of 28 can add three each, and none twice.
+ */
 export const THINGS = `
   tent | map | sun cream | guitar | matches | cards | coffee | rope | socks | plasters | a ball | tea | soap | a kite
   bread | pillow | stove | water | charger | compass | cheese | towel | a book | boots | apples | knife | hammock

@@ -1,9 +1,9 @@
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import { memoryOfPage } from '../../platform/in-page/this-page.ts';
-import { deleteOldDisks, noteDiskInUse } from '../../platform/storage/tab-disk.ts';
+import { inPageNetwork } from '../../platform/in-page/this-page.ts';
+import { deleteOldDisks, markDiskInUse } from '../../platform/storage/tab-disk.ts';
 import { TabTimers } from '../../platform/time/timers.ts';
 import { DataChannels } from '../../platform/webrtc/data-channels.ts';
-import { type Caller, callerOf, handleCalls } from '../../platform/worker/calls.ts';
+import { type Caller, createCaller, handleCalls } from '../../platform/worker/calls.ts';
 import { startModuleWorker } from '../../platform/worker/module-worker.ts';
 import { serveConnection } from '../../platform/worker/remote-connection.ts';
 import { serveServerLink } from '../../platform/worker/remote-server.ts';
@@ -12,17 +12,22 @@ import { DELETE_OLD_DISKS_AFTER_MS } from '../connection/device.ts';
 import type { PageCalls, SandboxCalls, WorkerCalls } from './calls.ts';
 import workerUrl from './simulated-students-worker.ts?worker&url';
 
-export interface ClassmateWorker {
+export interface SimulatedStudentsWorker {
   readonly call: Caller<WorkerCalls>;
   stop(): void;
 }
 
-/** Starts the worker of the simulated students, and does for it what only a page can. Rejects if it can't be loaded. */
+/**
+ * Starts the worker of the simulated students, and gives it what only a page has: sessionStorage, WebRTC, sandboxes and
+ * a server that runs in the page. Rejects if the worker can't be loaded.
+ *
+ * @param observerId the id of the teacher's page, after which the students' shared disk is named
+ */
 export async function startWorker(
   room: RoomCode,
-  owner: NodeId,
+  observerId: NodeId,
   changed: PageCalls['changed'],
-): Promise<ClassmateWorker> {
+): Promise<SimulatedStudentsWorker> {
   const worker = startModuleWorker(workerUrl, 'classmates');
   const timers = new TabTimers();
   handleCalls<PageCalls>(worker, {
@@ -34,11 +39,12 @@ export async function startWorker(
     openSandbox: (port) => void serveSandbox(port),
   });
 
-  const call = callerOf<WorkerCalls>(worker);
+  const call = createCaller<WorkerCalls>(worker);
+  // This channel connects the in-memory networks of the page and the worker.
   const { port1, port2 } = new MessageChannel();
-  memoryOfPage.join(port1);
+  inPageNetwork.join(port1);
   const storage = Object.entries<string>(sessionStorage);
-  const setup = { room, owner, storage, isShared: site.isShared, isServerInPage: site.connect !== null };
+  const setup = { room, observerId, storage, hasServer: site.hasServer, isServerInPage: site.connect !== null };
   await new Promise<void>((resolve, reject) => {
     worker.onerror = reject;
     call('start', setup, port2, resolve);
@@ -47,12 +53,12 @@ export async function startWorker(
     throw error;
   });
 
-  noteDiskInUse(room, owner);
+  markDiskInUse(room, observerId);
   timers.after(DELETE_OLD_DISKS_AFTER_MS, () => void deleteOldDisks(timers));
   return { call, stop: () => worker.terminate() };
 }
 
-/** Calls wait in the port until the sandbox's code has loaded. */
+/** Runs a sandbox for students' code on the worker's behalf. Calls wait in the port until this has loaded it. */
 async function serveSandbox(port: MessagePort): Promise<void> {
   const { Sandbox } = await import('../../sandbox/sandbox.ts');
   const sandbox = new Sandbox();

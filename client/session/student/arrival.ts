@@ -2,11 +2,12 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { NodeChange } from './student-node.ts';
 import type { PeerView } from './snapshot/peer-view.ts';
-import type { JoinPhase, ServerView } from '../connection/room-connection.ts';
+import type { JoinPhase, ServerStatus } from '../connection/room-connection.ts';
 
 /**
- * Drawing the whole page costs as much as opening several links. So a tab first shows only its name and its number of
- * links, until they're open and nobody else is joining, or somebody touches the page.
+ * Decides when a student's tab that has just joined draws its whole page. Drawing costs as much as opening several
+ * links. So a tab first shows only its name and its number of links, until they're open and nobody else is joining, or
+ * somebody touches the page.
  */
 
 const POLL_EVERY_MS: Milliseconds = 300;
@@ -15,8 +16,8 @@ const POLL_EVERY_MS: Milliseconds = 300;
 const PROGRESS_EVERY_MS: Milliseconds = 1_000;
 
 /**
- * If nobody new appears for this long, everybody is there. With less, some pages are drawn while the next tab is still
- * loading, which costs a crowded machine half a second.
+ * If nothing changes for this long, everybody is assumed to have joined. With less, some pages are drawn while the next
+ * tab is still loading, which costs half a second on a machine with many tabs.
  */
 const MIN_QUIET_MS: Milliseconds = 500;
 
@@ -36,70 +37,74 @@ const STUCK_MS: Milliseconds = 2_500;
 const MAX_WAIT_MS: Milliseconds = 10_000;
 
 interface ArrivingNode {
-  readonly roomConnection: { readonly phase: JoinPhase; readonly server: ServerView };
+  readonly roomConnection: { readonly phase: JoinPhase; readonly server: ServerStatus };
   peers(): readonly Pick<PeerView, 'link'>[];
   subscribe(listener: (change: NodeChange) => void): Cancel;
 }
 
 interface ArrivalHooks {
-  readonly progress: (open: number, total: number) => void;
+  readonly onProgress: (openCount: number, peerCount: number) => void;
   /** Resolves once somebody wants to use the page. */
-  readonly touched: Promise<unknown>;
+  readonly whenTouched: Promise<unknown>;
   /** Called once, when no link is connecting any more. */
-  readonly linked: () => void;
+  readonly onLinked: () => void;
 }
 
 /** Waits until there's time to draw the whole page. */
-export function arrive(studentNode: ArrivingNode, { progress, touched, linked }: ArrivalHooks): Promise<void> {
+export function whenReadyToDraw(
+  studentNode: ArrivingNode,
+  { onProgress, whenTouched, onLinked }: ArrivalHooks,
+): Promise<void> {
   const startedAt = performance.now();
   const deadline = startedAt + MAX_WAIT_MS;
-  let progressAt = startedAt;
-  let isLinked = false;
+  let progressShownAt = startedAt;
+  let hasReportedLinked = false;
   let isTouched = false;
-  let hasArrived = false;
+  let isDone = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
   return new Promise((resolve) => {
     const changes = watchChanges(studentNode, () => {
-      if (mustExplain(studentNode)) check();
+      if (cannotJoin(studentNode)) check();
     });
     const check = (): void => {
-      if (hasArrived) return;
+      if (isDone) return;
       clearTimeout(timer);
       const now = performance.now();
       const changedAt = changes.lastAt();
       const links = studentNode.peers().map(({ link }) => link);
-      const isReady = links.every((link) => link !== 'connecting');
-      const quietAt = changedAt + (isReady ? quietMs(changedAt - startedAt) : STUCK_MS);
-      const inside = studentNode.roomConnection.phase.at === 'inside';
-      if (inside && isReady && !isLinked) {
-        isLinked = true;
-        linked();
-        progressAt = -Infinity;
+      const areLinksSettled = links.every((link) => link !== 'connecting');
+      const quietAt = changedAt + (areLinksSettled ? quietMs(changedAt - startedAt) : STUCK_MS);
+      const isInRoom = studentNode.roomConnection.phase.status === 'inside';
+      if (isInRoom && areLinksSettled && !hasReportedLinked) {
+        hasReportedLinked = true;
+        onLinked();
+        progressShownAt = -Infinity;
       }
-      const shouldDraw = inside && (now >= quietAt || (isReady && isTouched));
-      if (mustExplain(studentNode) || shouldDraw || now >= deadline) {
+      const shouldDraw = isInRoom && (now >= quietAt || (areLinksSettled && isTouched));
+      if (cannotJoin(studentNode) || shouldDraw || now >= deadline) {
         changes.stop();
-        hasArrived = true;
+        isDone = true;
         return resolve();
       }
-      if (links.length > 0 && now - progressAt >= PROGRESS_EVERY_MS) {
-        progressAt = now;
-        progress(links.filter((link) => link === 'open').length, links.length);
+      if (links.length > 0 && now - progressShownAt >= PROGRESS_EVERY_MS) {
+        progressShownAt = now;
+        onProgress(links.filter((link) => link === 'open').length, links.length);
       }
       const dueAt = Math.min(deadline, now < quietAt ? quietAt : Infinity);
       timer = setTimeout(check, Math.min(POLL_EVERY_MS, Math.ceil(dueAt - now)));
     };
     check();
-    void touched.then(() => {
+    void whenTouched.then(() => {
       isTouched = true;
       check();
     });
   });
 }
 
-function quietMs(joiningTookMs: Milliseconds): Milliseconds {
-  const nextTabMs = Math.min(MAX_NEXT_TAB_MS, joiningTookMs * NEXT_TAB_FACTOR);
-  return Math.max(MIN_QUIET_MS, nextTabMs, joiningTookMs * CROWDED_MACHINE_FACTOR);
+/** How long nothing may change before the page is drawn, once no link is connecting. */
+function quietMs(joinDurationMs: Milliseconds): Milliseconds {
+  const nextTabMs = Math.min(MAX_NEXT_TAB_MS, joinDurationMs * NEXT_TAB_FACTOR);
+  return Math.max(MIN_QUIET_MS, nextTabMs, joinDurationMs * CROWDED_MACHINE_FACTOR);
 }
 
 /** If nothing but broadcasts has arrived for this long, everybody has joined. */
@@ -108,13 +113,13 @@ const SETTLED_AFTER_MS: Milliseconds = 3_000;
 const SETTLED_AT_LATEST_MS: Milliseconds = 60_000;
 
 /** Waits until there's time to load what isn't needed yet. */
-export async function settled(studentNode: Pick<ArrivingNode, 'subscribe'>): Promise<void> {
+export async function whenSettled(studentNode: Pick<ArrivingNode, 'subscribe'>): Promise<void> {
   const deadline = performance.now() + SETTLED_AT_LATEST_MS;
   const changes = watchChanges(studentNode);
   for (;;) {
-    const until = Math.min(deadline, changes.lastAt() + SETTLED_AFTER_MS) - performance.now();
-    if (until <= 0) break;
-    await new Promise((resolve) => setTimeout(resolve, until));
+    const remainingMs = Math.min(deadline, changes.lastAt() + SETTLED_AFTER_MS) - performance.now();
+    if (remainingMs <= 0) break;
+    await new Promise((resolve) => setTimeout(resolve, remainingMs));
   }
   changes.stop();
 }
@@ -131,14 +136,15 @@ function watchChanges(studentNode: Pick<ArrivingNode, 'subscribe'>, changed = ()
 }
 
 /** Whether this tab can't join its room. Then the whole page is needed at once, to say why. */
-function mustExplain({ roomConnection: { phase, server } }: ArrivingNode): boolean {
-  return phase.at === 'entering' ? server === 'gone' : phase.at !== 'inside';
+function cannotJoin({ roomConnection: { phase, server } }: ArrivingNode): boolean {
+  return phase.status === 'entering' ? server === 'gone' : phase.status !== 'inside';
 }
 
+/** Shown if the node runs, but the code of its page couldn't be downloaded. ‘Its’ means the node's. */
 export const PAGE_MISSING_TEXT =
   'Its page could not be fetched. It follows when the server answers again; if not, reload it then.';
 
-export function linkedTo(open: number, total: number): string {
-  if (open < total) return `Linked to ${open} of ${total} others`;
-  return total === 1 ? 'Linked to one other' : `Linked to all ${total} others`;
+export function linkCountText(openCount: number, peerCount: number): string {
+  if (openCount < peerCount) return `Linked to ${openCount} of ${peerCount} others`;
+  return peerCount === 1 ? 'Linked to one other' : `Linked to all ${peerCount} others`;
 }

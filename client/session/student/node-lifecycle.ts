@@ -18,6 +18,7 @@ export interface NodeLifecycleOptions<Protocols> {
   /** Opens the node's disk. Rejects with a DiskFailure if the browser provides no storage. */
   readonly openDisk: (onLost: (trouble: DiskProblem) => void) => Promise<DurableDisk>;
   readonly incarnation: () => Incarnation;
+  /** Adds the protocols to a new incarnation, and returns them. */
   readonly protocols: (node: Node) => Protocols;
   /** Called when neighbours use a protocol that this node doesn't run, or its disk has data of one. */
   readonly onMissingProtocol?: (protocol: string) => void;
@@ -26,7 +27,9 @@ export interface NodeLifecycleOptions<Protocols> {
   readonly onCrashed: () => void;
   /** Called before a restart: from now on, `incarnation` must return a higher number. */
   readonly renew: () => void;
+  /** Called with each event that the node records. */
   readonly trace: (event: TraceEvent) => void;
+  /** Called when the node's state or that of its disk has changed. */
   readonly changed: () => void;
 }
 
@@ -35,10 +38,13 @@ export type DiskView =
   /** The node runs without a disk, so it forgets everything when it crashes. */
   | { readonly state: 'none'; readonly trouble: DiskProblem };
 
-/** The computer that a node runs on, with its clocks and its disk. */
+/**
+ * Starts, pauses, crashes and restarts a tab's node. It plays the computer that the node runs on: the clocks and the
+ * disk outlive a crash, but each restart makes a new `Node` (an incarnation), with new protocols.
+ */
 export class NodeLifecycle<Protocols> {
   readonly monotonic: MonotonicClock;
-  readonly wall: WallClock;
+  readonly wallClock: WallClock;
   state: 'starting' | 'up' | 'paused' | 'crashed' | 'stopped' = 'starting';
   disk: DiskView = { state: 'opening' };
   /** Null before the first start, and between a crash and the restart. */
@@ -57,12 +63,12 @@ export class NodeLifecycle<Protocols> {
     const { timers } = options;
     this.#options = options;
     this.monotonic = new MonotonicClock(() => timers.now());
-    this.wall = new WallClock(() => performance.timeOrigin + timers.now());
+    this.wallClock = new WallClock(() => performance.timeOrigin + timers.now());
   }
 
   async start(): Promise<void> {
     try {
-      this.#disk = await this.#options.openDisk((trouble) => this.#diskLost(trouble));
+      this.#disk = await this.#options.openDisk((trouble) => this.#onDiskLost(trouble));
       this.disk = { state: 'ready' };
     } catch (error) {
       this.disk = { state: 'none', trouble: diskProblemIn(error) };
@@ -79,13 +85,13 @@ export class NodeLifecycle<Protocols> {
   }
 
   /** Pauses the node for this long. During a pause, the new time replaces what was left. */
-  pause(ms: Milliseconds): void {
+  pause(durationMs: Milliseconds): void {
     if (this.state !== 'up' && this.state !== 'paused') return;
     this.node?.pause();
     this.state = 'paused';
-    this.resumesAt = this.#options.timers.now() + ms;
+    this.resumesAt = this.#options.timers.now() + durationMs;
     this.#cancelResume?.();
-    this.#cancelResume = this.#options.timers.after(ms, () => {
+    this.#cancelResume = this.#options.timers.after(durationMs, () => {
       this.state = 'up';
       this.resumesAt = null;
       this.node?.resume();
@@ -110,9 +116,10 @@ export class NodeLifecycle<Protocols> {
     return this.#restarting;
   }
 
+  /** Makes both clocks run fast by this many parts per million, or slow if it's negative. */
   drift(ppm: number): void {
     this.monotonic.setRatePpm(ppm);
-    this.wall.setDriftPpm(ppm);
+    this.wallClock.setDriftPpm(ppm);
     this.node?.wake();
   }
 
@@ -150,7 +157,7 @@ export class NodeLifecycle<Protocols> {
       room,
       signer,
       monotonic: this.monotonic.now,
-      wallClock: this.wall.now,
+      wallClock: this.wallClock.now,
       trueTime,
       random: randomUnit,
       wakeAt: (moment) => this.#wakeAt(node, moment),
@@ -161,6 +168,7 @@ export class NodeLifecycle<Protocols> {
     return node;
   }
 
+  /** Sets the node's only timer. `moment` is on the node's monotonic clock, which may drift. Null cancels the timer. */
   #wakeAt(node: Node, moment: Milliseconds | null): void {
     const { timers } = this.#options;
     this.#cancelWake?.();
@@ -171,7 +179,7 @@ export class NodeLifecycle<Protocols> {
   }
 
   /** If the disk fails, the node crashes too: messages that wait for a write must never be sent. */
-  #diskLost(trouble: DiskProblem): void {
+  #onDiskLost(trouble: DiskProblem): void {
     this.#disk = null;
     this.disk = { state: 'none', trouble };
     if (this.state === 'up' || this.state === 'paused') void this.restart(true);
@@ -189,6 +197,7 @@ export class NodeLifecycle<Protocols> {
   }
 }
 
+/** Any error other than a DiskFailure is a bug, and is thrown again. */
 function diskProblemIn(error: unknown): DiskProblem {
   if (error instanceof DiskFailure) return error.problem;
   throw error;

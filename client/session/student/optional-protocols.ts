@@ -1,37 +1,41 @@
-import type { RoomChoices } from '#src/room/choices.ts';
+import type { ProtocolOptions } from '#src/room/protocol-options.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { addConsensus } from '#src/protocols/consensus.ts';
 import type { Epidemic, epidemic } from '#src/protocols/epidemic/epidemic.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft.ts';
-import type { CodeProblem } from '../../sandbox/protocol-code.ts';
+import type { CodeProblem } from '../../sandbox/requests.ts';
 import type { BoardTab, TabBoard } from './board/tab-board.ts';
-import { FETCH_AGAIN_MS, retryDownload } from '../loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/fetch-again.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
-import type { LessonTab, TabLesson } from './tab-lesson.ts';
+import type { ActivityTab, TabActivity } from './tab-activity.ts';
 
-interface Tab extends LessonTab, Pick<BoardTab, 'choices' | 'lesson'> {
+/** The parts of `StudentNode` that these protocols need. */
+interface ProtocolTab extends ActivityTab, Pick<BoardTab, 'choices' | 'activity'> {
   readonly lifecycle: Pick<NodeLifecycle<NodeProtocols>, 'node' | 'protocols'>;
 }
 
-/** Protocols that a tab's node only loads when they're needed. */
+/**
+ * The protocols that a tab only downloads when they're needed, to keep its first download small: the shared board,
+ * Raft's elections and store, the spreading of rumours (`epidemic`), and the open lab or question (`activity`).
+ */
 export class OptionalProtocols {
   readonly board: LazyProtocol<TabBoard>;
   readonly elections: LazyProtocol<typeof addConsensus>;
   readonly epidemic: LazyProtocol<typeof epidemic>;
-  readonly lesson: LazyProtocol<TabLesson>;
-  #tab: Tab;
-  /** The student's Raft that this incarnation runs on. */
+  readonly activity: LazyProtocol<TabActivity>;
+  #tab: ProtocolTab;
+  /** The Raft that this incarnation runs. `code` is a student's implementation, or null for the built-in one. */
   #raft: { readonly node: Node; readonly code: string | null; end: () => void } | null = null;
   #epidemic: { readonly node: Node; readonly protocol: Epidemic } | null = null;
 
-  constructor(tab: Tab) {
+  constructor(tab: ProtocolTab) {
     this.#tab = tab;
     const changed = () => tab.changed();
     this.board = new LazyProtocol(
       tab,
       async () => {
-        // A board signs its edits.
+        // A board signs its edits, and a tab can only sign once the server has admitted it.
         await tab.roomConnection.whenAdmitted;
         return new (await import('./board/tab-board.ts')).TabBoard(tab);
       },
@@ -44,12 +48,12 @@ export class OptionalProtocols {
         const [consensus] = await Promise.all([import('#src/protocols/consensus.ts'), identityHolder.loadMacs()]);
         return consensus.addConsensus;
       },
-      (parts, node, protocols) => {
-        const { elections, fencing } = (protocols.consensus = parts(node, protocols));
-        elections.mayStop = tab.device.mayBeSuspended;
-        // The elections were loaded after the room's choices had arrived, so they have to catch up.
-        tab.lifecycle.node?.dispatch(() => elections.use(tab.choices));
-        for (const part of [elections, fencing]) part.onChange(changed);
+      (addToNode, node, protocols) => {
+        const { elections, fencing } = (protocols.consensus = addToNode(node, protocols));
+        elections.maySuspend = tab.device.mayBeSuspended;
+        // The elections were loaded after the room's options had arrived, so they have to catch up.
+        tab.lifecycle.node?.dispatch(() => elections.setOptions(tab.choices));
+        for (const protocol of [elections, fencing]) protocol.onChange(changed);
         this.#useRaft(tab.choices.raft, elections, node);
       },
     );
@@ -59,20 +63,20 @@ export class OptionalProtocols {
       (definition, node) =>
         node.extend(() => {
           const protocol = node.add(definition);
-          protocol.use(tab.choices);
+          protocol.setOptions(tab.choices);
           protocol.onChange = () => tab.changed('now');
           this.#epidemic = { node, protocol };
         }),
     );
-    this.lesson = new LazyProtocol(
+    this.activity = new LazyProtocol(
       tab,
       async () => {
-        const { TabLesson } = await import('./tab-lesson.ts');
-        const lesson = new TabLesson(tab);
-        lesson.take(tab.choices.lesson);
-        return lesson;
+        const { TabActivity } = await import('./tab-activity.ts');
+        const activity = new TabActivity(tab);
+        activity.apply(tab.choices.lesson);
+        return activity;
       },
-      (lesson) => lesson.begun(),
+      (activity) => activity.onNodeStart(),
     );
   }
 
@@ -82,86 +86,93 @@ export class OptionalProtocols {
 
   /** A new incarnation starts with everything that has been loaded. */
   addTo(node: Node, protocols: NodeProtocols): void {
-    const { board, elections, epidemic, lesson } = this;
-    for (const part of [board, elections, epidemic, lesson]) part.addTo(node, protocols);
+    const { board, elections, epidemic, activity } = this;
+    for (const protocol of [board, elections, epidemic, activity]) protocol.addTo(node, protocols);
   }
 
+  /** Loads a protocol that neighbours are using, or that the node's disk has data of. */
   loadMissing(protocol: string): void {
     if (protocol === 'board') this.board.loadInBackground();
     if (protocol === 'epidemic') this.epidemic.loadInBackground();
     if (protocol === 'election') this.elections.loadInBackground();
   }
 
-  /** Loads the protocols that the room's choices need, and applies the choices to those that are running. */
-  loadChosen(choices: RoomChoices): void {
-    const { election, lesson, raft, watching } = choices;
+  /**
+   * Loads the protocols that the room's options need, and applies the options to those that are running. `watching` is
+   * the demonstration that the teacher has put on the phones.
+   */
+  applyOptions(choices: ProtocolOptions): void {
+    const { election, lesson: activity, raft, watching } = choices;
     if (watching === 'gossip') this.epidemic.loadInBackground();
     const epidemic = this.currentEpidemic;
-    if (epidemic) this.#tab.node?.dispatch(() => epidemic.use(choices));
+    if (epidemic) this.#tab.node?.dispatch(() => epidemic.setOptions(choices));
     if (watching === 'board') {
       this.board.loadInBackground();
-      // The class waits for each step of its scene.
+      // The board's guided demonstration goes in steps that the class waits for, so each is drawn at once.
       this.#tab.changed('now');
     }
-    // The board comes before the lesson, whose round may need the new edition.
-    this.board.parts?.follow();
-    if (lesson?.lab) this.lesson.loadInBackground();
-    this.lesson.parts?.take(lesson);
-    // A lab that has been closed takes its engines along.
-    this.board.parts?.follow();
+    // The board is updated before the activity, whose round may need the board to be wiped first.
+    this.board.loaded?.applyOptions();
+    if (activity?.lab) this.activity.loadInBackground();
+    this.activity.loaded?.apply(activity);
+    // It's updated again afterwards, because opening or closing a lab changes the merge engines that it must run.
+    this.board.loaded?.applyOptions();
     if (election !== null || raft !== null) this.elections.loadInBackground();
     const { node, protocols } = this.#tab.lifecycle;
     if (node && protocols?.consensus) this.#useRaft(raft, protocols.consensus.elections, node);
   }
 
-  /** The teacher may let the class's store run on a student's Raft. */
-  #useRaft(chosen: RoomChoices['raft'], elections: ReconfigurableRaft, node: Node): void {
-    if (this.#raft?.node === node && this.#raft.code === (chosen?.code ?? null)) return;
+  /**
+   * Switches to the Raft that the teacher has chosen for the class: a student's code or, with null, the built-in one.
+   */
+  #useRaft(studentRaft: ProtocolOptions['raft'], elections: ReconfigurableRaft, node: Node): void {
+    if (this.#raft?.node === node && this.#raft.code === (studentRaft?.code ?? null)) return;
     this.#raft?.end();
-    const current = { node, code: chosen?.code ?? null, end: () => {} };
-    const isFirst = this.#raft?.node !== node;
+    const current = { node, code: studentRaft?.code ?? null, end: () => {} };
+    const isNewIncarnation = this.#raft?.node !== node;
     this.#raft = current;
-    if (chosen === null) {
-      if (isFirst) return;
+    if (studentRaft === null) {
+      if (isNewIncarnation) return;
       const others = this.#tab.roomConnection.mesh.members().filter(({ role }) => role === 'node');
       node.dispatch(() => {
-        elections.play();
+        elections.useRaft();
         // Like a hostile node, a wrong Raft may have left the members unable to elect anybody.
         elections.afterRemoval(others.map(({ id }) => id));
       });
       return;
     }
-    const within = (act: () => void) => void (this.#raft === current && node.dispatch(act));
+    const runAsStep = (act: () => void) => void (this.#raft === current && node.dispatch(act));
     const onFailed = ({ message, line }: CodeProblem) =>
-      elections.giveUp(line === null ? message : `Line ${line}: ${message}`);
+      elections.abandonStudentRaft(line === null ? message : `Line ${line}: ${message}`);
     const loading = Promise.all([import('../../sandbox/own-raft.ts'), this.#tab.device.loadSandbox()]);
-    void loading.then(([{ ownRaft }, newSandbox]) => {
+    void loading.then(([{ sandboxedRaft }, newSandbox]) => {
       if (this.#raft !== current) return;
-      const { raft, end } = ownRaft({ code: chosen.code, sandbox: newSandbox(), within, onFailed });
+      const { raft, end } = sandboxedRaft({ code: studentRaft.code, sandbox: newSandbox(), runAsStep, onFailed });
       current.end = end;
-      node.dispatch(() => elections.play(raft));
+      node.dispatch(() => elections.useRaft(raft));
     });
   }
 }
 
-/** A protocol whose code (`parts`) is loaded on first use. Later incarnations start with it. */
-class LazyProtocol<Parts> {
-  parts: Parts | null = null;
-  readonly load: () => Promise<Parts>;
+/** A protocol whose code is downloaded on first use. Later incarnations of the node start with it. */
+class LazyProtocol<Loaded> {
+  /** What `load` has returned. Null until then. */
+  loaded: Loaded | null = null;
+  readonly load: () => Promise<Loaded>;
   /** Adds the protocol to a node, which may already be running. */
-  readonly add: (parts: Parts, node: Node, protocols: NodeProtocols) => void;
-  readonly #tab: Tab;
-  #fetching: Promise<Parts> | null = null;
+  readonly add: (loaded: Loaded, node: Node, protocols: NodeProtocols) => void;
+  readonly #tab: ProtocolTab;
+  #fetching: Promise<Loaded> | null = null;
   #isRetrying = false;
 
-  constructor(tab: Tab, load: LazyProtocol<Parts>['load'], add: LazyProtocol<Parts>['add']) {
+  constructor(tab: ProtocolTab, load: LazyProtocol<Loaded>['load'], add: LazyProtocol<Loaded>['add']) {
     this.#tab = tab;
     this.load = load;
     this.add = add;
   }
 
-  /** Rejects if the server doesn't reply. The next call retries. */
-  fetch(): Promise<Parts> {
+  /** Loads the protocol, and adds it to the node. Rejects if the download fails, and the next call retries. */
+  fetch(): Promise<Loaded> {
     return (this.#fetching ??= this.#fetch());
   }
 
@@ -169,19 +180,19 @@ class LazyProtocol<Parts> {
   loadInBackground(): void {
     if (this.#isRetrying) return;
     this.#isRetrying = true;
-    void retryDownload(this.#tab.roomConnection.timers, FETCH_AGAIN_MS, () => this.fetch());
+    void retryDownload(this.#tab.roomConnection.timers, DOWNLOAD_RETRY_MS, () => this.fetch());
   }
 
   addTo(node: Node, protocols: NodeProtocols): void {
-    if (this.parts) this.add(this.parts, node, protocols);
+    if (this.loaded) this.add(this.loaded, node, protocols);
   }
 
-  async #fetch(): Promise<Parts> {
+  async #fetch(): Promise<Loaded> {
     try {
-      this.parts = await this.load();
+      this.loaded = await this.load();
       const { node, protocols } = this.#tab.lifecycle;
       if (node && protocols) this.addTo(node, protocols);
-      return this.parts;
+      return this.loaded;
     } catch (error) {
       this.#fetching = null;
       throw error;

@@ -5,38 +5,45 @@ import type { ActiveFaults } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { RoomConnection } from '../connection/room-connection.ts';
 
-interface Tab {
+/** The parts of `StudentNode` that these faults act on. */
+interface FaultedTab {
   readonly roomConnection: RoomConnection;
   readonly teacherOrders: { record(title: string): void };
   readonly nameOf: (id: NodeId) => string;
   updatePlug(): void;
 }
 
-/** If the server has died, the tab ends a pull itself after this long. A running server is at most a second late. */
+/** The server ends a pull after `PULL_MS`, at most a second late. If it has died, the tab does so after this long. */
 const PULL_FALLBACK_MS: Milliseconds = PULL_MS + 3_000;
 
 const NO_SUCH_CLASSMATE = 'No classmate has this id. netsplit.peers() lists them.';
 
-/** What students have done to this node: its own student's cuts and plug, and a classmate's pull. */
+/**
+ * The faults that students, not the teacher, have made at this node. Its own student can cut and mend single links, or
+ * pull its plug, which closes its links to all other nodes. A classmate can also pull its plug for a while: that's a
+ * `Pull`. While a lab (an experiment for the whole class) is open, there are no cuts and no pulls.
+ */
 export class StudentFaults {
   /** Whether its own student has left the plug in. */
   isOwnPlugIn = true;
-  /** Null unless a classmate holds the plug. */
+  /** Null unless a classmate has pulled this node's plug. */
   pull: Pull | null = null;
 
-  readonly #tab: Tab;
-  /** The room's count of ‘Heal all’ when it was last seen. If it rises, students' faults are undone. */
-  #heals = 0;
+  readonly #tab: FaultedTab;
+  /**
+   * How often the teacher had pressed ‘Heal all’ in the last state. If the count rises, students' faults are undone.
+   */
+  #healCount = 0;
   #isLabOpen = false;
   /** When the latest pull began. It distinguishes a new pull from one that this tab has already ended. */
   #pulledAt: Milliseconds | null = null;
-  #cancelTimer: Cancel | null = null;
+  #cancelPullTimer: Cancel | null = null;
 
-  constructor(tab: Tab) {
+  constructor(tab: FaultedTab) {
     this.#tab = tab;
   }
 
-  /** While the teacher or a classmate holds the plug, this only takes effect once they let go. */
+  /** While the teacher or a classmate has unplugged the node, plugging it in only takes effect afterwards. */
   setOwnPlug(isIn: boolean): void {
     const { roomConnection, teacherOrders, nameOf } = this.#tab;
     if (isIn === this.isOwnPlugIn) return;
@@ -71,16 +78,17 @@ export class StudentFaults {
 
   applyRoomState({ heals, pulls, choices }: RoomState): void {
     const { mesh, timers } = this.#tab.roomConnection;
-    const isHealed = heals > this.#heals;
+    const isHealed = heals > this.#healCount;
     const opensLab = isLabOpen(choices) && !this.#isLabOpen;
-    this.#heals = heals;
+    this.#healCount = heals;
     this.#isLabOpen = isLabOpen(choices);
 
-    // Without the server, the teacher's page can open a lab and leave the pulls in the state.
+    // Pulls are ignored while they aren't allowed: without the server, the teacher's page can open a lab and leave them
+    // in the state.
     const pull = mayPull(choices) ? pulls.find(({ id }) => id === mesh.self) : undefined;
     if (pull?.at !== this.#pulledAt) {
-      this.#cancelTimer?.();
-      this.#cancelTimer = pull ? timers.after(PULL_FALLBACK_MS, () => this.#endPull()) : null;
+      this.#cancelPullTimer?.();
+      this.#cancelPullTimer = pull ? timers.after(PULL_FALLBACK_MS, () => this.#endPull()) : null;
       this.pull = pull ?? null;
       this.#pulledAt = pull?.at ?? this.#pulledAt;
     }
@@ -89,13 +97,13 @@ export class StudentFaults {
     if (isHealed || opensLab) mesh.mendAll();
   }
 
-  /** Adds the students' faults to the teacher's, in the form that a recording has. */
+  /** Adds the students' faults to the teacher's, for the node's trace. */
   addTo({ links, node }: ActiveFaults): ActiveFaults {
     const cuts = [...this.#tab.roomConnection.mesh.ownCuts].map((to) => ({ to, rule: { cut: true } }));
-    const withPlug = this.isOwnPlugIn ? node : { ...node, unplugged: true };
+    const withOwnPlug = this.isOwnPlugIn ? node : { ...node, unplugged: true };
     return {
       links: [...links, ...cuts],
-      node: this.pull ? { ...node, unplugged: true, unpluggedBy: this.pull.byName } : withPlug,
+      node: this.pull ? { ...node, unplugged: true, unpluggedBy: this.pull.byName } : withOwnPlug,
     };
   }
 

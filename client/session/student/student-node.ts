@@ -1,5 +1,5 @@
 import type { RoomState } from '#src/room/room-state.ts';
-import { isFullMesh, type RoomChoices } from '#src/room/choices.ts';
+import { isFullMesh, type ProtocolOptions } from '#src/room/protocol-options.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
@@ -8,8 +8,8 @@ import type { MemberState } from '#src/protocols/membership/messages.ts';
 import type { MemberView } from '#src/protocols/membership/peer.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import type { KnownRumour } from '#src/protocols/epidemic/epidemic.ts';
-import { notesOver, type Note, type NoteClocks, type Notes } from '#src/protocols/notes/notes.ts';
-import { addNodeProtocols, applyChoices, type NodeProtocols } from '#src/protocols/node-protocols.ts';
+import { notesProtocolOver, type Note, type NoteClocks, type Notes } from '#src/protocols/notes/notes.ts';
+import { addNodeProtocols, applyOptions, type NodeProtocols } from '#src/protocols/node-protocols.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { Recorder } from '#src/node/trace/recorder.ts';
 import type { Json, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
@@ -26,23 +26,25 @@ import { OptionalProtocols } from './optional-protocols.ts';
 import { viewPeer, type PeerView } from './snapshot/peer-view.ts';
 import { Heartbeats } from './reporting/heartbeat.ts';
 import { Reporter, reportOf } from './reporting/reporter.ts';
-import { anotherName, nameOf, nameOfUnknownNode, RoomConnection } from '../connection/room-connection.ts';
+import { renameIfTaken, ownName, nameOfUnknownNode, RoomConnection } from '../connection/room-connection.ts';
 import { StudentFaults } from './student-faults.ts';
-import type { TabLesson } from './tab-lesson.ts';
+import type { TabActivity } from './tab-activity.ts';
 import { TeacherOrders } from './teacher-orders.ts';
 import type { Telemetry } from './reporting/telemetry.ts';
 
-/** How many broadcasts `netsplit.delivered()` keeps. A lesson has far fewer. */
+/** How many delivered broadcasts are kept, for the page and for `netsplit.delivered()`. A lesson has far fewer. */
 export const MAX_DELIVERIES = 1_000;
 
-/** Stops a loop that somebody typed into the console. */
+/** Stops a runaway loop that somebody has typed into the browser's console. */
 const MAX_BROADCASTS_PER_SECOND = 200;
+const SECOND_MS: Milliseconds = 1_000;
 
 /** A node that still has no link after this long is shown as isolated instead of joining. */
 const MAX_JOINING_MS: Milliseconds = 10_000;
 
 const NOT_A_NODE_YET = 'This tab is not a node yet. Wait until it has joined.';
 
+/** The methods of `netsplit.board` in the browser's console, by name. */
 export type BoardCalls = Record<string, (...args: unknown[]) => unknown>;
 
 /**
@@ -51,17 +53,20 @@ export type BoardCalls = Record<string, (...args: unknown[]) => unknown>;
  */
 export type NodeChange = 'deliveries' | 'all' | 'now';
 
+/** A note is a message that a student has written. It's broadcast by gossip. */
 export interface DeliveredNote extends Note {
-  /** True time, not the node's own clock. */
+  /** By the device's real clock, not by the node's own, which the teacher may have skewed. */
   readonly receivedAt: Milliseconds;
 }
 
 /**
- * A student's tab without its page, or one simulated student. Joins the room, runs a node on the mesh through all
- * crashes and restarts, and reports to observers. The mesh and the clocks outlive an incarnation; protocols don't.
+ * Everything that runs in a student's tab except its user interface. A simulated student has one, too. It joins the
+ * room, runs a node on the mesh through all crashes and restarts, and reports to observers, such as the teacher's page.
+ * The mesh and the clocks outlive an incarnation; protocols don't.
  */
 export class StudentNode {
   readonly roomConnection: RoomConnection;
+  /** Keeps the node's latest trace events. */
   readonly recorder = new Recorder();
   readonly deliveries: DeliveredNote[] = [];
   readonly lifecycle: NodeLifecycle<NodeProtocols>;
@@ -70,11 +75,12 @@ export class StudentNode {
   readonly teacherOrders: TeacherOrders;
   readonly studentFaults = new StudentFaults(this);
   readonly device: Device;
-  /** When a neighbour last told this node that it's suspected or dead, by the wall clock that no fault changes. */
+  /** When a neighbour last told this node that it's suspected, or declared dead, by the device's real clock. */
   readonly accusedAt: { [state in MemberState]?: Milliseconds } = {};
 
   readonly #room: RoomCode;
-  #optional: OptionalProtocols;
+  /** The protocols that are only downloaded when they're needed. */
+  #optionalProtocols: OptionalProtocols;
   /** The notes service of the latest incarnation. */
   #notes: Notes | null = null;
   #listeners = new Set<(change: NodeChange) => void>();
@@ -85,8 +91,8 @@ export class StudentNode {
   #enteredAt: Milliseconds = Infinity;
   #hasBeenLinked = false;
   #isReportingDevice = false;
-  /** The neighbours whose links go through the relay, as the membership protocol was last told. */
-  #relayed = new Set<NodeId>();
+  /** The neighbours whose links go through the TURN relay, as the membership protocol was last told. */
+  #relayedNeighbours = new Set<NodeId>();
 
   constructor(room: RoomCode, device: Device) {
     this.device = device;
@@ -95,20 +101,20 @@ export class StudentNode {
       room,
       kind: 'node',
       device,
-      name: nameOf,
-      ready: () => void this.lifecycle.start(),
-      admitted: () => this.#admitted(),
-      network: (roomState) => this.applyNetwork(roomState),
-      memberDisconnected: (id) => this.#dispatch(({ membership }) => membership.witnessedGone(id)),
-      removed: () =>
+      name: ownName,
+      onReady: () => void this.lifecycle.start(),
+      onAdmitted: () => this.#onAdmitted(),
+      onRoomState: (roomState) => this.applyRoomState(roomState),
+      onMemberDisconnected: (id) => this.#dispatch(({ membership }) => membership.serverSawDisconnect(id)),
+      onRemoved: () =>
         this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id))),
-      leaving: () => this.#dispatch(({ membership }) => membership.leave()),
-      superseded: () => this.lifecycle.stop(),
-      act: (act) => this.teacherOrders.act(act),
+      onLeaving: () => this.#dispatch(({ membership }) => membership.leave()),
+      onSuperseded: () => this.lifecycle.stop(),
+      carryOutOrder: (order) => this.teacherOrders.carryOut(order),
       changed: () => this.#somethingChanged(),
       telemetry: {
-        linked: (to) => this.#linked(to),
-        subscribed: (observer, watch) => void this.#subscribeObserver(observer, watch),
+        linked: (to) => this.#onLinked(to),
+        subscribed: (observer, request) => void this.#subscribeObserver(observer, request),
       },
       willChoose: (classSize) => !isFullMesh(classSize, this.choices),
     });
@@ -125,13 +131,13 @@ export class StudentNode {
       transport: this.transport,
       signer: identityHolder,
       timers,
-      openDisk: (lost) => device.openDisk(mesh.self, lost),
+      openDisk: (onLost) => device.openDisk(mesh.self, onLost),
       incarnation: () => identityHolder.identity.incarnation,
       protocols: (node) => this.#addProtocols(node),
-      onMissingProtocol: (protocol) => this.#optional.loadMissing(protocol),
+      onMissingProtocol: (protocol) => this.#optionalProtocols.loadMissing(protocol),
       onStarted: (node) => {
         this.teacherOrders.onNodeStarted(node);
-        this.lesson?.begun();
+        this.activity?.onNodeStart();
       },
       onCrashed: () => {
         this.deliveries.length = 0;
@@ -139,15 +145,15 @@ export class StudentNode {
       },
       renew: () => {
         this.#hasBeenLinked = false;
-        this.roomConnection.renew();
+        this.roomConnection.startNewIncarnation();
       },
       trace: (event) => {
         this.recorder.record(event);
-        this.lesson?.seen(event);
+        this.activity?.onEvent(event);
       },
       changed: () => this.#somethingChanged(),
     });
-    this.#optional = new OptionalProtocols(this);
+    this.#optionalProtocols = new OptionalProtocols(this);
     this.teacherOrders = new TeacherOrders(this);
   }
 
@@ -178,11 +184,12 @@ export class StudentNode {
     this.roomConnection.announce({ name });
   }
 
+  /** Pulls or puts back the node's own plug. An unplugged node has no links to other nodes. */
   setPlugged(plugged: boolean): void {
     this.studentFaults.setOwnPlug(plugged);
   }
 
-  applyNetwork(roomState: RoomState): void {
+  applyRoomState(roomState: RoomState): void {
     this.teacherOrders.applyRoomState(roomState);
     this.#somethingChanged();
   }
@@ -193,8 +200,10 @@ export class StudentNode {
     if (this.roomConnection.admission === null) throw new Error(NOT_A_NODE_YET);
     const sentAt = trueTime();
     const { self } = this.roomConnection.mesh;
-    const recent = this.deliveries.filter(({ from, receivedAt }) => from === self && sentAt - receivedAt < 1_000);
-    if (recent.length >= MAX_BROADCASTS_PER_SECOND)
+    const ownLastSecond = this.deliveries.filter(
+      ({ from, receivedAt }) => from === self && sentAt - receivedAt < SECOND_MS,
+    );
+    if (ownLastSecond.length >= MAX_BROADCASTS_PER_SECOND)
       throw new Error('These are too many broadcasts at once. Wait a moment.');
     return { id: node.step(() => this.#notes!.write(payload, to)).id, sentAt };
   }
@@ -205,20 +214,22 @@ export class StudentNode {
   }
 
   get isReadyForRumours(): boolean {
-    return this.#optional.currentEpidemic !== null;
+    return this.#optionalProtocols.currentEpidemic !== null;
   }
 
+  /** The latest rumour that this node has heard: a short text that spreads by gossip, as a demonstration. */
   get rumour(): KnownRumour | null {
-    return this.#optional.currentEpidemic?.latest ?? null;
+    return this.#optionalProtocols.currentEpidemic?.latest ?? null;
   }
 
+  /** This student's own rumour, while it waits for the teacher to pick it. */
   get queuedRumour(): string | null {
-    return this.#optional.currentEpidemic?.queued ?? null;
+    return this.#optionalProtocols.currentEpidemic?.queuedText ?? null;
   }
 
-  /** Returns null, or a sentence that says why it can't. */
+  /** Starts a rumour, or queues it until the teacher picks it. Returns null, or a sentence that says why it can't. */
   startRumour(text: string, when: 'now' | 'when picked' = 'now'): string | null {
-    const epidemic = this.#optional.currentEpidemic;
+    const epidemic = this.#optionalProtocols.currentEpidemic;
     if (epidemic === null) return 'This node isn’t ready for rumours yet. Try again in a moment.';
     return this.node!.step(() => (when === 'now' ? epidemic.startRumour(text) : epidemic.queueRumour(text)));
   }
@@ -233,28 +244,29 @@ export class StudentNode {
     }
   }
 
-  get lesson(): TabLesson | null {
-    return this.#optional.lesson.parts;
+  /** Runs the lab or question that the teacher has opened. Null until its code has loaded. */
+  get activity(): TabActivity | null {
+    return this.#optionalProtocols.activity.loaded;
   }
 
-  /** Null until this tab has loaded the board's code. */
+  /** Runs the board, a document that the whole class edits. Null until this tab has loaded its code. */
   get tabBoard(): TabBoard | null {
-    return this.#optional.board.parts;
+    return this.#optionalProtocols.board.loaded;
   }
 
-  /** Null until the board has its engines, too. */
+  /** Null until the board's merge engines, such as its CRDT, have loaded too. */
   get board(): Board | null {
     return this.tabBoard?.current ?? null;
   }
 
-  /** Rejects if the server doesn't reply, or if the node is down. */
+  /** Loads the board. Rejects if the download fails, or if the node is down. */
   async openBoard(): Promise<Board> {
-    await (await this.#optional.board.fetch()).open();
+    await (await this.#optionalProtocols.board.fetch()).open();
     this.#requireRunning();
     return this.board!;
   }
 
-  /** Returns a promise if the board has to load first. */
+  /** Calls a method of `netsplit.board` for the console. Returns a promise if the board has to load first. */
   callBoard(name: string, args: unknown[]): unknown {
     const { node } = this.#requireRunning();
     if (!this.board) return this.openBoard().then(() => this.callBoard(name, args));
@@ -268,7 +280,7 @@ export class StudentNode {
   }
 
   async consensus(): Promise<ConsensusProtocols> {
-    await this.#optional.elections.fetch();
+    await this.#optionalProtocols.elections.fetch();
     return this.#requireRunning().protocols.consensus!;
   }
 
@@ -285,6 +297,7 @@ export class StudentNode {
     return this.#requireStarted().restart(keepDisk);
   }
 
+  /** How much of the pause is left. Null if the node isn't paused. */
   pausedForMs(): Milliseconds | null {
     const { resumesAt } = this.lifecycle;
     return resumesAt === null ? null : Math.max(0, resumesAt - this.roomConnection.timers.now());
@@ -296,12 +309,12 @@ export class StudentNode {
     if (state === 'paused' || state === 'crashed') return state;
     if (!admission || state !== 'up') return 'joining';
     if (!self.plugged) return 'unplugged';
-    const expected = this.#otherNodes().filter((member) => member.plugged);
-    if (expected.length === 0 || mesh.neighbours().length > 0) return 'joined';
-    if (expected.every(({ id }) => mesh.isCutByAnybody(id))) return 'isolated';
-    if (this.roomConnection.waking?.hasJustWoken) return 'joining';
-    const waited = this.roomConnection.timers.now() - this.#enteredAt;
-    return this.#hasBeenLinked || waited > MAX_JOINING_MS ? 'isolated' : 'joining';
+    const pluggedNodes = this.#otherNodes().filter((member) => member.plugged);
+    if (pluggedNodes.length === 0 || mesh.neighbours().length > 0) return 'joined';
+    if (pluggedNodes.every(({ id }) => mesh.isCutByAnybody(id))) return 'isolated';
+    if (this.roomConnection.wakeDetector?.hasJustWoken) return 'joining';
+    const waitedMs = this.roomConnection.timers.now() - this.#enteredAt;
+    return this.#hasBeenLinked || waitedMs > MAX_JOINING_MS ? 'isolated' : 'joining';
   }
 
   /** Whether this node keeps only a few neighbours, as in a large class. */
@@ -325,6 +338,7 @@ export class StudentNode {
     return this.lifecycle.protocols?.membership.members() ?? [];
   }
 
+  /** The node is plugged in unless its own student, a classmate or the teacher has pulled its plug. */
   updatePlug(): void {
     const { isOwnPlugIn, pull } = this.studentFaults;
     const plugged = isOwnPlugIn && pull === null && this.teacherOrders.condition.unplugged !== true;
@@ -333,24 +347,25 @@ export class StudentNode {
 
   readonly nameOf = (id: NodeId): string => this.roomConnection.mesh.nameOf(id) ?? nameOfUnknownNode(id);
 
-  get choices(): RoomChoices {
+  /** The options that the teacher has set for the room's protocols. */
+  get choices(): ProtocolOptions {
     return this.teacherOrders.roomState.choices;
   }
 
-  choose(choices: RoomChoices): void {
-    this.#optional.loadChosen(choices);
-    this.#notes?.turnTo(choices.notesEdition);
-    this.#dispatch((protocols) => applyChoices(protocols, choices));
+  setOptions(choices: ProtocolOptions): void {
+    this.#optionalProtocols.applyOptions(choices);
+    this.#notes?.advanceToEdition(choices.notesEdition);
+    this.#dispatch((protocols) => applyOptions(protocols, choices));
   }
 
   #otherNodes() {
     return this.roomConnection.mesh.members().filter((member) => member.role === 'node');
   }
 
-  #admitted(): void {
+  #onAdmitted(): void {
     this.#enteredAt = this.roomConnection.timers.now();
     const { identityHolder, self } = this.roomConnection;
-    const name = anotherName(identityHolder, self, this.#otherNodes());
+    const name = renameIfTaken(identityHolder, self, this.#otherNodes());
     if (name !== null) this.roomConnection.announce({ name });
   }
 
@@ -375,11 +390,13 @@ export class StudentNode {
 
   #addProtocols(node: Node): NodeProtocols {
     const protocols = addNodeProtocols(node, this.roomConnection.mesh);
-    this.#optional.addTo(node, protocols);
-    applyChoices(protocols, this.choices);
+    this.#optionalProtocols.addTo(node, protocols);
+    applyOptions(protocols, this.choices);
     const { identityHolder, mesh } = this.roomConnection;
-    this.#notes = node.add(notesOver(protocols.gossip, clockMemoryOf(identityHolder.storage, this.#room, mesh.self)));
-    this.#notes.turnTo(this.choices.notesEdition);
+    this.#notes = node.add(
+      notesProtocolOver(protocols.gossip, clockMemoryOf(identityHolder.storage, this.#room, mesh.self)),
+    );
+    this.#notes.advanceToEdition(this.choices.notesEdition);
     this.#notes.onNote = ({ id, from, to, payload, vector }) => {
       this.deliveries.push({ id, from, to, payload, vector, receivedAt: trueTime() });
       if (this.deliveries.length > MAX_DELIVERIES) this.deliveries.shift();
@@ -393,20 +410,22 @@ export class StudentNode {
     return protocols;
   }
 
-  edit(actions: readonly unknown[]): string | Promise<string | null> {
+  /** Edits the board on the teacher's order. The result is null, or a sentence that says why it failed. */
+  editBoard(actions: readonly unknown[]): string | Promise<string | null> {
     const { node } = this;
     if (!node) return NOT_A_NODE_YET;
     if (this.board) return this.tabBoard!.editAll(node, this.board, actions);
-    this.#optional.board.loadInBackground();
+    this.#optionalProtocols.board.loadInBackground();
     return 'This tab is still fetching its board.';
   }
 
+  /** Whether this node has an open link to an observer. */
   get isWatched(): boolean {
     const { mesh } = this.roomConnection;
     return mesh.members().some(({ id, role }) => role === 'observer' && mesh.link(id)?.open);
   }
 
-  #linked(to: NodeId): void {
+  #onLinked(to: NodeId): void {
     const { mesh, timers } = this.roomConnection;
     if (mesh.member(to)?.role === 'observer') this.#heartbeats.sendNow();
     if (this.#isReportingDevice || this.device.isSimulated) return;
@@ -419,22 +438,24 @@ export class StudentNode {
     );
   }
 
-  async #subscribeObserver(observer: NodeId, watch: WatchRequest): Promise<void> {
-    if (watch.after !== null && this.roomConnection.mesh.member(observer)?.teaches) this.tabBoard?.watchedByTeacher();
+  async #subscribeObserver(observer: NodeId, request: WatchRequest): Promise<void> {
+    // `after` is null if an observer only changes the rate of a subscription that it already has.
+    if (request.after !== null && this.roomConnection.mesh.member(observer)?.teaches) this.tabBoard?.watchedByTeacher();
     this.#telemetry ??= import('./reporting/telemetry.ts').then(({ telemetryOf }) =>
       telemetryOf(this.roomConnection, this.recorder),
     );
     try {
-      (await this.#telemetry).subscribe(observer, watch);
+      (await this.#telemetry).subscribe(observer, request);
     } catch {
       // The telemetry module couldn't be loaded. Observers will subscribe again.
       this.#telemetry = null;
     }
   }
 
-  #dispatch(act: (protocols: NodeProtocols) => void): void {
+  /** Runs `action` as a step of the node. Does nothing while the node is down. */
+  #dispatch(action: (protocols: NodeProtocols) => void): void {
     const { node, protocols } = this.lifecycle;
-    if (node && protocols) node.dispatch(() => act(protocols));
+    if (node && protocols) node.dispatch(() => action(protocols));
   }
 
   changed(change: NodeChange = 'all'): void {
@@ -443,22 +464,23 @@ export class StudentNode {
 
   #somethingChanged(): void {
     this.#hasBeenLinked ||= this.roomConnection.mesh.neighbours().length > 0;
-    this.#noteRelayed();
+    this.#recordRelayed();
     this.changed();
     this.#reporter.changed();
   }
 
-  #noteRelayed(): void {
+  #recordRelayed(): void {
     const { mesh } = this.roomConnection;
     for (const id of mesh.neighbours()) {
       const isRelayed = mesh.link(id)!.path === 'relay';
-      if (isRelayed === this.#relayed.has(id)) continue;
-      if (isRelayed) this.#relayed.add(id);
-      else this.#relayed.delete(id);
-      this.#dispatch(({ membership }) => membership.relayed(id, isRelayed));
+      if (isRelayed === this.#relayedNeighbours.has(id)) continue;
+      if (isRelayed) this.#relayedNeighbours.add(id);
+      else this.#relayedNeighbours.delete(id);
+      this.#dispatch(({ membership }) => membership.recordRelayed(id, isRelayed));
     }
   }
 
+  /** Sends the node's state to its observers. Returns false if there are none. */
   #report(): boolean {
     if (!this.isWatched) return false;
     this.roomConnection.mesh.report(reportOf(this.state(), this.peers(), this.transport, this.isPartial));

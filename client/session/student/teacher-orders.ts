@@ -1,9 +1,9 @@
 import { withSceneFaults } from '#src/room/shown-scene.ts';
-import { type RoomState, withLessonRules, UNTOUCHED } from '#src/room/room-state.ts';
+import { type RoomState, withActivityRules, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeOrder, NodeCondition } from '#src/node/network/node-condition.ts';
-import type { RoomChoices } from '#src/room/choices.ts';
+import type { ProtocolOptions } from '#src/room/protocol-options.ts';
 import type { RuledTransport } from '#src/node/network/ruled-transport.ts';
-import { faultsOf, titleOfAct } from '#src/room/titles/node-titles.ts';
+import { faultsOf, titleOfOrder } from '#src/room/titles/node-titles.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { ActiveFaults } from '#src/node/trace/event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -11,94 +11,104 @@ import type { Mesh } from '../../platform/webrtc/mesh.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { StudentFaults } from './student-faults.ts';
-import type { TabLesson } from './tab-lesson.ts';
+import type { TabActivity } from './tab-activity.ts';
 
+/** The parts of `StudentNode` that orders act on. */
 interface OrderedTab {
   readonly transport: RuledTransport;
   readonly roomConnection: { readonly mesh: Pick<Mesh, 'applyRules'>; readonly timers: Pick<Timers, 'after'> };
   readonly lifecycle: NodeLifecycle<unknown>;
-  readonly lesson: TabLesson | null;
+  readonly activity: TabActivity | null;
   readonly studentFaults: Pick<StudentFaults, 'applyRoomState' | 'addTo'>;
   readonly nameOf: (id: NodeId) => string;
   updatePlug(): void;
-  choose(choices: RoomChoices): void;
-  edit(actions: readonly unknown[]): string | Promise<string | null>;
+  setOptions(choices: ProtocolOptions): void;
+  editBoard(actions: readonly unknown[]): string | Promise<string | null>;
   startRumour(text: string): string | null;
   sendNote(text: string, to: NodeId): string | null;
 }
 
 /** How long to wait before a crash that follows a send: a tab that dies at once loses what it hasn't sent yet. */
-const SENT_WITHIN_MS: Milliseconds = 1_000;
+const SEND_FLUSH_MS: Milliseconds = 1_000;
 
-const NO_FAULTS = JSON.stringify(faultsOf('' as NodeId, UNTOUCHED));
+const NO_FAULTS_JSON = JSON.stringify(faultsOf('' as NodeId, INITIAL_ROOM_STATE));
 
-/** Carries out the teacher's orders for this tab. Each is an event of the node. */
+/**
+ * Carries out the teacher's orders in a student's tab. Lasting faults, such as cut links or a skewed clock, come with
+ * the room's state. Single orders, such as to crash, come one by one. Both are recorded in the node's trace.
+ */
 export class TeacherOrders {
-  roomState: RoomState = UNTOUCHED;
+  roomState: RoomState = INITIAL_ROOM_STATE;
   /** The sum of all jumps of the wall clock that the teacher has ordered. */
   jumpedMs: Milliseconds = 0;
+  /** Whether the latest pause or crash was the teacher's doing, not the student's. */
   stoppedByTeacher = false;
 
   readonly #tab: OrderedTab;
-  /** The faults for this node, as the current incarnation has recorded them. */
-  #recordedFaults = NO_FAULTS;
+  /** This node's faults in JSON, as the current incarnation has last recorded them. */
+  #recordedFaultsJson = NO_FAULTS_JSON;
 
   constructor(tab: OrderedTab) {
     this.#tab = tab;
   }
 
+  /** The lasting faults that the teacher has set for this node itself, rather than for its links. */
   get condition(): Omit<NodeCondition, 'id'> {
     const { self } = this.#tab.transport;
     return this.roomState.conditions.find(({ id }) => id === self) ?? {};
   }
 
-  applyRoomState(ofRoom: RoomState): void {
+  applyRoomState(sharedState: RoomState): void {
     const { transport, lifecycle } = this.#tab;
-    const roomState = withSceneFaults(ofRoom, transport.self);
-    if (!transport.take(withLessonRules(roomState))) return;
+    // The guided demonstration of the shared board (its scene) and the open lab each add faults of their own.
+    const roomState = withSceneFaults(sharedState, transport.self);
+    // The transport refuses a state that isn't newer than the one it has.
+    if (!transport.apply(withActivityRules(roomState))) return;
     this.roomState = roomState;
     const { wallOffsetMs = 0, driftPpm = 0 } = this.condition;
-    lifecycle.wall.setOffset(wallOffsetMs);
-    if (driftPpm !== lifecycle.wall.driftPpm) lifecycle.drift(driftPpm);
+    lifecycle.wallClock.setOffset(wallOffsetMs);
+    if (driftPpm !== lifecycle.wallClock.driftPpm) lifecycle.drift(driftPpm);
     this.#tab.updatePlug();
     this.#tab.roomConnection.mesh.applyRules(transport.rules);
     this.#tab.studentFaults.applyRoomState(roomState);
-    this.#tab.choose(roomState.choices);
+    this.#tab.setOptions(roomState.choices);
     this.#record(lifecycle.node, roomState.title, roomState.version);
   }
 
-  /** An incarnation starts with the faults that applied before. */
+  /**
+   * Records the faults that still apply in the trace of a new incarnation. Version 0 is a room that was never changed.
+   */
   onNodeStarted(node: Node): void {
     this.stoppedByTeacher = false;
-    this.#recordedFaults = NO_FAULTS;
+    this.#recordedFaultsJson = NO_FAULTS_JSON;
     const { title, version } = this.roomState;
     if (version > 0) this.#record(node, title, version);
-    else if (JSON.stringify(this.#faults()) !== NO_FAULTS) this.#record(node, 'its own faults stay', null);
+    else if (JSON.stringify(this.#faults()) !== NO_FAULTS_JSON) this.#record(node, 'its own faults stay', null);
   }
 
-  /** Records what a student has changed at this node alone. */
+  /** Records a fault that a student has made or undone at this node. `title` describes it. */
   record(title: string): void {
     this.#record(this.#tab.lifecycle.node, title, null);
   }
 
-  /** Returns null when it's done, or a sentence that says why it failed. */
-  act(act: NodeOrder): string | null | Promise<string | null> {
-    const { lifecycle, lesson, nameOf } = this.#tab;
+  /** Carries out a single order. Returns null when it's done, or a sentence that says why it failed. */
+  carryOut(act: NodeOrder): string | null | Promise<string | null> {
+    const { lifecycle, activity, nameOf } = this.#tab;
     const refusal = refusalOf(act, lifecycle.state);
     if (refusal !== null) return refusal;
-    const order = { title: titleOfAct(act, nameOf), version: null, under: null };
+    const orderEvent = { title: titleOfOrder(act, nameOf), version: null, under: null };
     const { node } = lifecycle;
     const isEmptyEdit = act.do === 'edit' && act.actions.length === 0;
-    if (!isEmptyEdit) node?.recordOrder(order);
+    if (!isEmptyEdit) node?.recordOrder(orderEvent);
     switch (act.do) {
       case 'edit':
-        return this.#tab.edit(act.actions);
+        return this.#tab.editBoard(act.actions);
       case 'rumour':
         return this.#tab.startRumour(act.text);
       case 'note':
         return this.#tab.sendNote(act.text, act.to);
       case 'jump':
-        lifecycle.wall.jump(act.byMs);
+        lifecycle.wallClock.jump(act.byMs);
         this.jumpedMs += act.byMs;
         break;
       case 'pause':
@@ -106,14 +116,14 @@ export class TeacherOrders {
         lifecycle.pause(act.ms);
         break;
       case 'decide':
-        return lesson?.decide(act.question, act.choice as Json) ? null : 'This is not asked now.';
+        return activity?.decide(act.question, act.choice as Json) ? null : 'This is not asked now.';
       case 'crash':
         if (act.onceSent === undefined) this.#crash(act);
-        else lesson?.onceSent(act.onceSent, () => this.#after(SENT_WITHIN_MS, () => this.#crash(act)));
+        else activity?.onceSent(act.onceSent, () => this.#after(SEND_FLUSH_MS, () => this.#crash(act)));
         break;
       case 'restart':
         // A crashed node can only record the order after its restart.
-        void lifecycle.restart(act.keepDisk).then(() => node ?? lifecycle.node?.recordOrder(order));
+        void lifecycle.restart(act.keepDisk).then(() => node ?? lifecycle.node?.recordOrder(orderEvent));
     }
     return null;
   }
@@ -137,14 +147,20 @@ export class TeacherOrders {
     return this.#tab.studentFaults.addTo(faultsOf(this.#tab.transport.self, this.roomState));
   }
 
+  /**
+   * Records a change in the node's trace, with all faults that now apply if they differ from the last record.
+   *
+   * @param version that of the room's state, or null if the change isn't part of that state
+   */
   #record(node: Node | null, title: string, version: number | null): void {
     const activeFaults = this.#faults();
     const serialised = JSON.stringify(activeFaults);
-    node?.recordOrder({ title, version, under: serialised === this.#recordedFaults ? null : activeFaults });
-    if (node !== null) this.#recordedFaults = serialised;
+    node?.recordOrder({ title, version, under: serialised === this.#recordedFaultsJson ? null : activeFaults });
+    if (node !== null) this.#recordedFaultsJson = serialised;
   }
 }
 
+/** A sentence that says why a node in this state can't carry out the order. Null if it can. */
 function refusalOf(act: NodeOrder, state: NodeLifecycle<unknown>['state']): string | null {
   switch (state) {
     case 'starting':

@@ -1,37 +1,49 @@
 import * as v from 'valibot';
 import { CHAPTERS } from '#src/course/contents.ts';
-import { flag, type LinkRule } from '#src/node/network/link-rule.ts';
-import type { NetworkChange } from '#src/room/room-state.ts';
+import { flagField, type LinkRule } from '#src/node/network/link-rule.ts';
+import type { RoomChange } from '#src/room/room-state.ts';
 import {
   type NodeOrder,
   nodeOrderSchema,
   type NodeCondition,
   nodeConditionSchema,
 } from '#src/node/network/node-condition.ts';
-import type { SomeChoices } from '#src/room/choices.ts';
+import type { SomeOptions } from '#src/room/protocol-options.ts';
 import { hideAuthor, showAuthor } from '#src/room/hiding.ts';
 import { refusalOf } from '#src/room/bad-change.ts';
 import { checkedChanges } from '#src/simulator/what-if/changes.ts';
+import { consoleEventOf } from '#src/node/trace/console-event.ts';
 import type { Json, NodeId } from '#src/node/vocabulary.ts';
 import type { Refusal } from '#src/node/wire/signaling-messages.ts';
-import { type ClassmateSettings, NO_CLASSMATES } from '../simulated/settings.ts';
+import { type SimulatedSettings, NO_SIMULATED_STUDENTS } from '../simulated/settings.ts';
 import { classRoundOf } from '#src/simulator/what-if/class-round.ts';
 import { playAgain, roundToChange } from '../loading/simulator.ts';
 import { majorityVerdicts, type ClassBeliefs } from '#src/lesson/observer/beliefs.ts';
+import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import { help } from '../student/console/console.ts';
 import type { TaughtRoom } from './taught-room.ts';
 import type { Leads } from './leads.ts';
 
-const TRACE_LIMIT = 1_000;
+/**
+ * `window.netsplit` on the teacher's page: the API for the browser's console. docs/console.md describes each call, and
+ * fixes its name and the fields that it returns. So some of them differ from the words of the code: `lesson` is the
+ * open lab or question, and `classmates` are simulated students.
+ */
 
-type Partition = Extract<NetworkChange, { do: 'partition' }>;
+const DEFAULT_TRACE_LIMIT = 1_000;
 
-/** `window.netsplit` on the teacher's page: see docs/console.md. Errors begin with the code of the server's reason. */
-function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Promise<Leads>) {
+type Partition = Extract<RoomChange, { do: 'partition' }>;
+
+/**
+ * The message of an error from the server begins with the refusal's code.
+ * @param leadsLoaded resolves to the objects that run labs and plans, which are downloaded separately
+ */
+function createConsole({ observer, commands, simulatedStudents }: TaughtRoom, leadsLoaded: Promise<Leads>) {
   const { roomConnection } = observer;
 
-  async function versionOrThrow(refusal: Promise<Refusal | null>): Promise<{ version: number }> {
-    const refused = await refusal;
+  /** Waits for a change, and returns the version of the room's state. Throws if the change was refused. */
+  async function versionOrThrow(pending: Promise<Refusal | null>): Promise<{ version: number }> {
+    const refused = await pending;
     if (refused) throw new Error(`${refused.code}: ${refused.message}`);
     return { version: roomConnection.roomState.version };
   }
@@ -43,94 +55,107 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
       name: roomConnection.self.name,
       room: roomConnection.roomInfo?.code ?? null,
       incarnation: roomConnection.self.incarnation,
-      state: roomConnection.phase.at === 'inside' ? 'joined' : 'joining',
+      state: roomConnection.phase.status === 'inside' ? 'joined' : 'joining',
     }),
-    trace: ({ since = 0, limit = TRACE_LIMIT }: { since?: number; limit?: number } = {}) =>
-      observer.collector.recent.since(since, limit).events,
+    trace: ({ since = 0, limit = DEFAULT_TRACE_LIMIT }: { since?: number; limit?: number } = {}) =>
+      observer.collector.recentEvents.since(since, limit).events.map(consoleEventOf),
     metrics: () => observer.collector.traceIndex.traffic.all(),
     teacher: {
       links: (rules: readonly LinkRule[]) =>
-        versionOrThrow(commands.changeNetwork({ do: 'links', rules: rules as LinkRule[] })),
+        versionOrThrow(commands.changeRoom({ do: 'links', rules: rules as LinkRule[] })),
       partition: (groups: readonly (readonly NodeId[])[], { style = 'cut' }: { style?: Partition['style'] } = {}) =>
-        versionOrThrow(commands.changeNetwork({ do: 'partition', groups: groups as NodeId[][], style })),
-      heal: () => versionOrThrow(commands.changeNetwork({ do: 'heal' })),
-      choose: (choices: SomeChoices) => versionOrThrow(commands.changeNetwork({ do: 'choose', choices })),
+        versionOrThrow(commands.changeRoom({ do: 'partition', groups: groups as NodeId[][], style })),
+      heal: () => versionOrThrow(commands.changeRoom({ do: 'heal' })),
+      /** Sets the protocols' options for the whole room. */
+      choose: (choices: SomeOptions) => versionOrThrow(commands.changeRoom({ do: 'choose', choices })),
+      /** Hides a student's name and texts from the class. */
       hide: (id: NodeId) => versionOrThrow(commands.hide(hideAuthor(id, observer.formerNameOf(id)))),
       unhide: (id: NodeId) => versionOrThrow(commands.hide(showAuthor(id))),
+      /** Gives one node faults, such as a crash or a wrong clock. */
       node: async (id: NodeId, fields: NodeFields) => {
-        const orders = nodeOrders(id, fields);
+        const orders = parseNodeFields(id, fields);
         if ('code' in orders) return versionOrThrow(Promise.resolve(orders));
         for (const order of orders)
           await versionOrThrow(
             'act' in order
-              ? commands.act(order.act)
-              : commands.changeNetwork({ do: 'node', condition: order.condition }),
+              ? commands.sendTeacherOrder(order.act)
+              : commands.changeRoom({ do: 'node', condition: order.condition }),
           );
         return { version: roomConnection.roomState.version };
       },
       observe: () => {
         const observed = observer.observed();
         const beliefs = beliefsAsJson(observer.beliefs(observed.nodes));
-        return { ...roomConnection.roomState, ...observed, ...beliefs };
+        return { ...roomConnection.roomState, ...observed, nodes: observed.nodes.map(nodeAsJson), ...beliefs };
       },
+      /** What each node's failure detector believes about the others. */
       believes: () => beliefsAsJson(observer.beliefs(observer.observed().nodes)),
+      /** For each node, how many trace events it has reported, sampled out or lost. */
       told: () => Object.fromEntries(observer.collector.traceIndex.accounts()),
       recording: () => observer.recording?.view() ?? null,
       exportRecording: () => observer.exportRecording(),
-      classmates: (count: number, options: Partial<Omit<ClassmateSettings, 'count'>> = {}) =>
-        classmates.set({ ...NO_CLASSMATES, ...options, count }),
+      /** Sets the number of simulated students. */
+      classmates: (count: number, options: Partial<Omit<SimulatedSettings, 'count'>> = {}) =>
+        simulatedStudents.set({ ...NO_SIMULATED_STUDENTS, ...options, count }),
       labs: () =>
         CHAPTERS.flatMap(({ title: chapter, labs }) =>
           labs.filter((lab) => 'load' in lab).map(({ name, title }) => ({ name, chapter, title })),
         ),
       open: async (name: string, settings?: { readonly [setting: string]: Json }) =>
-        (await leading).lesson.open(name, settings),
+        (await leadsLoaded).activity.open(name, settings),
+      /** Returns the lesson plan and the position in it. With an argument, it first chooses that plan. */
       plan: async (input?: unknown) => {
-        const leads = await leading;
+        const leads = await leadsLoaded;
         if (input !== undefined) await leads.plan.use(input);
-        const { taught } = leads.plan;
-        return taught && { ...taught.plan, at: taught.at, next: leads.moves().next?.label ?? null };
+        const { taughtPlan } = leads.plan;
+        return taughtPlan && { ...taughtPlan.plan, at: taughtPlan.itemIndex, next: leads.moves().next?.label ?? null };
       },
-      next: async () => (await leading).nextFromConsole(),
-      back: async () => (await leading).move('back'),
-      endRound: async () => (await leading).lesson.endRound(),
-      close: async () => (await leading).lesson.close(),
-      whatIf: async (given: unknown = []) => {
-        const changes = checkedChanges(given);
-        const lead = (await leading).lesson;
-        const recorded = await lead.recorded();
+      next: async () => (await leadsLoaded).nextFromConsole(),
+      back: async () => (await leadsLoaded).move('back'),
+      endRound: async () => (await leadsLoaded).activity.endRound(),
+      close: async () => (await leadsLoaded).activity.close(),
+      /** Repeats the finished round in the simulator, with some of its messages treated differently. */
+      whatIf: async (input: unknown = []) => {
+        const changes = checkedChanges(input);
+        const lead = (await leadsLoaded).activity;
+        const recorded = await lead.whatIfRecording();
         const view = lead.view();
         if (view?.phase !== 'result') return null;
-        const found = await roundToChange(view.name, classRoundOf({ ...view, recorded }));
-        const replayed = found && (await playAgain(view.name, found.round)(changes, null));
-        return replayed && { result: replayed.result, messages: replayed.messages, isSimulated: found.isSimulated };
+        const baseRound = await roundToChange(view.name, classRoundOf({ ...view, recorded }));
+        const replayed = baseRound && (await playAgain(view.name, baseRound.round)(changes, null));
+        return replayed && { result: replayed.result, messages: replayed.messages, isSimulated: baseRound.isSimulated };
       },
       lesson: async () => {
-        const view = (await leading).lesson.view();
+        const view = (await leadsLoaded).activity.view();
         if (view === null) return null;
-        const { name, phase, answered, answers, steps, canEnd, result, measures } = view;
+        const { name, phase, answeredCount, answers, steps, canEnd, result, measures } = view;
         const { outcome, concept, story, authors, sharedBy, isCounted, endings, groups, unfolding } = view;
         const wholeClass = { names: groups.flat().map((player) => player.name), outcome };
         return {
           name,
           phase,
+          /** The step of the result that the projector shows. */
           moment: phase === 'result' ? { index: unfolding?.index ?? 0, count: unfolding?.steps.length ?? 1 } : null,
           question: view.ask,
-          answered,
+          answered: answeredCount,
           canEnd,
           result,
           answers: Object.fromEntries(answers.map(({ text, count }) => [text, count])),
-          steps: steps.map(({ says, isDone }) => ({ says, done: isDone })),
+          steps: steps.map(({ label, isDone }) => ({ says: label, done: isDone })),
+          /** The answers that turned out to be right. */
           right: phase === 'result' ? answers.flatMap((answer) => (answer.isRight ? answer.text : [])) : [],
           outcome,
           teams: (endings.length > 0 ? endings : [wholeClass]).map((team) => ({
             members: team.names,
             outcome: team.outcome,
           })),
+          /** The students whose own code ran. `sharedBy` is the one whose code every node ran. */
           authors: authors.map((author) => author.name),
           sharedBy,
+          /** False if the round is left out of the plots, because the teacher stepped in or a student's code ran. */
           isCounted,
           concept: concept?.name ?? null,
+          /** The round's time diagram: the names of its rows, and the captions of its key events. */
           story:
             story === null || typeof story === 'string'
               ? null
@@ -151,6 +176,11 @@ function consoleOf({ observer, commands, classmates }: TaughtRoom, leading: Prom
   };
 }
 
+/** The console's word for a simulated student is ‘classmate’. */
+function nodeAsJson({ id, name, incarnation, isSimulated, ...rest }: ObservedNode) {
+  return { id, name, incarnation, isClassmate: isSimulated, ...rest };
+}
+
 function beliefsAsJson(beliefs: ClassBeliefs) {
   return {
     beliefs: Object.fromEntries([...beliefs].map(([believer, verdicts]) => [believer, Object.fromEntries(verdicts)])),
@@ -158,38 +188,43 @@ function beliefsAsJson(beliefs: ClassBeliefs) {
   };
 }
 
-export type TeacherConsole = ReturnType<typeof consoleOf>;
+export type TeacherConsole = ReturnType<typeof createConsole>;
 
-export function openTeacherConsole(room: TaughtRoom, leading: Promise<Leads>): void {
+export function openTeacherConsole(room: TaughtRoom, leadsLoaded: Promise<Leads>): void {
   // `window.netsplit` has the type of the student's console, so it can't be assigned directly.
-  Object.assign(window, { netsplit: consoleOf(room, leading) });
+  Object.assign(window, { netsplit: createConsole(room, leadsLoaded) });
 }
 
-/** Faults for a node. Some last until they're cleared, others happen once. */
+/** A fault for a node. A condition lasts until it's cleared, and an order (`act`) happens once. */
 export type ConditionOrOrder = { readonly condition: NodeCondition } | { readonly act: NodeOrder };
 
 /** The argument of `netsplit.teacher.node`. */
 export interface NodeFields extends Omit<NodeCondition, 'id'> {
   readonly pauseMs?: number;
+  /** Makes the node's wall clock jump by this much. */
   readonly wallJumpMs?: number;
+  /** Edits that the node is to make on the shared board. */
   readonly edits?: readonly unknown[];
   readonly crash?: boolean;
   readonly restart?: boolean | { readonly keepDisk?: boolean };
 }
 
-/** All lasting faults become one order, in the place of the first. */
-export function nodeOrders(id: string, fields: NodeFields): readonly ConditionOrOrder[] | Refusal {
-  const crash = v.safeParse(flag('crash'), fields.crash);
+/**
+ * Checks the argument of `netsplit.teacher.node`, and turns it into commands, in the order of its fields. All lasting
+ * faults become one condition, at the position of the first.
+ */
+export function parseNodeFields(id: string, fields: NodeFields): readonly ConditionOrOrder[] | Refusal {
+  const crash = v.safeParse(flagField('crash'), fields.crash);
   if (!crash.success) return refusalOf(crash.issues[0]);
   const condition: Record<string, unknown> = { id };
   const orders: ({ condition: unknown } | { act: unknown })[] = [];
   for (const [field, value] of Object.entries(fields)) {
-    const actOf = ACTS.get(field);
-    if (!actOf) {
+    const toOrder = ORDER_BY_FIELD.get(field);
+    if (!toOrder) {
       if (!orders.some((order) => 'condition' in order)) orders.push({ condition });
       condition[field] = value;
     } else if (value !== undefined && value !== false) {
-      orders.push({ act: { ...actOf(value), id } });
+      orders.push({ act: { ...toOrder(value), id } });
     }
   }
 
@@ -206,7 +241,7 @@ export function nodeOrders(id: string, fields: NodeFields): readonly ConditionOr
 }
 
 /** The fields that are one-off orders. It's a `Map`, because any name may be typed into the console. */
-const ACTS: ReadonlyMap<string, (value: unknown) => object> = new Map([
+const ORDER_BY_FIELD: ReadonlyMap<string, (value: unknown) => object> = new Map([
   ['pauseMs', (ms: unknown): object => ({ do: 'pause', ms })],
   ['wallJumpMs', (byMs: unknown) => ({ do: 'jump', byMs })],
   ['edits', (actions: unknown) => ({ do: 'edit', actions })],

@@ -1,28 +1,34 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { DeviceReport, Path } from '#src/node/wire/link-messages.ts';
+import type { DeviceReport, LinkPath } from '#src/node/wire/link-messages.ts';
 import type { Sleep } from '#src/lesson/observer/sleepers.ts';
 
-/** What a lesson has shown about its devices and its network. It has no field for a name, an id or an address. */
-export interface FieldNotes {
+/**
+ * The data for ‘Save a report’: how a real class's devices and network behaved during a lesson. It has no field for a
+ * name, an id or an address.
+ */
+export interface FieldData {
   readonly isHttps: boolean;
   /** The latest report of each real device. */
   readonly devices: readonly DeviceReport[];
   /** How many real devices are in the room, but have never reported. */
-  readonly unheard: number;
+  readonly unreportedCount: number;
   /** The path of each open link between two real devices. */
-  readonly paths: readonly Path[];
+  readonly paths: readonly LinkPath[];
+  /** Each finished period in which a device's page was hidden or suspended. */
   readonly sleeps: readonly Omit<Sleep, 'id'>[];
-  readonly asleepNow: number;
+  readonly asleepCount: number;
 }
 
-const PATH_WORDS: { readonly [Kind in Path]: string } = {
+/** The keys are ICE candidate types, except for `memory`: a link within one page. */
+const PATH_LABELS: { readonly [Kind in LinkPath]: string } = {
   host: 'direct, in one network',
   srflx: 'direct, through a NAT',
   relay: 'through the relay',
   memory: 'in memory',
 };
 
-const PROBLEM_WORDS: { readonly [Kind in DeviceReport['problems'][number]['kind']]?: string } = {
+/** A call is an attempt to set up a WebRTC link. Any other kind is the name of an error that the page threw. */
+const PROBLEM_LABELS: { readonly [Kind in DeviceReport['problems'][number]['kind']]?: string } = {
   unreachable: 'a link found no path, or lost it',
   failed: 'WebRTC refused to connect',
   'no-answer': 'a call got no answer',
@@ -32,23 +38,28 @@ const PROBLEM_WORDS: { readonly [Kind in DeviceReport['problems'][number]['kind'
 };
 
 /** A short text that a teacher can read, and then attach to a bug report. */
-export function fieldReport({ isHttps, devices, unheard, paths, sleeps, asleepNow }: FieldNotes): string {
-  const kinds = devices.map(({ browser, version, system }) => `${browser}${version ? ` ${version}` : ''} on ${system}`);
-  const silentSleeps = sleeps.filter(({ wasAnnounced }) => !wasAnnounced).length;
+export function fieldReport({ isHttps, devices, unreportedCount, paths, sleeps, asleepCount }: FieldData): string {
+  const deviceLabels = devices.map(
+    ({ browser, version, system }) => `${browser}${version ? ` ${version}` : ''} on ${system}`,
+  );
+  const unannouncedCount = sleeps.filter(({ wasAnnounced }) => !wasAnnounced).length;
   const problems = devices.flatMap((device, i) =>
-    device.problems.map(({ kind, count }): Counted => [
-      `${PROBLEM_WORDS[kind] ?? `the page threw ${kind}`} (${kinds[i]})`,
+    device.problems.map(({ kind, count }): LabelCount => [
+      `${PROBLEM_LABELS[kind] ?? `the page threw ${kind}`} (${deviceLabels[i]})`,
       count,
     ]),
   );
   const sections = {
-    Browsers: [...tally(kinds.map(once)), ...(unheard > 0 ? [`${unheard} × never linked to the teacher’s page`] : [])],
-    'From opening the page to its first link': spread(devices.map(({ linkedAfterMs }) => linkedAfterMs)),
-    'Links between students, now': tally(paths.map((path) => once(PATH_WORDS[path]))),
+    Browsers: [
+      ...tally(deviceLabels.map(countOnce)),
+      ...(unreportedCount > 0 ? [`${unreportedCount} × never linked to the teacher’s page`] : []),
+    ],
+    'From opening the page to its first link': medianAndLongest(devices.map(({ linkedAfterMs }) => linkedAfterMs)),
+    'Links between students, now': tally(paths.map((path) => countOnce(PATH_LABELS[path]))),
     Sleeps: [
-      `${sleeps.length} ended, ${silentSleeps} of them without the page saying that it was hidden`,
-      ...spread(sleeps.map(({ lengthMs }) => lengthMs)),
-      `${asleepNow} asleep now`,
+      `${sleeps.length} ended, ${unannouncedCount} of them without the page saying that it was hidden`,
+      ...medianAndLongest(sleeps.map(({ lengthMs }) => lengthMs)),
+      `${asleepCount} asleep now`,
     ],
     Errors: tally(problems),
   };
@@ -59,19 +70,19 @@ export function fieldReport({ isHttps, devices, unheard, paths, sleeps, asleepNo
   return `${[head, ...body].join('\n\n')}\n`;
 }
 
-type Counted = readonly [what: string, count: number];
+type LabelCount = readonly [what: string, count: number];
 
-const once = (what: string): Counted => [what, 1];
+const countOnce = (label: string): LabelCount => [label, 1];
 
-/** The most frequent first. */
-function tally(items: readonly Counted[]): string[] {
+/** Adds up the counts of each label, and returns a line for each, the most frequent first. */
+function tally(items: readonly LabelCount[]): string[] {
   const sums = new Map<string, number>();
-  for (const [what, count] of items) sums.set(what, (sums.get(what) ?? 0) + count);
-  return [...sums].sort(([, a], [, b]) => b - a).map(([what, sum]) => `${sum} × ${what}`);
+  for (const [label, count] of items) sums.set(label, (sums.get(label) ?? 0) + count);
+  return [...sums].sort(([, a], [, b]) => b - a).map(([label, sum]) => `${sum} × ${label}`);
 }
 
-function spread(times: readonly Milliseconds[]): string[] {
-  if (times.length === 0) return [];
-  const sorted = times.toSorted((a, b) => a - b).map((ms) => `${(ms / 1_000).toFixed(1)} s`);
+function medianAndLongest(durations: readonly Milliseconds[]): string[] {
+  if (durations.length === 0) return [];
+  const sorted = durations.toSorted((a, b) => a - b).map((ms) => `${(ms / 1_000).toFixed(1)} s`);
   return [`median ${sorted[Math.floor(sorted.length / 2)]}, longest ${sorted.at(-1)}`];
 }

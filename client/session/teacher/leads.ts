@@ -1,9 +1,9 @@
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
-import { LessonLead } from './lesson/lesson-lead.ts';
+import { ActivityLead } from './activity/activity-lead.ts';
 import {
   type ClassPosition,
-  type Command,
-  type Direction,
+  type MoveCommand,
+  type MoveDirection,
   isSameMove,
   type Move,
   type Moves,
@@ -15,94 +15,107 @@ import type { PlanView } from './plan/plan-view.ts';
 import { SceneLead } from './scene/scene-lead.ts';
 import type { TaughtRoom } from './taught-room.ts';
 
-/** What leads a class: through a lab, the board's scene and a plan. It makes the moves that `moves.ts` has chosen. */
+/**
+ * Holds the three leads, each of which takes the class through one thing: an activity (a lab or a question), the
+ * board's scene (a guided exercise on the shared board), or a lesson plan. It carries out moves, which are what ‘Next’
+ * and ‘Back’ do. `moves.ts` chooses them.
+ */
 export class Leads {
-  readonly lesson: LessonLead;
+  readonly activity: ActivityLead;
   readonly scene: SceneLead;
   readonly plan: PlanLead;
   readonly #room: TaughtRoom;
-  readonly #changed: () => void;
+  readonly #onChange: () => void;
   /** Moves are made one after the other, because each depends on where the last has led. */
   readonly #queue = new TaskQueue();
   #movesInProgress = 0;
 
-  constructor(room: TaughtRoom, changed: () => void) {
+  constructor(room: TaughtRoom, onChange: () => void) {
     this.#room = room;
-    this.#changed = changed;
-    this.lesson = new LessonLead(room, changed);
-    this.scene = new SceneLead(room, changed, () => this.plan.taught !== null);
-    this.plan = new PlanLead(room, this.lesson, this.scene, changed);
+    this.#onChange = onChange;
+    this.activity = new ActivityLead(room, onChange);
+    this.scene = new SceneLead(room, onChange, () => this.plan.taughtPlan !== null);
+    this.plan = new PlanLead(room, this.activity, this.scene, onChange);
   }
 
   start(): void {
-    this.lesson.start();
+    this.activity.start();
     this.scene.start();
     this.plan.start();
-    if (this.plan.taught?.entering !== undefined) this.#enqueue(() => this.plan.finishEntering()).catch(reportError);
+    // The page was reloaded while it was opening an item of the plan.
+    if (this.plan.taughtPlan?.enteringIndex !== undefined)
+      this.#enqueue(() => this.plan.finishEntering()).catch(reportError);
   }
 
   stop(): void {
-    this.lesson.stop();
+    this.activity.stop();
     this.scene.stop();
     this.plan.stop();
   }
 
   planView(): PlanView | null {
-    const { taught, isStored } = this.plan;
-    return taught && { plan: taught.plan, at: taught.at, isBusy: this.#movesInProgress > 0, isStored };
+    const { taughtPlan, isStored } = this.plan;
+    return (
+      taughtPlan && {
+        plan: taughtPlan.plan,
+        itemIndex: taughtPlan.itemIndex,
+        isBusy: this.#movesInProgress > 0,
+        isStored,
+      }
+    );
   }
 
   storageProblems(): readonly string[] {
-    return [this.plan.storageProblem, this.lesson.storageProblem].filter((problem) => problem !== null);
+    return [this.plan.storageProblem, this.activity.storageProblem].filter((problem) => problem !== null);
   }
 
   moves(): Moves {
     return moves(this.#position());
   }
 
-  /** @param seen the move that the teacher was offered. If it's no longer on offer, nothing happens */
-  move(direction: Direction, seen?: Move): Promise<void> {
-    return this.#make((position) => {
+  /** @param offered the move that the page showed to the teacher. If another one is due by now, nothing happens */
+  move(direction: MoveDirection, offered?: Move): Promise<void> {
+    return this.#makeMove((position) => {
       const move = moves(position)[direction];
-      return move !== null && (seen === undefined || isSameMove(move, seen)) ? move : null;
+      return move !== null && (offered === undefined || isSameMove(move, offered)) ? move : null;
     });
   }
 
   nextFromConsole(): Promise<void> {
-    return this.#make(nextForConsole);
+    return this.#makeMove(nextForConsole);
   }
 
-  goToStep(index: number): Promise<void> {
+  goToItem(index: number): Promise<void> {
     return this.#enqueue(() => this.plan.enter(index));
   }
 
   #position(): ClassPosition {
-    return { network: this.#room.observer.network, plan: this.plan.taught, lesson: this.lesson.view() };
+    return { roomState: this.#room.observer.roomState, plan: this.plan.taughtPlan, activity: this.activity.view() };
   }
 
-  #make(choose: (position: ClassPosition) => Move | null): Promise<void> {
+  #makeMove(choose: (position: ClassPosition) => Move | null): Promise<void> {
     return this.#enqueue(async () => {
-      await this.lesson.loadOpenLab();
+      await this.activity.loadOpenLab();
       const move = choose(this.#position());
       if (move !== null) await this.#carryOut(move.command);
     });
   }
 
-  #carryOut(command: Command): Promise<void> {
-    const { lesson, scene, plan } = this;
+  #carryOut(command: MoveCommand): Promise<void> {
+    const { activity, scene, plan } = this;
     switch (command.do) {
       case 'next phase':
-        return lesson.next();
+        return activity.next();
       case 'previous phase':
-        return lesson.back();
+        return activity.back();
       case 'choose for them':
-        return lesson.chooseForThem();
+        return activity.chooseForThem();
       case 'unfold':
-        return lesson.unfold(command.by);
+        return activity.unfold(command.stepCount);
       case 'open lab':
-        return lesson.open(command.name);
+        return activity.open(command.name);
       case 'close lab':
-        return lesson.close();
+        return activity.close();
       case 'open scene':
         return scene.open();
       case 'next in scene':
@@ -113,17 +126,17 @@ export class Leads {
         return scene.showFreeBoard();
       case 'merge example':
         return plan.mergeExample();
-      case 'enter step':
+      case 'enter item':
         return plan.enter(command.index);
     }
   }
 
   #enqueue(move: () => Promise<void>): Promise<void> {
     this.#movesInProgress += 1;
-    this.#changed();
+    this.#onChange();
     return this.#queue.add(move).finally(() => {
       this.#movesInProgress -= 1;
-      this.#changed();
+      this.#onChange();
     });
   }
 }

@@ -1,44 +1,50 @@
 import { actToJudge, nextLabel } from '#src/lesson/board-scene/steps.ts';
 import { LABS } from '#src/course/contents.ts';
-import { announcementOf } from '#src/lesson/lead/unfolding.ts';
+import { nextLabelOf } from '#src/lesson/lead/unfolding.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
-import { type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
+import { type Item, titleOf } from '#src/lesson/plan/plan.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
-import type { RoomChoices } from '#src/room/choices.ts';
-import type { Lesson } from '#src/room/lesson/lesson.ts';
+import type { ProtocolOptions } from '#src/room/protocol-options.ts';
+import type { Activity } from '#src/room/activity/activity.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
-import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
-import { currentStepOf, type TaughtPlan } from './plan/taught-plans.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import { currentItemOf, type TaughtPlan } from './plan/taught-plans.ts';
 
 /**
- * What ‘Next’ and ‘Back’ do. Only this file decides that: their buttons, the clicker and the console show its answer,
- * and `leads.ts` carries it out. The learner's guide follows it within a step, and leaves a step by itself. Buttons with
- * names of their own, such as ‘Play it again’, call a lead directly. README.md has MOVE-1 to MOVE-4.
+ * Decides what the teacher's ‘Next’ and ‘Back’ do now: their moves. The buttons, a presentation clicker and the console
+ * all use this file's answer, and `leads.ts` carries it out. Buttons with names of their own, such as ‘Play it again’,
+ * don't come through here. Nor does the guide for people who learn alone, when it leaves an item of a plan.
+ *
+ * A class is in an activity (a lab or a question, `choices.lesson`), in the board's scene (a guided exercise on the
+ * shared board), or in neither. A plan is the teacher's list of items for the lesson.
  */
 
-/** Where a class is. A `TeacherSnapshot` has all of it. */
+/** Where a class is in its lesson. A `TeacherSnapshot` has all these fields. */
 export interface ClassPosition {
-  readonly network: { readonly choices: RoomChoices };
-  readonly plan: Pick<TaughtPlan, 'plan' | 'at'> | null;
+  readonly roomState: { readonly choices: ProtocolOptions };
+  readonly plan: Pick<TaughtPlan, 'plan' | 'itemIndex'> | null;
   /** Null if no lab is open, or if it's still loading. */
-  readonly lesson: Pick<TeacherLessonView, 'canEnd' | 'waitingFor' | 'unfolding'> | null;
+  readonly activity: Pick<TeacherActivityView, 'canEnd' | 'awaitedNames' | 'unfolding'> | null;
 }
 
-export type Command =
+export type MoveCommand =
+  /** With `choose for them`, nodes choose for the students that the class is waiting for. */
   | { readonly do: 'next phase' | 'previous phase' | 'choose for them' | 'close lab' }
   | { readonly do: 'open scene' | 'next in scene' | 'previous in scene' | 'show free board' | 'merge example' }
-  | { readonly do: 'unfold'; readonly by: number }
+  /** Goes on or back in a lab's result, which is explained step by step. */
+  | { readonly do: 'unfold'; readonly stepCount: number }
   | { readonly do: 'open lab'; readonly name: string }
-  | { readonly do: 'enter step'; readonly index: number };
+  | { readonly do: 'enter item'; readonly index: number };
 
 export interface Move {
-  readonly command: Command;
+  readonly command: MoveCommand;
 }
 
 export interface NextMove extends Move {
+  /** What sort of move it is, for the page. `step` leads to another item of the plan or another lab of the course. */
   readonly kind:
     'answers' | 'play' | 'stop waiting' | 'end early' | 'start over' | 'unfold' | 'scene' | 'merge' | 'step';
-  /** The class may read it, so it gives nothing away. */
+  /** The button's text. The class may read it on the projector, so it gives no answer away. */
   readonly label: string;
   /** Its button is disabled while the server is away. */
   readonly needsServer?: true;
@@ -52,53 +58,61 @@ export interface Moves {
   readonly awaitsResult: boolean;
 }
 
-export type Direction = 'next' | 'back';
+export type MoveDirection = 'next' | 'back';
 
-/** An open lab or the board's scene goes to its end first. Then the plan goes on or, without one, the course. */
-export function moves({ network: { choices }, plan, lesson: view }: ClassPosition): Moves {
-  const lesson = choices.lesson?.lab ? choices.lesson : null;
+/**
+ * An open lab or the board's scene goes to its end first. Then comes the plan's next item or, without a plan, the
+ * course's next lab.
+ */
+export function moves({ roomState: { choices }, plan, activity: view }: ClassPosition): Moves {
+  const activity = choices.lesson?.lab ? choices.lesson : null;
   const scene = shownScene(choices);
-  const isInPlan = currentStepOf(plan) !== null;
-  const nextStep = plan && plan.at < plan.plan.steps.length ? stepMove(plan.plan.steps, plan.at + 1) : null;
-  const previousStep = plan && plan.at >= 0 ? backBy({ do: 'enter step', index: plan.at - 1 }) : null;
+  const isInPlan = currentItemOf(plan) !== null;
+  const nextItem =
+    plan && plan.itemIndex < plan.plan.steps.length ? itemMove(plan.plan.steps, plan.itemIndex + 1) : null;
+  const previousItem = plan && plan.itemIndex >= 0 ? plainMove({ do: 'enter item', index: plan.itemIndex - 1 }) : null;
 
-  if (lesson !== null)
+  if (activity !== null)
     return {
-      next: nextInLab(lesson, view) ?? nextStep ?? nextInCourse(lesson),
-      back: backInLab(lesson, view) ?? (isInPlan ? previousStep : null),
-      awaitsResult: lesson.phase === 'result' && view === null,
+      next: nextInLab(activity, view) ?? nextItem ?? nextInCourse(activity),
+      back: backInLab(activity, view) ?? (isInPlan ? previousItem : null),
+      awaitsResult: activity.phase === 'result' && view === null,
     };
   if (scene !== null)
     return {
-      next: nextInScene(scene) ?? (isInPlan ? nextStep : WRITE_FREELY),
-      back: scene.step > 0 ? backBy({ do: 'previous in scene' }) : isInPlan ? previousStep : null,
+      next: nextInScene(scene) ?? (isInPlan ? nextItem : WRITE_FREELY_MOVE),
+      back: scene.step > 0 ? plainMove({ do: 'previous in scene' }) : isInPlan ? previousItem : null,
       awaitsResult: actToJudge(scene) !== null,
     };
+  // An example shows conflicting edits first, and ‘Next’ merges them before the plan goes on.
   const isUnmerged = isInPlan && choices.exercise?.kind === 'example';
-  return { next: isUnmerged ? MERGE : nextStep, back: previousStep, awaitsResult: false };
+  return { next: isUnmerged ? MERGE_MOVE : nextItem, back: previousItem, awaitsResult: false };
 }
 
-/** The free board has a button that leads to the scene, and no ‘Next’. A console has no buttons, so its ‘Next’ does that. */
+/**
+ * Like ‘Next’, but it also opens the scene while the class edits the board freely. The page has a button of its own for
+ * that, and the console doesn't.
+ */
 export function nextForConsole(position: ClassPosition): Move | null {
-  const isOnBoard = position.network.choices.watching === 'board';
+  const isOnBoard = position.roomState.choices.watching === 'board';
   return moves(position).next ?? (isOnBoard ? { command: { do: 'open scene' } } : null);
 }
 
 export const isSameMove = (a: Move, b: Move): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-const MERGE: NextMove = { kind: 'merge', label: 'Merge', command: { do: 'merge example' } };
+const MERGE_MOVE: NextMove = { kind: 'merge', label: 'Merge', command: { do: 'merge example' } };
 
-const WRITE_FREELY: NextMove = {
+const WRITE_FREELY_MOVE: NextMove = {
   kind: 'scene',
   label: 'Write freely',
   command: { do: 'show free board' },
   needsServer: true,
 };
 
-const backBy = (command: Command): Move => ({ command });
+const plainMove = (command: MoveCommand): Move => ({ command });
 
 /** Null at the last step of the result. */
-function nextInLab({ phase, solution }: Lesson, view: ClassPosition['lesson']): NextMove | null {
+function nextInLab({ phase, solution }: Activity, view: ClassPosition['activity']): NextMove | null {
   const command = { do: 'next phase' } as const;
   switch (phase) {
     case 'ask':
@@ -107,27 +121,27 @@ function nextInLab({ phase, solution }: Lesson, view: ClassPosition['lesson']): 
       return { kind: 'play', label: solution === null ? 'Play' : 'Show the solution', command };
     case 'play':
       if (view?.canEnd === false) return { kind: 'start over', label: 'Start over', command };
-      if (view && view.waitingFor.length > 0)
+      if (view && view.awaitedNames.length > 0)
         return { kind: 'stop waiting', label: 'Go on without waiting', command: { do: 'choose for them' } };
       return { kind: 'end early', label: 'End it now', command };
     case 'result': {
       const step = view?.unfolding?.steps[view.unfolding.index + 1];
-      return step ? { kind: 'unfold', label: announcementOf(step), command: { do: 'unfold', by: 1 } } : null;
+      return step ? { kind: 'unfold', label: nextLabelOf(step), command: { do: 'unfold', stepCount: 1 } } : null;
     }
   }
 }
 
 /** Null at the question. */
-function backInLab({ phase }: Lesson, view: ClassPosition['lesson']): Move | null {
-  if (view?.unfolding && view.unfolding.index > 0) return backBy({ do: 'unfold', by: -1 });
-  return phase === 'ask' ? null : backBy({ do: 'previous phase' });
+function backInLab({ phase }: Activity, view: ClassPosition['activity']): Move | null {
+  if (view?.unfolding && view.unfolding.index > 0) return plainMove({ do: 'unfold', stepCount: -1 });
+  return phase === 'ask' ? null : plainMove({ do: 'previous phase' });
 }
 
-function nextInCourse({ lab }: Lesson): NextMove {
+function nextInCourse({ lab }: Activity): NextMove {
   const index = LABS.findIndex(({ name }) => name === lab);
-  const following = index >= 0 ? LABS[index + 1] : undefined;
-  if (following === undefined) return { kind: 'step', label: 'Finish', command: { do: 'close lab' } };
-  return { kind: 'step', label: following.title, command: { do: 'open lab', name: following.name }, needsServer: true };
+  const nextLab = index >= 0 ? LABS[index + 1] : undefined;
+  if (nextLab === undefined) return { kind: 'step', label: 'Finish', command: { do: 'close lab' } };
+  return { kind: 'step', label: nextLab.title, command: { do: 'open lab', name: nextLab.name }, needsServer: true };
 }
 
 /** Null at the last step. */
@@ -136,12 +150,12 @@ function nextInScene(scene: BoardScene): NextMove | null {
   return label === null ? null : { kind: 'scene', label, command: { do: 'next in scene' }, needsServer: true };
 }
 
-function stepMove(steps: readonly PlanStep[], index: number): NextMove {
-  return { kind: 'step', label: labelOf(steps[index]), command: { do: 'enter step', index } };
+function itemMove(items: readonly Item[], index: number): NextMove {
+  return { kind: 'step', label: itemLabel(items[index]), command: { do: 'enter item', index } };
 }
 
-function labelOf(step: PlanStep | undefined): string {
-  if (step === undefined) return 'Finish';
-  if ('question' in step) return 'A question';
-  return 'settings' in step ? `${titleOf(step, CATALOGUE)} (a variant)` : titleOf(step, CATALOGUE);
+function itemLabel(item: Item | undefined): string {
+  if (item === undefined) return 'Finish';
+  if ('question' in item) return 'A question';
+  return 'settings' in item ? `${titleOf(item, CATALOGUE)} (a variant)` : titleOf(item, CATALOGUE);
 }

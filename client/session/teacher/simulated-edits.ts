@@ -2,6 +2,11 @@ import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { teamTextsOf } from '../student/board/board-teams.ts';
 
+/**
+ * The teacher has a button that makes two simulated students type on the shared board at the same time. This file picks
+ * them and their sentences. In a large class, each team writes in a text of its own.
+ */
+
 const SENTENCES = [
   'The exam is on Monday. ',
   'Bring a pencil. ',
@@ -13,29 +18,34 @@ const SENTENCES = [
   'We meet afterwards. ',
 ];
 
-/** What a simulated student writes when the teacher asks for the nth time. */
-export function simulatedEdits(nth: number, key: string): BoardAction[] {
-  return [{ do: 'type', key, position: MAX_POSITION, text: SENTENCES[nth % SENTENCES.length]! }];
+/** The edit that appends a sentence to the text with this key. The sentences are used in rotation. */
+export function simulatedEdits(index: number, key: string): BoardAction[] {
+  return [{ do: 'type', key, position: MAX_POSITION, text: SENTENCES[index % SENTENCES.length]! }];
 }
 
 interface Student {
   readonly id: NodeId;
 }
 
-interface Writer {
+interface TeamWriter {
   readonly id: NodeId;
-  /** The text of their team. */
+  /** The key of their team's text. */
   readonly key: string;
 }
 
 /**
- * The nth simulated student, and the teammate who is as far from the team's end as they are from its start. Their teams
- * are those of a class that hasn't changed since it began to write.
+ * Two simulated students of one team, or one if it has no other. `index` picks the first, in rotation, and the second
+ * has the mirrored position in the team. Teams are computed from the room's nodes alone, ignoring who has written
+ * where.
  */
-export function simulatedPair(classmates: readonly Student[], all: readonly Student[], nth: number): Writer[] {
-  const texts = teamTextsOf(all.map(({ id }) => id));
-  const writers = classmates.map(({ id }) => ({ id, key: texts.get(id)! }));
-  const first = writers[nth % writers.length]!;
+export function simulatedPair(
+  simulatedStudents: readonly Student[],
+  allNodes: readonly Student[],
+  index: number,
+): TeamWriter[] {
+  const textKeysByNode = teamTextsOf(allNodes.map(({ id }) => id));
+  const writers = simulatedStudents.map(({ id }) => ({ id, key: textKeysByNode.get(id)! }));
+  const first = writers[index % writers.length]!;
   const team = writers.filter(({ key }) => key === first.key);
   return [...new Set([first, team.at(-1 - team.indexOf(first))!])];
 }

@@ -1,21 +1,25 @@
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
-import { Classmates } from '../simulated/simulated-students.ts';
-import type { FieldNotes } from './field-report.ts';
+import { SimulatedStudents } from '../simulated/simulated-students.ts';
+import type { FieldData } from './field-report.ts';
 import { Observer } from '../observer/observer.ts';
 import { RoomCommands } from './room-commands.ts';
 import { UnlinkedNodes } from './unlinked-nodes.ts';
 
-/** Phones fall asleep and wake up all the time, so the server hears of them together. It keeps a seat for a minute. */
-const TELL_SERVER_EVERY_MS: Milliseconds = 5_000;
+/**
+ * How often the server is told which phones are asleep. They fall asleep and wake up all the time, so changes are
+ * batched. That's soon enough, because the server keeps a disconnected node's place in the room for a minute.
+ */
+const REPORT_SLEEPERS_EVERY_MS: Milliseconds = 5_000;
 
 export interface TaughtRoomOptions {
   readonly code: RoomCode;
+  /** The room's secret key, which makes this page a teacher's. */
   readonly key: string;
   /** False for a class that only lasts as long as this page. Then nothing about it is stored. */
   readonly keepsRecords: boolean;
-  /** False if no class watches this page. Then a result has no steps. */
+  /** False if no class watches this page. Then a lab's result is shown all at once, instead of step by step. */
   readonly hasProjector: boolean;
-  readonly changed: () => void;
+  readonly onChange: () => void;
 }
 
 /** A room as its teacher has it: an observer that watches, commands that change it, and simulated students. */
@@ -25,12 +29,12 @@ export class TaughtRoom {
   readonly hasProjector: boolean;
   readonly observer: Observer;
   readonly commands: RoomCommands;
-  readonly classmates: Classmates;
+  readonly simulatedStudents: SimulatedStudents;
   readonly unlinked: UnlinkedNodes;
-  /** The sleepers that the server last heard of. */
-  #toldAsleep = '';
+  /** The ids of the sleeping nodes that were last reported to the server, joined into one string. */
+  #reportedSleepers = '';
 
-  constructor({ code, key, keepsRecords, hasProjector, changed }: TaughtRoomOptions) {
+  constructor({ code, key, keepsRecords, hasProjector, onChange }: TaughtRoomOptions) {
     this.code = code;
     this.keepsRecords = keepsRecords;
     this.hasProjector = hasProjector;
@@ -39,29 +43,29 @@ export class TaughtRoom {
       key,
       name: 'Teacher',
       keepsRecords,
-      changed,
-      classmateOf: (id) => this.classmates.viewOf(id),
-      ready: () => {
-        this.classmates.restore();
+      onChange,
+      simulatedStudentOf: (id) => this.simulatedStudents.viewOf(id),
+      onReady: () => {
+        this.simulatedStudents.restore();
         this.unlinked.start();
-        this.#followSleepers();
+        this.#pollSleepers();
       },
-      admitted: () => {
-        this.#tellServer();
+      onAdmitted: () => {
+        this.#reportPresence();
         void this.commands.catchUp();
       },
-      network: (roomState) => this.commands.follow(roomState),
-      linked: (id) => this.commands.sendStateDirectly(id),
+      onRoomState: (roomState) => this.commands.onRoomState(roomState),
+      onLinked: (id) => this.commands.sendStateDirectly(id),
     });
     const { timers, mesh } = this.observer.roomConnection;
     this.commands = new RoomCommands(this.observer);
-    this.classmates = new Classmates({ room: code, owner: () => mesh.self, changed });
+    this.simulatedStudents = new SimulatedStudents({ room: code, observerId: () => mesh.self, onChange });
     this.unlinked = new UnlinkedNodes({
       timers,
       unlinkedNow: () => this.observer.unlinkedNodes(),
-      changed: () => {
-        this.#tellServer();
-        changed();
+      onChange: () => {
+        this.#reportPresence();
+        onChange();
       },
     });
   }
@@ -72,35 +76,38 @@ export class TaughtRoom {
 
   stop(): void {
     void this.observer.recording?.stop();
-    this.classmates.stop();
+    this.simulatedStudents.stop();
     this.observer.roomConnection.stop();
   }
 
-  /** For ‘Save a report’. Simulated students are left out. */
-  fieldNotes(): FieldNotes {
+  /** The data for ‘Save a report’, about the class's real devices. Simulated students are left out. */
+  fieldData(): FieldData {
     const { devices, sleepers } = this.observer;
     const { nodes, links } = this.observer.observed();
-    const people = nodes.filter(({ isClassmate }) => !isClassmate);
+    const realNodes = nodes.filter(({ isSimulated }) => !isSimulated);
     return {
       isHttps: location.protocol === 'https:',
       devices: [...devices.values()],
-      unheard: people.filter(({ id }) => !devices.has(id)).length,
+      unreportedCount: realNodes.filter(({ id }) => !devices.has(id)).length,
       paths: links.flatMap(({ a, b, path }) => (devices.has(a) && devices.has(b) && path !== null ? path : [])),
-      sleeps: sleepers.ended.filter(({ id }) => devices.has(id)).map(({ id: _id, ...sleep }) => sleep),
-      asleepNow: people.filter(({ state }) => state === 'asleep').length,
+      sleeps: sleepers.endedSleeps.filter(({ id }) => devices.has(id)).map(({ id: _id, ...sleep }) => sleep),
+      asleepCount: realNodes.filter(({ state }) => state === 'asleep').length,
     };
   }
 
-  #followSleepers(): void {
-    if (this.observer.sleepers.ids.join() !== this.#toldAsleep) this.#tellServer();
-    this.observer.roomConnection.timers.after(TELL_SERVER_EVERY_MS, () => this.#followSleepers());
+  #pollSleepers(): void {
+    if (this.observer.sleepers.sleepingIds.join() !== this.#reportedSleepers) this.#reportPresence();
+    this.observer.roomConnection.timers.after(REPORT_SLEEPERS_EVERY_MS, () => this.#pollSleepers());
   }
 
-  /** Nodes without links make way when the room is full, and sleepers keep their seats. */
-  #tellServer(): void {
+  /**
+   * Tells the server which nodes have no links and which are asleep. When the room is full, the former are removed to
+   * let others in, and the latter keep their places.
+   */
+  #reportPresence(): void {
     const { roomConnection, sleepers } = this.observer;
     if (!roomConnection.signaling.connected) return;
-    this.#toldAsleep = sleepers.ids.join();
-    void roomConnection.signaling.present({ unlinked: [...this.unlinked.ids], asleep: sleepers.ids });
+    this.#reportedSleepers = sleepers.sleepingIds.join();
+    void roomConnection.signaling.present({ unlinked: [...this.unlinked.ids], asleep: sleepers.sleepingIds });
   }
 }

@@ -1,82 +1,95 @@
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { Hiding } from '#src/room/hiding.ts';
-import type { NetworkChange, RoomState } from '#src/room/room-state.ts';
+import type { RoomChange, RoomState } from '#src/room/room-state.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import type { RoomInfo, Settings } from '#src/node/wire/signaling-messages.ts';
+import type { RoomInfo, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
 import type { ClassBeliefs } from '#src/lesson/observer/beliefs.ts';
 import type { ObservedNode, ObservedLink } from '#src/lesson/observer/observed.ts';
 import type { RelayPlace } from '../connection/relay-place.ts';
-import type { ServerView, JoinPhase } from '../connection/room-connection.ts';
-import type { ClassmateSettings } from '../simulated/settings.ts';
-import type { TeacherLessonView, LessonActions } from '#src/lesson/observer/lesson-view.ts';
-import type { Direction, Move } from './moves.ts';
+import type { ServerStatus, JoinPhase } from '../connection/room-connection.ts';
+import type { SimulatedSettings } from '../simulated/settings.ts';
+import type { TeacherActivityView, ActivityActions } from '#src/lesson/observer/activity-view.ts';
+import type { MoveDirection, Move } from './moves.ts';
 import type { PlanView, PlanActions } from './plan/plan-view.ts';
 import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
 import type { RecordingView } from '../observer/recording.ts';
 
-/** What the teacher's page draws at one moment, and what it can ask of the room. */
+/** What the teacher's page draws at one moment, and what it can ask of the room. `TeacherSession` provides both. */
 
 export interface TeacherSnapshot {
   readonly phase: JoinPhase;
-  readonly server: ServerView;
+  readonly server: ServerStatus;
   readonly room: RoomInfo | null;
   readonly code: RoomCode;
   /** The addresses at which students can join, the most likely one first. There's at least one. */
   readonly joinUrls: readonly string[];
-  /** The simulated students in this page. */
-  readonly classmates: ClassmateSettings;
-  readonly lesson: TeacherLessonView | null;
+  /** How many simulated students run in this page, and how they behave. */
+  readonly simulatedSettings: SimulatedSettings;
+  /** The open lab or question, if there is one. */
+  readonly activity: TeacherActivityView | null;
   readonly plan: PlanView | null;
+  /** The results of the labs that the class has played, oldest first. */
   readonly rounds: readonly PlayedRound[];
   /** A sentence for each thing that this browser has stored about the room, but can't read. */
   readonly storageProblems: readonly string[];
   /** Sorted by name. */
   readonly nodes: readonly ObservedNode[];
   readonly links: readonly ObservedLink[];
-  readonly network: RoomState;
+  readonly roomState: RoomState;
   /** Nodes that have had no link for a minute or more, the longest first. */
   readonly unlinked: readonly NodeId[];
+  /** What each node's failure detector believes about the others. */
   readonly beliefs: ClassBeliefs;
-  /** False once somebody else has changed the network. */
+  /** Whether this page has a change to undo. False once somebody else has changed the room's state. */
   readonly canUndo: boolean;
   /** True if the server could open no UDP port and no other ICE server is known. */
   readonly withoutStun: boolean;
+  /** Where the TURN relay runs, if there is one. */
   readonly relayPlace: RelayPlace;
   readonly recording: RecordingView;
 }
 
-export type PartitionStyle = Extract<NetworkChange, { do: 'partition' }>['style'];
+export type PartitionStyle = Extract<RoomChange, { do: 'partition' }>['style'];
 
-/** Each returns null, or a sentence that says why it failed. */
+/**
+ * The controls of the board's scene, a guided exercise on the shared board. Each returns null, or a sentence that says
+ * why it failed.
+ */
 export interface SceneActions {
-  /** Puts the board's scene on the phones, where it was left. */
+  /** Shows the scene on the students' phones, at the step where it was left. */
   open(): Promise<string | null>;
+  /** Sets the sentence that tells the class what to write. */
   setTask(task: string): Promise<string | null>;
   /** Begins the same task on a new board. */
   restart(): Promise<string | null>;
+  /** Hides the scene, so that the class can edit the board freely. */
   showFreeBoard(): Promise<string | null>;
 }
 
-/** Each returns null, or a sentence that says why it failed. */
+/** Each promise resolves to null, or to a sentence that says why the action failed. */
 export interface TeacherActions {
   readonly scene: SceneActions;
-  readonly lesson: LessonActions;
+  readonly activity: ActivityActions;
   readonly plan: PlanActions;
-  /** Makes a move, unless it's no longer on offer. */
-  move(direction: Direction, seen: Move): Promise<string | null>;
-  setRoom(settings: Settings): Promise<string | null>;
-  classmates(changes: Partial<ClassmateSettings>): Promise<string | null>;
+  /** Does what ‘Next’ or ‘Back’ offered on the page, unless another move is due by now. */
+  move(direction: MoveDirection, offered: Move): Promise<string | null>;
+  setRoom(settings: SettingsUpdate): Promise<string | null>;
+  setSimulated(changes: Partial<SimulatedSettings>): Promise<string | null>;
+  /** Removes these nodes from the room. */
   remove(ids: readonly NodeId[]): Promise<string | null>;
-  change(change: NetworkChange): Promise<string | null>;
+  change(change: RoomChange): Promise<string | null>;
   /** Changes which of the students' words are hidden. */
   hide(hiding: Hiding): Promise<string | null>;
+  /** Tells a node to do something once, such as to crash. */
   act(act: NodeOrder): Promise<string | null>;
   undo(): Promise<string | null>;
+  /** Ends the room for everybody. */
   end(): Promise<string | null>;
   /** The address that makes any tab a teacher's page of this room. */
   teachUrl(): string;
   exportRecording(): Promise<string | null>;
   /** A text about the class's devices and what went wrong on them, without names or addresses. */
   fieldReport(): string;
+  /** Tries to enter the room again. */
   retry(): void;
 }

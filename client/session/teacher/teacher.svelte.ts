@@ -1,25 +1,25 @@
-// What the teacher's page reads and calls: turns an `Observer` into snapshots, and passes the teacher's actions on to
-// it.
+// What the teacher's page reads and calls. It turns a `TaughtRoom` into reactive snapshots, and passes the teacher's
+// actions on to that room or to its `Leads`. `teacher-snapshot.ts` describes each field and action.
 
 import { site } from '../../route.ts';
 import { roundWithShownNames } from '#src/room/hidden-text.ts';
 import type { Hiding } from '#src/room/hiding.ts';
-import type { NetworkChange } from '#src/room/room-state.ts';
+import type { RoomChange } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import type { Refusal, Settings } from '#src/node/wire/signaling-messages.ts';
-import type { ClassmateSettings } from '../simulated/settings.ts';
+import type { Refusal, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
+import type { SimulatedSettings } from '../simulated/settings.ts';
 import type { Leads } from './leads.ts';
-import type { Direction, Move } from './moves.ts';
+import type { MoveDirection, Move } from './moves.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import type { Observer } from '../observer/observer.ts';
 import { TaughtRoom } from './taught-room.ts';
 import { fieldReport } from './field-report.ts';
 import { Publisher } from '../publishing/publisher.ts';
-import { FETCH_AGAIN_MS, retryDownload } from '../loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/fetch-again.ts';
 import { relayPlaceOf } from '../connection/relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observer/class-view.svelte.ts';
-import type { LessonActions } from '#src/lesson/observer/lesson-view.ts';
+import type { ActivityActions } from '#src/lesson/observer/activity-view.ts';
 import type { PlanActions } from './plan/plan-view.ts';
 import type { RecordingView } from '../observer/recording.ts';
 import type { SceneActions, TeacherActions, TeacherSnapshot } from './teacher-snapshot.ts';
@@ -32,13 +32,13 @@ export class TeacherSession implements TeacherActions {
   snapshot: TeacherSnapshot;
   classSnapshot: ClassSnapshot;
 
-  readonly lesson: LessonActions = {
-    open: (name, settings) => this.#withLeads(({ lesson }) => lesson.open(name, settings)),
-    endRound: () => this.#withLeads(({ lesson }) => lesson.endRound()),
-    back: () => this.#withLeads(({ lesson }) => lesson.back()),
-    unfold: (by) => this.#withLeads(({ lesson }) => lesson.unfold(by)),
-    playCodeOf: (id) => this.#withLeads(({ lesson }) => lesson.playCodeOf(id)),
-    close: () => this.#withLeads(({ lesson }) => lesson.close()),
+  readonly activity: ActivityActions = {
+    open: (name, settings) => this.#withLeads(({ activity }) => activity.open(name, settings)),
+    endRound: () => this.#withLeads(({ activity }) => activity.endRound()),
+    back: () => this.#withLeads(({ activity }) => activity.back()),
+    unfold: (stepCount) => this.#withLeads(({ activity }) => activity.unfold(stepCount)),
+    playCodeOf: (id) => this.#withLeads(({ activity }) => activity.playCodeOf(id)),
+    close: () => this.#withLeads(({ activity }) => activity.close()),
   };
 
   readonly scene: SceneActions = {
@@ -51,13 +51,13 @@ export class TeacherSession implements TeacherActions {
   readonly plan: PlanActions = {
     use: (plan) => this.#withLeads((leads) => leads.plan.use(plan)),
     revise: (plan) => this.#withLeads((leads) => leads.plan.revise(plan)),
-    goTo: (index) => this.#withLeads((leads) => leads.goToStep(index)),
+    goTo: (index) => this.#withLeads((leads) => leads.goToItem(index)),
   };
 
   /** The objects that run labs and plans. They're loaded separately, because they bring all labs with them. */
   #leads: Leads | null = null;
   #code: RoomCode;
-  #key: string;
+  #teacherKey: string;
   #room: TaughtRoom;
   #observer: Observer;
   #publisher = new Publisher(() => {
@@ -67,18 +67,24 @@ export class TeacherSession implements TeacherActions {
 
   constructor(code: RoomCode, key: string, { keepsRecords = true, hasProjector = true } = {}) {
     this.#code = code;
-    this.#key = key;
-    this.#room = new TaughtRoom({ code, key, keepsRecords, hasProjector, changed: () => this.#publisher.soon() });
+    this.#teacherKey = key;
+    this.#room = new TaughtRoom({
+      code,
+      key,
+      keepsRecords,
+      hasProjector,
+      onChange: () => this.#publisher.publishSoon(),
+    });
     this.#observer = this.#room.observer;
-    const first = this.#takeSnapshot();
-    this.snapshot = $state.raw(first);
-    this.classSnapshot = $state.raw(classSnapshotOf(this.#observer, first));
+    const firstSnapshot = this.#takeSnapshot();
+    this.snapshot = $state.raw(firstSnapshot);
+    this.classSnapshot = $state.raw(classSnapshotOf(this.#observer, firstSnapshot));
   }
 
   start(): void {
     this.#room.start();
     this.#publisher.start();
-    openTeacherConsole(this.#room, this.#loadLeadsInTheEnd());
+    openTeacherConsole(this.#room, this.#loadLeadsWithRetry());
   }
 
   stop(): void {
@@ -87,47 +93,52 @@ export class TeacherSession implements TeacherActions {
     this.#room.stop();
   }
 
-  /** The snapshot is new when it resolves. Otherwise the next press would be for the old position, and be dropped. */
-  async move(direction: Direction, seen: Move): Promise<string | null> {
-    const problem = await this.#withLeads((leads) => leads.move(direction, seen));
+  /**
+   * Publishes a new snapshot before it resolves. Otherwise the next press would ask for the old move, and be dropped.
+   */
+  async move(direction: MoveDirection, offered: Move): Promise<string | null> {
+    const problem = await this.#withLeads((leads) => leads.move(direction, offered));
     this.#publisher.publishNow();
     return problem;
   }
 
-  readonly setRoom = (settings: Settings) => this.#redrawAfter(this.#room.commands.changeRoom(settings));
-  readonly classmates = (changes: Partial<ClassmateSettings>) =>
-    this.#redrawAfter(this.#room.classmates.set(changes).then(() => null, messageOf));
-  readonly change = (change: NetworkChange) => this.#refusalText(this.#room.commands.changeNetwork(change));
+  readonly setRoom = (settings: SettingsUpdate) => this.#redrawAfter(this.#room.commands.changeSettings(settings));
+  readonly setSimulated = (changes: Partial<SimulatedSettings>) =>
+    this.#redrawAfter(this.#room.simulatedStudents.set(changes).then(() => null, messageOf));
+  readonly change = (change: RoomChange) => this.#refusalText(this.#room.commands.changeRoom(change));
   readonly hide = (hiding: Hiding) => this.#refusalText(this.#room.commands.hide(hiding));
-  readonly act = (act: NodeOrder) => this.#refusalText(this.#room.commands.act(act));
+  readonly act = (act: NodeOrder) => this.#refusalText(this.#room.commands.sendTeacherOrder(act));
   readonly undo = () => this.#refusalText(this.#room.commands.undo());
-  readonly remove = (ids: readonly NodeId[]) => this.#room.commands.remove(ids);
-  readonly end = () => this.#room.commands.end();
-  readonly teachUrl = () => new URL(site.teacher(this.#code, this.#key), this.snapshot.joinUrls[0]).href;
+  readonly remove = (ids: readonly NodeId[]) => this.#room.commands.removeNodes(ids);
+  readonly end = () => this.#room.commands.endRoom();
+  readonly teachUrl = () => new URL(site.teacher(this.#code, this.#teacherKey), this.snapshot.joinUrls[0]).href;
   readonly exportRecording = () => this.#observer.exportRecording();
-  readonly fieldReport = () => fieldReport(this.#room.fieldNotes());
+  readonly fieldReport = () => fieldReport(this.#room.fieldData());
   readonly retry = () => void this.#observer.roomConnection.enter();
 
-  /** If the server goes just after this page has loaded, the page must still get its lesson back with the server. */
-  async #loadLeadsInTheEnd(): Promise<Leads> {
-    await retryDownload(this.#observer.roomConnection.timers, FETCH_AGAIN_MS, () => import('./leads.ts'));
+  /**
+   * Retries the download until it works. If the server goes down just after this page has loaded, the page must still
+   * be able to lead the class once the server is back.
+   */
+  async #loadLeadsWithRetry(): Promise<Leads> {
+    await retryDownload(this.#observer.roomConnection.timers, DOWNLOAD_RETRY_MS, () => import('./leads.ts'));
     return this.#loadLeads();
   }
 
   async #loadLeads(): Promise<Leads> {
     const { Leads } = await import('./leads.ts');
     if (this.#leads === null) {
-      this.#leads = new Leads(this.#room, () => this.#publisher.soon());
+      this.#leads = new Leads(this.#room, () => this.#publisher.publishSoon());
       this.#leads.start();
     }
-    this.#publisher.soon();
+    this.#publisher.publishSoon();
     return this.#leads;
   }
 
-  #withLeads(act: (leads: Leads) => Promise<void>): Promise<string | null> {
+  #withLeads(action: (leads: Leads) => Promise<void>): Promise<string | null> {
     return this.#redrawAfter(
       this.#loadLeads()
-        .then(act)
+        .then(action)
         .then(() => null, messageOf),
     );
   }
@@ -151,21 +162,21 @@ export class TeacherSession implements TeacherActions {
     const ice = roomConnection.admission?.ice;
     const observed = this.#observer.observed();
     const { hidden } = roomConnection.roomState.choices;
-    const lesson = this.#leads?.lesson.view() ?? null;
-    const rounds = this.#leads?.lesson.rounds ?? [];
+    const activity = this.#leads?.activity.view() ?? null;
+    const rounds = this.#leads?.activity.rounds ?? [];
     return {
       phase: roomConnection.phase,
       server: roomConnection.server,
       room: roomConnection.roomInfo,
       code: this.#code,
       joinUrls: roomConnection.admission?.joinUrls ?? [new URL(site.student(this.#code), location.href).href],
-      classmates: this.#room.classmates.settings,
-      lesson: lesson && roundWithShownNames(hidden, lesson),
+      simulatedSettings: this.#room.simulatedStudents.settings,
+      activity: activity && roundWithShownNames(hidden, activity),
       plan: this.#leads?.planView() ?? null,
       rounds: hidden.names.length === 0 ? rounds : rounds.map((round) => roundWithShownNames(hidden, round)),
       storageProblems: this.#leads?.storageProblems() ?? [],
       ...observed,
-      network: this.#observer.network,
+      roomState: this.#observer.roomState,
       unlinked: this.#room.unlinked.ids,
       beliefs: this.#observer.beliefs(observed.nodes),
       canUndo: this.#room.commands.canUndo,

@@ -1,8 +1,10 @@
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 
-/** A node that joins a large class on a slow laptop needs up to half a minute for its first link. */
-const UNLINKED_MS: Milliseconds = 60_000;
+/**
+ * A node only counts after this long without a link. In a large class, a slow laptop needs half a minute for its first.
+ */
+const MIN_UNLINKED_MS: Milliseconds = 60_000;
 
 /** Nodes often come or go together, so polling lets the server hear about all of them in one message. */
 const POLL_EVERY_MS: Milliseconds = 5_000;
@@ -10,7 +12,7 @@ const POLL_EVERY_MS: Milliseconds = 5_000;
 export interface UnlinkedNodesOptions {
   readonly timers: Timers;
   readonly unlinkedNow: () => readonly NodeId[];
-  readonly changed: () => void;
+  readonly onChange: () => void;
 }
 
 /**
@@ -20,7 +22,7 @@ export interface UnlinkedNodesOptions {
 export class UnlinkedNodes {
   /** The node that has been unlinked the longest comes first. */
   ids: readonly NodeId[] = [];
-  #since = new Map<NodeId, Milliseconds>();
+  #unlinkedSince = new Map<NodeId, Milliseconds>();
   #options: UnlinkedNodesOptions;
 
   constructor(options: UnlinkedNodesOptions) {
@@ -34,13 +36,13 @@ export class UnlinkedNodes {
   }
 
   #poll(): void {
-    const { timers, unlinkedNow, changed } = this.#options;
+    const { timers, unlinkedNow, onChange } = this.#options;
     const now = timers.now();
-    const since = unlinkedNow().map((id) => [id, this.#since.get(id) ?? now] as const);
-    this.#since = new Map(since.sort(([, a], [, b]) => a - b));
-    const ids = [...this.#since.keys()].filter((id) => now - this.#since.get(id)! >= UNLINKED_MS);
+    const entries = unlinkedNow().map((id) => [id, this.#unlinkedSince.get(id) ?? now] as const);
+    this.#unlinkedSince = new Map(entries.sort(([, a], [, b]) => a - b));
+    const ids = [...this.#unlinkedSince.keys()].filter((id) => now - this.#unlinkedSince.get(id)! >= MIN_UNLINKED_MS);
     if (ids.join() === this.ids.join()) return;
     this.ids = ids;
-    changed();
+    onChange();
   }
 }

@@ -13,10 +13,13 @@ export function clearCanvas(canvas: HTMLCanvasElement): CanvasRenderingContext2D
   return context;
 }
 
-/** A canvas doesn't understand CSS custom properties. They change with the theme; `watch` says when. */
+/**
+ * Resolves CSS colours for a canvas, which doesn't understand custom properties. Results are cached until the theme
+ * changes.
+ */
 export class CanvasColors {
   private readonly probe: HTMLElement;
-  private readonly known = new Map<string, string>();
+  private readonly cache = new Map<string, string>();
 
   /** @param probe an element without text, used to compute the colours */
   constructor(probe: HTMLElement) {
@@ -25,27 +28,28 @@ export class CanvasColors {
 
   /** @param color as in a stylesheet, for example `var(--ink)` */
   get(color: string): string {
-    let found = this.known.get(color);
-    if (found === undefined) {
+    let resolved = this.cache.get(color);
+    if (resolved === undefined) {
       this.probe.style.color = color;
-      this.known.set(color, (found = getComputedStyle(this.probe).color));
+      this.cache.set(color, (resolved = getComputedStyle(this.probe).color));
     }
-    return found;
+    return resolved;
   }
 
-  watch(changed: () => void): () => void {
-    const forget = () => {
-      this.known.clear();
-      changed();
+  /** Clears the cache and calls back whenever the theme changes. Returns a function that unsubscribes. */
+  watch(onChange: () => void): () => void {
+    const onThemeChange = () => {
+      this.cache.clear();
+      onChange();
     };
-    const watching = new AbortController();
+    const listeners = new AbortController();
     for (const query of ['(prefers-color-scheme: dark)', '(forced-colors: active)'])
-      matchMedia(query).addEventListener('change', forget, { signal: watching.signal });
-    const themes = new MutationObserver(forget);
-    themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+      matchMedia(query).addEventListener('change', onThemeChange, { signal: listeners.signal });
+    const themeObserver = new MutationObserver(onThemeChange);
+    themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
     return () => {
-      watching.abort();
-      themes.disconnect();
+      listeners.abort();
+      themeObserver.disconnect();
     };
   }
 }

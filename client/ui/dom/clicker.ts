@@ -1,6 +1,9 @@
 import { shortcut } from './shortcut.ts';
 
-/** Presentation clickers send arrows, or Page Up and Down. The page keys also work if a switch or a list has the focus. */
+/**
+ * What a key means as a press of a presentation clicker, which sends arrows, or Page Up and Down. The page keys also
+ * work if a switch or a list has the focus.
+ */
 export function clickerKey(event: KeyboardEvent): 'next' | 'back' | null {
   const isPageKey = event.key === 'PageDown' || event.key === 'PageUp';
   const isInText = event.target instanceof Element && event.target.closest('textarea, dialog') !== null;

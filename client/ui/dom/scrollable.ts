@@ -1,20 +1,20 @@
-/** Makes an element that scrolls, but has nothing to focus, reachable by keyboard. */
+/** An attachment that makes an element focusable while it overflows, so that it can be scrolled with the keyboard. */
 export function scrollable(element: HTMLElement): () => void {
   const update = (): void => {
     const { scrollWidth, clientWidth, scrollHeight, clientHeight } = element;
     if (scrollWidth > clientWidth || scrollHeight > clientHeight) element.tabIndex = 0;
     else element.removeAttribute('tabindex');
   };
-  const sizes = new ResizeObserver(update);
-  const watch = (): void => {
-    for (const each of [element, ...element.children]) sizes.observe(each);
+  const resizeObserver = new ResizeObserver(update);
+  const observeSizes = (): void => {
+    for (const each of [element, ...element.children]) resizeObserver.observe(each);
   };
-  // Its contents may arrive later.
-  const contents = new MutationObserver(watch);
-  contents.observe(element, { childList: true });
-  watch();
+  // Children that are added later have to be observed, too.
+  const childObserver = new MutationObserver(observeSizes);
+  childObserver.observe(element, { childList: true });
+  observeSizes();
   return () => {
-    sizes.disconnect();
-    contents.disconnect();
+    resizeObserver.disconnect();
+    childObserver.disconnect();
   };
 }

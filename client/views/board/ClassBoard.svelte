@@ -3,17 +3,17 @@
   import { isSceneKey } from '#src/lesson/board-scene/edits.ts';
   import { compare, type Comparer } from '#src/protocols/merge/comparison/comparison.ts';
   import type { EngineName } from '#src/protocols/merge/engine.ts';
-  import { fieldOf, idOf, knows, type Edit } from '#src/protocols/merge/edit.ts';
-  import type { BoardCrdt } from '#src/room/choices.ts';
+  import { fieldIdOf, editIdOf, hasSeenEdit, type Edit } from '#src/protocols/merge/edit.ts';
+  import type { BoardCrdt } from '#src/room/protocol-options.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { boardsOf } from '#src/lesson/observer/class-boards.ts';
   import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import { getHidden } from '../hidden-words.ts';
-  import { absenceRow, type Losses } from './absence-rows.ts';
+  import { absenceRow, type LostEdits } from './absence-rows.ts';
   import { classAuthors, colouredBySide } from './authors.ts';
-  import { absencesOf, hasMet, MAX_SIDES, sidesNow } from './class-board.ts';
+  import { absencesOf, hasReachedAll, MAX_SIDES, currentSides } from './class-board.ts';
   import Comparison from './comparison/Comparison.svelte';
   import { PageEngines } from './comparison/engines.svelte.ts';
   import { Replays } from './comparison/replays.ts';
@@ -21,167 +21,196 @@
   import Sides from './Sides.svelte';
   import type { MoreRows } from './comparison/result-row.ts';
 
-  /** The whole class's free board, live or in a recording: what each side has, and what became of it when they met. */
+  /**
+   * The class's shared board on the projector, live or in a recording. During a partition it shows each side's board.
+   * Afterwards it shows what was written while cut off, and compares what the merge engines have made of that.
+   */
   interface Props {
     classSnapshot: ClassSnapshot;
-    /** From the room's state. Null for the edition that most nodes have, as in a recording. */
+    /**
+     * Which board to show: each reset of the board starts a new edition. If null, it's the edition that most nodes
+     * have, as in a recording, which lacks the room's state.
+     */
     edition: number | null;
-    /** The CRDT that phones write in. A recording is shown in ours. */
+    /** The CRDT that phones write in. The default, 'crdt', is our own implementation, and the others are libraries. */
     crdt?: BoardCrdt;
     /** What to say while the board is empty. */
-    hint?: string;
+    emptyHint?: string;
     /** True below a lab's result. Then only the comparison is shown, without a headline or the sides' boards. */
-    isResult?: boolean;
+    isLabResult?: boolean;
   }
   const props: Props = $props();
-  const { scene, formerNameOf, traceIndex } = $derived(props.classSnapshot);
+  const { classMoment, formerNameOf, traceIndex } = $derived(props.classSnapshot);
 
   const boards = boardsOf(untrack(() => traceIndex));
+  /** Returns the words and names that the teacher has hidden. */
   const hidden = getHidden();
   const engines = new PageEngines();
   const chosenCrdt = $derived(props.crdt ?? 'crdt');
-  /** Ours stands in until the chosen library is there. */
-  const crdtName = $derived(engines.isReady(chosenCrdt) ? chosenCrdt : 'crdt');
+  /** Our own CRDT is used until the chosen library has been downloaded. */
+  const activeCrdt = $derived(engines.isReady(chosenCrdt) ? chosenCrdt : 'crdt');
   $effect(() => {
     const names = [chosenCrdt];
     untrack(() => engines.loadInBackground(names));
   });
+  /** Edits are replayed in short slices of time. Whatever reads this counter runs again for the next slice. */
   let replayedSlices = $state(0);
   const replays = new Replays(() => (replayedSlices += 1));
   onDestroy(() => replays.stop());
 
-  const board = $derived(boards.edition(props.edition ?? boards.editionAt(scene.at) ?? 0));
-  /** The board's scene has a picture of its own. A recording lacks its steps, so there its lists are shown here. */
+  const board = $derived(boards.edition(props.edition ?? boards.editionAt(classMoment.at) ?? 0));
+  /**
+   * Leaves out the fields of the board's scene, a guided exercise that has its own view. A recording can't show that
+   * view, so there the items of the scene's lists are shown here.
+   */
   const isShown = ({ action }: Edit) => !isSceneKey(action.key) || (props.edition === null && action.do === 'insert');
 
-  /**
-   * A new scene arrives four times a second, but the boards are only drawn again when `text`, their fingerprint,
-   * changes.
-   */
-  const latest = $derived.by(() => {
-    const sides = sidesNow(board, scene);
-    const edits = board.edits(scene.at);
-    const made = edits.filter((edit) => board.madeAt(edit) <= scene.at && isShown(edit));
-    const absences = absencesOf(board, made, traceIndex, scene.nodes.length);
-    const text = JSON.stringify(
+  /** A new `classMoment` arrives four times a second, but the boards are only drawn again if `fingerprint` changes. */
+  const latestState = $derived.by(() => {
+    const sides = currentSides(board, classMoment);
+    const edits = board.edits(classMoment.at);
+    const editsSoFar = edits.filter((edit) => board.madeAt(edit) <= classMoment.at && isShown(edit));
+    const absences = absencesOf(board, editsSoFar, traceIndex, classMoment.nodes.length);
+    const fingerprint = JSON.stringify(
       [sides, edits.length, absences.map((absence) => absence.edits.length)],
       (_, value: unknown) => (value instanceof Map ? [...value] : value),
     );
-    return { sides, absences, edits, text };
+    return { sides, absences, edits, fingerprint };
   });
-  const text = $derived(latest.text);
-  const edits = $derived(latest.edits);
-  const phase = $derived.by(() => {
-    void text;
-    const { sides, absences, edits: all } = untrack(() => latest);
+  const fingerprint = $derived(latestState.fingerprint);
+  const edits = $derived(latestState.edits);
+  /** The sides and the absences (what was written while cut off), as of the last change of the fingerprint. */
+  const boardState = $derived.by(() => {
+    void fingerprint;
+    const { sides, absences, edits: allEdits } = untrack(() => latestState);
     const isApart = sides.length > 1;
-    const met = isApart ? [] : absences.filter((absence) => hasMet(absence, sides));
+    const mergedAbsences = isApart ? [] : absences.filter((absence) => hasReachedAll(absence, sides));
     return {
       sides,
       absences,
       isApart,
-      met,
+      mergedAbsences,
       seen: sides[0]!.seen,
-      only: new Set(all.filter(isShown).map(({ action }) => fieldOf(action))),
+      fieldIds: new Set(allEdits.filter(isShown).map(({ action }) => fieldIdOf(action))),
     };
   });
 
-  const names = $derived(JSON.stringify(scene.nodes.map(({ id, name }) => [id, name])));
-  /** The authors of each side of the wall that is up, or else of those that have been. */
-  const walled = $derived(
-    phase.isApart
-      ? phase.sides.map(({ nodes }) => nodes)
-      : phase.absences
+  /** It's a string, so that `authorOf` only changes when a name does. */
+  const namesJson = $derived(JSON.stringify(classMoment.nodes.map(({ id, name }) => [id, name])));
+  /** The nodes on each side of the current partition. Without one, the authors on each side of earlier partitions. */
+  const wallSides = $derived(
+    boardState.isApart
+      ? boardState.sides.map(({ nodes }) => nodes)
+      : boardState.absences
           .flatMap(({ isUnplugged, authors }) => (isUnplugged ? [] : [authors]))
-          .sort((a, b) => placeOf(a) - placeOf(b)),
+          .sort((a, b) => firstNodeIndex(a) - firstNodeIndex(b)),
   );
-  const placeOf = (side: readonly NodeId[]) => untrack(() => scene.nodes.findIndex(({ id }) => side.includes(id)));
+  const firstNodeIndex = (side: readonly NodeId[]) =>
+    untrack(() => classMoment.nodes.findIndex(({ id }) => side.includes(id)));
   const authorOf = $derived.by(() => {
-    const byId = new Map(JSON.parse(names) as [NodeId, string][]);
-    return colouredBySide(classAuthors(byId, formerNameOf), walled, byId.size);
+    const namesById = new Map(JSON.parse(namesJson) as [NodeId, string][]);
+    return colouredBySide(classAuthors(namesById, formerNameOf), wallSides, namesById.size);
   });
-  const missingEdits = $derived(
-    board.untold(
-      scene.nodes.map(({ id }) => id),
-      scene.at,
+  const missingEditCount = $derived(
+    board.unreportedEditCount(
+      classMoment.nodes.map(({ id }) => id),
+      classMoment.at,
     ),
   );
 
-  function replayed(wanted: readonly EngineName[]) {
+  /** The replays of these engines, and of our own CRDT, which `compare` needs as its reference. Null while behind. */
+  function catchUpReplays(engineNames: readonly EngineName[]) {
     void replayedSlices;
-    return replays.catchUp(engines.factoriesOf(['crdt', ...wanted]), edits, (edit) => edit);
+    return replays.catchUp(engines.factoriesOf(['crdt', ...engineNames]), edits, (edit) => edit);
   }
 
-  const split = $derived.by((): { readonly wasShared?: (edit: Edit) => boolean } => {
-    const { isApart, sides, met } = phase;
-    if (isApart) return { wasShared: (edit) => sides.every(({ seen }) => knows(seen, edit)) };
-    const firsts = met.map((absence) => absence.edits[0]!);
-    return met.length > 0
-      ? { wasShared: (edit) => firsts.every((first) => first !== edit && knows(first.seen, edit)) }
+  /** Tells `compare` which edits all sides had before the split. Empty if there has been no split. */
+  const splitOptions = $derived.by((): { readonly precedesSplit?: (edit: Edit) => boolean } => {
+    const { isApart, sides, mergedAbsences } = boardState;
+    if (isApart) return { precedesSplit: (edit) => sides.every(({ seen }) => hasSeenEdit(seen, edit)) };
+    const firstEdits = mergedAbsences.map((absence) => absence.edits[0]!);
+    return mergedAbsences.length > 0
+      ? { precedesSplit: (edit) => firstEdits.every((first) => first !== edit && hasSeenEdit(first.seen, edit)) }
       : {};
   });
 
+  /** Each side's board in the active CRDT. Null while the edits are being replayed. */
   const sides = $derived.by(() => {
-    const all = replayed([crdtName]);
-    if (!all) return null;
-    return phase.sides.slice(0, MAX_SIDES).map(({ nodes, seen }, nth) => {
-      const [merged, order] = [crdtName, 'crdt' as const].map((name) => all.get(name)!.read(seen, `side ${nth}`));
+    const replaysByEngine = catchUpReplays([activeCrdt]);
+    if (!replaysByEngine) return null;
+    return boardState.sides.slice(0, MAX_SIDES).map(({ nodes, seen }, nth) => {
+      const [merged, reference] = [activeCrdt, 'crdt' as const].map((name) =>
+        replaysByEngine.get(name)!.read(seen, `side ${nth}`),
+      );
       return {
-        nodes: phase.isApart ? nodes : [],
-        board: compare([merged!], order!.engine, { ...split, only: phase.only }),
+        nodes: boardState.isApart ? nodes : [],
+        board: compare([merged!], reference!.engine, { ...splitOptions, fieldIds: boardState.fieldIds }),
       };
     });
   });
   const isEmpty = $derived(sides?.every(({ board }) => board.fields.length + board.failures.length === 0) === true);
 
-  /** The engines with all edits that the class has. Null while they're being replayed. */
-  function merge(wanted: readonly EngineName[]) {
-    const all = replayed(wanted);
-    if (all === null) return null;
-    const order = all.get('crdt')!.read(phase.seen).engine;
-    const merged = wanted.map((name) => all.get(name)!.read(phase.seen));
-    return replays.areLedgersReady(merged) ? { merged, order } : null;
+  /** What these engines have made of all the class's edits. Null while the edits are being replayed. */
+  function merge(engineNames: readonly EngineName[]) {
+    const replaysByEngine = catchUpReplays(engineNames);
+    if (replaysByEngine === null) return null;
+    const referenceEngine = replaysByEngine.get('crdt')!.read(boardState.seen).engine;
+    const merged = engineNames.map((name) => replaysByEngine.get(name)!.read(boardState.seen));
+    return replays.areLedgersReady(merged) ? { merged, referenceEngine } : null;
   }
 
   const comparer: Comparer | null = $derived.by(() => {
-    if (phase.isApart) return null;
-    const { only } = phase;
-    return (wanted, options) => {
-      const found = merge(wanted);
-      return found && compare(found.merged, found.order, { ...options, ...split, only });
+    if (boardState.isApart) return null;
+    const { fieldIds } = boardState;
+    return (engineNames, options) => {
+      const results = merge(engineNames);
+      return results && compare(results.merged, results.referenceEngine, { ...options, ...splitOptions, fieldIds });
     };
   });
 
-  const losses: Losses = $derived.by(() => {
-    const found = phase.met.length > 0 && merge(['lww', crdtName]);
-    if (!found) return null;
-    const [lww, crdt] = found.merged.map(({ engine, keeper }) => {
+  const lostEdits: LostEdits = $derived.by(() => {
+    const results = boardState.mergedAbsences.length > 0 && merge(['lww', activeCrdt]);
+    if (!results) return null;
+    // An engine's ledger says what became of each edit in that engine.
+    const [lww, crdt] = results.merged.map(({ engine, keeper }) => {
       const { entries } = keeper.ledger(engine.fields());
-      return new Set(entries.flatMap(({ edit, fate }) => (fate === 'lost' ? idOf(edit) : [])));
+      return new Set(entries.flatMap(({ edit, fate }) => (fate === 'lost' ? editIdOf(edit) : [])));
     });
     return { lww: lww!, crdt: crdt! };
   });
-  /** While a wall is up, its sides have their boards instead of rows. */
-  const rows = $derived(
-    phase.absences
-      .filter(({ isUnplugged }) => isUnplugged || !phase.isApart)
+  /** During a partition, only unplugged students get a row, because each side's whole board is shown. */
+  const absenceRows = $derived(
+    boardState.absences
+      .filter(({ isUnplugged }) => isUnplugged || !boardState.isApart)
       .map((absence) =>
-        absenceRow(absence, phase.met.includes(absence) ? losses : null, {
-          side: (['blue', 'pink'] as const)[walled.indexOf(absence.authors)] ?? null,
+        absenceRow(absence, boardState.mergedAbsences.includes(absence) ? lostEdits : null, {
+          side: (['blue', 'pink'] as const)[wallSides.indexOf(absence.authors)] ?? null,
           hidden: hidden(),
           nameOf: (id) => authorOf(id)!.name,
         }),
       ),
   );
 
-  const offers = $derived(boards.offers.of(scene.nodes.map(({ id }) => id)));
-  const loadOffers = () => import('./offered-crdts/OfferedCrdts.svelte');
-  let crdtRows = $state.raw<((folds: boolean) => MoreRows) | null>(null);
-  const comparedEdits = $derived(phase.isApart ? [] : edits.filter((edit) => knows(phase.seen, edit) && isShown(edit)));
-  /** Edits also collide without a split, if two type at once or a clock is wrong. That's only shown on request. */
-  let isAskedFor = $state(false);
+  /** The source code of the CRDTs that students have written and offered for the comparison. */
+  const codeByAuthor = $derived(boards.offers.codeByNode(classMoment.nodes.map(({ id }) => id)));
+  const loadOfferedCrdts = () => import('./offered-crdts/OfferedCrdts.svelte');
+  /** Makes the comparison's rows for the student's CRDT that the teacher has chosen. Null if none is chosen. */
+  let crdtRows = $state.raw<((shouldFold: boolean) => MoreRows) | null>(null);
+  const comparedEdits = $derived(
+    boardState.isApart ? [] : edits.filter((edit) => hasSeenEdit(boardState.seen, edit) && isShown(edit)),
+  );
+  /**
+   * Edits also conflict without a split, if two type at once or a clock is wrong. Then the teacher has to ask to
+   * compare.
+   */
+  let isComparisonRequested = $state(false);
   const showsComparison = $derived(
-    !phase.isApart && !isEmpty && (props.isResult === true || isAskedFor || phase.met.length > 0 || crdtRows !== null),
+    !boardState.isApart &&
+      !isEmpty &&
+      (props.isLabResult === true ||
+        isComparisonRequested ||
+        boardState.mergedAbsences.length > 0 ||
+        crdtRows !== null),
   );
 
   const HEADLINES = {
@@ -193,44 +222,47 @@
     same: 'Everybody has the same board.',
   };
   const situation = $derived.by((): keyof typeof HEADLINES => {
-    if (phase.isApart) return 'split';
-    if (phase.met.length > 0) return 'merged';
+    if (boardState.isApart) return 'split';
+    if (boardState.mergedAbsences.length > 0) return 'merged';
     if (isEmpty) return 'empty';
-    if (scene.nodes.some(({ plugged }) => !plugged)) return 'same-plugged-in';
-    return scene.nodes.some(({ state }) => state === 'asleep') ? 'same-awake' : 'same';
+    if (classMoment.nodes.some(({ plugged }) => !plugged)) return 'same-plugged-in';
+    return classMoment.nodes.some(({ state }) => state === 'asleep') ? 'same-awake' : 'same';
   });
 </script>
 
-<section class="board" class:walled={walled.length > 0} aria-label="The class’s board">
-  {#if !(props.isResult && showsComparison)}
+<section class="board" class:walled={wallSides.length > 0} aria-label="The class’s board">
+  {#if !(props.isLabResult && showsComparison)}
     <div class="beside wrap">
       <h2 data-testid="board-{situation}" aria-live="polite">{HEADLINES[situation]}</h2>
-      {#if !phase.isApart && !isEmpty && phase.met.length === 0}
-        <Button aria-pressed={isAskedFor} onclick={() => (isAskedFor = !isAskedFor)}>Compare the ways of merging</Button
+      {#if !boardState.isApart && !isEmpty && boardState.mergedAbsences.length === 0}
+        <Button aria-pressed={isComparisonRequested} onclick={() => (isComparisonRequested = !isComparisonRequested)}
+          >Compare the ways of merging</Button
         >
       {/if}
     </div>
-    {#if rows.length > 0}<div class="rows"><AwayRows title="Written while cut off" {rows} /></div>{/if}
-    {#if !phase.isApart && isEmpty}
-      <p class="hint dim">{props.hint}</p>
+    {#if absenceRows.length > 0}<div class="rows">
+        <AwayRows title="Written while cut off" rows={absenceRows} />
+      </div>{/if}
+    {#if !boardState.isApart && isEmpty}
+      <p class="hint dim">{props.emptyHint}</p>
     {:else if sides === null}
       <p class="hint dim">Reading the edits…</p>
     {:else if !showsComparison}
       <Sides {sides} {authorOf} />
     {/if}
-    {#if phase.sides.length > MAX_SIDES}
-      <p class="dim">{phase.sides.length - MAX_SIDES} more sides don’t fit here.</p>
+    {#if boardState.sides.length > MAX_SIDES}
+      <p class="dim">{boardState.sides.length - MAX_SIDES} more sides don’t fit here.</p>
     {/if}
   {/if}
-  {#if offers.size > 0}
+  {#if codeByAuthor.size > 0}
     <!-- While the class is split, this is only hidden, so that the teacher's choice of CRDT outlasts the split. -->
     <div class="offers beside wrap" hidden={!comparer || isEmpty}>
-      {#await loadOffers() then { default: OfferedCrdts }}
+      {#await loadOfferedCrdts() then { default: OfferedCrdts }}
         <Boundary what="students’ CRDTs">
           <OfferedCrdts
-            {offers}
+            offers={codeByAuthor}
             edits={comparedEdits}
-            wasShared={split.wasShared}
+            precedesSplit={splitOptions.precedesSplit}
             {authorOf}
             onrows={(rows) => (crdtRows = rows)}
           />
@@ -249,10 +281,10 @@
       crdt={chosenCrdt}
       moreRows={crdtRows}
     />{/if}
-  {#if missingEdits > 0}
+  {#if missingEditCount > 0}
     <p class="alarm">
-      This page lacks {missingEdits} of the edits, so phones may show something else. Their authors left before it began to
-      watch, or wrote more than it shows. A new board mends that.
+      This page lacks {missingEditCount} of the edits, so phones may show something else. Their authors left before it began
+      to watch, or wrote more than it shows. A new board mends that.
     </p>
   {/if}
 </section>
@@ -275,7 +307,7 @@
     justify-content: space-between;
   }
 
-  /* What all had before the split belongs to no side. */
+  /* Content from before the split belongs to no side, so it has no side's colour. */
   .walled :global(.part.shared) {
     color: var(--ink-2);
   }

@@ -4,14 +4,15 @@
   import { isInClass } from '../hidden-words.ts';
   import Words from '../Words.svelte';
   import { legible } from './drawn-text.ts';
-  import { isStudentsKey } from './shown-parts.ts';
+  import { isCustomKey } from './shown-parts.ts';
 
-  /** A field's name. If a student has made it up, the teacher can hide it. */
-  const { field }: { field: Pick<ComparedField, 'key' | 'begunBy'> } = $props();
-  const isOfClass = isInClass();
+  /** The name of a field of the shared board. If a student has made it up, `Words` lets the teacher hide it. */
+  const { field }: { field: Pick<ComparedField, 'key' | 'firstAuthor'> } = $props();
+  /** False in an example, where no student has written anything. */
+  const isRealClass = isInClass();
   const { name } = $derived(splitKey(field.key));
 </script>
 
-{#if isOfClass && field.begunBy && isStudentsKey(name)}
-  <Words by={field.begunBy} text={name} drawn={legible} />
+{#if isRealClass && field.firstAuthor && isCustomKey(name)}
+  <Words author={field.firstAuthor} text={name} format={legible} />
 {:else}{legible(name)}{/if}

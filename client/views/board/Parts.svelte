@@ -6,65 +6,72 @@
   import { drawnParts } from './drawn-text.ts';
   import { clickablesOf, shownParts } from './shown-parts.ts';
 
-  /** One version of a field, with every part in its author's colour. */
+  /**
+   * Draws one version of a merged field of the shared board. A part is consecutive letters by one author, an item or an
+   * increment, and has its author's colour. Its `mark` says if the merge has kept, lost, doubled or resurrected it. A
+   * `Fold` counts the letters or items that are left out.
+   */
   interface Props {
     kind: FieldKind;
     parts: readonly (ComparedPart | Fold)[];
     authorOf: AuthorOf;
-    /** Whether to mark parts that appear twice. False among siblings, where it's obvious that they share parts. */
+    /** Whether to mark doubled and resurrected parts. False among concurrent versions, which obviously share parts. */
     marksCopies?: boolean;
   }
   const { kind, parts, authorOf, marksCopies = true }: Props = $props();
+  /** Returns the words and names that the teacher has hidden. */
   const hidden = getHidden();
-  const isOfClass = isInClass();
-  const drawn = $derived(drawnParts(kind, shownParts(hidden(), kind, parts)));
+  /** In a real class, unlike in an example, the teacher can click words to hide them. */
+  const isRealClass = isInClass();
+  const visibleParts = $derived(drawnParts(kind, shownParts(hidden(), kind, parts)));
 
-  /** The tag after a doubled or resurrected part. It's 'copy' instead of 'twice' if the item is there more often. */
-  function tagOf({ mark, text }: ComparedPart): string {
+  /** The small label after a doubled or resurrected part. It's 'copy' if the item is there more than twice. */
+  function tagText({ mark, text }: ComparedPart): string {
     if (mark !== 'doubled') return 'removed, but back';
-    const copies = drawn.filter((other) => 'text' in other && other.mark === 'doubled' && other.text === text);
+    const copies = visibleParts.filter((other) => 'text' in other && other.mark === 'doubled' && other.text === text);
     return copies.length > 2 ? 'copy' : 'twice';
   }
 
   /** Whether this part is the value that a counter had before the split. */
-  const isStart = ({ isShared }: ComparedPart) => kind === 'counter' && isShared;
+  const isInitialCount = ({ isBeforeSplit }: ComparedPart) => kind === 'counter' && isBeforeSplit;
 
-  function textOf(part: ComparedPart): string {
+  function displayText(part: ComparedPart): string {
     const { text } = part;
-    if (kind !== 'counter') return text.slice(0, text.length - spaceAfter(part).length) || (text === '' ? '‘’' : '');
-    if (isStart(part)) return `${text} before`;
+    if (kind !== 'counter') return text.slice(0, text.length - trailingSpace(part).length) || (text === '' ? '‘’' : '');
+    if (isInitialCount(part)) return `${text} before`;
     return Number(text) < 0 ? `−${-Number(text)}` : `+${text}`;
   }
 
   /** A part's trailing space comes after its tag, so that no line breaks between a word and its tag. */
-  function spaceAfter({ text, mark }: ComparedPart): string {
+  function trailingSpace({ text, mark }: ComparedPart): string {
     return kind === 'text' && mark !== 'kept' && text.trim() !== '' ? text.slice(text.trimEnd().length) : '';
   }
 </script>
 
 <!-- No white space between the parts: in a text, it would show. -->
 <span class="parts" class:items={kind !== 'text'}
-  >{#each drawn as part, nth (nth)}{#if 'count' in part}<span class="fold"
+  >{#each visibleParts as part, nth (nth)}{#if 'count' in part}<span class="fold"
         >… {part.count.toLocaleString('en')} more {kind === 'text' ? 'letters' : 'items'} …</span
-      >{:else}{@const author = isStart(part) ? null : authorOf(part.author)}{@const mark =
+      >{:else}{@const author = isInitialCount(part) ? null : authorOf(part.author)}{@const mark =
         marksCopies || part.mark === 'lost' ? part.mark : 'kept'}<span
         ><svelte:element
           this={mark === 'lost' ? 'del' : 'span'}
           class="part {mark}"
           class:authored={author !== null}
-          class:shared={part.isShared}
+          class:shared={part.isBeforeSplit}
           style:--colour={author?.colour}
-          style:--underline={author?.line}
+          style:--underline={author?.underline}
           title={author?.name}
-          >{#if isOfClass && author !== null && kind !== 'counter'}{#each clickablesOf(hidden(), kind, parts[nth] as ComparedPart, textOf(part)) as { text, attributes }, at (at)}<span
+          >{#if isRealClass && author !== null && kind !== 'counter'}{#each clickablesOf(hidden(), kind, parts[nth] as ComparedPart, displayText(part)) as { text, attributes }, index (index)}<span
                 {...attributes}>{text}</span
-              >{/each}{:else}{textOf(part)}{/if}</svelte:element
+              >{/each}{:else}{displayText(part)}{/if}</svelte:element
         >{#if mark !== 'kept'}<small
             data-testid="tag-{mark}"
             class="tag"
-            data-by={isOfClass && author !== null && mark === 'lost' ? part.author : null}
-            style:color={mark === 'lost' ? author?.colour : null}>{mark === 'lost' ? author?.name : tagOf(part)}</small
-          >{/if}{spaceAfter(part)}</span
+            data-by={isRealClass && author !== null && mark === 'lost' ? part.author : null}
+            style:color={mark === 'lost' ? author?.colour : null}
+            >{mark === 'lost' ? author?.name : tagText(part)}</small
+          >{/if}{trailingSpace(part)}</span
       >{/if}{:else}<span class="dim">empty</span>{/each}</span
 >
 

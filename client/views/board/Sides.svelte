@@ -6,8 +6,9 @@
   import FieldName from './FieldName.svelte';
   import Parts from './Parts.svelte';
 
-  /** The boards of a class's sides, with a wall between them. */
+  /** The shared board as each side of a network partition has it, side by side. Without a partition, there's one. */
   interface Props {
+    /** Each `board` is a comparison with only one engine, so each field has one result. */
     sides: readonly { readonly nodes: readonly NodeId[]; readonly board: Comparison }[];
     authorOf: AuthorOf;
   }
@@ -16,39 +17,40 @@
   /** With more nodes on a side, the rest is given as a number. */
   const MAX_NAMES = 8;
 
-  /** Up to this many letters get the largest type. */
-  const FEW_LETTERS = 120;
+  /** With two sides, boards of up to this many letters get the largest font. */
+  const FULL_SIZE_LETTERS = 120;
 
-  const lettersOf = ({ fields }: Comparison) =>
+  const letterCount = ({ fields }: Comparison) =>
     fields
       .flatMap(({ results }) => results[0]!.versions.flat())
       .reduce((sum, part) => sum + ('text' in part ? part.text.length + 1 : 0), 0);
-  const scale = $derived(
+  /** The area of a text grows with the square of its font size, so this keeps the total area about constant. */
+  const fontScale = $derived(
     Math.min(
       1,
-      Math.sqrt((2 * FEW_LETTERS) / sides.length / Math.max(1, ...sides.map(({ board }) => lettersOf(board)))),
+      Math.sqrt((2 * FULL_SIZE_LETTERS) / sides.length / Math.max(1, ...sides.map(({ board }) => letterCount(board)))),
     ),
   );
 </script>
 
-<div class="sides" style:--scale={scale}>
+<div class="sides" style:--scale={fontScale}>
   {#each sides as { nodes, board }, nth (nth)}
     <section aria-label="Side {nth + 1}">
       <h3 hidden={nodes.length === 0}>
         {#each nodes.slice(0, MAX_NAMES) as node (node)}
           {@const author = authorOf(node)}
-          <span class="name" data-by={node} style:color={author?.colour} style:--underline={author?.line}
+          <span class="name" data-by={node} style:color={author?.colour} style:--underline={author?.underline}
             >{author?.name}</span
           >
         {/each}
         {#if nodes.length > MAX_NAMES}<span class="dim">and {nodes.length - MAX_NAMES} more</span>{/if}
       </h3>
       <div class="fields">
-        {#each board.fields as { kind, key, begunBy, results } (`${kind} ${key}`)}
+        {#each board.fields as { kind, key, firstAuthor, results } (`${kind} ${key}`)}
           {@const { total, versions } = results[0]!}
           <p>
             {#if board.fields.length > 1 || kind !== 'text'}<span class="key dim"
-                ><FieldName field={{ key, begunBy }} /></span
+                ><FieldName field={{ key, firstAuthor }} /></span
               >{/if}
             {#if total !== null}<b>{total}</b> <span class="dim">=</span>{/if}
             <Parts {kind} parts={versions[0]!} {authorOf} marksCopies={false} />
@@ -104,7 +106,7 @@
     font-size: max(1.2rem, min(3.6cqw, 3.2rem) * var(--scale));
   }
 
-  /* A pile of accents stays in its own field. */
+  /* Stacked combining marks must not spill into other fields. */
   .fields > p {
     overflow-y: clip;
   }

@@ -8,32 +8,40 @@
   import { editsOfTeam } from './round-board.ts';
   import RoundComparison from './comparison/RoundComparison.svelte';
 
-  /** One team's board below a lab's headline, live or in a recording. A small class is one team. */
+  /**
+   * Shows how the merge engines have merged one team's edits of the shared board, as part of a lab's result on the
+   * projector. It works live and in a recording. A small class is one team.
+   */
   interface Props {
     classSnapshot: ClassSnapshot;
     team: readonly NodeId[];
+    /** How the lab wants its result to be shown. Null for the whole board. */
     focus: BoardFocus | null;
   }
   const props: Props = $props();
-  const { scene, formerNameOf } = $derived(props.classSnapshot);
+  const { classMoment, formerNameOf } = $derived(props.classSnapshot);
   const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
 
-  const names = $derived(JSON.stringify(scene.nodes.map(({ id, name }) => [id, name])));
-  const authorOf = $derived(classAuthors(new Map(JSON.parse(names) as [NodeId, string][]), formerNameOf));
+  /** It's a string, so that `authorOf` only changes when a name does. */
+  const namesJson = $derived(JSON.stringify(classMoment.nodes.map(({ id, name }) => [id, name])));
+  const authorOf = $derived(classAuthors(new Map(JSON.parse(namesJson) as [NodeId, string][]), formerNameOf));
 
-  /** A new scene arrives four times a second, but the round is only replayed again when its fingerprint changes. */
-  const latest = $derived(editsOfTeam(boards, props.team, scene.at));
-  const fingerprint = $derived(JSON.stringify([props.team, props.focus, latest.length]));
+  /** A new `classMoment` arrives four times a second, but the round is only replayed again if `fingerprint` changes. */
+  const latestEdits = $derived(editsOfTeam(boards, props.team, classMoment.at));
+  const fingerprint = $derived(JSON.stringify([props.team, props.focus, latestEdits.length]));
   const round = $derived.by(() => {
     void fingerprint;
-    return untrack(() => ({ edits: latest, opener: props.team[0], focus: props.focus }));
+    return untrack(() => ({ edits: latestEdits, opener: props.team[0], focus: props.focus }));
   });
-  const missingEdits = $derived(boards.edition(boards.editionAt(scene.at) ?? 0).untold(props.team, scene.at));
+  /** Edits of the board's current edition (each reset starts a new one) that the team has, but this page never got. */
+  const missingEditCount = $derived(
+    boards.edition(boards.editionAt(classMoment.at) ?? 0).unreportedEditCount(props.team, classMoment.at),
+  );
 </script>
 
 {#if round.opener !== undefined && round.edits.length > 0}
   <RoundComparison edits={round.edits} opener={round.opener} focus={round.focus} {authorOf} />
 {/if}
-{#if missingEdits > 0}
-  <p class="alarm">This page lacks {missingEdits} of the edits, so phones may show something else.</p>
+{#if missingEditCount > 0}
+  <p class="alarm">This page lacks {missingEditCount} of the edits, so phones may show something else.</p>
 {/if}

@@ -1,28 +1,32 @@
 import type { NodeId } from '#src/node/vocabulary.ts';
 
+/** Gives each node a colour and an underline, so that a page can show who wrote what on the shared board. */
+
 const COLOURS = ['blue', 'pink', 'green', 'olive', 'amber'].map((hue) => `var(--hue-${hue})`);
 
 /** Underlines help if colours are hard to tell apart. With the colours, they make twenty different looks. */
 const UNDERLINES = ['solid', 'dotted', 'dashed', 'double'];
 
+/** An author's name, and how their words are drawn. */
 export interface Author {
   readonly name: string;
   readonly colour: string;
-  readonly line: string;
+  /** A CSS `text-decoration-style`. */
+  readonly underline: string;
 }
 
-/** Null for what was there before anybody wrote. It's drawn plainly. */
+/** Looks up a node's `Author`. Null for the board's initial content, which is drawn without a colour. */
 export type AuthorOf = (node: NodeId) => Author | null;
 
 /** A class has more authors than colours, so verdicts give people's names and don't rely on colour. */
 export function nthAuthor(nth: number, name: string): Author {
-  return { name, colour: COLOURS[nth % COLOURS.length]!, line: UNDERLINES[nth % UNDERLINES.length]! };
+  return { name, colour: COLOURS[nth % COLOURS.length]!, underline: UNDERLINES[nth % UNDERLINES.length]! };
 }
 
 /**
- * Every page that knows the same nodes gives them the same colours. Those who have left are grey.
+ * Every page that knows the same nodes gives them the same colours. Nodes that have left are grey.
  *
- * @param names of the nodes in the room
+ * @param names the names of the nodes that are in the room now
  * @param formerNameOf names a node that has left
  */
 export function classAuthors(
@@ -32,17 +36,18 @@ export function classAuthors(
   const byName = [...names].sort(([, a], [, b]) => (a < b ? -1 : 1));
   const authors = new Map(byName.map(([id, name], nth) => [id, nthAuthor(nth, name)]));
   return (node) =>
-    authors.get(node) ?? { name: formerNameOf?.(node) ?? 'somebody', colour: 'var(--ink-2)', line: 'solid' };
+    authors.get(node) ?? { name: formerNameOf?.(node) ?? 'somebody', colour: 'var(--ink-2)', underline: 'solid' };
 }
 
 /**
- * Once there's a wall, colour means the side. Without one, it can only tell as many people apart as there are colours.
+ * Recolours authors by their side of a partition. An author on no side gets the plain text colour. Without a partition,
+ * authors only keep their own colours if there are enough colours for the whole class.
  */
 export function colouredBySide(authorOf: AuthorOf, sides: readonly (readonly NodeId[])[], classSize: number): AuthorOf {
   if (sides.length === 0 && classSize <= COLOURS.length) return authorOf;
   return (node) => {
     const author = authorOf(node);
     const colour = COLOURS[sides.findIndex((side) => side.includes(node))] ?? 'var(--ink)';
-    return author && { ...author, colour, line: 'solid' };
+    return author && { ...author, colour, underline: 'solid' };
   };
 }

@@ -8,77 +8,89 @@ import {
   type Fold,
 } from '#src/protocols/merge/comparison/comparison.ts';
 import type { MergeEngine } from '#src/protocols/merge/engine.ts';
-import { idOf, knows, type Edit } from '#src/protocols/merge/edit.ts';
-import type { Merged } from '#src/protocols/merge/comparison/replay.ts';
-import { EVERYBODY } from '#src/protocols/merge/comparison/scene.ts';
+import { editIdOf, hasSeenEdit, type Edit } from '#src/protocols/merge/edit.ts';
+import type { MergeResult } from '#src/protocols/merge/comparison/replay.ts';
+import { INITIAL_AUTHOR } from '#src/protocols/merge/comparison/merge-case.ts';
 import type { WatchedBoards } from '#src/protocols/board/watched.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { AuthorOf } from './authors.ts';
 
-/** The comparison at the end of a lab's round: on the projector, on a phone and in the saved lesson. */
+/**
+ * Prepares the comparison of merge engines at the end of a lab's round: for the projector, a phone and the saved
+ * lesson. A round begins with opening edits, which give all of a team's boards the same initial content.
+ */
 
 export interface RoundBoard {
   /** Everything that one team has, in causal order. */
   readonly edits: readonly Edit[];
-  /** The team's first node. It makes the opening edits, which every board of the round begins with. */
+  /** The team's first node, which makes the opening edits. */
   readonly opener: NodeId;
-  /** Null for all fields. */
+  /**
+   * How the lab wants its result to be shown. If null, the whole board is compared, and not only the round's fields.
+   */
   readonly focus: BoardFocus | null;
 }
 
-/** The edits that these nodes had at `time`, as an observer knows them `now`. */
+/**
+ * The edits that any of these nodes had at `time`, as far as the observing page knows at the later time `now`. They
+ * come from the edition of the board that was in use then: each reset of the board starts a new edition.
+ */
 export function editsOfTeam(boards: WatchedBoards, team: readonly NodeId[], time: Milliseconds, now = time): Edit[] {
   const edition = boards.editionAt(time);
   if (edition === null) return [];
   const board = boards.edition(edition);
-  const known = board.seenBy(team, time);
-  return board.edits(now).filter((edit) => knows(known, edit));
+  const teamVersion = board.seenBy(team, time);
+  return board.edits(now).filter((edit) => hasSeenEdit(teamVersion, edit));
 }
 
-/** Shows the round's opening edits without an author. */
+/** Wraps `authorOf`, so that the round's opening edits are drawn without an author. */
 export const withPlainOpening =
   (authorOf: AuthorOf): AuthorOf =>
   (node) =>
-    node === EVERYBODY ? null : authorOf(node);
+    node === INITIAL_AUTHOR ? null : authorOf(node);
 
-/** Like `compare`, but only for this round's fields. Their keys have the round's tag, which is left out. */
+/**
+ * Like `compare`, but only for this round's fields. Their keys end in a tag that is unique to the team and the round,
+ * as in 'goals #k3x9'. The result's keys lack the tag.
+ */
 export function compareRound(
   { edits, opener, focus }: RoundBoard,
-  merged: readonly Merged[],
-  orderingEngine: MergeEngine,
+  mergeResults: readonly MergeResult[],
+  referenceEngine: MergeEngine,
   options: CompareOptions,
 ): Comparison {
-  if (focus === null) return compare(merged, orderingEngine, options);
+  if (focus === null) return compare(mergeResults, referenceEngine, options);
   const tagOf = ({ action }: Edit) => splitKey(action.key).tag;
-  const latest = edits.findLast((edit) => edit.author.node === opener && tagOf(edit) !== '');
-  const tag = latest && tagOf(latest);
-  const opening = new Set(
+  const latestTaggedEdit = edits.findLast((edit) => edit.author.node === opener && tagOf(edit) !== '');
+  const roundTag = latestTaggedEdit && tagOf(latestTaggedEdit);
+  const openingEditIds = new Set(
     edits
-      .filter((edit) => tagOf(edit) === tag)
+      .filter((edit) => tagOf(edit) === roundTag)
       .slice(0, focus.openingEdits)
-      .map(idOf),
+      .map(editIdOf),
   );
-  const comparison = compare(merged, orderingEngine, {
+  const comparison = compare(mergeResults, referenceEngine, {
     ...options,
-    folds: false,
-    wasShared: (edit) => opening.has(idOf(edit)),
+    shouldFold: false,
+    precedesSplit: (edit) => openingEditIds.has(editIdOf(edit)),
   });
-  const isExcerpt = focus.isBelowDiagram && options.folds !== false;
+  const isExcerpt = focus.isBelowDiagram && options.shouldFold !== false;
   const fields = comparison.fields
-    .filter(({ key }) => splitKey(key).tag === tag)
+    .filter(({ key }) => splitKey(key).tag === roundTag)
     .map(({ kind, key, results }) => {
-      const shown = (parts: readonly (ComparedPart | Fold)[]) => {
-        const plain = (parts as readonly ComparedPart[])
-          .map((part) => (part.isShared ? { ...part, author: EVERYBODY } : part))
-          .filter(({ isShared, text }) => !(isShared && kind === 'counter' && text === '0'));
+      const partsToShow = (parts: readonly (ComparedPart | Fold)[]) => {
+        // Content from the opening edits loses its author, and a counter's initial 0 is left out.
+        const plainParts = (parts as readonly ComparedPart[])
+          .map((part) => (part.isBeforeSplit ? { ...part, author: INITIAL_AUTHOR } : part))
+          .filter(({ isBeforeSplit, text }) => !(isBeforeSplit && kind === 'counter' && text === '0'));
         // Lost increments go last, so that the class can add up the others.
-        if (kind === 'counter') return plain.sort((a, b) => Number(a.mark === 'lost') - Number(b.mark === 'lost'));
-        return kind === 'text' && isExcerpt ? excerptOf(plain) : plain;
+        if (kind === 'counter') return plainParts.sort((a, b) => Number(a.mark === 'lost') - Number(b.mark === 'lost'));
+        return kind === 'text' && isExcerpt ? excerptOf(plainParts) : plainParts;
       };
       return {
         kind,
         key: splitKey(key).name,
-        results: results.map((result) => ({ ...result, versions: result.versions.map(shown) })),
+        results: results.map((result) => ({ ...result, versions: result.versions.map(partsToShow) })),
       };
     });
   return { ...comparison, fields };
@@ -89,17 +101,17 @@ const EXCERPT_LETTERS = 90;
 
 /** The beginning of a text, as one line. Lost letters count, too, so all engines show the same stretch. */
 function excerptOf(parts: readonly ComparedPart[]): (ComparedPart | Fold)[] {
-  const whole = parts.map(({ text }) => text).join('');
-  if (whole.length <= EXCERPT_LETTERS) return parts.map(inOneLine);
-  const space = whole.lastIndexOf(' ', EXCERPT_LETTERS);
-  const end = space > EXCERPT_LETTERS / 2 ? space : EXCERPT_LETTERS;
-  let at = 0;
-  const shown = parts.flatMap((part) => {
-    const text = part.text.slice(0, Math.max(0, end - at));
-    at += part.text.length;
+  const wholeText = parts.map(({ text }) => text).join('');
+  if (wholeText.length <= EXCERPT_LETTERS) return parts.map(inOneLine);
+  const lastSpaceIndex = wholeText.lastIndexOf(' ', EXCERPT_LETTERS);
+  const end = lastSpaceIndex > EXCERPT_LETTERS / 2 ? lastSpaceIndex : EXCERPT_LETTERS;
+  let offset = 0;
+  const excerpt = parts.flatMap((part) => {
+    const text = part.text.slice(0, Math.max(0, end - offset));
+    offset += part.text.length;
     return text === '' ? [] : inOneLine({ ...part, text });
   });
-  return [...shown, { count: whole.length - end }];
+  return [...excerpt, { count: wholeText.length - end }];
 }
 
 const inOneLine = (part: ComparedPart): ComparedPart => ({ ...part, text: part.text.replaceAll('\n', ' ¶ ') });

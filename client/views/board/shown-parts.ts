@@ -3,30 +3,36 @@ import type { FieldKind } from '#src/protocols/merge/edit.ts';
 import { hiddenSpans, MASK, shownLetters } from '#src/room/hidden-text.ts';
 import { shownWords, type Hidden } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { USUAL_KEYS } from '../../session/student/board/default-board-fields.ts';
-import { hiddenMark, wordsAttributes, type WordsAttributes } from '../hidden-words.ts';
+import { DEFAULT_KEYS } from '../../session/student/board/default-board-fields.ts';
+import { hiddenWordsAttributes, wordsAttributes, type WordsAttributes } from '../hidden-words.ts';
 
-/** A field's parts without what the teacher has hidden, and what a click on them is about. README.md has VIEW-19. */
+/**
+ * Masks the words that the teacher has hidden in a field of the shared board, and cuts the field into pieces that the
+ * teacher can click to hide them or to show them again. A part is consecutive letters by one author, or one item.
+ */
 
-/** A part with more sentences is one thing to click, because each takes a DOM element. */
+/** A part with more sentences is only clickable as a whole, because each clickable piece takes a DOM element. */
 const MAX_SENTENCES = 20;
 
-/** Hidden letters in a row, or else letters up to the end of a sentence or a line. */
+/** Matches masked letters in a row, or else letters up to the end of a sentence or a line. */
 const SENTENCE = new RegExp(`${MASK}[${MASK}\\s]*|[^${MASK}]+?(?:[.!?\\n]\\s+|\\n|(?=${MASK})|$)`, 'g');
 
-/** The usual fields, also with a team's number. */
-const GIVEN_KEY = new RegExp(`^(${Object.values(USUAL_KEYS).join('|')})\\W*(team)?\\W*\\d*$`);
+/** Matches the keys of the fields that every board has, with or without a team's number. */
+const DEFAULT_KEY_PATTERN = new RegExp(`^(${Object.values(DEFAULT_KEYS).join('|')})\\W*(team)?\\W*\\d*$`);
 
-export const isStudentsKey = (key: string): boolean => !GIVEN_KEY.test(key);
+/** Whether a student has made up this field's key. The teacher may then have to hide it. */
+export const isCustomKey = (key: string): boolean => !DEFAULT_KEY_PATTERN.test(key);
 
-const writerOf = ({ author, writer = author }: ComparedPart): NodeId => writer;
+/** Who wrote a part's words. For a moved list item, that's who inserted it, and not who moved it. */
+const writerOf = ({ author, originalAuthor = author }: ComparedPart): NodeId => originalAuthor;
 
-type Part = ComparedPart | Fold;
+type PartOrFold = ComparedPart | Fold;
 
-export function shownParts(hidden: Hidden, kind: FieldKind, parts: readonly Part[]): readonly Part[] {
+/** The parts with their hidden words masked. */
+export function shownParts(hidden: Hidden, kind: FieldKind, parts: readonly PartOrFold[]): readonly PartOrFold[] {
   if (kind === 'counter') return parts;
-  const shown = kind === 'text' ? shownLetters : shownWords;
-  return parts.map((part) => ('text' in part ? { ...part, text: shown(hidden, writerOf(part), part.text) } : part));
+  const mask = kind === 'text' ? shownLetters : shownWords;
+  return parts.map((part) => ('text' in part ? { ...part, text: mask(hidden, writerOf(part), part.text) } : part));
 }
 
 export interface Clickable {
@@ -37,21 +43,24 @@ export interface Clickable {
 /**
  * Cuts a part into the things that the teacher can click.
  *
- * @param drawn what is drawn of the part. In a text, it has the same positions
+ * @param drawnText the part's text as it's drawn. In a text field, its letters have the positions of `part.text`
  */
-export function clickablesOf(hidden: Hidden, kind: FieldKind, part: ComparedPart, drawn: string): Clickable[] {
-  const by = writerOf(part);
-  if (kind !== 'text') return [{ text: drawn, attributes: wordsAttributes(hidden, by, part.text) }];
-  const shown = shownLetters(hidden, by, part.text).slice(0, drawn.length);
-  const spans = hiddenSpans(hidden, by, part.text);
-  const sentences = shown.match(SENTENCE) ?? [];
+export function clickablesOf(hidden: Hidden, kind: FieldKind, part: ComparedPart, drawnText: string): Clickable[] {
+  const writer = writerOf(part);
+  if (kind !== 'text') return [{ text: drawnText, attributes: wordsAttributes(hidden, writer, part.text) }];
+  const maskedText = shownLetters(hidden, writer, part.text).slice(0, drawnText.length);
+  const hiddenRanges = hiddenSpans(hidden, writer, part.text);
+  const sentences = maskedText.match(SENTENCE) ?? [];
   let end = 0;
-  return (sentences.length > MAX_SENTENCES ? [shown] : sentences).map((sentence) => {
+  return (sentences.length > MAX_SENTENCES ? [maskedText] : sentences).map((sentence) => {
     const start = end;
     end += sentence.length;
-    const phrases = spans.flatMap(({ from, to, phrase }) => (from < end && to > start ? phrase : []));
-    const isMark = hidden.authors.includes(by) || (phrases.length > 0 && sentence.replaceAll(MASK, '').trim() === '');
-    const attributes = isMark ? hiddenMark(hidden, by, phrases) : { 'data-by': by, 'data-words': sentence };
-    return { text: drawn.slice(start, end), attributes };
+    const phrases = hiddenRanges.flatMap(({ from, to, phrase }) => (from < end && to > start ? phrase : []));
+    const isHidden =
+      hidden.authors.includes(writer) || (phrases.length > 0 && sentence.replaceAll(MASK, '').trim() === '');
+    const attributes = isHidden
+      ? hiddenWordsAttributes(hidden, writer, phrases)
+      : { 'data-by': writer, 'data-words': sentence };
+    return { text: drawnText.slice(start, end), attributes };
   });
 }

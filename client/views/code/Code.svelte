@@ -1,32 +1,36 @@
 <script lang="ts">
   import { shortened } from '#src/node/trace/shortened.ts';
   import { site } from '../../route.ts';
-  import type { Fact } from '#src/lesson/observer/lesson-view.ts';
+  import type { LatestReport } from '#src/lesson/observer/activity-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import { scrollable } from '../../ui/dom/scrollable.ts';
-  import { codeOf, linesOf } from './code.ts';
+  import { loadProtocolCode, linesReporting } from './code.ts';
 
-  /** The source of the protocol that has just run. Highlights the line that reported the selected fact. */
+  /**
+   * The source code of a lab's protocol. A node reports what it has seen or decided by calling `report({…})`, and the
+   * line that made the selected node's latest report is highlighted.
+   */
   interface Props {
+    /** The lab's name. */
     lab: string;
-    /** The selected node's name and latest report. */
-    selected: { readonly name: string; readonly fact: Fact | null } | null;
+    /** The selected node's name, and its latest report. */
+    selected: { readonly name: string; readonly latestReport: LatestReport | null } | null;
   }
   const { lab, selected }: Props = $props();
   let wasOpenedByHand = $state(false);
   const isOpen = $derived(wasOpenedByHand || selected !== null);
-  const fact = $derived(selected?.fact ?? null);
-  const reported = $derived(
+  const latestReport = $derived(selected?.latestReport ?? null);
+  const reportText = $derived(
     shortened(
-      Object.entries(fact ?? {})
+      Object.entries(latestReport ?? {})
         .map(([field, value]) => `${field}: ${JSON.stringify(value)}`)
         .join(', '),
     ),
   );
 
   /** Scrolls to the highlighted line, and moves the page itself as little as possible. */
-  const show = (isLit: boolean) => (line: HTMLElement) => {
-    if (!isLit) return;
+  const scrollToIf = (isHighlighted: boolean) => (line: HTMLElement) => {
+    if (!isHighlighted) return;
     const code = line.parentElement!;
     code.scrollTop = line.offsetTop - code.offsetTop - code.clientHeight / 2;
     code.scrollIntoView({ block: 'nearest' });
@@ -36,25 +40,25 @@
 <details open={isOpen} ontoggle={({ currentTarget }) => (wasOpenedByHand = currentTarget.open)}>
   <summary>The code that ran</summary>
   {#if isOpen}
-    {#await codeOf(lab)}
+    {#await loadProtocolCode(lab)}
       <p class="dim">Fetching it…</p>
     {:then lines}
       <Boundary what="the code">
-        {@const lit = fact ? linesOf(lines, Object.keys(fact)) : new Set<number>()}
+        {@const highlighted = latestReport ? linesReporting(lines, Object.keys(latestReport)) : new Set<number>()}
         <p class="small">
           {#if selected === null}
             Choose a node to see which line reported it, or <a href={site.write(lab)} target="_blank">change it</a>.
-          {:else if fact === null}
+          {:else if latestReport === null}
             {selected.name} has reported nothing.
           {:else}
-            <b>{selected.name}</b> reported <code>{reported}</code> here:
+            <b>{selected.name}</b> reported <code>{reportText}</code> here:
           {/if}
         </p>
-        <pre {@attach scrollable}>{#each lines as { text, reports }, i (i)}<code
+        <pre {@attach scrollable}>{#each lines as { text, reportedFields }, i (i)}<code
               class="line"
-              class:reports={reports !== null}
-              class:lit={lit.has(i)}
-              {@attach show(lit.has(i))}>{text}</code
+              class:reports={reportedFields !== null}
+              class:lit={highlighted.has(i)}
+              {@attach scrollToIf(highlighted.has(i))}>{text}</code
             >{/each}</pre>
       </Boundary>
     {:catch}

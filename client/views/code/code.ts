@@ -1,43 +1,57 @@
 import { DESCRIPTION_FILES, sourcesOf } from '../../sandbox/sources.ts';
 
+/**
+ * Loads the source code of a lab's protocol for display, and finds the lines in it that call `report({…})`, by which a
+ * node tells the teacher's page what it has seen or decided.
+ */
+
 export interface CodeLine {
   readonly text: string;
   /** The fields that the line reports. Null if it reports nothing. */
-  readonly reports: readonly string[] | null;
+  readonly reportedFields: readonly string[] | null;
 }
 
-/** All code of a lab's protocol. @param lab the name of its folder */
-export async function codeOf(lab: string): Promise<readonly CodeLine[]> {
+/**
+ * The lines of all files of a lab's protocol, one file after the other.
+ *
+ * @param lab the name of the lab's folder
+ */
+export async function loadProtocolCode(lab: string): Promise<readonly CodeLine[]> {
   const files = [...(await sourcesOf(lab))].filter(([file]) => !DESCRIPTION_FILES.includes(file));
   const lines = files.flatMap(([file, text]) => [
     ...(files.length > 1 ? [`// ${file}`] : []),
     ...text.trimEnd().split('\n'),
   ]);
-  return lines.map((text) => ({ text, reports: reportedIn(text) }));
+  return lines.map((text) => ({ text, reportedFields: fieldsReportedIn(text) }));
 }
 
 /**
- * The lines that report exactly these fields. If there are none, it's all lines that report any of them: a
- * restarted node repeats several reports as one.
+ * The indexes of the lines that report exactly these fields. If there are none, it returns all lines that report any of
+ * the fields, because a restarted node repeats several reports as one.
  */
-export function linesOf(code: readonly CodeLine[], fields: readonly string[]): ReadonlySet<number> {
-  const wanted = [...fields].sort().join();
-  const reporting = code.flatMap(({ reports }, line) =>
-    reports?.some((field) => fields.includes(field)) ? [{ line, reported: [...reports].sort().join() }] : [],
+export function linesReporting(code: readonly CodeLine[], fields: readonly string[]): ReadonlySet<number> {
+  const wantedList = [...fields].sort().join();
+  const candidates = code.flatMap(({ reportedFields }, line) =>
+    reportedFields?.some((field) => fields.includes(field))
+      ? [{ line, fieldList: [...reportedFields].sort().join() }]
+      : [],
   );
-  const exact = reporting.filter(({ reported }) => reported === wanted);
-  return new Set((exact.length > 0 ? exact : reporting).map(({ line }) => line));
+  const exact = candidates.filter(({ fieldList }) => fieldList === wantedList);
+  return new Set((exact.length > 0 ? exact : candidates).map(({ line }) => line));
 }
 
-const CALL = 'report({';
+const REPORT_CALL = 'report({';
 
-/** The fields of a `report({…})` call, which must fit on one line. Commas within brackets don't separate fields. */
-function reportedIn(text: string): readonly string[] | null {
-  const begins = text.indexOf(CALL);
-  if (begins < 0) return null;
+/**
+ * The names of the fields in this line's `report({…})` call, or null if it has none. The call must fit on one line.
+ * Commas within brackets don't separate fields.
+ */
+function fieldsReportedIn(text: string): readonly string[] | null {
+  const callIndex = text.indexOf(REPORT_CALL);
+  if (callIndex < 0) return null;
   const fields = [''];
   let depth = 0;
-  for (const character of text.slice(begins + CALL.length)) {
+  for (const character of text.slice(callIndex + REPORT_CALL.length)) {
     if ('([{'.includes(character)) depth += 1;
     if (')]}'.includes(character) && depth-- === 0) break;
     if (character === ',' && depth === 0) fields.push('');

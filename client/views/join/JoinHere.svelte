@@ -1,7 +1,10 @@
 <script lang="ts">
   import { site } from '../../route.ts';
 
-  /** Shown instead of an address and a QR code if other devices can't join. */
+  /**
+   * Takes the place of the room's address and QR code where there is no server, so that only tabs of this browser can
+   * join. `code` is the room's code, if there is a room yet.
+   */
   const { code }: { code?: string } = $props();
 
   /** In another site's frame, a page has separate storage, so other tabs can't find its room. */

@@ -3,7 +3,9 @@
    * Offers the server's other addresses. A computer with Wi-Fi and a cable has two, and students may only reach one.
    */
   interface Props {
+    /** The room's URL at each of the server's addresses. */
     joinUrls: readonly string[];
+    /** The URL that the page shows now. */
     joinUrl: string;
     onchoose: (joinUrl: string) => void;
   }

@@ -1,8 +1,10 @@
 <script lang="ts">
   import { encode } from 'uqr';
 
+  /** A QR code of `text`, as an SVG. A module is one of the code's squares. */
   interface Props {
     text: string;
+    /** For screen readers. */
     label: string;
   }
   const { text, label }: Props = $props();
@@ -10,8 +12,8 @@
   /** The white border that the standard requires. Without it, phones don't find the code. */
   const QUIET_MODULES = 4;
   const code = $derived(encode(text, { ecc: 'M', border: QUIET_MODULES }));
-  /** Dark modules next to each other form one rectangle, so that no seams show. */
-  const modules = $derived(
+  /** SVG path data. Adjacent dark modules in a row form one rectangle, so that no seams show. */
+  const darkModulesPath = $derived(
     code.data
       .flatMap((row, y) =>
         [
@@ -27,7 +29,7 @@
 
 <svg viewBox="0 0 {code.size} {code.size}" role="img" aria-label={label}>
   <rect class="paper" width={code.size} height={code.size} />
-  <path class="print" d={modules} shape-rendering="crispEdges" />
+  <path class="print" d={darkModulesPath} shape-rendering="crispEdges" />
 </svg>
 
 <style>

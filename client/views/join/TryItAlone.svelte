@@ -1,15 +1,16 @@
 <script lang="ts">
-  import { CLASS_SIZES, type ClassmateSettings } from '../../session/simulated/settings.ts';
+  import { CLASS_SIZES, type SimulatedSettings } from '../../session/simulated/settings.ts';
   import Button from '../../ui/Button.svelte';
   import Choice from '../../ui/Choice.svelte';
   import Switch from '../../ui/Switch.svelte';
 
-  /** Lets a teacher choose a simulated class, and start it. */
+  /** Lets a teacher who has no class at hand choose a number of simulated students, and start a room with them. */
   interface Props {
     label?: string;
+    /** Whether the button looks like the page's main action. */
     isMain?: boolean;
     disabled: boolean;
-    onstart: (settings: Partial<ClassmateSettings>) => void;
+    onstart: (settings: Partial<SimulatedSettings>) => void;
   }
   const { label = 'Try it alone', isMain = false, disabled, onstart }: Props = $props();
 
@@ -19,18 +20,19 @@
     name: `A ${value} of ${CLASS_SIZES[value]}`,
   }));
   let size = $state<Size>('seminar');
-  let habits = $state(false);
+  /** Whether the simulated students also misbehave, as real ones do. */
+  let hasHabits = $state(false);
 </script>
 
 <div class="alone">
   <Choice label="How many simulated students" {options} chosen={size} {disabled} onchoose={(value) => (size = value)} />
-  <Switch on={habits} label="Behave like a real class" {disabled} onchange={(on) => (habits = on)} />
+  <Switch on={hasHabits} label="Behave like a real class" {disabled} onchange={(on) => (hasHabits = on)} />
   <p class="dim small">Some then come late, fall asleep, reload, never answer, write nonsense or erase everything.</p>
   <div>
     <Button
       look={isMain ? 'main' : 'normal'}
       {disabled}
-      onclick={() => onstart({ count: CLASS_SIZES[size], alive: true, habits })}>{label}</Button
+      onclick={() => onstart({ count: CLASS_SIZES[size], alive: true, habits: hasHabits })}>{label}</Button
     >
   </div>
 </div>

@@ -1,9 +1,12 @@
 <script lang="ts">
-  /** A lab's badge in a node's disc: a shape or a colour if its name is known here, and otherwise the name as text. */
+  /**
+   * A badge is a small sign that a lab puts into a node's disc, such as a lock for its holder. It's drawn as a shape or
+   * a colour if its name is known here, and otherwise as text.
+   */
   interface Props {
     badge: string;
     radius: number;
-    /** Its disc is filled. */
+    /** Whether the badge lies on a disc that is filled with a colour. */
     onColor?: boolean;
   }
   const { badge, radius, onColor = false }: Props = $props();
@@ -13,10 +16,12 @@
     lock: 'M-6-1H6V8H-6zM-3.5-1v-3a3.5 3.5 0 0 1 7 0v3',
     cup: 'M-8-4H3v7a4 4 0 0 1-4 4H-4a4 4 0 0 1-4-4zM3-2h2a2 2 0 0 1 0 4H3',
   };
+  /** The badges are designed for a disc of this radius, and scaled to the real one. */
+  const DESIGN_RADIUS = 17;
   const COLOURS = ['red', 'blue', 'green'];
 </script>
 
-<g transform="scale({(radius / 17).toFixed(2)})" aria-hidden="true">
+<g transform="scale({(radius / DESIGN_RADIUS).toFixed(2)})" aria-hidden="true">
   {#if COLOURS.includes(badge)}
     <circle class={badge} r="9" />
   {:else if BADGE_PATHS[badge]}

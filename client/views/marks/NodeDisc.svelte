@@ -5,13 +5,16 @@
 
   /** A node's disc as an icon. Screen readers skip it, because the text next to it says the same. */
   interface Props {
+    /** The node's state, such as joined or crashed. */
     look: NodeLook;
     /** In pixels. */
     size?: number;
+    /** Draws further SVG marks over the disc. */
     overlay?: Snippet<[radius: number]>;
   }
   const { look, size = 20, overlay }: Props = $props();
   const half = $derived(size / 2);
+  /** Leaves a margin for the disc's outline. */
   const radius = $derived(half - Math.max(2, size * 0.06));
 </script>
 

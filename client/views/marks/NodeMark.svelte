@@ -1,7 +1,10 @@
 <script lang="ts">
-  import { type NodeLook, wave } from './node-look.ts';
+  import { type NodeLook, wavyCircle } from './node-look.ts';
 
-  /** A disc around the origin of its SVG group. Its shape shows the state, and colour only repeats it. */
+  /**
+   * Draws a node as a disc around the origin of its SVG group. The outline and a glyph show the node's state (`look`),
+   * so nothing depends on colour alone. Sizes are in pixels, and the glyphs are designed for a radius of 24.
+   */
   interface Props {
     look: NodeLook;
     radius: number;
@@ -9,22 +12,23 @@
   }
   const { look, radius: r, selected = false }: Props = $props();
 
-  const CRESTS = 9;
-  const quiet = $derived(['unplugged', 'dead', 'unknown', 'crashed', 'asleep'].includes(look));
-  const stroke = $derived(r < 12 ? 1.8 : r > 28 ? 2.5 : 2);
+  /** A suspected node has a wavy outline. */
+  const WAVE_CRESTS = 9;
+  const isInactive = $derived(['unplugged', 'dead', 'unknown', 'crashed', 'asleep'].includes(look));
+  const strokeWidth = $derived(r < 12 ? 1.8 : r > 28 ? 2.5 : 2);
   /** Most nodes have no glyph, and a page may draw hundreds, so the empty group is left out. */
   const isPlain = $derived(look === 'joined' || look === 'suspected' || look === 'dead');
 </script>
 
 {#if selected}<circle class="halo" r={r + 5} />{/if}
 {#if look === 'suspected'}
-  <path class="ring" d={wave(r, CRESTS)} stroke-width={stroke} />
+  <path class="ring" d={wavyCircle(r, WAVE_CRESTS)} stroke-width={strokeWidth} />
 {:else}
   <circle
     class="ring"
-    class:quiet
+    class:quiet={isInactive}
     {r}
-    stroke-width={stroke}
+    stroke-width={strokeWidth}
     stroke-dasharray={look === 'unplugged' || look === 'dead'
       ? `${r * 0.3} ${r * 0.22}`
       : look === 'joining'

@@ -1,41 +1,47 @@
 <script lang="ts">
   import type { RoleLook } from './node-look.ts';
 
+  /**
+   * Draws a node's role in Raft around its disc: a ring and a crown for a leader, and a dashed ring for a candidate. An
+   * arc inside the disc shows how much of the election timeout is left. Sizes are in pixels.
+   */
   interface Props {
     look: RoleLook;
     radius: number;
-    /** Writes the term into the disc, if there's room and nothing else is drawn there. */
+    /** Writes the Raft term into the disc, if there's room. Only set this if nothing else is drawn there. */
     withTerm?: boolean;
   }
   const { look, radius: r, withTerm = false }: Props = $props();
 
-  const ringRadius = $derived(r + (r < 14 ? 3.5 : 5));
-  const stroke = $derived(r < 14 ? 1.8 : 2.5);
-  const crown = $derived(r < 14 ? 0.75 : r > 28 ? 1.25 : 1);
+  /** Discs below this radius get finer marks, and have no room for the term. */
+  const SMALL_RADIUS = 14;
+  const ringRadius = $derived(r + (r < SMALL_RADIUS ? 3.5 : 5));
+  const strokeWidth = $derived(r < SMALL_RADIUS ? 1.8 : 2.5);
+  const crownScale = $derived(r < SMALL_RADIUS ? 0.75 : r > 28 ? 1.25 : 1);
 </script>
 
 <g class="role">
   {#if look.role === 'leader'}
-    <circle class="ring" r={ringRadius} stroke-width={stroke} />
+    <circle class="ring" r={ringRadius} stroke-width={strokeWidth} />
     <path
       class="crown"
-      transform="translate(0 {-ringRadius - 4}) scale({crown})"
+      transform="translate(0 {-ringRadius - 4}) scale({crownScale})"
       d="M-9 0l-2-11 6.5 5L0-15l4.5 9 6.5-5-2 11z"
     />
   {:else if look.role === 'candidate'}
-    <circle class="ring" r={ringRadius} stroke-width={stroke} stroke-dasharray="6 4.5" />
+    <circle class="ring" r={ringRadius} stroke-width={strokeWidth} stroke-dasharray="6 4.5" />
   {/if}
   {#if look.timeoutShareLeft !== null}
     <circle
       class="left"
-      r={r - (r < 14 ? 3.2 : 4.5)}
-      stroke-width={stroke}
+      r={r - (r < SMALL_RADIUS ? 3.2 : 4.5)}
+      stroke-width={strokeWidth}
       pathLength="1"
       transform="rotate(-90)"
       style:--spent={1 - look.timeoutShareLeft}
     />
   {/if}
-  {#if withTerm && look.term > 0 && r >= 14}
+  {#if withTerm && look.term > 0 && r >= SMALL_RADIUS}
     <text text-anchor="middle" dy="0.36em" font-size={look.term < 100 ? 16 : 13}>{look.term}</text>
   {/if}
 </g>

@@ -1,20 +1,22 @@
 <script lang="ts" module>
   import type { Verdict } from '#src/protocols/membership/peer.ts';
-  import { wave } from './node-look.ts';
+  import { wavyCircle } from './node-look.ts';
 
-  const MARKS: { readonly [V in Verdict]: string } = {
+  /** SVG paths: a dot, a wavy circle and a cross. */
+  const PATHS: { readonly [V in Verdict]: string } = {
     alive: 'M-2.2 0a2.2 2.2 0 1 0 4.4 0a2.2 2.2 0 1 0-4.4 0Z',
-    suspect: wave(4.4, 6),
+    suspect: wavyCircle(4.4, 6),
     dead: 'M-4.4-4.4L4.4 4.4M4.4-4.4L-4.4 4.4',
   };
 </script>
 
 <script lang="ts">
+  /** An icon for what one node's failure detector believes about another node. */
   const { verdict }: { verdict: Verdict } = $props();
 </script>
 
 <svg width="14" height="14" viewBox="-7 -7 14 14" class={verdict} aria-hidden="true">
-  <path d={MARKS[verdict]} />
+  <path d={PATHS[verdict]} />
 </svg>
 
 <style>

@@ -1,10 +1,11 @@
 import { distance, type Point } from '../mesh/layout/geometry.ts';
 
-/** SVG paths for a line to stroke, and for a head to fill whose tip is at `to`. */
+/** The SVG paths of an arrow: a line to stroke, and a head to fill, which is `headPx` long and has its tip at `to`. */
 export function arrowPaths(from: Point, to: Point, headPx: number): { line: string; head: string } {
   const length = distance(from, to) || 1;
   const [dx, dy] = [((to.x - from.x) * headPx) / length, ((to.y - from.y) * headPx) / length];
   const [x, y] = [to.x - dx, to.y - dy];
+  // The head's base is at (x, y), and reaches 0.42 of the head's length to each side.
   return {
     line: `M${from.x} ${from.y}L${x} ${y}`,
     head: `M${to.x} ${to.y}L${x - 0.42 * dy} ${y + 0.42 * dx}L${x + 0.42 * dy} ${y - 0.42 * dx}z`,

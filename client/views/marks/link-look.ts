@@ -1,7 +1,7 @@
-import type { Rule } from '#src/node/network/link-rule.ts';
-import type { LinkState, Path } from '#src/node/wire/link-messages.ts';
+import type { LinkFaults } from '#src/node/network/link-rule.ts';
+import type { LinkState, LinkPath } from '#src/node/wire/link-messages.ts';
 
-/** `split`: only one end reports it as open. */
+/** A link's look is the state in which it's drawn. It's `split` if only one end reports the link as open. */
 export type LinkLook = LinkState | 'relayed' | 'split';
 
 export const LINK_WORDS: { readonly [Look in LinkLook]: string } = {
@@ -13,11 +13,12 @@ export const LINK_WORDS: { readonly [Look in LinkLook]: string } = {
   split: 'only one end says it is open',
 };
 
-/** If one end is silent, the other's report counts for both. */
+/** The state that each end of a link reports. If one end reports nothing, the other's report counts for both. */
 export interface LinkEnds {
   readonly a: LinkState;
   readonly b: LinkState;
-  readonly path?: Path | null;
+  /** Whether the link is direct, or relayed by the server. */
+  readonly path?: LinkPath | null;
 }
 
 export function lookOfLink({ a, b, path }: LinkEnds): LinkLook {
@@ -27,7 +28,7 @@ export function lookOfLink({ a, b, path }: LinkEnds): LinkLook {
   return a === 'connecting' || b === 'connecting' ? 'connecting' : 'closed';
 }
 
-/** One direction of a link is drawn by its worst fault. */
+/** One direction of a link is drawn by its worst injected fault. It's `clear` if it has none. */
 export type DirectionLook = 'clear' | 'slow' | 'lossy' | 'garbled' | 'blackhole' | 'cut';
 
 export const DIRECTION_WORDS: { readonly [Look in DirectionLook]: string } = {
@@ -39,7 +40,7 @@ export const DIRECTION_WORDS: { readonly [Look in DirectionLook]: string } = {
   cut: 'cut by the teacher',
 };
 
-export function lookOfDirection(rule: Rule): DirectionLook {
+export function lookOfDirection(rule: LinkFaults): DirectionLook {
   const { cut, blackhole, loss = 0, duplicate = 0, reorder = 0, corrupt = 0, latencyMs = 0 } = rule;
   if (cut === true) return 'cut';
   if (blackhole === true) return 'blackhole';

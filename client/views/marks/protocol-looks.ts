@@ -1,3 +1,4 @@
+/** The name and the colour that a protocol's messages have in pictures and their legends. */
 export interface ProtocolLook {
   readonly name: string;
   /** A token from `ui/tokens.css` with a contrast of at least 3:1 on every background. */
@@ -13,31 +14,31 @@ const LOOKS: ReadonlyMap<string, ProtocolLook> = new Map([
   ['membership', { name: 'heartbeats', color: 'var(--hue-green)' }],
   ['overlay', { name: 'views', color: 'var(--hue-olive)' }],
   ['timesync', { name: 'clock sync', color: 'var(--hue-pink)' }],
-  // The textbook's example, for simulated traces.
+  // Simple flooding, which only occurs in simulated traces.
   ['flood', { name: 'messages', color: 'var(--hue-blue)' }],
 ]);
 
 /** These protocols run during every lesson and send most of the messages, so views play them down. */
-const BACKGROUND: ReadonlySet<string> = new Set(['membership', 'overlay', 'timesync']);
+const BACKGROUND_PROTOCOLS: ReadonlySet<string> = new Set(['membership', 'overlay', 'timesync']);
 
-/** The colour of unlisted protocols. Those are labs, whose messages are shown on their own. */
-const OTHER = 'var(--ink)';
+/** The colour of unlisted protocols. They belong to labs, and need no colour, as a lab's messages are shown alone. */
+const DEFAULT_COLOR = 'var(--ink)';
 
 export function lookOfProtocol(protocol: string): ProtocolLook {
-  return LOOKS.get(protocol) ?? { name: protocol.replaceAll('-', ' '), color: OTHER };
+  return LOOKS.get(protocol) ?? { name: protocol.replaceAll('-', ' '), color: DEFAULT_COLOR };
 }
 
-const REPLIES: ReadonlySet<string> = new Set(['pong', 'answer', 'ack', 'nack', 'reply']);
+const REPLY_KINDS: ReadonlySet<string> = new Set(['pong', 'answer', 'ack', 'nack', 'reply']);
 
 export function isReply(kind: string): boolean {
-  return REPLIES.has(kind);
+  return REPLY_KINDS.has(kind);
 }
 
-export const isBackground = (protocol: string): boolean => BACKGROUND.has(protocol);
+export const isBackground = (protocol: string): boolean => BACKGROUND_PROTOCOLS.has(protocol);
 
 /** Sorts protocols as in the legend. Unlisted ones come last. */
-export function inOrder(protocols: Iterable<string>): readonly string[] {
-  const seen = new Set(protocols);
-  const known = [...LOOKS.keys()].filter((protocol) => seen.delete(protocol));
-  return [...known, ...[...seen].sort()];
+export function inLegendOrder(protocols: Iterable<string>): readonly string[] {
+  const unlisted = new Set(protocols);
+  const listed = [...LOOKS.keys()].filter((protocol) => unlisted.delete(protocol));
+  return [...listed, ...[...unlisted].sort()];
 }

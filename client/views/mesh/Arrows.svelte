@@ -2,18 +2,19 @@
   import { arrowPaths } from '../marks/arrow.ts';
   import type { MeshArrow } from './drawn-mesh.ts';
   import { lineBetween } from './layout/geometry.ts';
-  import type { Places } from './layout/ring.ts';
+  import type { NodePlaces } from './layout/ring.ts';
 
-  const { arrows, places }: { arrows: readonly MeshArrow[]; places: Places } = $props();
+  /** Draws arrows between nodes in the picture of the class. `places` has each node's position and radius. */
+  const { arrows, places }: { arrows: readonly MeshArrow[]; places: NodePlaces } = $props();
 </script>
 
 <g aria-hidden="true">
   {#each arrows as { from, to, color, isDashed } (to)}
     {@const [a, b] = [places.get(from), places.get(to)]}
     {#if a && b}
-      {@const width = Math.max(1.2, Math.min(3.5, b.radius / 6))}
-      {@const { line, head } = arrowPaths(...lineBetween(a, b, 3), 4.5 * width)}
-      <path d={line} style:stroke={color} stroke-width={width} stroke-dasharray={isDashed ? '7 6' : null} />
+      {@const strokeWidth = Math.max(1.2, Math.min(3.5, b.radius / 6))}
+      {@const { line, head } = arrowPaths(...lineBetween(a, b, 3), 4.5 * strokeWidth)}
+      <path d={line} style:stroke={color} stroke-width={strokeWidth} stroke-dasharray={isDashed ? '7 6' : null} />
       <path d={head} style:fill={color} />
     {/if}
   {/each}

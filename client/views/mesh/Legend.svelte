@@ -5,23 +5,27 @@
   import { COMBINED_WORDS, combinedLookOf, linkSample, type LinkShape } from './link-paths.ts';
   import LinkPaths from './LinkPaths.svelte';
 
-  /** Explains only the marks that are in the picture now. */
+  /**
+   * The legend for a picture of the mesh. It has an entry for each look (drawn state) that these nodes and links have.
+   */
   interface Props {
     nodes: readonly { readonly look: NodeLook }[];
     links: readonly LinkShape[];
+    /** Further entries, as `li` elements. */
     children?: Snippet;
   }
   const { nodes, links, children }: Props = $props();
 
   const nodeLooks = $derived([...new Set(nodes.map(({ look }) => look))].sort());
-  const samples = $derived([...new Map(links.map((link) => [combinedLookOf(link), link]))]);
+  /** One link for each look. */
+  const sampleLinks = $derived([...new Map(links.map((link) => [combinedLookOf(link), link]))]);
 </script>
 
 <ul class="tiny dim marks" aria-label="What the marks mean">
   {#each nodeLooks as look (look)}
     <li><NodeDisc {look} size={24} />{LOOK_WORDS[look]}</li>
   {/each}
-  {#each samples as [look, link] (look)}
+  {#each sampleLinks as [look, link] (look)}
     <li>
       <svg width="46" height="16" viewBox="0 -8 46 16" aria-hidden="true"><LinkPaths paths={linkSample(link)} /></svg>
       {COMBINED_WORDS[look]}
@@ -31,7 +35,7 @@
 </ul>
 
 <style>
-  /* The last row has to read it, too. */
+  /* On the projector, the legend has to be readable from the back of the room. */
   @media (min-width: 900px) {
     :global([data-for='class']) ul {
       font-size: var(--size-text);

@@ -2,6 +2,7 @@
   import './links.css';
   import { type LinkPaths, PATH_KINDS } from './link-paths.ts';
 
+  /** Draws links as one SVG path for each kind of line or mark. `links.css` styles the kinds. */
   const { paths }: { paths: LinkPaths } = $props();
 </script>
 

@@ -1,50 +1,54 @@
 <script lang="ts">
-  import HintMark from '../marks/HintMark.svelte';
-  import { HINT_WORDS, HINTS } from '../marks/hints.ts';
+  import FaultMark from '../marks/FaultMark.svelte';
+  import { FAULT_ICON_WORDS, FAULT_ICONS } from '../marks/fault-icons.ts';
   import RoleMark from '../marks/RoleMark.svelte';
   import { lookOfProtocol } from '../marks/protocol-looks.ts';
   import type { DrawnMesh } from './drawn-mesh.ts';
-  import { SHORTEST_FLIGHT_MS } from './flights/flight-course.ts';
-  import type { MotionCount } from './flights/flight-source.ts';
+  import { MIN_FLIGHT_MS } from './flights/flight-animation.ts';
+  import type { FlightCounts } from './flights/flight-source.ts';
   import Legend from './Legend.svelte';
 
+  /**
+   * The legend for the picture of the whole class. It adds Raft's roles, the nodes' faults, the wall of a partition and
+   * the moving messages to `Legend.svelte`, each only if the picture shows it now.
+   */
   interface Props {
     mesh: DrawnMesh;
-    /** Null if no messages are ever shown. */
-    count: MotionCount | null;
+    /** The counts of the messages in flight. Null if none are animated. */
+    flightCounts: FlightCounts | null;
   }
-  const { mesh, count }: Props = $props();
+  const { mesh, flightCounts }: Props = $props();
 
   /** The roles that need an entry. Followers look like any other node. */
   const roles = $derived(
     (['leader', 'candidate'] as const).filter((role) => mesh.nodes.some((node) => node.role?.role === role)),
   );
   /** In a larger class, the discs are too small to show terms. */
-  const MAX_WITH_TERMS = 24;
-  const elected = $derived(
-    mesh.nodes.length <= MAX_WITH_TERMS && mesh.nodes.some(({ role }) => role !== null && role.term > 0),
+  const MAX_NODES_WITH_TERMS = 24;
+  const showsTerms = $derived(
+    mesh.nodes.length <= MAX_NODES_WITH_TERMS && mesh.nodes.some(({ role }) => role !== null && role.term > 0),
   );
-  const waiting = $derived(mesh.nodes.some(({ role }) => (role?.timeoutShareLeft ?? null) !== null));
-  const hints = $derived(HINTS.filter((hint) => mesh.nodes.some((node) => node.hints.includes(hint))));
+  const showsTimeouts = $derived(mesh.nodes.some(({ role }) => (role?.timeoutShareLeft ?? null) !== null));
+  const faultIcons = $derived(FAULT_ICONS.filter((icon) => mesh.nodes.some((node) => node.faultIcons.includes(icon))));
 </script>
 
 <!-- Healthy nodes and links need no entry. Nor do links across a wall, because the wall has its own. -->
 <Legend
   nodes={mesh.nodes.filter(({ look }) => look !== 'joined')}
-  links={mesh.links.filter(({ look, walled }) => look !== 'clear' && !walled)}
+  links={mesh.links.filter(({ look, isAcrossWall }) => look !== 'clear' && !isAcrossWall)}
 >
   {#each roles as role (role)}
-    {@const top = role === 'leader' ? 24 : 11}
+    {@const topPx = role === 'leader' ? 24 : 11}
     <li>
-      <svg width="22" height={top + 11} viewBox="-11 {-top} 22 {top + 11}" aria-hidden="true">
+      <svg width="22" height={topPx + 11} viewBox="-11 {-topPx} 22 {topPx + 11}" aria-hidden="true">
         <circle class="node" r="5.5" />
         <RoleMark look={{ role, term: 0, timeoutShareLeft: null }} radius={5.5} />
       </svg>
       {role}
     </li>
   {/each}
-  {#if elected}<li>the number is the term</li>{/if}
-  {#if waiting}
+  {#if showsTerms}<li>the number is the term</li>{/if}
+  {#if showsTimeouts}
     <li>
       <svg width="22" height="22" viewBox="-11 -11 22 22" aria-hidden="true">
         <circle class="node" r="9.5" />
@@ -53,12 +57,12 @@
       election timeout
     </li>
   {/if}
-  {#each hints as hint (hint)}
+  {#each faultIcons as icon (icon)}
     <li>
       <svg width="18" height="18" viewBox="-9 -9 18 18" aria-hidden="true">
-        <HintMark {hint} />
+        <FaultMark {icon} />
       </svg>
-      {HINT_WORDS[hint]}
+      {FAULT_ICON_WORDS[icon]}
     </li>
   {/each}
   {#if mesh.isPartitioned}
@@ -69,8 +73,8 @@
       nothing passes
     </li>
   {/if}
-  {#if count !== null}
-    {#each count.protocols as protocol (protocol)}
+  {#if flightCounts !== null}
+    {#each flightCounts.protocols as protocol (protocol)}
       {@const { name, color } = lookOfProtocol(protocol)}
       <li>
         <svg width="12" height="12" viewBox="-6 -6 12 12" aria-hidden="true">
@@ -91,10 +95,12 @@
       </svg>
       lost
     </li>
-    <li class="tool" title="They are drawn for {SHORTEST_FLIGHT_MS} ms, so that their way can be seen.">
+    <li class="tool" title="They are drawn for {MIN_FLIGHT_MS} ms, so that their way can be seen.">
       quick messages are drawn slower
     </li>
-    {#if count.drawn < count.all}<li class="tool">{count.drawn} of {count.all} drawn</li>{/if}
+    {#if flightCounts.drawnCount < flightCounts.totalCount}<li class="tool">
+        {flightCounts.drawnCount} of {flightCounts.totalCount} drawn
+      </li>{/if}
   {/if}
 </Legend>
 

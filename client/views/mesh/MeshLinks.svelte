@@ -2,29 +2,30 @@
   import type { DrawnLink } from './drawn-parts.ts';
   import { addLink, type LinkPaths } from './link-paths.ts';
   import Paths from './LinkPaths.svelte';
-  import type { Places } from './layout/ring.ts';
+  import type { NodePlaces } from './layout/ring.ts';
 
+  /** Draws links between the nodes' discs. `places` has each node's position and radius. */
   interface Props {
     links: readonly DrawnLink[];
-    places: Places;
+    places: NodePlaces;
     /** `strong` if these links are highlighted, and `faint` if other links are. */
-    look?: 'faint' | 'strong' | undefined;
+    emphasis?: 'faint' | 'strong' | undefined;
   }
-  const { links, places, look }: Props = $props();
+  const { links, places, emphasis }: Props = $props();
 
-  /** With more links than a full mesh of twelve, open ones get thinner, so that the others stand out. */
+  /** With more than 66 links, a full mesh of twelve nodes, open links get thinner, so that the others stand out. */
   const openWidth = $derived(Math.max(0.3, 1.4 * Math.min(1, Math.sqrt(66 / links.length))));
   const paths = $derived.by(() => {
-    const all: LinkPaths = {};
+    const pathsByKind: LinkPaths = {};
     for (const link of links) {
       const [a, b] = [places.get(link.a), places.get(link.b)];
-      if (a && b) addLink(all, link, a, b);
+      if (a && b) addLink(pathsByKind, link, a, b);
     }
-    return all;
+    return pathsByKind;
   });
 </script>
 
-<g class={look} style:--open-width={openWidth} aria-hidden="true"><Paths {paths} /></g>
+<g class={emphasis} style:--open-width={openWidth} aria-hidden="true"><Paths {paths} /></g>
 
 <style>
   .faint {

@@ -1,24 +1,27 @@
 <script lang="ts">
   import BadgeMark from '../marks/BadgeMark.svelte';
-  import HintMark from '../marks/HintMark.svelte';
+  import FaultMark from '../marks/FaultMark.svelte';
   import NodeMark from '../marks/NodeMark.svelte';
   import RoleMark from '../marks/RoleMark.svelte';
   import { type MeshNode, NEW_NODES_PER_FRAME } from './drawn-mesh.ts';
-  import type { MeshStage } from './mesh-stage.svelte.ts';
+  import type { MeshLayout } from './mesh-layout.svelte.ts';
   import NodeName from './NodeName.svelte';
 
+  /** Draws the nodes in the picture of the class, each as a button with its state, role, badge, faults and name. */
   interface Props {
     nodes: readonly MeshNode[];
-    stage: MeshStage;
-    selected: ReadonlySet<string>;
+    layout: MeshLayout;
+    selectedIds: ReadonlySet<string>;
+    /** The side that each node would be on, while the teacher prepares a partition. Otherwise null. */
     sides: ReadonlyMap<string, 'one' | 'other'> | null;
     /** Handles a key press on a node. Returns true if the key did something. */
     onkey: (event: KeyboardEvent, id: string) => boolean;
     /** A click without a pointer, from a screen reader. */
     onpress: (id: string) => void;
   }
-  const { nodes, stage, selected, sides, onkey, onpress }: Props = $props();
+  const { nodes, layout, selectedIds, sides, onkey, onpress }: Props = $props();
 
+  /** A large class appears over a few animation frames. Drawing it in one would freeze the page. */
   let drawnCount = $state(NEW_NODES_PER_FRAME);
   $effect(() => {
     if (drawnCount >= nodes.length) return;
@@ -27,22 +30,26 @@
   });
 
   const SIDE_WORDS = { one: 'on the first side', other: 'on the second side' } as const;
+  const FIRST_ICON_RADIANS = -0.9;
+  const ICON_SPACING_PX = 17;
   /** The SVG transform of a node's `i`th fault icon. They follow its ring clockwise, from the upper right. */
-  function hintAt(i: number, radius: number): string {
+  function iconTransform(i: number, radius: number): string {
     const distancePx = radius + 5;
-    const angle = -0.9 + (i * 17) / distancePx;
+    const angle = FIRST_ICON_RADIANS + (i * ICON_SPACING_PX) / distancePx;
     return `translate(${(distancePx * Math.cos(angle)).toFixed(1)} ${(distancePx * Math.sin(angle)).toFixed(1)})`;
   }
 
   function ariaLabelOf(node: MeshNode): string {
     const side = sides?.get(node.id);
-    return side === undefined ? `${node.name}: ${node.words}` : `${node.name}: ${SIDE_WORDS[side]}, ${node.words}`;
+    return side === undefined
+      ? `${node.name}: ${node.description}`
+      : `${node.name}: ${SIDE_WORDS[side]}, ${node.description}`;
   }
 </script>
 
 {#each nodes.slice(0, drawnCount) as node (node.id)}
-  {@const place = stage.places.get(node.id)}
-  {@const name = stage.names.get(node.id)}
+  {@const place = layout.places.get(node.id)}
+  {@const placedName = layout.names.get(node.id)}
   {#if place}
     {@const { x, y, radius } = place}
     <g
@@ -55,29 +62,30 @@
         role="button"
         tabindex="0"
         data-node={node.id}
-        aria-pressed={sides ? sides.get(node.id) === 'one' : selected.has(node.id)}
+        aria-pressed={sides ? sides.get(node.id) === 'one' : selectedIds.has(node.id)}
         aria-label={ariaLabelOf(node)}
         onclick={(event) => {
+          // Only a click without a pointer has a `detail` of 0. `MeshInput` handles the others.
           if (event.detail === 0) onpress(node.id);
         }}
         onkeydown={(event) => {
           if (onkey(event, node.id)) event.preventDefault();
         }}
       >
-        {#if !name}<title>{node.name}: {node.words}</title>{/if}
+        {#if !placedName}<title>{node.name}: {node.description}</title>{/if}
         <circle class="reach" r={Math.max(radius + 3, 13)} />
         {#if sides}<circle class="side" r={radius + 6} />{/if}
-        <NodeMark look={node.look} {radius} selected={selected.has(node.id)} />
+        <NodeMark look={node.look} {radius} selected={selectedIds.has(node.id)} />
         {#if node.isFilled}<circle class="filled" r={radius} />{/if}
         {#if node.role}
           <RoleMark look={node.role} {radius} withTerm={node.look === 'joined'} />
         {/if}
         {#if node.badge}<BadgeMark badge={node.badge} {radius} onColor={node.isFilled === true} />{/if}
-        {#each node.hints as hint, i (hint)}
-          <g transform={hintAt(i, radius)}><HintMark {hint} /></g>
+        {#each node.faultIcons as icon, i (icon)}
+          <g transform={iconTransform(i, radius)}><FaultMark {icon} /></g>
         {/each}
       </g>
-      {#if name}<NodeName {node} {name} />{/if}
+      {#if placedName}<NodeName {node} name={placedName} />{/if}
     </g>
   {/if}
 {/each}

@@ -4,17 +4,20 @@
   import type { DrawnLink, DrawnNode } from './drawn-parts.ts';
   import { distance } from './layout/geometry.ts';
   import MeshLinks from './MeshLinks.svelte';
-  import { nameAround } from './layout/name-position.ts';
+  import { nameOnOuterSide } from './layout/name-position.ts';
   import NodeName from './NodeName.svelte';
   import { type NodePlace, placeAround } from './layout/ring.ts';
 
+  /** The mesh on a student's phone: their own node in the middle, and its peers on a ring around it. */
   interface Props {
+    /** For screen readers. */
     label: string;
     nodes: readonly DrawnNode[];
     links: readonly DrawnLink[];
     centreId: string;
+    /** Draws further SVG marks over a node's disc. */
     overlay: Snippet<[node: DrawnNode, radius: number]>;
-    /** What a tap on a node, or on the link to it, does. */
+    /** By node id: what a tap on that node, or on the link to it, does. */
     taps: ReadonlyMap<string, { readonly label: string; readonly act: () => void }>;
   }
   const { label, nodes, links, centreId, overlay, taps }: Props = $props();
@@ -38,18 +41,19 @@
     const centre = places.get(centreId)!;
     const length = distance(centre, place) || 1;
     const [dx, dy] = [(place.x - centre.x) / length, (place.y - centre.y) / length];
-    const half = Math.min(place.spacing / 2, REACH_PX);
-    const corner = (along: number, aside: number) =>
-      `${(place.x + dx * along - dy * aside).toFixed(1)},${(place.y + dy * along + dx * aside).toFixed(1)}`;
-    const start = centre.radius - length;
-    const narrow = (half * centre.radius) / length;
+    const halfWidth = Math.min(place.spacing / 2, REACH_PX);
+    // Corners are measured from the node's disc: `along` the link, away from the centre, and `sideways` from it.
+    const corner = (along: number, sideways: number) =>
+      `${(place.x + dx * along - dy * sideways).toFixed(1)},${(place.y + dy * along + dx * sideways).toFixed(1)}`;
+    const innerEnd = centre.radius - length;
+    const innerHalfWidth = (halfWidth * centre.radius) / length;
     return [
-      corner(start, narrow),
-      corner(0, half),
-      corner(REACH_PX, half),
-      corner(REACH_PX, -half),
-      corner(0, -half),
-      corner(start, -narrow),
+      corner(innerEnd, innerHalfWidth),
+      corner(0, halfWidth),
+      corner(REACH_PX, halfWidth),
+      corner(REACH_PX, -halfWidth),
+      corner(0, -halfWidth),
+      corner(innerEnd, -innerHalfWidth),
     ].join(' ');
   }
 
@@ -71,9 +75,9 @@
           <NodeMark look={node.look} {radius} />
           {@render overlay(node, radius)}
           {#if place.isNameless}
-            <title>{node.name}: {node.words}</title>
+            <title>{node.name}: {node.description}</title>
           {:else}
-            <NodeName {node} name={nameAround(node, place, box)} overLinks={node.id === centreId} />
+            <NodeName {node} name={nameOnOuterSide(node, place, box)} overLinks={node.id === centreId} />
           {/if}
         </g>
       {/each}
@@ -86,7 +90,7 @@
             tabindex="0"
             aria-label={tap.label}
             onclick={tap.act}
-            onkeydown={(event) => onkeydown(event, tap.act)}><title>{node.words}</title></polygon
+            onkeydown={(event) => onkeydown(event, tap.act)}><title>{node.description}</title></polygon
           >
         {/if}
       {/each}

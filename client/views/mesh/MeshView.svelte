@@ -7,35 +7,44 @@
   import MeshLinks from './MeshLinks.svelte';
   import MeshNodes from './MeshNodes.svelte';
   import { MeshInput, type MeshInputActions } from './mesh-input.ts';
-  import { MeshStage } from './mesh-stage.svelte.ts';
-  import type { FlightSource, MotionCount } from './flights/flight-source.ts';
+  import { MeshLayout } from './mesh-layout.svelte.ts';
+  import type { FlightSource, FlightCounts } from './flights/flight-source.ts';
   import Wall from './Wall.svelte';
-  import { smooth } from './wall.ts';
+  import { smoothPath } from './wall.ts';
 
+  /**
+   * The interactive picture of the whole class: nodes, links, messages in flight, and the wall of a partition. Nodes
+   * can be selected and dragged, and the teacher can draw a line to split the class.
+   */
   interface Props extends MeshInputActions {
+    /** For screen readers. */
     label: string;
     mesh: DrawnMesh;
-    motion: FlightSource | null;
+    /** The messages to animate along the links. Null for none. */
+    flightSource: FlightSource | null;
     /** Margins in pixels, in which no node is placed. */
     insets: { readonly top: number; readonly bottom: number };
     selectedNodes: ReadonlySet<string>;
     /** The nodes to draw a box around: the team that the space-time diagram shows. */
     outlinedNodes: readonly { readonly id: string }[];
-    /** Keys of links. */
+    /** The keys of the selected links. */
     selectedLinks: ReadonlySet<string>;
+    /** The side that each node would be on, while the teacher prepares a partition. Otherwise null. */
     sides: ReadonlyMap<string, 'one' | 'other'> | null;
+    /** The line that is being drawn. */
     stroke: readonly Point[];
-    oncount: (count: MotionCount) => void;
+    /** Is called with the counts of the messages in flight, for the legend. */
+    oncount: (counts: FlightCounts) => void;
   }
   const props: Props = $props();
-  const { label, mesh, motion, insets, selectedNodes, selectedLinks } = $derived(props);
-  const { sides, outlinedNodes, drawing, stroke, oncount } = $derived(props);
+  const { label, mesh, flightSource, insets, selectedNodes, selectedLinks } = $derived(props);
+  const { sides, outlinedNodes, isDrawing, stroke, oncount } = $derived(props);
 
-  const stage = new MeshStage();
-  const input = new MeshInput(stage, () => props);
+  const layout = new MeshLayout();
+  const input = new MeshInput(layout, () => props);
   let width = $state(0);
   let height = $state(0);
-  let hoveredLink = $state<string | null>(null);
+  let hoveredLinkKey = $state<string | null>(null);
   const box = $derived<Box>({
     left: 4,
     top: insets.top,
@@ -44,35 +53,39 @@
   });
   /** The keys of highlighted links, and the ids of nodes whose links are all highlighted. */
   const highlighted = $derived(
-    new Set([...selectedNodes, ...selectedLinks, ...(hoveredLink === null ? [] : [hoveredLink])]),
+    new Set([...selectedNodes, ...selectedLinks, ...(hoveredLinkKey === null ? [] : [hoveredLinkKey])]),
   );
   const isHighlighted = ({ key, a, b }: MeshLink): boolean =>
     highlighted.has(key) || highlighted.has(a) || highlighted.has(b);
-  /** With more links than this, those across a wall aren't drawn as stubs. They would only blur the picture. */
-  const MAX_WITH_STUBS = 500;
+  /**
+   * A link across a wall is drawn as a short stub at each end. With more links than this, stubs only blur the picture.
+   */
+  const MAX_LINKS_WITH_STUBS = 500;
   const unhighlightedLinks = $derived(
-    mesh.links.filter((link) => !isHighlighted(link) && (!link.walled || mesh.links.length <= MAX_WITH_STUBS)),
+    mesh.links.filter(
+      (link) => !isHighlighted(link) && (!link.isAcrossWall || mesh.links.length <= MAX_LINKS_WITH_STUBS),
+    ),
   );
 
-  const FRAME_PX = 4;
-  const frame = $derived.by(() => {
-    const places = outlinedNodes.flatMap(({ id }) => stage.places.get(id) ?? []);
+  const OUTLINE_MARGIN_PX = 4;
+  const outline = $derived.by(() => {
+    const places = outlinedNodes.flatMap(({ id }) => layout.places.get(id) ?? []);
     if (places.length === 0) return null;
     const [xs, ys] = [places.map(({ x }) => x), places.map(({ y }) => y)];
-    const margin = places[0]!.radius + FRAME_PX;
+    const margin = places[0]!.radius + OUTLINE_MARGIN_PX;
     const [x, y] = [Math.min(...xs) - margin, Math.min(...ys) - margin];
     return { x, y, width: Math.max(...xs) + margin - x, height: Math.max(...ys) + margin - y, rx: margin };
   });
 
-  // An effect, not a derived value, because the stage remembers where everything was.
+  // An effect, not a derived value, because the layout depends on where the nodes were before.
   $effect(() => {
     if (width === 0 || box.bottom <= box.top) return;
     const inputs = [mesh, box] as const;
-    untrack(() => stage.arrange(...inputs));
+    untrack(() => layout.arrange(...inputs));
   });
 </script>
 
-<div class="picture" class:drawing bind:clientWidth={width} bind:clientHeight={height}>
+<div class="picture" class:drawing={isDrawing} bind:clientWidth={width} bind:clientHeight={height}>
   {#if width > 0 && height > 0}
     <svg
       {width}
@@ -80,36 +93,36 @@
       viewBox="0 0 {width} {height}"
       role="group"
       aria-label={label}
-      onpointerdown={(event) => input.down(event)}
+      onpointerdown={(event) => input.onPointerDown(event)}
       onpointermove={(event) => {
-        input.move(event);
-        hoveredLink = drawing || input.busy ? null : input.hoveredLink;
+        input.onPointerMove(event);
+        hoveredLinkKey = isDrawing || input.isPressed ? null : input.hoveredLinkKey;
       }}
-      onpointerup={(event) => input.up(event)}
-      onpointercancel={() => input.cancel()}
-      onpointerleave={() => (hoveredLink = null)}
-      ondblclick={(event) => input.doubleClick(event)}
-      class:over={hoveredLink !== null}
+      onpointerup={(event) => input.onPointerUp(event)}
+      onpointercancel={() => input.onPointerCancel()}
+      onpointerleave={() => (hoveredLinkKey = null)}
+      ondblclick={(event) => input.onDoubleClick(event)}
+      class:over={hoveredLinkKey !== null}
     >
-      {#if mesh.isPartitioned}<Wall {stage} />{:else if frame}<rect class="team-outline" {...frame} />{/if}
+      {#if mesh.isPartitioned}<Wall {layout} />{:else if outline}<rect class="team-outline" {...outline} />{/if}
       <MeshLinks
         links={unhighlightedLinks}
-        places={stage.places}
-        look={highlighted.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
+        places={layout.places}
+        emphasis={highlighted.size > 0 || mesh.arrows?.length ? 'faint' : undefined}
       />
-      <MeshLinks links={mesh.links.filter(isHighlighted)} places={stage.places} look="strong" />
-      {#if mesh.arrows}<Arrows arrows={mesh.arrows} places={stage.places} />{/if}
+      <MeshLinks links={mesh.links.filter(isHighlighted)} places={layout.places} emphasis="strong" />
+      {#if mesh.arrows}<Arrows arrows={mesh.arrows} places={layout.places} />{/if}
       <MeshNodes
         nodes={mesh.nodes}
-        {stage}
-        selected={selectedNodes}
+        {layout}
+        selectedIds={selectedNodes}
         {sides}
-        onkey={(event, id) => input.key(event, id)}
-        onpress={(id) => input.press(id)}
+        onkey={(event, id) => input.onKeyDown(event, id)}
+        onpress={(id) => input.activate(id)}
       />
-      {#if stroke.length > 1}<path class="stroke" d={smooth(stroke)} />{/if}
+      {#if stroke.length > 1}<path class="stroke" d={smoothPath(stroke)} />{/if}
     </svg>
-    {#if motion}<FlightMarks {stage} {motion} {oncount} />{/if}
+    {#if flightSource}<FlightMarks {layout} {flightSource} {oncount} />{/if}
   {/if}
 </div>
 

@@ -5,8 +5,9 @@
   /** A node's name and caption. The origin of the enclosing SVG group is the centre of the node's disc. */
   interface Props {
     node: DrawnNode;
+    /** The name's text and position. */
     name: PlacedName;
-    /** Links run behind it. */
+    /** Whether links run behind the name, so that it has to stand out against them. */
     overLinks?: boolean;
   }
   const { node, name, overLinks = false }: Props = $props();
@@ -21,7 +22,7 @@
     dy="0.35em"
     font-size={name.fontPx}
   >
-    <title>{node.name}: {node.words}</title>
+    <title>{node.name}: {node.description}</title>
     {name.text}
   </text>
   {#if name.caption}

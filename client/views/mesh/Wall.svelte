@@ -1,26 +1,29 @@
 <script lang="ts">
   import { distance } from './layout/geometry.ts';
-  import type { MeshStage } from './mesh-stage.svelte.ts';
+  import type { MeshLayout } from './mesh-layout.svelte.ts';
   import { nearestIn } from './layout/placement.ts';
   import type { NodePlace } from './layout/ring.ts';
   import { wallPath } from './wall.ts';
 
   /**
-   * The wall between groups. It has a gap at each bridge node, and encircles a node that was dragged to another side.
+   * Draws a network partition as a wall between the groups' areas. The wall has a gap at each bridge: a node that can
+   * reach both sides, and has no area. A node that was dragged out of its area gets a wall around it.
    */
-  const { stage }: { stage: MeshStage } = $props();
+  const { layout }: { layout: MeshLayout } = $props();
 
   /** The gap between a disc and the wall, so that the wall doesn't cross the node's name. */
   const GAP_PX = 24;
-  const isStray = (place: NodePlace): boolean =>
+  const isOutsideArea = (place: NodePlace): boolean =>
     place.area !== null && distance(place, nearestIn(place.area, place)) > 0;
-  const around = $derived([...stage.targets].filter(([, place]) => place.area === null || isStray(place)));
+  const encircledNodes = $derived(
+    [...layout.targetPlaces].filter(([, place]) => place.area === null || isOutsideArea(place)),
+  );
 </script>
 
-<path class="wall" d={wallPath(stage.targets, stage.box)} />
-{#each around as [id, place] (id)}
-  {@const { x, y, radius } = stage.places.get(id) ?? place}
-  <circle class:wall={isStray(place)} cx={x} cy={y} r={radius + GAP_PX} />
+<path class="wall" d={wallPath(layout.targetPlaces, layout.box)} />
+{#each encircledNodes as [id, place] (id)}
+  {@const { x, y, radius } = layout.places.get(id) ?? place}
+  <circle class:wall={isOutsideArea(place)} cx={x} cy={y} r={radius + GAP_PX} />
 {/each}
 
 <style>

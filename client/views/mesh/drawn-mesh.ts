@@ -1,15 +1,15 @@
-// Turns a scene into what the picture of the class shows: the looks of nodes and links, and the groups that walls
-// separate.
+// Turns one observed moment of the class into the data for its picture: the state (look) in which each node and link is
+// drawn, and the groups of nodes. A wall is a network partition that the teacher or a lab has made.
 
 import type { LinkRule } from '#src/node/network/link-rule.ts';
-import { sidesOf } from '#src/node/network/parts.ts';
+import { sidesOf } from '#src/node/network/connected-components.ts';
 import type { RaftRole } from '#src/protocols/raft/roles.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
-import type { Scene, SceneLink, SceneNode } from '#src/lesson/observer/class-moment.ts';
+import type { ClassMoment, MomentLink, MomentNode } from '#src/lesson/observer/class-moment.ts';
 import type { ObservedLink } from '#src/lesson/observer/observed.ts';
-import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
-import { type Hint, hintsOf } from '../marks/hints.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import { type FaultIcon, faultIconsOf } from '../marks/fault-icons.ts';
 import { type LinkEnds, LINK_WORDS, lookOfLink } from '../marks/link-look.ts';
 import { LOOK_WORDS, lookOfObserved, type RoleLook } from '../marks/node-look.ts';
 import { conditionWords } from '../words/rule-words.ts';
@@ -18,7 +18,7 @@ import { type CombinedLook, combinedLookOf } from './link-paths.ts';
 
 export interface DrawnMesh {
   readonly nodes: readonly MeshNode[];
-  /** Without closed links if nodes only link to a few neighbours. */
+  /** In a partial mesh, where nodes only link to a few neighbours, closed links are left out. */
   readonly links: readonly MeshLink[];
   /** Nodes that can reach each other or, in a lab, play together. A node in two groups is a bridge. */
   readonly groups: readonly (readonly string[])[];
@@ -38,13 +38,14 @@ export interface MeshNode extends DrawnNode {
   readonly id: NodeId;
   /** The CSS colour of its group. Null if there is only one group. */
   readonly color: string | null;
-  /** Null if it runs no election. */
+  /** Its role in Raft. Null if it runs no election. */
   readonly role: RoleLook | null;
-  readonly hints: readonly Hint[];
+  readonly faultIcons: readonly FaultIcon[];
+  /** A small sign that a lab puts into the disc, such as a lock for its holder. */
   readonly badge?: string | null;
   /** Whether its whole disc has its colour. */
   readonly isFilled?: boolean;
-  /** The name of the classmate who holds its plug. */
+  /** The name of the classmate who has unplugged this node, cutting it off from all others. */
   readonly unpluggedBy?: string | null;
   /** Below the name, such as its faults or its role in a lab. */
   readonly caption: string | null;
@@ -67,104 +68,113 @@ function describeRole(
 /** From the fifth group on, the colours repeat. The wall separates the groups anyway. */
 const GROUP_COLORS = ['var(--hue-blue)', 'var(--hue-amber)', 'var(--hue-green)', 'var(--hue-pink)'];
 
-function colorOf([side, other]: readonly number[], groups: number): string | null {
-  if (groups < 2) return null;
-  return side === undefined || other !== undefined ? 'var(--ink)' : GROUP_COLORS[side % GROUP_COLORS.length]!;
+function colorOf([groupIndex, otherGroupIndex]: readonly number[], groupCount: number): string | null {
+  if (groupCount < 2) return null;
+  return groupIndex === undefined || otherGroupIndex !== undefined
+    ? 'var(--ink)'
+    : GROUP_COLORS[groupIndex % GROUP_COLORS.length]!;
 }
 
 /**
- * With a `lab`, only links within its groups are drawn. `active` has the keys of links that have recently carried its
- * messages.
+ * With a `lab`, only links within its groups are drawn. `activeLinkKeys` has the links that have recently carried the
+ * lab's messages.
  */
 export function drawnMesh(
-  scene: Pick<Scene, 'nodes' | 'links' | 'partial'>,
+  classMoment: Pick<ClassMoment, 'nodes' | 'links' | 'isPartialMesh'>,
   lab: LabGroups | null = null,
-  active: ReadonlySet<string> = new Set(),
+  activeLinkKeys: ReadonlySet<string> = new Set(),
 ): DrawnMesh {
-  if (lab === null || lab.groups.length === 0) return drawnNetwork(scene);
-  // Sleepers without a role would take the players' room, and stand on their wall. The page's head counts them.
-  const players = new Set(lab.groups.flat().map(({ id }) => id));
-  const nodes = scene.nodes.filter(({ id, state }) => lab.phase !== 'play' || state !== 'asleep' || players.has(id));
-  return withLabGroups(drawnNetwork({ ...scene, nodes }), lab, active);
+  if (lab === null || lab.groups.length === 0) return meshWithoutLab(classMoment);
+  // While a round is played, sleeping nodes without a role are left out: they would take the players' room, and be
+  // drawn on a wall between them. The page's header still counts them.
+  const playerIds = new Set(lab.groups.flat().map(({ id }) => id));
+  const nodes = classMoment.nodes.filter(
+    ({ id, state }) => lab.phase !== 'play' || state !== 'asleep' || playerIds.has(id),
+  );
+  return withLabGroups(meshWithoutLab({ ...classMoment, nodes }), lab, activeLinkKeys);
 }
 
-type LabGroups = Pick<TeacherLessonView, 'groups' | 'pairs' | 'phase'>;
+type LabGroups = Pick<TeacherActivityView, 'groups' | 'affectedLinks' | 'phase'>;
 
 /** In larger groups, only links that carry the lab's messages are drawn: nobody could follow them all. */
 const MAX_GROUP_WITH_ALL_LINKS = 8;
 
 function withLabGroups(
-  network: DrawnMesh,
-  { groups, pairs, phase }: LabGroups,
-  active: ReadonlySet<string>,
+  mesh: DrawnMesh,
+  { groups, affectedLinks, phase }: LabGroups,
+  activeLinkKeys: ReadonlySet<string>,
 ): DrawnMesh {
-  const players = new Map<string, LabGroups['groups'][number][number]>(
+  const playersById = new Map<string, LabGroups['groups'][number][number]>(
     groups.flat().map((player) => [player.id, player]),
   );
-  const groupOf = new Map(groups.flatMap((group, i) => group.map(({ id }) => [id as string, i])));
-  const ruled = new Set(pairs.map((pair) => [...pair].sort().join(' ')));
+  const groupIndexById = new Map(groups.flatMap((group, i) => group.map(({ id }) => [id as string, i])));
+  const affectedLinkKeys = new Set(affectedLinks.map((pair) => [...pair].sort().join(' ')));
   const isRelevant = ({ a, b }: MeshLink) =>
-    groupOf.has(a) &&
-    groupOf.get(a) === groupOf.get(b) &&
-    (groups[groupOf.get(a)!]!.length <= MAX_GROUP_WITH_ALL_LINKS || active.has(linkKey(a, b))) &&
-    (ruled.size === 0 || ruled.has([a, b].sort().join(' ')));
-  // Nodes without a group watch together.
-  const together = [...groups.keys(), undefined].map((i) =>
-    network.nodes.flatMap(({ id }) => (groupOf.get(id) === i ? [id] : [])),
+    groupIndexById.has(a) &&
+    groupIndexById.get(a) === groupIndexById.get(b) &&
+    (groups[groupIndexById.get(a)!]!.length <= MAX_GROUP_WITH_ALL_LINKS || activeLinkKeys.has(linkKey(a, b))) &&
+    (affectedLinkKeys.size === 0 || affectedLinkKeys.has([a, b].sort().join(' ')));
+  // Nodes without a group only watch. They form a last group of their own.
+  const labGroups = [...groups.keys(), undefined].map((i) =>
+    mesh.nodes.flatMap(({ id }) => (groupIndexById.get(id) === i ? [id] : [])),
   );
   return {
-    nodes: network.nodes.map((node) => {
-      const player = players.get(node.id);
-      const { badge = null, revealed = null, isClassmate = false } = player ?? {};
-      const part = player?.part ?? 'watches';
-      const words = [node.words, badge, revealed, part, isClassmate ? 'simulated' : null]
+    nodes: mesh.nodes.map((node) => {
+      const player = playersById.get(node.id);
+      const { badge = null, revealedSecret = null, isSimulated = false } = player ?? {};
+      const roleTitle = player?.roleTitle ?? 'watches';
+      const description = [node.description, badge, revealedSecret, roleTitle, isSimulated ? 'simulated' : null]
         .filter((each) => each !== null)
         .join(', ');
       return {
         ...node,
-        // It would cover the moon.
+        // A badge would cover the moon icon of a sleeping node.
         badge: node.look === 'asleep' ? null : badge,
-        caption: revealed ?? node.caption ?? part,
+        caption: revealedSecret ?? node.caption ?? roleTitle,
         color: null,
         role: null,
-        words,
+        description,
       };
     }),
-    // After the round, a wall is the teacher's. Without all links, nodes on the same side would look alone.
-    links: network.isPartitioned && phase === 'result' ? network.links : network.links.filter(isRelevant),
-    groups: network.isPartitioned ? network.groups : together.filter(({ length }) => length > 0),
-    isPartitioned: network.isPartitioned,
+    // After the round, a wall is the teacher's and not the lab's. All links are drawn then, or nodes on the same side
+    // would look unconnected.
+    links: mesh.isPartitioned && phase === 'result' ? mesh.links : mesh.links.filter(isRelevant),
+    groups: mesh.isPartitioned ? mesh.groups : labGroups.filter(({ length }) => length > 0),
+    isPartitioned: mesh.isPartitioned,
   };
 }
 
-function drawnNetwork(scene: Pick<Scene, 'nodes' | 'links' | 'partial'>): DrawnMesh {
-  const names = new Map<string, string>(scene.nodes.map(({ id, name }) => [id, name]));
+function meshWithoutLab(classMoment: Pick<ClassMoment, 'nodes' | 'links' | 'isPartialMesh'>): DrawnMesh {
+  const namesById = new Map<string, string>(classMoment.nodes.map(({ id, name }) => [id, name]));
   const rules: DirectionRule[] = [];
-  for (const { a, b, aToB, bToA } of scene.links) {
+  for (const { a, b, aToB, bToA } of classMoment.links) {
     if (aToB.cut || aToB.blackhole) rules.push({ from: a, to: b, cut: true });
     if (bToA.cut || bToA.blackhole) rules.push({ from: b, to: a, cut: true });
   }
-  const ids = scene.nodes.map(({ id }) => id);
+  const ids = classMoment.nodes.map(({ id }) => id);
   const groups = groupsOf(ids, rules).toSorted((a, b) => b.length - a.length);
-  const sides = groupsByNode(groups);
-  const isSeparated = (a: string, b: string): boolean => !sides.get(a)!.some((side) => sides.get(b)!.includes(side));
+  const groupIndices = groupIndicesByNode(groups);
+  const isSeparated = (a: string, b: string): boolean =>
+    !groupIndices.get(a)!.some((groupIndex) => groupIndices.get(b)!.includes(groupIndex));
   return {
-    nodes: scene.nodes.map((node) => drawnSceneNode(node, colorOf(sides.get(node.id)!, groups.length), names)),
-    links: scene.links
-      .filter(({ a, b }) => names.has(a) && names.has(b))
-      .map((link) => drawnSceneLink(link, isSeparated(link.a, link.b)))
-      .filter(({ look }) => !scene.partial || look !== 'closed'),
+    nodes: classMoment.nodes.map((node) =>
+      drawnMomentNode(node, colorOf(groupIndices.get(node.id)!, groups.length), namesById),
+    ),
+    links: classMoment.links
+      .filter(({ a, b }) => namesById.has(a) && namesById.has(b))
+      .map((link) => drawnMomentLink(link, isSeparated(link.a, link.b)))
+      .filter(({ look }) => !classMoment.isPartialMesh || look !== 'closed'),
     groups,
     isPartitioned: groups.length > 1,
   };
 }
 
-function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMap<string, string>): MeshNode {
+function drawnMomentNode(node: MomentNode, color: string | null, namesById: ReadonlyMap<string, string>): MeshNode {
   const look = lookOfObserved(node);
   const faultWords = conditionWords(node.condition);
   const { electionState } = node;
-  const roleWords = electionState === null ? '' : describeRole(electionState, (id) => names.get(id) ?? id);
-  const state = look === 'joined' ? '' : LOOK_WORDS[look];
+  const roleWords = electionState === null ? '' : describeRole(electionState, (id) => namesById.get(id) ?? id);
+  const stateWords = look === 'joined' ? '' : LOOK_WORDS[look];
   const unpluggedBy = unpluggerOf(node);
   return {
     id: node.id,
@@ -172,10 +182,10 @@ function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMa
     color,
     look,
     role: electionState,
-    hints: hintsOf(node.condition),
+    faultIcons: faultIconsOf(node.condition),
     unpluggedBy,
-    caption: [state, faultWords].filter((words) => words !== '').join(', ') || null,
-    words: [unpluggedBy === null ? LOOK_WORDS[look] : `unplugged by ${unpluggedBy}`, roleWords, faultWords]
+    caption: [stateWords, faultWords].filter((words) => words !== '').join(', ') || null,
+    description: [unpluggedBy === null ? LOOK_WORDS[look] : `unplugged by ${unpluggedBy}`, roleWords, faultWords]
       .filter((words) => words !== '')
       .join(', '),
   };
@@ -185,19 +195,19 @@ function drawnSceneNode(node: SceneNode, color: string | null, names: ReadonlyMa
  * The name of the classmate who has pulled this node's plug. In a recording, it comes from that node, which may report
  * anything.
  */
-export function unpluggerOf({ condition: { unpluggedBy } }: SceneNode): string | null {
+export function unpluggerOf({ condition: { unpluggedBy } }: MomentNode): string | null {
   return typeof unpluggedBy === 'string' ? unpluggedBy.slice(0, MAX_NAME_LENGTH) : null;
 }
 
-function drawnSceneLink(link: SceneLink, walled: boolean): MeshLink {
+function drawnMomentLink(link: MomentLink, isAcrossWall: boolean): MeshLink {
   const { a, b, aToB, bToA } = link;
   const ends = endsOf(link);
-  return { key: linkKey(a, b), a, b, ends, aToB, bToA, walled, look: combinedLookOf({ ends, aToB, bToA }) };
+  return { key: linkKey(a, b), a, b, ends, aToB, bToA, isAcrossWall, look: combinedLookOf({ ends, aToB, bToA }) };
 }
 
 function endsOf(link: Pick<ObservedLink, 'fromA' | 'fromB' | 'path'>): LinkEnds {
-  const known = link.fromA ?? link.fromB ?? 'closed';
-  return { a: link.fromA ?? known, b: link.fromB ?? known, path: link.path };
+  const fallback = link.fromA ?? link.fromB ?? 'closed';
+  return { a: link.fromA ?? fallback, b: link.fromB ?? fallback, path: link.path };
 }
 
 /** 'Otter and Wren: open' */
@@ -208,15 +218,15 @@ export function wordsOfLink(
   return `${nameOf(link.a)} and ${nameOf(link.b)}: ${LINK_WORDS[lookOfLink(endsOf(link))]}`;
 }
 
-/** A lecture appears over a few frames. Drawn in one, it would freeze the page. */
+/** A large class appears over a few animation frames. Drawing it in one would freeze the page. */
 export const NEW_NODES_PER_FRAME = 25;
 
-/** With more lines in a space-time diagram, no arrow can be followed to its end. */
-const MAX_LINES = 40;
+/** With more nodes in a space-time diagram, no arrow can be followed to its end. */
+const MAX_DIAGRAM_NODES = 40;
 
 /**
- * The nodes that a lecture's space-time diagram shows: the selected ones, the team or the neighbours of the first, and
- * those in `required`. Null if all fit.
+ * The nodes that the space-time diagram of a large class shows: the `selected` and `required` ones, and the team or the
+ * neighbours of the first selected node. Null if all nodes fit.
  */
 export function nodesForDiagram(
   { nodes, links }: DrawnMesh,
@@ -224,21 +234,25 @@ export function nodesForDiagram(
   selected: readonly string[],
   required: readonly string[],
 ): { readonly title: string; readonly nodes: readonly MeshNode[] } | null {
-  if (nodes.length <= MAX_LINES) return null;
-  const first = selected[0] ?? lab?.groups[0]?.[0]?.id ?? nodes[0]!.id;
-  const team = lab?.groups.find((group) => group.some(({ id }) => id === first))?.map(({ id }) => id);
+  if (nodes.length <= MAX_DIAGRAM_NODES) return null;
+  const focusId = selected[0] ?? lab?.groups[0]?.[0]?.id ?? nodes[0]!.id;
+  const team = lab?.groups.find((group) => group.some(({ id }) => id === focusId))?.map(({ id }) => id);
   const neighbours =
-    team ?? links.flatMap(({ a, b, walled }) => (!walled && (a === first || b === first) ? [a, b] : []));
-  const shown = new Set([...new Set([first, ...required, ...selected, ...neighbours])].slice(0, MAX_LINES));
-  const { name } = nodes.find(({ id }) => id === first) ?? nodes[0]!;
-  return { title: `${name}’s ${team ? 'team' : 'neighbours'}`, nodes: nodes.filter(({ id }) => shown.has(id)) };
+    team ??
+    links.flatMap(({ a, b, isAcrossWall }) => (!isAcrossWall && (a === focusId || b === focusId) ? [a, b] : []));
+  const shownIds = new Set(
+    [...new Set([focusId, ...required, ...selected, ...neighbours])].slice(0, MAX_DIAGRAM_NODES),
+  );
+  const { name } = nodes.find(({ id }) => id === focusId) ?? nodes[0]!;
+  return { title: `${name}’s ${team ? 'team' : 'neighbours'}`, nodes: nodes.filter(({ id }) => shownIds.has(id)) };
 }
 
-/** The groups of each node, as indices. */
-export function groupsByNode<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap<Node, readonly number[]> {
-  const sides = new Map<Node, number[]>();
-  for (const [i, group] of groups.entries()) for (const id of group) sides.set(id, [...(sides.get(id) ?? []), i]);
-  return sides;
+/** For each node, the indices of the groups that it's in. */
+export function groupIndicesByNode<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap<Node, readonly number[]> {
+  const groupIndices = new Map<Node, number[]>();
+  for (const [i, group] of groups.entries())
+    for (const id of group) groupIndices.set(id, [...(groupIndices.get(id) ?? []), i]);
+  return groupIndices;
 }
 
 /** If at least this share of the nodes were bridges, only a few links are missing, and there's no wall. */
@@ -252,15 +266,16 @@ type DirectionRule = Pick<LinkRule, 'from' | 'to' | 'cut' | 'blackhole'>;
  */
 export function groupsOf(ids: readonly string[], rules: readonly DirectionRule[]): readonly (readonly string[])[] {
   // A wall through a large class takes ten thousand rules, so for speed, nodes are indices here instead of ids.
-  const numbers = new Map(ids.map((id, i) => [id, i]));
-  const closed = new Uint8Array(ids.length ** 2);
+  const indexById = new Map(ids.map((id, i) => [id, i]));
+  // A matrix, row by row: the entry in row a and column b is 1 if nothing passes from a to b.
+  const isBlocked = new Uint8Array(ids.length ** 2);
   for (const { cut, blackhole, from, to } of rules) {
-    const [a, b] = [numbers.get(from), numbers.get(to)];
-    if ((cut || blackhole) && a !== undefined && b !== undefined) closed[a * ids.length + b] = 1;
+    const [a, b] = [indexById.get(from), indexById.get(to)];
+    if ((cut || blackhole) && a !== undefined && b !== undefined) isBlocked[a * ids.length + b] = 1;
   }
-  if (!closed.includes(1)) return [ids];
-  const isSeparated: IsSeparated = (a, b) => closed[a * ids.length + b]! + closed[b * ids.length + a]! === 2;
-  const groups = sidesOf([...numbers.values()], isSeparated).flatMap((component) =>
+  if (!isBlocked.includes(1)) return [ids];
+  const isSeparated: IsSeparated = (a, b) => isBlocked[a * ids.length + b]! + isBlocked[b * ids.length + a]! === 2;
+  const groups = sidesOf([...indexById.values()], isSeparated).flatMap((component) =>
     groupsWithin(component, isSeparated),
   );
   return groups.map((group) => group.map((i) => ids[i]!));
@@ -283,10 +298,10 @@ function groupsWithin(component: readonly number[], isSeparated: IsSeparated): (
     const neighbours = component.filter((other) => !isSeparated(node, other));
     if (areLinked(neighbours)) groups.set(neighbours.join(' '), neighbours);
   }
-  const sides = groupsByNode([...groups.values()]);
-  const bridges = [...sides.values()].filter(({ length }) => length > 1).length;
-  const covered = sides.size === component.length;
-  return covered && groups.size > 1 && bridges < component.length * MAX_BRIDGE_SHARE
+  const groupIndices = groupIndicesByNode([...groups.values()]);
+  const bridgeCount = [...groupIndices.values()].filter(({ length }) => length > 1).length;
+  const coversComponent = groupIndices.size === component.length;
+  return coversComponent && groups.size > 1 && bridgeCount < component.length * MAX_BRIDGE_SHARE
     ? [...groups.values()]
     : [component];
 }

@@ -1,15 +1,17 @@
 import type { StudentSnapshot } from '../../session/student/snapshot/student-snapshot.ts';
 import { LOOK_WORDS, lookOfPeer, type NodeLook } from '../marks/node-look.ts';
-import { linkBetween, type LinkShape } from './link-paths.ts';
+import { faultlessLink, type LinkShape } from './link-paths.ts';
 
+/** What every picture of the mesh needs to draw a node. Its `look` is its state, such as joined or crashed. */
 export interface DrawnNode {
   readonly id: string;
   readonly name: string;
   readonly look: NodeLook;
   /** Its state in words, for its tooltip and for screen readers. */
-  readonly words: string;
+  readonly description: string;
 }
 
+/** A link between the nodes with the ids `a` and `b`. */
 export interface DrawnLink extends LinkShape {
   readonly key: string;
   readonly a: string;
@@ -17,23 +19,24 @@ export interface DrawnLink extends LinkShape {
 }
 
 /** The mesh as one student's node knows it: that node, its peers, and its own links to them. */
-export function drawnByStudent(snapshot: Pick<StudentSnapshot, 'self' | 'peers' | 'partial'>): {
+export function studentMesh(snapshot: Pick<StudentSnapshot, 'self' | 'peers' | 'isPartial'>): {
   nodes: readonly DrawnNode[];
   links: readonly DrawnLink[];
 } {
-  const { self, peers, partial } = snapshot;
-  const linked = peers.filter(({ link }) => !partial || link !== 'closed');
-  const me = { id: self.id, name: self.name, look: self.state, words: LOOK_WORDS[self.state] };
+  const { self, peers, isPartial } = snapshot;
+  // In a partial mesh, nodes only link to a few neighbours, so a closed link is normal and isn't drawn.
+  const linkedPeers = peers.filter(({ link }) => !isPartial || link !== 'closed');
+  const ownNode = { id: self.id, name: self.name, look: self.state, description: LOOK_WORDS[self.state] };
   return {
     nodes: [
-      me,
+      ownNode,
       ...peers.map((peer) => {
-        const look = lookOfPeer(peer, partial);
-        return { id: peer.id, name: peer.name, look, words: LOOK_WORDS[look] };
+        const look = lookOfPeer(peer, isPartial);
+        return { id: peer.id, name: peer.name, look, description: LOOK_WORDS[look] };
       }),
     ],
-    links: linked.map(({ id, link, path }) => ({
-      ...linkBetween({ a: link, b: link, path }),
+    links: linkedPeers.map(({ id, link, path }) => ({
+      ...faultlessLink({ a: link, b: link, path }),
       key: linkKey(self.id, id),
       a: self.id,
       b: id,

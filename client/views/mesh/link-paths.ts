@@ -1,4 +1,4 @@
-import type { Rule } from '#src/node/network/link-rule.ts';
+import type { LinkFaults } from '#src/node/network/link-rule.ts';
 import {
   type DirectionLook,
   type LinkEnds,
@@ -11,8 +11,13 @@ import {
 import { type Disc, distance, lineBetween, type Point } from './layout/geometry.ts';
 
 /**
- * Links that look alike share one SVG path, because a mesh of sixty nodes has 1,770 links. Filled shapes have
- * kinds of their own.
+ * Turns the state and the faults of a link into SVG path data. A stub is a short piece of a link at one of its ends,
+ * and stands for a link that isn't open.
+ */
+
+/**
+ * Links that look alike share one SVG path, because a mesh of sixty nodes has 1,770 links. Each kind is a CSS class in
+ * `links.css`. Filled shapes have kinds of their own: a black hole is a `dead` line with a `hole` on it.
  */
 export const PATH_KINDS = [
   'open',
@@ -29,16 +34,19 @@ export const PATH_KINDS = [
   'hole',
 ] as const;
 export type PathKind = (typeof PATH_KINDS)[number];
+/** The SVG path data for each kind. */
 export type LinkPaths = { [Kind in PathKind]?: string };
 
+/** What decides how a link is drawn: the state that each end reports, and the faults injected in each direction. */
 export interface LinkShape {
   readonly ends: LinkEnds;
-  readonly aToB: Rule;
-  readonly bToA: Rule;
-  /** Its nodes are on different sides of a wall, so only stubs are drawn. */
-  readonly walled: boolean;
+  readonly aToB: LinkFaults;
+  readonly bToA: LinkFaults;
+  /** Whether a network partition (a wall) separates its nodes. Then only stubs are drawn. */
+  readonly isAcrossWall: boolean;
 }
 
+/** How a link is drawn, given its state and both directions' faults. It's `uneven` if both work, but differently. */
 export type CombinedLook = Exclude<LinkLook, 'open'> | Exclude<DirectionLook, 'cut'> | 'one-way' | 'uneven';
 
 export const COMBINED_WORDS: { readonly [Look in CombinedLook]: string } = {
@@ -53,19 +61,19 @@ export const COMBINED_WORDS: { readonly [Look in CombinedLook]: string } = {
 const GAP_PX = 3;
 const STUB_PX = 18;
 /** If a link's directions differ, each is drawn this far from the middle. */
-const LANE_PX = 3.2;
+const DIRECTION_OFFSET_PX = 3.2;
 const ARROW_PX = 11;
 
-export function combinedLookOf({ ends, aToB, bToA }: Omit<LinkShape, 'walled'>): CombinedLook {
+export function combinedLookOf({ ends, aToB, bToA }: Omit<LinkShape, 'isAcrossWall'>): CombinedLook {
   const [forward, back] = [lookOfDirection(aToB), lookOfDirection(bToA)];
   if (forward === 'cut' && back === 'cut') return 'cut';
   // An end that can't send reports the whole link as cut, although it's still open.
-  const oneCut = forward === 'cut' || back === 'cut';
-  const reported = lookOfLink(ends);
-  const isRelayed = reported === 'relayed';
-  if (reported !== 'open' && !isRelayed && !(oneCut && isHalfOpen(ends))) return reported;
+  const isOneWayCut = forward === 'cut' || back === 'cut';
+  const reportedLook = lookOfLink(ends);
+  const isRelayed = reportedLook === 'relayed';
+  if (reportedLook !== 'open' && !isRelayed && !(isOneWayCut && isHalfOpen(ends))) return reportedLook;
   if (isClosed(forward) && isClosed(back)) return 'blackhole';
-  if (forward === back) return isRelayed && forward === 'clear' ? reported : forward;
+  if (forward === back) return isRelayed && forward === 'clear' ? reportedLook : forward;
   return isClosed(forward) || isClosed(back) ? 'one-way' : 'uneven';
 }
 
@@ -77,13 +85,14 @@ function isHalfOpen({ a, b }: LinkShape['ends']): boolean {
   return a === 'open' || b === 'open';
 }
 
+/** Appends the marks of the link between the discs `a` and `b` to `paths`. */
 export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc): void {
-  const line = new Line(lineBetween(a, b, GAP_PX));
+  const line = new LinkLine(lineBetween(a, b, GAP_PX));
   const add = (kind: PathKind, data: string): void => {
     paths[kind] = (paths[kind] ?? '') + data;
   };
   const look = combinedLookOf(shape);
-  if (shape.walled) {
+  if (shape.isAcrossWall) {
     add('stub', line.stubs());
     return;
   }
@@ -115,26 +124,27 @@ export function addLink(paths: LinkPaths, shape: LinkShape, a: Disc, b: Disc): v
     }
     case 'one-way': {
       const toB = !isClosed(lookOfDirection(shape.aToB));
-      const works = toB ? shape.aToB : shape.bToA;
-      add(pathKindOf(lookOfDirection(works)), line.whole(0, ARROW_PX - 2, toB));
+      const workingFaults = toB ? shape.aToB : shape.bToA;
+      add(pathKindOf(lookOfDirection(workingFaults)), line.whole(0, ARROW_PX - 2, toB));
       return add('arrow', line.arrow(toB));
     }
     case 'uneven':
-      add(pathKindOf(lookOfDirection(shape.aToB)), line.whole(LANE_PX, ARROW_PX - 3, true));
-      add(pathKindOf(lookOfDirection(shape.bToA)), line.whole(-LANE_PX, ARROW_PX - 3, false));
-      return add('arrow', line.arrow(true, LANE_PX, 0.8) + line.arrow(false, -LANE_PX, 0.8));
+      add(pathKindOf(lookOfDirection(shape.aToB)), line.whole(DIRECTION_OFFSET_PX, ARROW_PX - 3, true));
+      add(pathKindOf(lookOfDirection(shape.bToA)), line.whole(-DIRECTION_OFFSET_PX, ARROW_PX - 3, false));
+      return add('arrow', line.arrow(true, DIRECTION_OFFSET_PX, 0.8) + line.arrow(false, -DIRECTION_OFFSET_PX, 0.8));
   }
 }
 
+/** A short horizontal link for a legend. */
 export function linkSample(shape: LinkShape): LinkPaths {
   const paths: LinkPaths = {};
   addLink(paths, shape, { x: 0, y: 0, radius: 0 }, { x: 46, y: 0, radius: 0 });
   return paths;
 }
 
-/** The shape of a link without any of the teacher's rules. */
-export function linkBetween(ends: LinkEnds): LinkShape {
-  return { ends, aToB: {}, bToA: {}, walled: false };
+/** The shape of a link without any injected faults. */
+export function faultlessLink(ends: LinkEnds): LinkShape {
+  return { ends, aToB: {}, bToA: {}, isAcrossWall: false };
 }
 
 function pathKindOf(look: DirectionLook): PathKind {
@@ -142,32 +152,32 @@ function pathKindOf(look: DirectionLook): PathKind {
 }
 
 /** Makes SVG path data for the marks along a link, from end A to end B. */
-class Line {
+class LinkLine {
   readonly #a: Point;
-  readonly #ux: number;
-  readonly #uy: number;
+  readonly #unitX: number;
+  readonly #unitY: number;
   readonly #length: number;
 
   constructor([a, b]: readonly [Point, Point]) {
     this.#length = distance(a, b);
     this.#a = a;
-    this.#ux = (b.x - a.x) / (this.#length || 1);
-    this.#uy = (b.y - a.y) / (this.#length || 1);
+    this.#unitX = (b.x - a.x) / (this.#length || 1);
+    this.#unitY = (b.y - a.y) / (this.#length || 1);
   }
 
-  /** @param short how far the line ends from the target's disc, in pixels */
-  whole(offset = 0, short = 0, toB = true): string {
-    return toB ? this.#piece(0, this.#length - short, offset) : this.#piece(short, this.#length, offset);
+  /** The whole line, shifted sideways by `offset`. It ends `endGapPx` early at B (or else at A), for an arrowhead. */
+  whole(offset = 0, endGapPx = 0, toB = true): string {
+    return toB ? this.#segment(0, this.#length - endGapPx, offset) : this.#segment(endGapPx, this.#length, offset);
   }
 
   half(fromA: boolean): string {
     const middle = this.#length / 2;
-    return fromA ? this.#piece(0, middle - 3) : this.#piece(middle + 3, this.#length);
+    return fromA ? this.#segment(0, middle - 3) : this.#segment(middle + 3, this.#length);
   }
 
   stub(atA: boolean): string {
-    const long = Math.min(STUB_PX, this.#length / 3);
-    return atA ? this.#piece(0, long) : this.#piece(this.#length, this.#length - long);
+    const stubLength = Math.min(STUB_PX, this.#length / 3);
+    return atA ? this.#segment(0, stubLength) : this.#segment(this.#length, this.#length - stubLength);
   }
 
   stubs(): string {
@@ -177,49 +187,52 @@ class Line {
   wave(): string {
     const count = Math.max(2, Math.round(this.#length / 9));
     const step = this.#length / count;
-    let path = `M${this.#at(0)}`;
+    let path = `M${this.#pointAt(0)}`;
     for (let i = 0; i < count; i++)
-      path += `Q${this.#at((i + 0.5) * step, i % 2 === 0 ? 5 : -5)} ${this.#at((i + 1) * step)}`;
+      path += `Q${this.#pointAt((i + 0.5) * step, i % 2 === 0 ? 5 : -5)} ${this.#pointAt((i + 1) * step)}`;
     return path;
   }
 
+  /** A short bar across the middle. */
   bar(): string {
-    return `M${this.#at(this.#length / 2, -6)}L${this.#at(this.#length / 2, 6)}`;
+    return `M${this.#pointAt(this.#length / 2, -6)}L${this.#pointAt(this.#length / 2, 6)}`;
   }
 
   dot(): string {
-    const [one, other] = [this.#at(this.#length / 2 - 5), this.#at(this.#length / 2 + 5)];
-    return `M${one}A5 5 0 1 0 ${other}A5 5 0 1 0 ${one}Z`;
+    const [start, end] = [this.#pointAt(this.#length / 2 - 5), this.#pointAt(this.#length / 2 + 5)];
+    return `M${start}A5 5 0 1 0 ${end}A5 5 0 1 0 ${start}Z`;
   }
 
   diamond(): string {
-    return `M${this.#at(this.#length / 2)}m-5 0l5 5 5-5-5-5Z`;
+    return `M${this.#pointAt(this.#length / 2)}m-5 0l5 5 5-5-5-5Z`;
   }
 
   arrow(toB: boolean, offset = 0, scale = 1): string {
     const tip = toB ? this.#length - 1 : 1;
-    const back = toB ? tip - ARROW_PX * scale : tip + ARROW_PX * scale;
-    const half = 4.6 * scale;
-    return `M${this.#at(tip, offset)}L${this.#at(back, offset + half)}L${this.#at(back, offset - half)}Z`;
+    const base = toB ? tip - ARROW_PX * scale : tip + ARROW_PX * scale;
+    const halfWidth = 4.6 * scale;
+    return `M${this.#pointAt(tip, offset)}L${this.#pointAt(base, offset + halfWidth)}L${this.#pointAt(base, offset - halfWidth)}Z`;
   }
 
   scissors(): string {
     const middle = this.#length / 2;
-    const blade = (side: number): string => `M${this.#at(middle - 3.5, side * 2.2)}L${this.#at(middle + 8, -side * 4)}`;
+    const blade = (side: number): string =>
+      `M${this.#pointAt(middle - 3.5, side * 2.2)}L${this.#pointAt(middle + 8, -side * 4)}`;
     const handle = (side: number): string => {
-      const [one, other] = [this.#at(middle - 8.6, side * 4), this.#at(middle - 3.4, side * 4)];
-      return `M${one}A2.6 2.6 0 1 0 ${other}A2.6 2.6 0 1 0 ${one}Z`;
+      const [start, end] = [this.#pointAt(middle - 8.6, side * 4), this.#pointAt(middle - 3.4, side * 4)];
+      return `M${start}A2.6 2.6 0 1 0 ${end}A2.6 2.6 0 1 0 ${start}Z`;
     };
     return blade(1) + blade(-1) + handle(1) + handle(-1);
   }
 
-  #piece(from: number, to: number, offset = 0): string {
-    return `M${this.#at(from, offset)}L${this.#at(to, offset)}`;
+  #segment(from: number, to: number, offset = 0): string {
+    return `M${this.#pointAt(from, offset)}L${this.#pointAt(to, offset)}`;
   }
 
-  #at(along: number, offset = 0): string {
-    const x = this.#a.x + this.#ux * along - this.#uy * offset;
-    const y = this.#a.y + this.#uy * along + this.#ux * offset;
+  /** The coordinates of the point that is `along` pixels from A, and `offset` pixels to the side of the line. */
+  #pointAt(along: number, offset = 0): string {
+    const x = this.#a.x + this.#unitX * along - this.#unitY * offset;
+    const y = this.#a.y + this.#unitY * along + this.#unitX * offset;
     return `${x.toFixed(1)} ${y.toFixed(1)}`;
   }
 }

@@ -1,129 +1,139 @@
 import { pointOn } from '../../ui/dom/zoom.ts';
 import { distance, type Box, type Point } from './layout/geometry.ts';
-import type { MeshStage } from './mesh-stage.svelte.ts';
+import type { MeshLayout } from './mesh-layout.svelte.ts';
 
 /** A press that moves less than this is a click. */
 const CLICK_PX = 5;
 /** Points closer to each other than this add nothing to a line. */
 const MIN_STEP_PX = 3;
 
+/** What the owner of the picture does with its input. */
 export interface MeshInputActions {
-  /** The pointer draws a line instead of selecting and dragging. */
-  readonly drawing: boolean;
-  /** @param extendsSelection add the node to the selection */
+  /** Whether the pointer draws a line (a stroke) instead of selecting and dragging. */
+  readonly isDrawing: boolean;
+  /** A node was clicked. With `extendsSelection`, it's to be added to the selection. */
   readonly onnode: (id: string, extendsSelection: boolean) => void;
   readonly onlink: (key: string) => void;
-  readonly onnothing: () => void;
+  /** A click has hit neither a node nor a link. */
+  readonly onbackground: () => void;
   /** Called while a line is drawn, and once more when it's done or cancelled. */
-  readonly onstroke: (stroke: readonly Point[], places: ReadonlyMap<string, Point>, box: Box, done: boolean) => void;
+  readonly onstroke: (
+    stroke: readonly Point[],
+    nodePositions: ReadonlyMap<string, Point>,
+    box: Box,
+    isFinished: boolean,
+  ) => void;
   /** Gets keys before the picture does. True if the key did something. */
   readonly onnodekey: (key: string, id: string) => boolean;
 }
 
-const ARROWS: ReadonlyMap<string, Point> = new Map([
+const ARROW_KEY_DIRECTIONS: ReadonlyMap<string, Point> = new Map([
   ['ArrowLeft', { x: -1, y: 0 }],
   ['ArrowRight', { x: 1, y: 0 }],
   ['ArrowUp', { x: 0, y: -1 }],
   ['ArrowDown', { x: 0, y: 1 }],
 ]);
 
+/** What the pointer was pressed on, while its button is down. */
 type Press =
-  | { readonly on: 'node'; readonly id: string; readonly at: Point; moved: boolean }
-  | { readonly on: 'else'; readonly at: Point }
-  | { readonly on: 'stroke'; points: Point[] };
+  | { readonly kind: 'node'; readonly id: string; readonly start: Point; hasMoved: boolean }
+  | { readonly kind: 'background'; readonly start: Point }
+  | { readonly kind: 'stroke'; points: Point[] };
 
 /** Turns pointer and key events in the picture of the class into clicks, drags and strokes. */
 export class MeshInput {
-  hoveredLink: string | null = null;
-  #stage: MeshStage;
+  hoveredLinkKey: string | null = null;
+  #layout: MeshLayout;
   #actions: () => MeshInputActions;
   #press: Press | null = null;
 
-  constructor(stage: MeshStage, actions: () => MeshInputActions) {
-    this.#stage = stage;
+  constructor(layout: MeshLayout, actions: () => MeshInputActions) {
+    this.#layout = layout;
     this.#actions = actions;
   }
 
-  get busy(): boolean {
+  get isPressed(): boolean {
     return this.#press !== null;
   }
 
-  down(event: PointerEvent): void {
+  onPointerDown(event: PointerEvent): void {
     if (event.button !== 0) return;
-    const at = pointOf(event);
-    const id = this.#stage.nodeAt(at);
-    if (this.#actions().drawing) this.#press = { on: 'stroke', points: [at] };
-    else if (id !== null) this.#press = { on: 'node', id, at, moved: false };
-    else this.#press = { on: 'else', at };
+    const point = pointOf(event);
+    const id = this.#layout.nodeAt(point);
+    if (this.#actions().isDrawing) this.#press = { kind: 'stroke', points: [point] };
+    else if (id !== null) this.#press = { kind: 'node', id, start: point, hasMoved: false };
+    else this.#press = { kind: 'background', start: point };
     (event.currentTarget as Element).setPointerCapture(event.pointerId);
   }
 
-  move(event: PointerEvent): void {
-    const at = pointOf(event);
+  onPointerMove(event: PointerEvent): void {
+    const point = pointOf(event);
     const press = this.#press;
     if (press === null) {
-      this.hoveredLink = this.#stage.nodeAt(at) === null ? this.#stage.linkAt(at) : null;
-    } else if (press.on === 'stroke') {
-      if (distance(at, press.points.at(-1)!) < MIN_STEP_PX) return;
-      press.points = [...press.points, at];
+      this.hoveredLinkKey = this.#layout.nodeAt(point) === null ? this.#layout.linkAt(point) : null;
+    } else if (press.kind === 'stroke') {
+      if (distance(point, press.points.at(-1)!) < MIN_STEP_PX) return;
+      press.points = [...press.points, point];
       this.#emitStroke(press.points, false);
-    } else if (press.on === 'node') {
-      if (!press.moved && distance(at, press.at) < CLICK_PX) return;
-      press.moved = true;
-      this.#stage.drag(press.id, at);
+    } else if (press.kind === 'node') {
+      if (!press.hasMoved && distance(point, press.start) < CLICK_PX) return;
+      press.hasMoved = true;
+      this.#layout.drag(press.id, point);
     }
   }
 
-  up(event: PointerEvent): void {
+  onPointerUp(event: PointerEvent): void {
     const press = this.#press;
     this.#press = null;
     if (press === null) return;
     const actions = this.#actions();
-    if (press.on === 'stroke') this.#emitStroke([...press.points, pointOf(event)], true);
-    else if (press.on === 'node') {
-      if (!press.moved) actions.onnode(press.id, event.shiftKey);
+    if (press.kind === 'stroke') this.#emitStroke([...press.points, pointOf(event)], true);
+    else if (press.kind === 'node') {
+      if (!press.hasMoved) actions.onnode(press.id, event.shiftKey);
     } else {
-      const key = this.#stage.linkAt(press.at);
-      if (key === null) actions.onnothing();
+      const key = this.#layout.linkAt(press.start);
+      if (key === null) actions.onbackground();
       else actions.onlink(key);
     }
   }
 
-  cancel(): void {
-    if (this.#press?.on === 'stroke') this.#emitStroke([], true);
+  onPointerCancel(): void {
+    if (this.#press?.kind === 'stroke') this.#emitStroke([], true);
     this.#press = null;
   }
 
-  doubleClick(event: MouseEvent): void {
-    const id = this.#stage.nodeAt(pointOf(event));
-    if (id !== null) this.#stage.release(id);
+  /** Returns a dragged node to its place in the layout. */
+  onDoubleClick(event: MouseEvent): void {
+    const id = this.#layout.nodeAt(pointOf(event));
+    if (id !== null) this.#layout.release(id);
   }
 
   /** A node was activated without a pointer, by a screen reader for example. */
-  press(id: string): void {
+  activate(id: string): void {
     const { onnodekey, onnode } = this.#actions();
     if (!onnodekey(' ', id)) onnode(id, false);
   }
 
-  key(event: KeyboardEvent, id: string): boolean {
+  /** Handles a key press on the focused node. Returns whether the key did something. */
+  onKeyDown(event: KeyboardEvent, id: string): boolean {
     if (event.ctrlKey || event.metaKey || event.altKey) return false;
     const { onnodekey, onnode } = this.#actions();
     if (onnodekey(event.key, id)) return true;
-    const direction = ARROWS.get(event.key);
+    const direction = ARROW_KEY_DIRECTIONS.get(event.key);
     if (direction !== undefined) {
-      const next = this.#stage.neighbour(id, direction);
+      const next = this.#layout.neighbour(id, direction);
       const svg = (event.currentTarget as Element).closest('svg');
       if (next !== null) svg?.querySelector<SVGElement>(`[data-node="${next}"]`)?.focus();
       return true;
     }
     if (event.key === 'Enter' || event.key === ' ') onnode(id, event.shiftKey);
-    else if (event.key === 'Home') this.#stage.release(id);
+    else if (event.key === 'Home') this.#layout.release(id);
     else return false;
     return true;
   }
 
-  #emitStroke(points: readonly Point[], done: boolean): void {
-    this.#actions().onstroke(points, this.#stage.places, this.#stage.box, done);
+  #emitStroke(points: readonly Point[], isFinished: boolean): void {
+    this.#actions().onstroke(points, this.#layout.places, this.#layout.box, isFinished);
   }
 }
 

@@ -1,11 +1,19 @@
 import { type Box, centreOf, distance, type Point } from './layout/geometry.ts';
-import type { Places } from './layout/ring.ts';
+import type { NodePlaces } from './layout/ring.ts';
+
+/**
+ * The geometry of walls. A wall is a network partition, which the teacher makes by drawing a stroke between nodes. This
+ * file finds the nodes on each side of a stroke, and makes the SVG paths for strokes and walls.
+ */
 
 /** Far outside of any picture. */
 const FAR_PX = 5_000;
 
-/** An SVG path along the borders between the groups' areas. They run from edge to edge of the picture. */
-export function wallPath(places: Places, box: Box): string {
+/**
+ * An SVG path along the borders between the groups' areas. It has each area's left and top edges, and those that lie on
+ * the picture's edge are moved out of sight.
+ */
+export function wallPath(places: NodePlaces, box: Box): string {
   const areas = new Set([...places.values()].flatMap(({ area }) => area ?? []));
   const lines = [...areas].map((area) => {
     const left = area.left === box.left ? -FAR_PX : area.left;
@@ -18,26 +26,26 @@ export function wallPath(places: Places, box: Box): string {
 }
 
 /** An SVG path for a stroke, with curves between the middles of its segments. */
-export function smooth(line: readonly Point[]): string {
-  const f = (value: number): string => value.toFixed(1);
+export function smoothPath(line: readonly Point[]): string {
+  const format = (value: number): string => value.toFixed(1);
   const [first, last] = [line[0]!, line.at(-1)!];
-  let path = `M${f(first.x)} ${f(first.y)}`;
+  let path = `M${format(first.x)} ${format(first.y)}`;
   for (let i = 1; i + 1 < line.length; i++) {
     const [a, b] = [line[i]!, line[i + 1]!];
-    path += `Q${f(a.x)} ${f(a.y)} ${f((a.x + b.x) / 2)} ${f((a.y + b.y) / 2)}`;
+    path += `Q${format(a.x)} ${format(a.y)} ${format((a.x + b.x) / 2)} ${format((a.y + b.y) / 2)}`;
   }
-  return `${path}L${f(last.x)} ${f(last.y)}`;
+  return `${path}L${format(last.x)} ${format(last.y)}`;
 }
 
-/** Anything shorter is a click with an unsteady hand. */
+/** A shorter stroke is only a click with an unsteady hand. */
 const MIN_STROKE_PX = 24;
 /** How much of a stroke's end decides the direction in which it's extended. */
 const TAIL_PX = 40;
 /** If a stroke's ends are closer to each other than this share of its length, it's a lasso. */
-const LASSO_MAX_GAP = 0.45;
+const MAX_LASSO_GAP_SHARE = 0.45;
 
-export interface Split {
-  /** To the right of the stroke, in the direction it was drawn, or inside it. */
+export interface StrokeSplit {
+  /** The ids of the nodes inside a lasso, or to the right of a line in the direction in which it was drawn. */
   readonly one: readonly string[];
   readonly other: readonly string[];
 }
@@ -48,17 +56,17 @@ export interface Split {
  */
 export function splitByStroke(
   stroke: readonly Point[],
-  nodes: ReadonlyMap<string, Point>,
+  nodePositions: ReadonlyMap<string, Point>,
   box: Box,
-  lasso = false,
-): Split | null {
+  isLasso = false,
+): StrokeSplit | null {
   const pathLength = lengthOf(stroke);
   if (pathLength < MIN_STROKE_PX) return null;
-  const ends = distance(stroke[0]!, stroke.at(-1)!);
-  const area = lasso || ends < pathLength * LASSO_MAX_GAP ? stroke : oneSideOf(stroke, box);
+  const gapPx = distance(stroke[0]!, stroke.at(-1)!);
+  const polygon = isLasso || gapPx < pathLength * MAX_LASSO_GAP_SHARE ? stroke : oneSideOf(stroke, box);
   const one: string[] = [];
   const other: string[] = [];
-  for (const [id, point] of nodes) (isInside(point, area) ? one : other).push(id);
+  for (const [id, point] of nodePositions) (isInside(point, polygon) ? one : other).push(id);
   return { one, other };
 }
 
@@ -68,29 +76,29 @@ function oneSideOf(stroke: readonly Point[], box: Box): Point[] {
   const extensionPx = 4 * Math.hypot(box.right - box.left, box.bottom - box.top);
   const start = pointBeyondEnd(stroke.toReversed(), extensionPx);
   const end = pointBeyondEnd(stroke, extensionPx);
-  const from = Math.atan2(end.y - middle.y, end.x - middle.x);
-  let turn = Math.atan2(start.y - middle.y, start.x - middle.x) - from;
-  if (turn < 0) turn += 2 * Math.PI;
+  const startAngle = Math.atan2(end.y - middle.y, end.x - middle.x);
+  let sweepAngle = Math.atan2(start.y - middle.y, start.x - middle.x) - startAngle;
+  if (sweepAngle < 0) sweepAngle += 2 * Math.PI;
   const steps = 16;
-  const back = Array.from({ length: steps + 1 }, (_, i) => {
-    const angle = from + (turn * i) / steps;
+  const arc = Array.from({ length: steps + 1 }, (_, i) => {
+    const angle = startAngle + (sweepAngle * i) / steps;
     return { x: middle.x + 2 * extensionPx * Math.cos(angle), y: middle.y + 2 * extensionPx * Math.sin(angle) };
   });
-  return [start, ...stroke, end, ...back];
+  return [start, ...stroke, end, ...arc];
 }
 
 function pointBeyondEnd(stroke: readonly Point[], extensionPx: number): Point {
   const end = stroke.at(-1)!;
-  let from = stroke[0]!;
+  let tailStart = stroke[0]!;
   for (let i = stroke.length - 2; i >= 0; i--) {
     if (distance(stroke[i]!, end) < TAIL_PX) continue;
-    from = stroke[i]!;
+    tailStart = stroke[i]!;
     break;
   }
-  const length = distance(from, end) || 1;
+  const length = distance(tailStart, end) || 1;
   return {
-    x: end.x + ((end.x - from.x) * extensionPx) / length,
-    y: end.y + ((end.y - from.y) * extensionPx) / length,
+    x: end.x + ((end.x - tailStart.x) * extensionPx) / length,
+    y: end.y + ((end.y - tailStart.y) * extensionPx) / length,
   };
 }
 
@@ -103,7 +111,7 @@ function lengthOf(stroke: readonly Point[]): number {
 /** Walls add up: a new one splits every group that it runs through. */
 export function splitGroups(
   groups: readonly (readonly string[])[],
-  { one, other }: Pick<Split, 'one' | 'other'>,
+  { one, other }: Pick<StrokeSplit, 'one' | 'other'>,
 ): string[][] {
   const pick = (group: readonly string[], side: readonly string[]): string[] => group.filter((id) => side.includes(id));
   return groups.flatMap((group) => [pick(group, one), pick(group, other)]).filter((group) => group.length > 0);

@@ -1,8 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
+  /** A line with a warning sign, for a problem that doesn't stop the page. */
   interface Props {
     children: Snippet;
+    /** A button after the text. */
     action?: Snippet;
     'data-testid'?: string;
   }

@@ -1,50 +1,55 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { site } from '../../route.ts';
-  import type { JoinPhase, ServerView } from '../../session/connection/room-connection.ts';
+  import type { JoinPhase, ServerStatus } from '../../session/connection/room-connection.ts';
   import Button from '../../ui/Button.svelte';
   import FullPageNotice from '../page/FullPageNotice.svelte';
   import NodeDisc from '../marks/NodeDisc.svelte';
   import { NO_WEBRTC_ADVICE } from '../words/browser-words.ts';
   import { isPermanent, refusalTitle } from './refusal-titles.ts';
 
+  /**
+   * Fills the page while the tab isn't in a room, and says why: it's still joining, it has no WebRTC, or the server has
+   * refused it or put it out.
+   */
   interface Props {
-    phase: Exclude<JoinPhase, { at: 'inside' }>;
-    server: ServerView;
+    phase: Exclude<JoinPhase, { status: 'inside' }>;
+    server: ServerStatus;
+    /** The room's code. Empty if it isn't known yet. */
     code: string;
     onretry: () => void;
     /** Replaces 'Try again' and the link to the start page. */
-    instead?: Snippet | undefined;
+    actions?: Snippet | undefined;
   }
-  const { phase, server, code, onretry, instead }: Props = $props();
+  const { phase, server, code, onretry, actions }: Props = $props();
   const room = $derived(code === '' ? 'the room' : `room ${code}`);
 </script>
 
-{#if phase.at === 'no-webrtc'}
+{#if phase.status === 'no-webrtc'}
   <FullPageNotice
     data-testid="refusal-no-webrtc"
     title="This browser has no WebRTC"
     explanation="Nodes need it to talk to each other. {NO_WEBRTC_ADVICE}"
   />
-{:else if phase.at === 'entering' && server === 'gone'}
+{:else if phase.status === 'entering' && server === 'gone'}
   <FullPageNotice
     title="The server does not answer"
     explanation="Nobody can let this tab in without it. Check that you are in the same Wi-Fi as your teacher. This page keeps knocking by itself."
   >
     <Button look="main" onclick={onretry}>Try again now</Button>
   </FullPageNotice>
-{:else if phase.at === 'entering'}
+{:else if phase.status === 'entering'}
   <FullPageNotice title="Entering {room}" explanation="The server is being asked who else is there.">
     {#snippet mark()}<NodeDisc look="joining" size={64} />{/snippet}
   </FullPageNotice>
 {:else}
   <FullPageNotice data-testid="refusal-{phase.code}" title={refusalTitle(phase.code)} explanation={phase.message}>
-    {#if instead}
-      {@render instead()}
-    {:else if phase.at === 'refused' && !isPermanent(phase.code)}
+    {#if actions}
+      {@render actions()}
+    {:else if phase.status === 'refused' && !isPermanent(phase.code)}
       <Button look="main" onclick={onretry}>Try again</Button>
     {:else}
-      <a href={site.home}>{site.isShared ? 'Enter another code' : 'Start a class of your own'}</a>
+      <a href={site.home}>{site.hasServer ? 'Enter another code' : 'Start a class of your own'}</a>
     {/if}
   </FullPageNotice>
 {/if}

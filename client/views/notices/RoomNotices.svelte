@@ -1,15 +1,20 @@
 <script lang="ts">
-  import type { Path } from '#src/node/wire/link-messages.ts';
+  import type { LinkPath } from '#src/node/wire/link-messages.ts';
   import type { RelayPlace } from '../../session/connection/relay-place.ts';
-  import type { ServerView } from '../../session/connection/room-connection.ts';
+  import type { ServerStatus } from '../../session/connection/room-connection.ts';
   import Button from '../../ui/Button.svelte';
   import Notice from './Notice.svelte';
   import { relaySentence } from '../words/relay-words.ts';
 
+  /**
+   * Warns a tab in a room about what lies beneath the mesh: the signalling server is gone, links go through a TURN
+   * relay, or there is no STUN server.
+   */
   interface Props {
-    snapshot: { readonly server: ServerView; readonly withoutStun: boolean; readonly relayPlace: RelayPlace };
-    links: readonly { readonly path: Path | null }[];
-    /** Some links didn't open, so the missing STUN server matters. */
+    snapshot: { readonly server: ServerStatus; readonly withoutStun: boolean; readonly relayPlace: RelayPlace };
+    /** How each link is routed. `path` is null until that is known. */
+    links: readonly { readonly path: LinkPath | null }[];
+    /** Whether some links didn't open. Only then is a missing STUN server worth a notice. */
     linksMissing: boolean;
     /** The teacher gets other notices: they can do less without the server, and can start it again. */
     isTeacher?: boolean;
@@ -18,8 +23,10 @@
   const { server, withoutStun, relayPlace } = $derived(snapshot);
   /** The share of relayed links among those whose path is known, from 0 to 1. */
   const relayedShare = $derived.by(() => {
-    const known = links.filter(({ path }) => path !== null);
-    return known.length === 0 ? 0 : known.filter(({ path }) => path === 'relay').length / known.length;
+    const routedLinks = links.filter(({ path }) => path !== null);
+    return routedLinks.length === 0
+      ? 0
+      : routedLinks.filter(({ path }) => path === 'relay').length / routedLinks.length;
   });
 
   /** Relayed links close soon after the server has gone, but the reason must stay on the page. */
@@ -28,6 +35,9 @@
     if (server === 'connected') hadRelayedLinks = relayedShare > 0;
   });
   let isRelayNoticeHidden = $state(false);
+
+  /** From this share of relayed links on, the notice speaks of the whole class, and not of some devices. */
+  const NEARLY_ALL = 0.9;
 </script>
 
 {#snippet hideButton()}<Button look="plain" onclick={() => (isRelayNoticeHidden = true)}>Hide</Button>{/snippet}
@@ -45,7 +55,7 @@
 {:else if server === 'gone'}
   <Notice data-testid="server-gone">The server is gone. The mesh goes on without it; nobody new can join.</Notice>
 {:else if isTeacher && relayedShare > 0 && !isRelayNoticeHidden}
-  <Notice action={hideButton}>{relaySentence(relayPlace, relayedShare < 0.9)}</Notice>
+  <Notice action={hideButton}>{relaySentence(relayPlace, relayedShare < NEARLY_ALL)}</Notice>
 {/if}
 {#if withoutStun && linksMissing}
   <Notice>

@@ -1,5 +1,6 @@
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
 
+/** The heading of the page that a tab shows when the server has refused it. The server sends the explanation. */
 const TITLES: { readonly [Code in RefusalCode]?: string } = {
   'unknown-room': 'No such room',
   'room-full': 'The room is full',
@@ -25,7 +26,7 @@ export function refusalTitle(code: RefusalCode): string {
   return TITLES[code] ?? OTHER_TITLE;
 }
 
-/** Trying again can't help; only another room can. */
+/** Whether trying again is pointless, because the room doesn't exist. */
 export function isPermanent(code: RefusalCode): boolean {
   return code === 'unknown-room' || code === 'room-ended';
 }

@@ -3,10 +3,13 @@
   import type { Snippet } from 'svelte';
   import Wordmark from './Wordmark.svelte';
 
+  /** A page that only says one thing, such as why a room can't be entered. */
   interface Props {
     title: string;
     explanation: string;
+    /** A picture above the title. */
     mark?: Snippet;
+    /** Buttons or links below the explanation. */
     children?: Snippet;
     'data-testid'?: string;
   }

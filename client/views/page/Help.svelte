@@ -3,8 +3,9 @@
   import NodeDisc from '../marks/NodeDisc.svelte';
   import { LOOK_WORDS, type NodeLook } from '../marks/node-look.ts';
 
+  /** The help dialog of a page: its keyboard shortcuts, and a legend of the ways in which a node can be drawn. */
   interface Props {
-    keys: readonly { readonly key: string; readonly does: string }[];
+    keys: readonly { readonly key: string; readonly action: string }[];
     looks: readonly NodeLook[];
     intro: string;
     onclose: () => void;
@@ -16,9 +17,9 @@
   <p>{intro}</p>
   <h3 class="small dim">Keys</h3>
   <dl>
-    {#each keys as { key, does } (key)}
+    {#each keys as { key, action } (key)}
       <dt><kbd>{key}</kbd></dt>
-      <dd>{does}</dd>
+      <dd>{action}</dd>
     {/each}
   </dl>
   <h3 class="small dim">Nodes</h3>

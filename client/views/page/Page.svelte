@@ -1,4 +1,4 @@
-<!-- @component Surrounds every page, so that none goes blank or stands still without saying so. -->
+<!-- @component Wraps every page, and shows an error if drawing it throws, or if its data has stopped updating. -->
 <script lang="ts" generics="Props extends Record<string, unknown>">
   import type { Component } from 'svelte';
   import Boundary from '../../ui/Boundary.svelte';
@@ -18,7 +18,7 @@
 {/if}
 
 <style>
-  /* Above the page, so that nothing moves under a finger. The buttons of a wide header stay free. */
+  /* The warning floats above the page, so that nothing moves under a finger. It leaves a wide header's buttons free. */
   div {
     position: fixed;
     inset: 0 auto auto 0;

@@ -3,8 +3,11 @@
   import ThemeMenu from '../../ui/ThemeMenu.svelte';
   import Wordmark from './Wordmark.svelte';
 
+  /**
+   * The bar at the top of a page: the logo, the room's code, a subtitle, and the buttons for the theme and for help.
+   */
   interface Props {
-    /** Empty on pages outside a room. */
+    /** The room's code. Empty on pages outside a room. */
     code: string;
     subtitle: string;
     onhelp?: () => void;
@@ -53,7 +56,7 @@
   }
 
   @media (max-width: 599px) {
-    /* It doesn't fit, but screen readers need it: it may be the page's heading. */
+    /* The subtitle doesn't fit here, but screen readers need it: it may be the page's heading. */
     header.full .about {
       position: absolute;
       width: 1px;

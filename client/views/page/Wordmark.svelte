@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The name with the wall through it. */
+  /** The logo: the name Netsplit, split by a line. */
 </script>
 
 <span class="word">net<i aria-hidden="true"></i>split</span>

@@ -8,6 +8,7 @@ import '../../ui/base.css';
 // Menus are popovers, which need iOS 17 or Chrome 114. If this download fails, they stay closed.
 if (!('popover' in HTMLElement.prototype)) import('@oddbird/popover-polyfill').catch(() => {});
 
+/** Mounts a page's root component in `#app`, replacing what was there. Importing this file loads fonts and styles. */
 export function showPage<Props extends Record<string, unknown>>(page: Component<Props>, props: Props): void {
   const target = document.getElementById('app');
   if (target === null) throw new Error('the document has no #app');

@@ -2,25 +2,28 @@
   import { labNamed, LABS } from '#src/course/contents.ts';
   import { type AnyLab, type Setting, startingSettings } from '#src/lesson/lab-kit/lab.ts';
   import { TOPIC_OF } from '#src/course/bundled-plans.ts';
-  import type { LabStep } from '#src/lesson/plan/plan.ts';
+  import type { LabItem } from '#src/lesson/plan/plan.ts';
   import type { Json } from '#src/node/vocabulary.ts';
-  import { valueText, variantOf } from '#src/lesson/lead/question.ts';
+  import { settingValueText, variantOf } from '#src/lesson/lead/question.ts';
   import Boundary from '../../ui/Boundary.svelte';
 
-  /** Chooses a lab and its settings, and shows the question that the class will get. */
-  const { step, onchange }: { step: LabStep; onchange: (step: LabStep) => void } = $props();
-  const name = $derived(step.lab);
-  const loading = $derived(labNamed(name));
+  /**
+   * Edits a lab in a lesson plan: which lab, and its settings, one by one or as a variant, which is a named set of
+   * them. It previews the question that the class will be asked.
+   */
+  const { item, onchange }: { item: LabItem; onchange: (item: LabItem) => void } = $props();
+  const name = $derived(item.lab);
+  const labPromise = $derived(labNamed(name));
 
-  /** The class size for the preview, because some questions name it. */
-  const SAMPLE_CLASS = 12;
-  const USUAL = 'The usual settings';
+  /** The class size for the preview, because some questions mention it. */
+  const SAMPLE_CLASS_SIZE = 12;
+  const DEFAULT_VARIANT = 'The usual settings';
 
-  /** The plan only keeps what differs from the usual, so that its file stays short. */
-  function choose(lab: AnyLab, chosen: { readonly [setting: string]: Json | undefined }): void {
-    const usual = startingSettings(lab);
-    const changed = Object.entries(chosen).filter(([setting, value]) => value !== usual[setting]);
-    onchange({ lab: name, ...(changed.length > 0 && { settings: Object.fromEntries(changed) as typeof usual }) });
+  /** The plan only keeps the settings that differ from the lab's defaults, so that its file stays short. */
+  function changeSettings(lab: AnyLab, newSettings: { readonly [setting: string]: Json | undefined }): void {
+    const defaults = startingSettings(lab);
+    const changed = Object.entries(newSettings).filter(([setting, value]) => value !== defaults[setting]);
+    onchange({ lab: name, ...(changed.length > 0 && { settings: Object.fromEntries(changed) as typeof defaults }) });
   }
 </script>
 
@@ -33,38 +36,39 @@
     </optgroup>
   {/each}
 </select>
-{#await loading then lab}
+{#await labPromise then lab}
   <Boundary what="this lab’s settings">
     {#if lab}
-      {@const settings = { ...startingSettings(lab), ...step.settings }}
-      {@const { setup, question } = lab.question(settings, SAMPLE_CLASS)}
-      {@const variant = variantOf(lab, settings) ?? USUAL}
-      {@const all = Object.entries(lab.settings) as [string, Setting<Json>][]}
-      {#if all.length > 0}
+      {@const settings = { ...startingSettings(lab), ...item.settings }}
+      {@const { setup, question } = lab.question(settings, SAMPLE_CLASS_SIZE)}
+      {@const variant = variantOf(lab, settings) ?? DEFAULT_VARIANT}
+      {@const allSettings = Object.entries(lab.settings) as [string, Setting<Json>][]}
+      {#if allSettings.length > 0}
         <select
           aria-label="Variant"
           value={variant}
-          onchange={({ currentTarget }) => choose(lab, lab.variants[currentTarget.value] ?? {})}
+          onchange={({ currentTarget }) => changeSettings(lab, lab.variants[currentTarget.value] ?? {})}
         >
-          {#each new Set([USUAL, ...Object.keys(lab.variants), variant]) as says (says)}
-            <option value={says}>{says}</option>
+          {#each new Set([DEFAULT_VARIANT, ...Object.keys(lab.variants), variant]) as variantName (variantName)}
+            <option value={variantName}>{variantName}</option>
           {/each}
         </select>
       {/if}
-      <p class="dim">A class of {SAMPLE_CLASS} would be asked: {setup} <b>{question}</b></p>
-      {#if all.length > 0}
+      <p class="dim">A class of {SAMPLE_CLASS_SIZE} would be asked: {setup} <b>{question}</b></p>
+      {#if allSettings.length > 0}
         <details>
           <summary class="small">All settings</summary>
           <div class="settings">
-            {#each all as [setting, { label, of }] (setting)}
+            {#each allSettings as [setting, { label, of: values }] (setting)}
               <label>
                 <span class="small dim">{label}</span>
                 <select
-                  value={of.indexOf(settings[setting]!)}
+                  value={values.indexOf(settings[setting]!)}
                   onchange={({ currentTarget }) =>
-                    choose(lab, { ...settings, [setting]: of[currentTarget.selectedIndex] })}
+                    changeSettings(lab, { ...settings, [setting]: values[currentTarget.selectedIndex] })}
                 >
-                  {#each of as value, index (index)}<option value={index}>{valueText(value, of)}</option>{/each}
+                  {#each values as value, index (index)}<option value={index}>{settingValueText(value, values)}</option
+                    >{/each}
                 </select>
               </label>
             {/each}

@@ -5,64 +5,69 @@
   import { MAX_FILE_LENGTH, planInFile } from '#src/lesson/plan/plan-file.ts';
   import Button from '../../ui/Button.svelte';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
-  import { Draft, EMPTY_PLAN } from './draft.svelte.ts';
+  import { PlanDraft, EMPTY_PLAN } from './draft.svelte.ts';
   import { deletePlan, idFor, newId, savedPlans, savePlan } from './saved-plans.ts';
 
-  /** Lists the teacher's own plans and the bundled ones. It never shows notes, because it may be on the projector. */
+  /**
+   * Lists the teacher's own lesson plans and those that come with Netsplit, to teach or to edit. It never shows
+   * speaker's notes, because it may be on the projector.
+   */
   interface Props {
     onteach: (plan: Plan) => unknown;
-    onedit: (draft: Draft) => void;
+    onedit: (draft: PlanDraft) => void;
   }
   const { onteach, onedit }: Props = $props();
 
-  let saved = $state.raw(savedPlans());
-  let opened = $state.raw<{ readonly text: string; readonly isProblem: boolean } | null>(null);
-  let picker: HTMLInputElement;
+  let ownPlans = $state.raw(savedPlans());
+  /** What came of opening a plan's file. */
+  let fileMessage = $state.raw<{ readonly text: string; readonly isProblem: boolean } | null>(null);
+  let fileInput: HTMLInputElement;
 
   async function openFile(): Promise<void> {
-    const [file] = picker.files ?? [];
-    // Otherwise the same file couldn't be chosen again once it's mended.
-    picker.value = '';
+    const [file] = fileInput.files ?? [];
+    // Without this reset, choosing the same file again after mending it would fire no change event.
+    fileInput.value = '';
     if (!file) return;
     // A character takes four bytes at most, so this is enough to refuse a larger file without reading all of it.
-    const read = await planInFile(await file.slice(0, 4 * MAX_FILE_LENGTH + 1).text(), CATALOGUE);
-    if ('problem' in read) {
-      opened = { text: `${file.name} wasn’t opened. ${read.problem}`, isProblem: true };
+    const parsed = await planInFile(await file.slice(0, 4 * MAX_FILE_LENGTH + 1).text(), CATALOGUE);
+    if ('problem' in parsed) {
+      fileMessage = { text: `${file.name} wasn’t opened. ${parsed.problem}`, isProblem: true };
       return;
     }
-    if (!savePlan(idFor(read.plan), read.plan)) return onedit(new Draft(read.plan));
-    saved = savedPlans();
-    opened = { text: `‘${read.plan.title}’ is now among your plans.`, isProblem: false };
+    // If the browser can't store the plan, it can't be listed, so it opens in the editor.
+    if (!savePlan(idFor(parsed.plan), parsed.plan)) return onedit(new PlanDraft(parsed.plan));
+    ownPlans = savedPlans();
+    fileMessage = { text: `‘${parsed.plan.title}’ is now among your plans.`, isProblem: false };
   }
 
   /** A plan that was left unfinished opens in the editor, which says what it lacks. */
   async function teach(plan: Plan, id?: string): Promise<void> {
-    const draft = new Draft(plan, id);
-    const checked = await draft.checked();
-    if (checked) await onteach(checked);
+    const draft = new PlanDraft(plan, id);
+    const validPlan = await draft.validate();
+    if (validPlan) await onteach(validPlan);
     else onedit(draft);
   }
 
   function remove(id: string): void {
     deletePlan(id);
-    saved = savedPlans();
+    ownPlans = savedPlans();
   }
 
-  const contentsOf = ({ steps }: Plan) =>
-    [...new Set(steps.map((step) => ('question' in step ? 'questions' : titleOf(step, CATALOGUE))))].join(' · ');
+  const summaryOf = ({ steps }: Plan) =>
+    [...new Set(steps.map((item) => ('question' in item ? 'questions' : titleOf(item, CATALOGUE))))].join(' · ');
 </script>
 
-<svelte:window onstorage={() => (saved = savedPlans())} />
+<svelte:window onstorage={() => (ownPlans = savedPlans())} />
 
 {#snippet row(plan: Plan, id?: string)}
   <li aria-label={plan.title}>
     <div>
       <b>{plan.title}</b>
-      <p class="small dim">{minutesOf(plan)} minutes: {contentsOf(plan)}</p>
+      <p class="small dim">{minutesOf(plan)} minutes: {summaryOf(plan)}</p>
     </div>
     <div class="beside wrap">
       <Button onclick={() => void teach(plan, id)}>Teach</Button>
-      <Button look="plain" onclick={() => onedit(new Draft(plan, id))}>{id ? 'Edit' : 'Read or adapt'}</Button>
+      <Button look="plain" onclick={() => onedit(new PlanDraft(plan, id))}>{id ? 'Edit' : 'Read or adapt'}</Button>
       {#if id}
         <ConfirmButton
           label="Delete"
@@ -82,15 +87,17 @@
     alone, simulated students join.
   </p>
   <p class="beside wrap">
-    <Button look="main" onclick={() => onedit(new Draft(EMPTY_PLAN, newId()))}>Make a plan</Button>
-    <Button onclick={() => picker.click()}>Open a file…</Button>
-    <input type="file" hidden accept=".yaml,.yml,.json,.txt" bind:this={picker} onchange={() => void openFile()} />
+    <Button look="main" onclick={() => onedit(new PlanDraft(EMPTY_PLAN, newId()))}>Make a plan</Button>
+    <Button onclick={() => fileInput.click()}>Open a file…</Button>
+    <input type="file" hidden accept=".yaml,.yml,.json,.txt" bind:this={fileInput} onchange={() => void openFile()} />
   </p>
-  {#if opened}<p class:alarm={opened.isProblem} role={opened.isProblem ? 'alert' : 'status'}>{opened.text}</p>{/if}
-  {#if saved.length > 0}
+  {#if fileMessage}<p class:alarm={fileMessage.isProblem} role={fileMessage.isProblem ? 'alert' : 'status'}>
+      {fileMessage.text}
+    </p>{/if}
+  {#if ownPlans.length > 0}
     <h2>Your plans</h2>
     <ul>
-      {#each saved as { id, plan } (id)}{@render row(plan, id)}{/each}
+      {#each ownPlans as { id, plan } (id)}{@render row(plan, id)}{/each}
     </ul>
   {/if}
   <h2>Whole lessons</h2>

@@ -7,30 +7,33 @@
     kindOf,
     minutesOf,
     type Plan,
-    type StepKind,
+    type ItemKind,
     titleOf,
-    withoutNotes,
+    withoutSpeakerNotes,
   } from '#src/lesson/plan/plan.ts';
-  import { fileOf } from '#src/lesson/plan/plan-file.ts';
+  import { yamlOf } from '#src/lesson/plan/plan-file.ts';
   import { saveFile } from '../../platform/save-file.ts';
   import { site } from '../../route.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
-  import type { Draft } from './draft.svelte.ts';
+  import type { PlanDraft } from './draft.svelte.ts';
   import { fragmentOf } from './plan-address.ts';
-  import StepEditor from './StepEditor.svelte';
+  import ItemEditor from './ItemEditor.svelte';
 
-  /** Puts a lesson together, on a page of its own or in front of a class. */
+  /**
+   * Edits a lesson plan, which is a list of items (the page calls them steps), and saves or shares it. It's used on a
+   * page of its own, and on the teacher's page during a class.
+   */
   interface Props {
-    draft: Draft;
+    draft: PlanDraft;
     teachLabel: string;
     onteach: (plan: Plan) => unknown;
   }
   const { draft, teachLabel, onteach }: Props = $props();
-  const { rows, problem, removed } = $derived(draft);
+  const { rows, problem, lastRemoved } = $derived(draft);
 
-  const ADDITIONS: readonly (readonly [StepKind, string, string])[] = [
+  const ADD_BUTTONS: readonly (readonly [kind: ItemKind, label: string, description: string])[] = [
     ['lab', 'Add a lab', 'The class predicts, plays a protocol, and sees why.'],
     ['question', 'Add a question', 'A question of your own, answered on the phones.'],
     ['watch', 'Add free play', 'The shared board, gossip, vector clocks or the election.'],
@@ -40,7 +43,7 @@
 
   let list: HTMLElement;
 
-  async function add(kind: StepKind): Promise<void> {
+  async function add(kind: ItemKind): Promise<void> {
     draft.add(kind);
     await tick();
     focusOn(rows.length - 1);
@@ -52,47 +55,48 @@
     focusOn(to, '.position select');
   }
 
-  function focusOn(index: number, field = ':scope > .stack :is(select, textarea)'): void {
+  /** Scrolls to an item, and focuses the first of its elements that matches the selector. */
+  function focusOn(index: number, selector = ':scope > .stack :is(select, textarea)'): void {
     const row = list.querySelectorAll('.step')[index];
     row?.scrollIntoView({ block: 'center' });
-    row?.querySelector<HTMLElement>(field)?.focus({ preventScroll: true });
+    row?.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   }
 
-  /** The checked plan. If it's incomplete, this returns null, and scrolls to the step with the problem. */
-  async function checked(): Promise<Plan | null> {
-    const plan = await draft.checked();
-    const step = draft.problem?.step ?? null;
-    if (step !== null) focusOn(step);
+  /** The validated plan. If the draft is incomplete, this returns null, and scrolls to the item with the problem. */
+  async function validateOrFocus(): Promise<Plan | null> {
+    const plan = await draft.validate();
+    const index = draft.problem?.itemIndex ?? null;
+    if (index !== null) focusOn(index);
     return plan;
   }
 
   async function teach(): Promise<void> {
-    const plan = await checked();
+    const plan = await validateOrFocus();
     if (plan) await onteach(plan);
   }
 
-  /** The name of the file that was saved last, and of which plan. It's shown until the plan changes. */
-  let savedAs = $state.raw<{ readonly of: Plan; readonly name: string } | null>(null);
+  /** The file that was saved last. Its name is shown for as long as `source` is still the draft's plan. */
+  let savedFile = $state.raw<{ readonly source: Plan; readonly name: string } | null>(null);
   async function download(): Promise<void> {
-    const plan = await checked();
+    const plan = await validateOrFocus();
     if (!plan) return;
     const name =
       plan.title
         .toLowerCase()
         .match(/[\p{L}\p{N}]+/gu)
         ?.join('-') ?? 'plan';
-    saveFile(new Blob([fileOf(plan)], { type: 'application/yaml' }), `${name}.yaml`);
-    savedAs = { of: draft.plan, name: `${name}.yaml` };
+    saveFile(new Blob([yamlOf(plan)], { type: 'application/yaml' }), `${name}.yaml`);
+    savedFile = { source: draft.plan, name: `${name}.yaml` };
   }
 
-  /** The plan that the links carry. They're only offered once it's checked, and until it changes. */
-  let shared = $state.raw<{ readonly of: Plan; readonly plan: Plan } | null>(null);
+  /** The validated plan that the links carry. They're offered for as long as `source` is still the draft's plan. */
+  let linked = $state.raw<{ readonly source: Plan; readonly plan: Plan } | null>(null);
   async function offerLinks(): Promise<void> {
-    const plan = await checked();
-    shared = plan && { of: draft.plan, plan };
+    const plan = await validateOrFocus();
+    linked = plan && { source: draft.plan, plan };
   }
   const linkTo = (page: string, plan: Plan) => new URL(`${page}#${fragmentOf(plan)}`, location.href).href;
-  const NOT_COPIED = 'Your browser didn’t copy it. Save a file instead.';
+  const COPY_FAILED_TEXT = 'Your browser didn’t copy it. Save a file instead.';
 </script>
 
 <div class="editor">
@@ -107,20 +111,20 @@
 
   {#if rows.length > 1}
     <nav class="beside wrap small outline" aria-label="Outline">
-      {#each rows as { key, step }, index (key)}
+      {#each rows as { key, item }, index (key)}
         <button type="button" class="clip" onclick={() => focusOn(index)}
-          ><b>{index + 1}</b> {titleOf(step, CATALOGUE) || 'Question'}</button
+          ><b>{index + 1}</b> {titleOf(item, CATALOGUE) || 'Question'}</button
         >
       {/each}
     </nav>
   {/if}
 
   <ol bind:this={list}>
-    {#each rows as { key, step }, index (key)}
-      {#if removed?.index === index}{@render undo()}{/if}
+    {#each rows as { key, item }, index (key)}
+      {#if lastRemoved?.index === index}{@render undo()}{/if}
       <li class="step" aria-label="Step {index + 1}">
         <div class="beside head">
-          <h2><span class="numbered">{index + 1}</span>{KIND_TITLES[kindOf(step)]}</h2>
+          <h2><span class="numbered">{index + 1}</span>{KIND_TITLES[kindOf(item)]}</h2>
           <label class="beside dim position"
             >Position
             <select value={index} onchange={({ currentTarget }) => void move(index, currentTarget.selectedIndex)}>
@@ -130,39 +134,39 @@
           <Button look="plain" onclick={() => draft.remove(index)}>Remove</Button>
         </div>
         <Boundary what="this step">
-          <StepEditor {step} onchange={(changed) => draft.change(key, changed)} />
+          <ItemEditor {item} onchange={(changed) => draft.change(key, changed)} />
         </Boundary>
-        {#if problem?.step === index}<p class="alarm">{problem.message}</p>{/if}
+        {#if problem?.itemIndex === index}<p class="alarm">{problem.message}</p>{/if}
       </li>
     {/each}
-    {#if removed?.index === rows.length}{@render undo()}{/if}
+    {#if lastRemoved?.index === rows.length}{@render undo()}{/if}
   </ol>
 
   <footer class="stack">
     <div role="group" aria-label="Add a step" class="additions" class:explained={rows.length === 0}>
-      {#each ADDITIONS as [kind, label, what] (kind)}
+      {#each ADD_BUTTONS as [kind, label, description] (kind)}
         <div>
-          <Button title={what} disabled={draft.isFull} onclick={() => void add(kind)}>{label}</Button>
-          {#if rows.length === 0}<p class="small dim">{what}</p>{/if}
+          <Button title={description} disabled={draft.isFull} onclick={() => void add(kind)}>{label}</Button>
+          {#if rows.length === 0}<p class="small dim">{description}</p>{/if}
         </div>
       {/each}
     </div>
     {#if problem}<p class="alarm" role="alert">{problem.sentence}</p>{/if}
-    {#if savedAs?.of === draft.plan}<p role="status">
-        {savedAs.name} has the whole plan, with your notes. On another computer, press ‘Open a file…’ under ‘Plans’ or ‘Prepare
+    {#if savedFile?.source === draft.plan}<p role="status">
+        {savedFile.name} has the whole plan, with your notes. On another computer, press ‘Open a file…’ under ‘Plans’ or ‘Prepare
         a lesson’.
       </p>{/if}
-    {#if shared?.of === draft.plan}
-      {@const { plan } = shared}
+    {#if linked?.source === draft.plan}
+      {@const { plan } = linked}
       <CopyButton
         text={() => linkTo(site.plan, plan)}
         copied="Copied. It opens the whole plan, with your notes."
-        refused={NOT_COPIED}>Copy a link for teachers</CopyButton
+        refused={COPY_FAILED_TEXT}>Copy a link for teachers</CopyButton
       >
       <CopyButton
-        text={() => linkTo(site.learn, withoutNotes(plan))}
+        text={() => linkTo(site.learn, withoutSpeakerNotes(plan))}
         copied="Copied. Students take it on their own, without your notes."
-        refused={NOT_COPIED}>Copy a link for students</CopyButton
+        refused={COPY_FAILED_TEXT}>Copy a link for students</CopyButton
       >
     {/if}
     <div class="beside wrap">
@@ -172,13 +176,13 @@
 
       <p
         class="small sum"
-        class:dim={draft.storage !== 'failed'}
-        class:alarm={draft.storage === 'failed'}
+        class:dim={draft.saveStatus !== 'failed'}
+        class:alarm={draft.saveStatus === 'failed'}
         role="status"
       >
         {rows.length > 0 ? `Roughly ${minutesOf(draft.plan)} minutes.` : ''}
-        {draft.storage === 'saved' ? 'Saved in this browser.' : ''}
-        {draft.storage === 'failed' ? 'This browser can’t store it: save a file.' : ''}
+        {draft.saveStatus === 'saved' ? 'Saved in this browser.' : ''}
+        {draft.saveStatus === 'failed' ? 'This browser can’t store it: save a file.' : ''}
       </p>
     </div>
   </footer>
@@ -201,7 +205,7 @@
     margin-inline: auto;
   }
 
-  /* All fields of the editor look alike, whichever step they belong to. */
+  /* All fields of the editor look alike, whichever item they belong to. */
   .editor :global(:is(input:not([type]), textarea, select)) {
     width: 100%;
     min-height: max(38px, var(--finger));
@@ -286,7 +290,7 @@
     margin-inline-start: auto;
   }
 
-  /* On a phone, the keyboard needs the room. */
+  /* On a phone, the footer isn't sticky, because the on-screen keyboard needs the space. */
   @media (min-width: 600px) {
     footer {
       position: sticky;

@@ -1,27 +1,31 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { MAX_ANSWERS, MAX_LENGTHS } from '#src/lesson/plan/check.ts';
-  import type { QuestionStep } from '#src/lesson/plan/plan.ts';
+  import type { QuestionItem } from '#src/lesson/plan/plan.ts';
   import Button from '../../ui/Button.svelte';
 
-  const { step, onchange }: { step: QuestionStep; onchange: (step: QuestionStep) => void } = $props();
+  /** Edits a teacher's own multiple-choice question in a lesson plan: its answers, which are right, and why. */
+  const { item, onchange }: { item: QuestionItem; onchange: (item: QuestionItem) => void } = $props();
 
   /** A new question has room for this many answers. Fields that stay empty are left out. */
-  const EMPTY_FIELDS = 3;
+  const INITIAL_FIELD_COUNT = 3;
 
-  /** Ticks belong to fields, not to texts, so they stay while an answer is typed. */
+  /**
+   * The input fields for the answers. `item.right` lists answers by their text, so each field keeps its own checkbox,
+   * which then stays ticked while the text is typed.
+   */
   const fields = $state(
     untrack(() => {
-      const texts = step.answers.length > 0 ? step.answers : Array<string>(EMPTY_FIELDS).fill('');
-      return texts.map((text) => ({ text, isRight: step.right?.includes(text) ?? false }));
+      const texts = item.answers.length > 0 ? item.answers : Array<string>(INITIAL_FIELD_COUNT).fill('');
+      return texts.map((text) => ({ text, isRight: item.right?.includes(text) ?? false }));
     }),
   );
 
   function changeField(index: number, change: Partial<(typeof fields)[number]>): void {
     Object.assign(fields[index]!, change);
-    const filled = fields.filter(({ text }) => text.trim() !== '');
-    const right = filled.flatMap(({ text, isRight }) => (isRight ? text : []));
-    onchange({ ...step, answers: filled.map(({ text }) => text), right });
+    const filledFields = fields.filter(({ text }) => text.trim() !== '');
+    const right = filledFields.flatMap(({ text, isRight }) => (isRight ? text : []));
+    onchange({ ...item, answers: filledFields.map(({ text }) => text), right });
   }
 </script>
 
@@ -30,8 +34,8 @@
   aria-label="Question"
   placeholder="Your question"
   maxlength={MAX_LENGTHS.question}
-  value={step.question}
-  oninput={({ currentTarget }) => onchange({ ...step, question: currentTarget.value })}></textarea>
+  value={item.question}
+  oninput={({ currentTarget }) => onchange({ ...item, question: currentTarget.value })}></textarea>
 {#each fields as { text, isRight }, index (index)}
   {@const letter = 'ABCDEFGH'[index]}
   <div class="beside">
@@ -63,8 +67,8 @@
   ><span class="small dim">Explanation, which everybody reads with the solution</span><textarea
     rows="1"
     maxlength={MAX_LENGTHS.why}
-    value={step.why ?? ''}
-    oninput={({ currentTarget }) => onchange({ ...step, why: currentTarget.value })}></textarea></label
+    value={item.why ?? ''}
+    oninput={({ currentTarget }) => onchange({ ...item, why: currentTarget.value })}></textarea></label
 >
 
 <style>

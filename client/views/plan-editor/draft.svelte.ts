@@ -2,37 +2,42 @@ import { LABS } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
-import { checkedPlan, MAX_STEPS, PlanProblem } from '#src/lesson/plan/check.ts';
-import type { Plan, PlanStep, StepKind } from '#src/lesson/plan/plan.ts';
+import { checkedPlan, MAX_ITEMS, PlanProblem } from '#src/lesson/plan/check.ts';
+import type { Plan, Item, ItemKind } from '#src/lesson/plan/plan.ts';
 import { idFor, savedPlans, savePlan } from './saved-plans.ts';
 
-interface Row {
-  /** Stays with its step when the order changes. */
+interface DraftRow {
+  /** Identifies the row in a keyed list. It stays with its item when the order changes. */
   readonly key: number;
-  readonly step: PlanStep;
+  readonly item: Item;
 }
 
 export const EMPTY_PLAN: Plan = { title: 'My lesson', steps: [] };
 
-/** A plan while it's being edited. Each change is saved in the browser at once, even if the plan isn't complete yet. */
-export class Draft {
+/**
+ * A lesson plan while it's being edited. Each change is saved in the browser at once, even if the plan isn't complete
+ * yet. A plan lists its items under the key `steps`.
+ */
+export class PlanDraft {
   title = $state('');
-  rows = $state.raw<readonly Row[]>([]);
-  /** The step that was removed last, until something else is added or moved. */
-  removed = $state.raw<{ readonly row: Row; readonly index: number } | null>(null);
-  /** Why the plan can't be used yet. It's only looked for when somebody tries. */
+  rows = $state.raw<readonly DraftRow[]>([]);
+  /** The row that was removed last, which `putBack` restores. Null again once an item is added or moved. */
+  lastRemoved = $state.raw<{ readonly row: DraftRow; readonly index: number } | null>(null);
+  /** Why the plan can't be used yet. Only `validate` sets this, and any change clears it. */
   problem = $state.raw<PlanProblem | null>(null);
-  storage = $state<'unchanged' | 'saved' | 'failed'>('unchanged');
-  readonly plan: Plan = $derived({ title: this.title, steps: this.rows.map(({ step }) => step) });
-  readonly isFull = $derived(this.rows.length >= MAX_STEPS);
-  /** The id under which it's saved. A bundled plan is only saved at its first change, as a copy. */
+  saveStatus = $state<'unchanged' | 'saved' | 'failed'>('unchanged');
+  readonly plan: Plan = $derived({ title: this.title, steps: this.rows.map(({ item }) => item) });
+  readonly isFull = $derived(this.rows.length >= MAX_ITEMS);
+  /**
+   * The id under which the plan is saved. One that comes with Netsplit is only saved at its first change, as a copy.
+   */
   readonly id: string;
   #nextKey = 0;
 
   constructor(plan: Plan, id = idFor(plan)) {
     this.id = id;
     this.title = plan.title;
-    this.rows = plan.steps.map((step) => this.#rowOf(step));
+    this.rows = plan.steps.map((item) => this.#newRow(item));
   }
 
   rename(title: string): void {
@@ -40,50 +45,53 @@ export class Draft {
     this.#save();
   }
 
-  add(kind: StepKind): void {
-    this.#arrange([...this.rows, this.#rowOf(this.#suggestion(kind))]);
+  add(kind: ItemKind): void {
+    this.#setRows([...this.rows, this.#newRow(this.#newItem(kind))]);
   }
 
-  change(key: number, step: PlanStep): void {
-    this.rows = this.rows.map((row) => (row.key === key ? { key, step } : row));
+  change(key: number, item: Item): void {
+    this.rows = this.rows.map((row) => (row.key === key ? { key, item } : row));
     this.#save();
   }
 
   move(from: number, to: number): void {
-    this.#arrange(this.rows.toSpliced(from, 1).toSpliced(to, 0, this.rows[from]!));
+    this.#setRows(this.rows.toSpliced(from, 1).toSpliced(to, 0, this.rows[from]!));
   }
 
   remove(index: number): void {
     const row = this.rows[index]!;
-    this.#arrange(this.rows.toSpliced(index, 1));
-    this.removed = { row, index };
+    this.#setRows(this.rows.toSpliced(index, 1));
+    this.lastRemoved = { row, index };
   }
 
   putBack(): void {
-    if (this.removed) this.#arrange(this.rows.toSpliced(this.removed.index, 0, this.removed.row));
+    if (this.lastRemoved) this.#setRows(this.rows.toSpliced(this.lastRemoved.index, 0, this.lastRemoved.row));
   }
 
-  /** Null if the plan isn't complete. Then `problem` says why. */
-  async checked(): Promise<Plan | null> {
+  /** The plan in its validated form. Null if it isn't complete, and then `problem` says why. */
+  async validate(): Promise<Plan | null> {
     try {
       const plan = await checkedPlan(this.plan, CATALOGUE);
-      // Saves the checked form too, which is what files and rooms get, so that `idFor` recognises it when it comes
-      // back.
+      // Files and rooms get the validated form. It's saved too, so that `idFor` recognises the plan when it's opened
+      // from one of them.
       if (savedPlans().some(({ id }) => id === this.id)) savePlan(this.id, plan);
       return plan;
     } catch (error) {
-      this.problem = error instanceof PlanProblem ? error : new PlanProblem([], LABS_MISSING);
+      this.problem = error instanceof PlanProblem ? error : new PlanProblem([], LABS_MISSING_TEXT);
       return null;
     }
   }
 
-  #rowOf(step: PlanStep): Row {
-    return { key: (this.#nextKey += 1), step };
+  #newRow(item: Item): DraftRow {
+    return { key: (this.#nextKey += 1), item };
   }
 
-  /** A new lab is the one that follows the plan's last lab in the course, and a new puzzle belongs to that last lab. */
-  #suggestion(kind: StepKind): PlanStep {
-    const lastLab = this.plan.steps.findLast((step) => 'lab' in step)?.lab;
+  /**
+   * What a new item begins as. A new lab is the one that follows the plan's last lab in the course, and a new puzzle
+   * belongs to that last lab.
+   */
+  #newItem(kind: ItemKind): Item {
+    const lastLab = this.plan.steps.findLast((item) => 'lab' in item)?.lab;
     const puzzles = [...PUZZLES];
     switch (kind) {
       case 'lab':
@@ -99,16 +107,16 @@ export class Draft {
     }
   }
 
-  #arrange(rows: readonly Row[]): void {
+  #setRows(rows: readonly DraftRow[]): void {
     this.rows = rows;
-    this.removed = null;
+    this.lastRemoved = null;
     this.#save();
   }
 
   #save(): void {
     this.problem = null;
-    this.storage = savePlan(this.id, this.plan) ? 'saved' : 'failed';
+    this.saveStatus = savePlan(this.id, this.plan) ? 'saved' : 'failed';
   }
 }
 
-const LABS_MISSING = 'The labs couldn’t be loaded to check their settings. Try again when the server is back.';
+const LABS_MISSING_TEXT = 'The labs couldn’t be loaded to check their settings. Try again when the server is back.';

@@ -1,9 +1,11 @@
 import type { Plan } from '#src/lesson/plan/plan.ts';
 import { randomHex } from '../../platform/random.ts';
 
-/** The teacher's own plans, in this browser. One that is still being written may not pass `checkedPlan`. */
+/**
+ * The teacher's own lesson plans, in `localStorage`. They aren't validated here, because unfinished ones are saved too.
+ */
 
-const PREFIX = 'netsplit.plan.';
+const KEY_PREFIX = 'netsplit.plan.';
 
 export interface SavedPlan {
   readonly id: string;
@@ -12,7 +14,7 @@ export interface SavedPlan {
   readonly savedAt: number;
 }
 
-/** The one that was changed last comes first. */
+/** All saved plans, the most recently changed first. Entries that aren't JSON are skipped. */
 export function savedPlans(): readonly SavedPlan[] {
   const read = (key: string): SavedPlan[] => {
     try {
@@ -21,11 +23,11 @@ export function savedPlans(): readonly SavedPlan[] {
       return [];
     }
   };
-  const keys = Object.keys(localStorage).filter((key) => key.startsWith(PREFIX));
+  const keys = Object.keys(localStorage).filter((key) => key.startsWith(KEY_PREFIX));
   return keys.flatMap(read).sort((a, b) => b.savedAt - a.savedAt);
 }
 
-/** A plan that is already there keeps its id, so opening the same file or link twice makes no second copy. */
+/** The id of an equal saved plan, or else a new id. So opening the same file or link twice makes no second copy. */
 export function idFor(plan: Plan): string {
   return savedPlans().find((saved) => JSON.stringify(saved.plan) === JSON.stringify(plan))?.id ?? newId();
 }
@@ -35,7 +37,7 @@ export const newId = (): string => randomHex(8);
 /** @returns false if the browser's storage is full or blocked */
 export function savePlan(id: string, plan: Plan): boolean {
   try {
-    localStorage.setItem(PREFIX + id, JSON.stringify({ id, plan, savedAt: Date.now() } satisfies SavedPlan));
+    localStorage.setItem(KEY_PREFIX + id, JSON.stringify({ id, plan, savedAt: Date.now() } satisfies SavedPlan));
     return true;
   } catch {
     return false;
@@ -43,5 +45,5 @@ export function savePlan(id: string, plan: Plan): boolean {
 }
 
 export function deletePlan(id: string): void {
-  localStorage.removeItem(PREFIX + id);
+  localStorage.removeItem(KEY_PREFIX + id);
 }

@@ -11,19 +11,26 @@
   import type { Playground } from './playground.svelte.ts';
   import { setHidden } from '../hidden-words.ts';
 
-  /** The copies of a board, a prediction, and their merge: on the playground's page, or on the teacher's. */
+  /**
+   * The playground's main view. It shows a shared board before a network split, and each writer's copy during the
+   * split, all editable. The reader predicts what merging will give, and then compares the results of several merge
+   * engines.
+   */
   interface Props {
     playground: Playground;
+    /** Opens the example with this name. Without it, the next example isn't offered. */
     onnext: ((example: string) => void) | undefined;
-    /** More buttons. */
+    /** More buttons, at the end of the last row. */
     children?: Snippet;
   }
   const { playground, onnext, children }: Props = $props();
+  // No student wrote these words, so the teacher can't hide them.
   setHidden(null);
-  const { scene, example, fields, writers, nextWriter, hasEdits, options, prediction, answer } = $derived(playground);
-  const { name: engine } = $derived(ENGINE_WORDS[playground.predictedEngine]);
-  const next = $derived(example && EXAMPLES[EXAMPLES.indexOf(example) + 1]);
-  const missing = $derived(playground.engines.whyMissing(playground.predictedEngine));
+  const { mergeCase, example, fields, writers, nextWriter, hasEdits, predictionOptions, prediction, rightAnswer } =
+    $derived(playground);
+  const { name: engineLabel } = $derived(ENGINE_WORDS[playground.predictedEngine]);
+  const nextExample = $derived(example && EXAMPLES[EXAMPLES.indexOf(example) + 1]);
+  const whyMissing = $derived(playground.engines.whyMissing(playground.predictedEngine));
 </script>
 
 {#snippet editors(writer: string | null, edits: readonly BoardAction[])}
@@ -42,9 +49,9 @@
   <div class="stack">
     <h2 class="title">{example?.title ?? 'Your own edits'}</h2>
     <p class="story dim">
-      {example?.story ??
+      {example?.description ??
         'The copies can’t reach each other. Edit them, predict, and merge. By the clocks, the last copy’s edits are the latest.'}
-      {#if !example && scene.slow !== undefined}But {scene.slow}’s clock is slow.{/if}
+      {#if !example && mergeCase.slow !== undefined}But {mergeCase.slow}’s clock is slow.{/if}
     </p>
   </div>
 
@@ -53,22 +60,22 @@
       <span class="dim">Before the split</span>
       {#each fields as field (fieldId(field))}
         <span class="was"
-          >{legible(contentsOf(field, scene.before).join(field.kind === 'text' ? '' : ', ')) || 'empty'}</span
+          >{legible(contentsOf(field, mergeCase.before).join(field.kind === 'text' ? '' : ', ')) || 'empty'}</span
         >
       {/each}
     </p>
   {:else}
     <section class="stack" aria-label="Before the split">
       <h3 class="dim">Before the split</h3>
-      {@render editors(null, scene.before)}
+      {@render editors(null, mergeCase.before)}
     </section>
   {/if}
 
   <div class="copies">
-    {#each writers as { name, colour, line } (name)}
-      <section class="stack" aria-label="{name}’s copy" style:--colour={colour} style:--underline={line}>
+    {#each writers as { name, colour, underline } (name)}
+      <section class="stack" aria-label="{name}’s copy" style:--colour={colour} style:--underline={underline}>
         <h3><span class="writer">{name}</span></h3>
-        {@render editors(name, [...scene.before, ...scene.apart[name]!])}
+        {@render editors(name, [...mergeCase.before, ...mergeCase.apart[name]!])}
       </section>
     {/each}
   </div>
@@ -79,25 +86,25 @@
       comparer={playground.comparer}
       engines={playground.engines}
       authorOf={playground.authorOf}
-      extraEngine={example?.about}
+      extraEngine={example?.featuredEngine}
     />
     <p class="lesson" role="status">
       {#if prediction !== null}
-        <b data-testid="prediction-{prediction === answer ? 'right' : 'wrong'}"
-          >{prediction === answer ? 'You were right.' : `You expected ‘${legible(prediction)}’.`}</b
+        <b data-testid="prediction-{prediction === rightAnswer ? 'right' : 'wrong'}"
+          >{prediction === rightAnswer ? 'You were right.' : `You expected ‘${legible(prediction)}’.`}</b
         >
       {/if}
       {#if example}The term for it is <b data-testid="example-term">{example.term}</b>.
         <span class="dim">Read {example.source}.</span>{/if}
     </p>
-  {:else if hasEdits && answer === null && 'failed' in missing}
-    <p role="alert">{engine} couldn’t be loaded: {missing.failed}. You can merge without it.</p>
+  {:else if hasEdits && rightAnswer === null && 'failed' in whyMissing}
+    <p role="alert">{engineLabel} couldn’t be loaded: {whyMissing.failed}. You can merge without it.</p>
   {:else if hasEdits && !playground.engines.get(playground.predictedEngine)}
-    <p class="dim" role="status">Loading {engine}…</p>
-  {:else if hasEdits && options.length > 1}
+    <p class="dim" role="status">Loading {engineLabel}…</p>
+  {:else if hasEdits && predictionOptions.length > 1}
     <fieldset class="stack">
-      <legend>What will ‘{engine}’ make of these copies?</legend>
-      {#each options as option (option)}
+      <legend>What will ‘{engineLabel}’ make of these copies?</legend>
+      {#each predictionOptions as option (option)}
         <label class="beside">
           <input type="radio" name="prediction" value={option} bind:group={playground.prediction} />
           <span>{legible(option) || 'nothing'}</span>
@@ -109,8 +116,8 @@
   <div class="beside wrap tool gives-way">
     {#if !playground.isMerged}
       <Button look="main" disabled={!hasEdits} onclick={() => (playground.isMerged = true)}>Merge</Button>
-    {:else if next && onnext}
-      <Button look="main" onclick={() => onnext(next.name)}>Next: {next.title}</Button>
+    {:else if nextExample && onnext}
+      <Button look="main" onclick={() => onnext(nextExample.name)}>Next: {nextExample.title}</Button>
     {/if}
     <Button look="plain" disabled={!hasEdits} onclick={() => playground.clearEdits()}>Clear the edits</Button>
     {#if nextWriter !== undefined}

@@ -5,9 +5,13 @@
   import { drawnItem, legible } from '../board/drawn-text.ts';
   import { editsFromTyping, type FieldName } from './copy.ts';
 
-  /** One field of one copy. It only shows `contents`: what somebody does is reported, and may be refused. */
+  /**
+   * Edits one field (a text, value, counter, list or set) in one writer's copy of the board. It's a controlled
+   * component: it shows `contents`, and passes edits to `onedit`, which may refuse them.
+   */
   interface Props {
     field: FieldName;
+    /** The field's letters, its items, or its one value or total. */
     contents: readonly string[];
     /** For screen readers: 'Dove’s note'. */
     label: string;
@@ -16,9 +20,13 @@
   const { field, contents, label, onedit }: Props = $props();
   const { kind, key } = $derived(field);
   const text = $derived(legible(contents.join('')));
-  let item = $state('');
+  let newItem = $state('');
 
-  async function report(input: HTMLInputElement | HTMLTextAreaElement, edits: readonly BoardAction[]): Promise<void> {
+  /** Passes on what was typed. If the edits were refused, `text` hasn't changed, and the input is set back to it. */
+  async function submitTyping(
+    input: HTMLInputElement | HTMLTextAreaElement,
+    edits: readonly BoardAction[],
+  ): Promise<void> {
     onedit(edits);
     await tick();
     if (input.value !== text) input.value = text;
@@ -26,9 +34,10 @@
 
   function add(event: SubmitEvent): void {
     event.preventDefault();
+    const item = newItem;
     if (item === '') return;
     onedit([kind === 'list' ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }]);
-    item = '';
+    newItem = '';
   }
 </script>
 
@@ -39,14 +48,15 @@
     rows={text.split('\n').length}
     spellcheck="false"
     value={text}
-    oninput={({ currentTarget }) => void report(currentTarget, editsFromTyping(key, text, currentTarget))}></textarea>
+    oninput={({ currentTarget }) => void submitTyping(currentTarget, editsFromTyping(key, text, currentTarget))}
+  ></textarea>
 {:else if kind === 'value'}
   <input
     class="box"
     aria-label={label}
     autocomplete="off"
     value={text}
-    oninput={({ currentTarget }) => void report(currentTarget, [{ do: 'set', key, value: currentTarget.value }])}
+    oninput={({ currentTarget }) => void submitTyping(currentTarget, [{ do: 'set', key, value: currentTarget.value }])}
   />
 {:else if kind === 'counter'}
   <div class="box beside" role="group" aria-label={label}>
@@ -56,28 +66,34 @@
   </div>
 {:else}
   <div class="box items" role="group" aria-label={label}>
-    {#each contents as each, position (position)}
+    {#each contents as item, position (position)}
       <span class="item">
         {#if kind === 'list' && position > 0}
           <button
             type="button"
-            aria-label="Move {each} forward"
+            aria-label="Move {item} forward"
             title="Move it forward"
             onclick={() => onedit([{ do: 'move', key, from: position, to: position - 1 }])}>←</button
           >
         {/if}
-        {drawnItem(each)}
+        {drawnItem(item)}
         <button
           type="button"
-          aria-label="Remove {each}"
+          aria-label="Remove {item}"
           title="Remove it"
-          onclick={() => onedit([kind === 'list' ? { do: 'drop', key, position } : { do: 'remove', key, item: each }])}
+          onclick={() => onedit([kind === 'list' ? { do: 'drop', key, position } : { do: 'remove', key, item }])}
           >×</button
         >
       </span>
     {/each}
     <form onsubmit={add}>
-      <input aria-label="Add to {label}" placeholder="Add…" autocomplete="off" enterkeyhint="done" bind:value={item} />
+      <input
+        aria-label="Add to {label}"
+        placeholder="Add…"
+        autocomplete="off"
+        enterkeyhint="done"
+        bind:value={newItem}
+      />
     </form>
   </div>
 {/if}

@@ -5,12 +5,16 @@
   import { fragmentOf } from './playground-address.ts';
   import { Playground } from './playground.svelte.ts';
 
-  /** One of the playground's examples, in a class. It leaves the class's board alone. */
+  /**
+   * Shows one of the playground's examples of merging during a lesson. It has its own copies of a board, and doesn't
+   * touch the board that the class shares.
+   */
   interface Props {
+    /** The example's name. */
     name: string;
     /** Merges the copies when it becomes true. People can also do that themselves. */
     isMerged?: boolean;
-    /** Without it, the next example isn't offered. */
+    /** Opens the example with this name. Without it, the next example isn't offered. */
     onnext?: (name: string) => void;
   }
   const props: Props = $props();
@@ -25,5 +29,5 @@
 </script>
 
 <Copies {playground} onnext={props.onnext}>
-  <a class="dim" href={site.playground + fragmentOf(playground.shown)} target="_blank">Open in the playground</a>
+  <a class="dim" href={site.playground + fragmentOf(playground.openCase)} target="_blank">Open in the playground</a>
 </Copies>

@@ -1,26 +1,38 @@
 import { simpleDiffStringWithCursor } from 'lib0/diff';
-import { fieldId, fieldOf, kindOf, type BoardAction, type EditId, type FieldKind } from '#src/protocols/merge/edit.ts';
-import type { MergeScene } from '#src/protocols/merge/comparison/scene.ts';
-import { carryOut, type Pieces } from '#src/protocols/merge/whole-values.ts';
-import { actionsOf } from '../board/text-edits.ts';
+import {
+  fieldId,
+  fieldIdOf,
+  fieldKindOf,
+  type BoardAction,
+  type EditId,
+  type FieldKind,
+} from '#src/protocols/merge/edit.ts';
+import type { MergeCase } from '#src/protocols/merge/comparison/merge-case.ts';
+import { applyToPieces, type Pieces } from '#src/protocols/merge/whole-values.ts';
+import { diffToActions } from '../board/text-edits.ts';
+
+/**
+ * One writer's copy of the shared board in the playground. A copy is just a list of edits, from which these functions
+ * work out what its fields contain.
+ */
 
 export interface FieldName {
   readonly kind: FieldKind;
   readonly key: string;
 }
 
-/** A scene's fields, in the order in which they're first edited. */
-export function fieldsOf({ before, apart }: MergeScene): FieldName[] {
-  const names = [before, ...Object.values(apart)].flat().map((edit) => ({ kind: kindOf(edit), key: edit.key }));
+/** The fields that are edited before or during (`apart`) the split, in the order in which they're first edited. */
+export function fieldsOf({ before, apart }: MergeCase): FieldName[] {
+  const names = [before, ...Object.values(apart)].flat().map((edit) => ({ kind: fieldKindOf(edit), key: edit.key }));
   return [...new Map(names.map((name) => [fieldId(name), name])).values()];
 }
 
 /** A field after these edits of one person: its letters, its items, or its one value or total. */
 export function contentsOf(field: FieldName, edits: readonly BoardAction[]): string[] {
   const pieces = edits
-    .filter((edit) => fieldOf(edit) === fieldId(field))
+    .filter((edit) => fieldIdOf(edit) === fieldId(field))
     // The id is empty because authors don't matter here.
-    .reduce((before: Pieces, edit) => carryOut(edit, '' as EditId, before), []);
+    .reduce((before: Pieces, edit) => applyToPieces(edit, '' as EditId, before), []);
   if (field.kind === 'counter') return [String(pieces.reduce((sum, { content }) => sum + Number(content), 0))];
   const contents = pieces.map(({ content }) => String(content));
   return field.kind === 'set' ? [...new Set(contents)].sort() : contents;
@@ -33,11 +45,11 @@ export function editsFromTyping(
   { value, selectionStart }: HTMLTextAreaElement,
 ): BoardAction[] {
   const caretBefore = selectionStart - Math.max(0, value.length - before.length);
-  return actionsOf(key, simpleDiffStringWithCursor(before, value, Math.max(0, caretBefore)));
+  return diffToActions(key, simpleDiffStringWithCursor(before, value, Math.max(0, caretBefore)));
 }
 
-/** Appends edits. Consecutive writes of one value become one, however many letters were typed. */
-export function withEdits(edits: readonly BoardAction[], newEdits: readonly BoardAction[]): BoardAction[] {
+/** Appends edits. Consecutive writes to one value collapse into the last, so typing a word counts as one write. */
+export function appendEdits(edits: readonly BoardAction[], newEdits: readonly BoardAction[]): BoardAction[] {
   const [last, next] = [edits.at(-1), newEdits[0]];
   const isSameWrite = last?.do === 'set' && next?.do === 'set' && last.key === next.key;
   return [...(isSameWrite ? edits.slice(0, -1) : edits), ...newEdits];

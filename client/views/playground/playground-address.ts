@@ -1,17 +1,20 @@
-import { EXAMPLES, type Example } from '#src/protocols/merge/comparison/examples.ts';
+import { EXAMPLES, type MergeExample } from '#src/protocols/merge/comparison/examples.ts';
 import { EditRefused, type BoardAction, type FieldKind } from '#src/protocols/merge/edit.ts';
-import { checkedScene, type MergeScene } from '#src/protocols/merge/comparison/scene.ts';
+import { checkedCase, type MergeCase } from '#src/protocols/merge/comparison/merge-case.ts';
 
-/** The playground's address says what it shows. It's all in the fragment, so no server sees people's edits. */
+/**
+ * The playground's URL holds the merge case that it shows: a board, and each writer's edits during a network split. The
+ * URL names an example, or carries the edits as JSON. Both are in the fragment, so no server sees people's edits.
+ */
 
-export interface ShownScene {
-  readonly scene: MergeScene;
-  /** Null for somebody's own edits. */
-  readonly example: Example | null;
+export interface OpenCase {
+  readonly mergeCase: MergeCase;
+  /** The example that the case comes from. Null for somebody's own edits. */
+  readonly example: MergeExample | null;
 }
 
-/** The first edits of an empty playground, for addresses such as `#new-text`. */
-export const STARTERS: { readonly [Of in FieldKind]: readonly BoardAction[] } = {
+/** The board before the split, for each kind of field, at addresses such as `#new-text`. */
+export const INITIAL_EDITS: { readonly [Kind in FieldKind]: readonly BoardAction[] } = {
   text: [{ do: 'type', key: 'note', position: 0, text: 'The exam is on Monday.' }],
   list: ['wake up', 'eat', 'study'].map((item, position) => ({ do: 'insert', key: 'plan', position, item })),
   set: ['bread', 'milk'].map((item) => ({ do: 'add', key: 'cart', item })),
@@ -19,29 +22,29 @@ export const STARTERS: { readonly [Of in FieldKind]: readonly BoardAction[] } = 
   value: [{ do: 'set', key: 'captain', value: 'nobody' }],
 };
 
-const EDITS = 'edits=';
+const JSON_PREFIX = 'edits=';
 
-export const CUT_LINK_TEXT = 'A part of it seems to be missing. Ask for the whole link.';
+export const TRUNCATED_LINK_TEXT = 'A part of it seems to be missing. Ask for the whole link.';
 
-export function fragmentOf({ scene, example }: ShownScene): string {
-  return `#${example?.name ?? EDITS + encodeURIComponent(JSON.stringify(scene))}`;
+export function fragmentOf({ mergeCase, example }: OpenCase): string {
+  return `#${example?.name ?? JSON_PREFIX + encodeURIComponent(JSON.stringify(mergeCase))}`;
 }
 
-/** Throws an `EditRefused` if the link is damaged. */
-export function shownAt(fragment: string): ShownScene {
+/** The case that a fragment (with its `#`) stands for. Throws an `EditRefused` if the link is damaged. */
+export function caseInFragment(fragment: string): OpenCase {
   const text = fragment.slice(1);
   const example = text === '' ? EXAMPLES[0] : EXAMPLES.find(({ name }) => name === text);
-  if (example) return { scene: example.scene, example };
-  const [, before] = Object.entries(STARTERS).find(([kind]) => text === `new-${kind}`) ?? [];
-  if (before) return { scene: { before, apart: { Dove: [], Swift: [] } }, example: null };
-  if (!text.startsWith(EDITS)) throw new EditRefused('There’s no example with that name.');
-  return { scene: checkedScene(parsed(text.slice(EDITS.length))), example: null };
+  if (example) return { mergeCase: example.mergeCase, example };
+  const [, before] = Object.entries(INITIAL_EDITS).find(([kind]) => text === `new-${kind}`) ?? [];
+  if (before) return { mergeCase: { before, apart: { Dove: [], Swift: [] } }, example: null };
+  if (!text.startsWith(JSON_PREFIX)) throw new EditRefused('There’s no example with that name.');
+  return { mergeCase: checkedCase(parseJson(text.slice(JSON_PREFIX.length))), example: null };
 }
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(decodeURIComponent(text));
   } catch {
-    throw new EditRefused(CUT_LINK_TEXT);
+    throw new EditRefused(TRUNCATED_LINK_TEXT);
   }
 }

@@ -2,7 +2,7 @@
   import { PUZZLES, puzzlesOf } from '#src/course/puzzles.ts';
   import { isDone } from '../../platform/storage/progress.ts';
   import Button from '../../ui/Button.svelte';
-  import { countOf } from './move-texts.ts';
+  import { moveCountText } from './move-texts.ts';
   import Puzzle from './Puzzle.svelte';
   import Tick from './Tick.svelte';
 
@@ -10,27 +10,28 @@
   const { lab }: { lab: string } = $props();
 
   const names = $derived(puzzlesOf(lab));
-  let picked = $state<string | null>(null);
-  const first = $derived(names.find((name) => !isDone(`puzzle:${name}`)) ?? names[0]!);
-  const open = $derived(names.find((name) => name === picked) ?? first);
-  let top: HTMLElement;
+  let pickedName = $state<string | null>(null);
+  const defaultName = $derived(names.find((name) => !isDone(`puzzle:${name}`)) ?? names[0]!);
+  const openName = $derived(names.find((name) => name === pickedName) ?? defaultName);
+  let topAnchor: HTMLElement;
 
   function pick(name: string): void {
-    picked = name;
-    top.scrollIntoView({ block: 'nearest' });
+    pickedName = name;
+    topAnchor.scrollIntoView({ block: 'nearest' });
   }
 </script>
 
-<div bind:this={top}></div>
-<Puzzle name={open} onsolved={() => (picked = open)} />
+<div bind:this={topAnchor}></div>
+<!-- Once it's solved, a puzzle is no longer the default. Picking it keeps it on the page. -->
+<Puzzle name={openName} onsolved={() => (pickedName = openName)} />
 {#if names.length > 1}
   <div class="stack" role="group" aria-label="More puzzles about this lab">
     <h2>More puzzles about this lab</h2>
-    {#each names.filter((name) => name !== open) as name (name)}
+    {#each names.filter((name) => name !== openName) as name (name)}
       {@const { title, moves } = PUZZLES.get(name)!}
       <p>
         <Button onclick={() => pick(name)}>
-          {title} <span class="dim">· {countOf(moves)}</span>
+          {title} <span class="dim">· {moveCountText(moves)}</span>
           {#if isDone(`puzzle:${name}`)}<Tick />{/if}
         </Button>
       </p>

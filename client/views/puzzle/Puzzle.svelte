@@ -4,25 +4,28 @@
   import Boundary from '../../ui/Boundary.svelte';
   import PuzzleRound from './PuzzleRound.svelte';
 
-  /** You are the network: break a small class in as few moves as possible. */
+  /**
+   * Loads a puzzle by its name, and records in this browser when it's solved. In a puzzle, the player acts as the
+   * network, and makes a protocol fail with as few moves as possible, such as losing or delaying a message.
+   */
   const { name, onsolved }: { name: string; onsolved?: () => void } = $props();
 
   // A parent may pass the same name with every snapshot, and that mustn't load the puzzle again.
-  const listed = $derived(PUZZLES.get(name));
+  const entry = $derived(PUZZLES.get(name));
 
-  function solved(): void {
+  function markSolved(): void {
     markDone(`puzzle:${name}`);
     onsolved?.();
   }
 </script>
 
-{#key listed}
-  {#if listed}
-    {#await listed.load()}
+{#key entry}
+  {#if entry}
+    {#await entry.load()}
       <p class="dim" aria-busy="true">Fetching the puzzle…</p>
     {:then { default: puzzle }}
       <Boundary what="this puzzle">
-        <PuzzleRound {name} {puzzle} onsolved={solved} />
+        <PuzzleRound {name} {puzzle} onsolved={markSolved} />
       </Boundary>
     {:catch}
       <p class="alarm">This puzzle couldn’t be fetched. Reload this page when the server is back.</p>

@@ -4,52 +4,62 @@
   import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
   import Button from '../../ui/Button.svelte';
   import type { Attempt } from './attempt.svelte.ts';
-  import { orderOf } from './move-texts.ts';
-  import { linesOf } from './puzzle-layout.ts';
+  import { moveButtonLabel } from './move-texts.ts';
+  import { foldedLinesOf } from './puzzle-layout.ts';
 
-  /** A puzzle's messages, each large enough for a finger. The selected one shows what can be done with it. */
+  /**
+   * Lists the messages of a puzzle's round, each large enough for a finger. The selected one offers its moves: the
+   * faults that the player can apply to it, such as losing it. Runs of repeated messages are folded into one line.
+   */
   const { attempt }: { attempt: Attempt } = $props();
 
-  const { chosen, isStepping } = $derived(attempt);
+  const { selectedNumber, isStepping } = $derived(attempt);
   const { messages, moves } = $derived(attempt.round!);
-  const unfolded = new SvelteSet<number>();
+  /** The numbers of the repeated messages that the player has asked to see. */
+  const unfoldedNumbers = new SvelteSet<number>();
   const indexOfMove = (number: number) => moves.findIndex(({ message }) => message === number);
   const lines = $derived(
-    linesOf(
-      isStepping ? messages.filter(({ number }) => number <= chosen!) : messages,
-      (number) => number === chosen || unfolded.has(number) || indexOfMove(number) >= 0,
+    foldedLinesOf(
+      isStepping ? messages.filter(({ number }) => number <= selectedNumber!) : messages,
+      (number) => number === selectedNumber || unfoldedNumbers.has(number) || indexOfMove(number) >= 0,
     ),
   );
 
-  function groupsOf({ from, to, moves: possible }: PuzzleMessage) {
-    const at = (node: string | null) => possible.filter((move) => ('node' in move ? move.node : null) === node);
+  /** A message's possibleMoves moves, grouped by what they hit: the message itself, its sender, or its receiver. */
+  function moveGroupsOf({ from, to, moves: possibleMoves }: PuzzleMessage) {
+    const movesAt = (node: string | null) =>
+      possibleMoves.filter((move) => ('node' in move ? move.node : null) === node);
     return [
-      { title: 'On its way', possible: at(null) },
-      { title: `Once ${from} has sent it`, possible: at('sender') },
-      { title: `Once ${to} has got it`, possible: at('receiver') },
-    ].filter((group) => group.possible.length > 0);
+      { title: 'On its way', possibleMoves: movesAt(null) },
+      { title: `Once ${from} has sent it`, possibleMoves: movesAt('sender') },
+      { title: `Once ${to} has got it`, possibleMoves: movesAt('receiver') },
+    ].filter((group) => group.possibleMoves.length > 0);
   }
 
   let list: HTMLElement;
 
   /** Makes a move. Its button then disappears, so the focus moves to the message first. */
-  async function make(move: MessageAction): Promise<void> {
+  async function makeMove(move: MessageAction): Promise<void> {
     list.querySelector<HTMLElement>('[aria-expanded="true"]')?.focus({ preventScroll: true });
-    await attempt.make(move);
+    await attempt.makeMove(move);
   }
 
-  const show = (element: HTMLElement) => element.parentElement!.scrollIntoView({ block: 'nearest' });
-  const focusIfStepping = (element: HTMLElement) => element.querySelector('button')!.focus({ preventScroll: true });
+  const scrollToMessage = (element: HTMLElement) => element.parentElement!.scrollIntoView({ block: 'nearest' });
+  const focusFirstButton = (element: HTMLElement) => element.querySelector('button')!.focus({ preventScroll: true });
 </script>
 
 <ol aria-label="Messages" bind:this={list}>
   {#each lines as line (line[0].number)}
     {@const message = line[0]}
     {@const { number, from, to, says, sentAt, isLost } = message}
-    {@const place = indexOfMove(number)}
-    <li class:chosen={number === chosen}>
+    {@const moveIndex = indexOfMove(number)}
+    <li class:chosen={number === selectedNumber}>
       {#if line.length > 1}
-        <button type="button" class="line dim" onclick={() => line.forEach((one) => unfolded.add(one.number))}>
+        <button
+          type="button"
+          class="line dim"
+          onclick={() => line.forEach((folded) => unfoldedNumbers.add(folded.number))}
+        >
           <span class="time">…</span>
           <span class="more">Show {line.length} more like those above</span>
         </button>
@@ -57,32 +67,32 @@
         <button
           type="button"
           class="line"
-          aria-expanded={number === chosen}
-          onclick={() => (attempt.chosen = number === chosen && !isStepping ? null : number)}
+          aria-expanded={number === selectedNumber}
+          onclick={() => (attempt.selectedNumber = number === selectedNumber && !isStepping ? null : number)}
         >
           <span class="time dim">{(sentAt / 1_000).toFixed(1)} s</span>
           <span class="what"><span class="way">{from} → {to}</span> <b>{says}</b></span>
           {#if isLost}<span class="alarm small">lost</span>{/if}
-          {#if place >= 0}<b class="numbered"><span class="unseen">move</span> {place + 1}</b>{/if}
+          {#if moveIndex >= 0}<b class="numbered"><span class="unseen">move</span> {moveIndex + 1}</b>{/if}
         </button>
       {/if}
-      {#if number === chosen}
-        <div class="choices" {@attach show}>
+      {#if number === selectedNumber}
+        <div class="choices" {@attach scrollToMessage}>
           {#if isStepping}
-            <p class="beside wrap" {@attach focusIfStepping}>
+            <p class="beside wrap" {@attach focusFirstButton}>
               <Button look="main" onclick={() => attempt.step(1)}>Leave it as it is</Button>
               <Button look="plain" disabled={message === messages[0]} onclick={() => attempt.step(-1)}>Back</Button>
             </p>
           {/if}
-          {#if place >= 0}
-            <p><Button onclick={() => void attempt.undo(moves[place]!)}>Undo this move</Button></p>
+          {#if moveIndex >= 0}
+            <p><Button onclick={() => void attempt.undo(moves[moveIndex]!)}>Undo this move</Button></p>
           {:else}
-            {#each groupsOf(message) as { title, possible } (title)}
+            {#each moveGroupsOf(message) as { title, possibleMoves } (title)}
               <div role="group" aria-label={title}>
                 <p class="dim small" aria-hidden="true">{title}</p>
                 <p class="beside wrap">
-                  {#each possible as move (move.do)}
-                    <Button onclick={() => void make(move)}>{orderOf(move, message)}</Button>
+                  {#each possibleMoves as move (move.do)}
+                    <Button onclick={() => void makeMove(move)}>{moveButtonLabel(move, message)}</Button>
                   {/each}
                 </p>
               </div>
@@ -99,7 +109,7 @@
 <style>
   li {
     border-top: 1px solid var(--line);
-    /* The list of moves covers the foot of the window. */
+    /* The sticky list of moves covers the bottom of the window. */
     scroll-margin-bottom: var(--covered, 0);
   }
 

@@ -4,35 +4,40 @@
   import { playPuzzle } from '../../session/loading/simulator.ts';
   import Button from '../../ui/Button.svelte';
   import { Attempt } from './attempt.svelte.ts';
-  import { countOf, limitOf, sentenceOf } from './move-texts.ts';
-  import { scaleOf } from './puzzle-layout.ts';
+  import { moveCountText, allowedMovesSentence, moveSentence } from './move-texts.ts';
+  import { timeScaleOf } from './puzzle-layout.ts';
   import PuzzleMessages from './PuzzleMessages.svelte';
-  import StoryPicture from '../story/StoryPicture.svelte';
-  import { storySoFar } from './story-so-far.ts';
+  import TimelinePicture from '../timeline/TimelinePicture.svelte';
+  import { timelineSoFar } from './timeline-so-far.ts';
   import SimulatorFailed from '../SimulatorFailed.svelte';
 
-  /** A puzzle's round as a picture and as a list, with the moves so far and what they lead to. */
+  /**
+   * Plays a puzzle: a simulated round of a protocol, which the player makes fail with a few moves, such as losing or
+   * delaying a message. It shows the round as a timeline and as a list of messages, with the moves so far and their
+   * result.
+   */
   const { name, puzzle, onsolved }: { name: string; puzzle: AnyPuzzle; onsolved: () => void } = $props();
 
-  const needed = untrack(() => puzzle.solution.length);
-  const attempt = new Attempt((moves) => playPuzzle(name, moves), needed);
+  const movesNeeded = untrack(() => puzzle.solution.length);
+  const attempt = new Attempt((moves) => playPuzzle(name, moves), movesNeeded);
   void untrack(() => attempt.begin());
-  const { round, chosen, isStepping } = $derived(attempt);
+  const { round, selectedNumber, isStepping } = $derived(attempt);
   const isSolved = $derived(round?.isSolved === true);
-  const left = $derived(needed - (round?.moves.length ?? 0));
+  /** Negative if the player has made more moves than the shortest solution has. */
+  const movesLeft = $derived(movesNeeded - (round?.moves.length ?? 0));
   const progress = $derived.by(() => {
     if (isSolved) return 'solved';
-    if (left <= 0) return 'failed';
-    return left < needed ? 'begun' : 'untouched';
+    if (movesLeft <= 0) return 'failed';
+    return movesLeft < movesNeeded ? 'begun' : 'untouched';
   });
 
   $effect(() => {
     if (isSolved) untrack(onsolved);
   });
 
-  let movesHeight = $state(0);
+  let movesHeightPx = $state(0);
   /** Focuses the success message, because the list of messages has gone, and with it the button that had the focus. */
-  function show(element: HTMLElement): void {
+  function focusSuccess(element: HTMLElement): void {
     element.focus({ preventScroll: true });
     element.scrollIntoView({ block: 'center' });
   }
@@ -42,22 +47,26 @@
   <div class="stack">
     <h2>{puzzle.goal}</h2>
     <p>{puzzle.setup}</p>
-    <p>You are the network. It takes <b>{countOf(needed)}</b>. {puzzle.only ? limitOf(puzzle.only) : ''}</p>
-    {#if attempt.isBroken}
+    <p>
+      You are the network. It takes <b>{moveCountText(movesNeeded)}</b>. {puzzle.allowedMoves
+        ? allowedMovesSentence(puzzle.allowedMoves)
+        : ''}
+    </p>
+    {#if attempt.hasSimulatorFailed}
       <SimulatorFailed />
     {:else if round === null}
       <p class="dim">Playing the round…</p>
     {/if}
   </div>
   {#if round}
-    <div class="round" class:solved={isSolved} style:--moves="{movesHeight}px">
+    <div class="round" class:solved={isSolved} style:--moves="{movesHeightPx}px">
       <div class="picture">
-        <StoryPicture
-          story={isStepping ? storySoFar(round.story, chosen!) : round.story}
-          scale={scaleOf(round.story, round.messages)}
+        <TimelinePicture
+          timeline={isStepping ? timelineSoFar(round.story, selectedNumber!) : round.story}
+          scale={timeScaleOf(round.story, round.messages)}
           hasCaptions={false}
-          {chosen}
-          onmessage={(number) => (attempt.chosen = number)}
+          {selectedNumber}
+          onselectmessage={(number) => (attempt.selectedNumber = number)}
         />
       </div>
       {#if !isSolved}
@@ -75,13 +84,13 @@
           </p>
         </div>
       {/if}
-      <div class="moves" bind:offsetHeight={movesHeight}>
+      <div class="moves" bind:offsetHeight={movesHeightPx}>
         <ol aria-label="Your moves">
           {#each round.moves as move, i (move.message)}
             <li>
               <b class="numbered">{i + 1}</b>
               <span
-                >{sentenceOf(
+                >{moveSentence(
                   move,
                   round.messages.find(({ number }) => number === move.message)!,
                 )}</span
@@ -89,7 +98,7 @@
               <Button look="plain" aria-label="Undo move {i + 1}" onclick={() => void attempt.undo(move)}>Undo</Button>
             </li>
           {/each}
-          {#if left > 0 && round.moves.length > 0}
+          {#if movesLeft > 0 && round.moves.length > 0}
             <li class="dim open">
               <b class="numbered">{round.moves.length + 1}</b>
               <span data-testid="next-move">Select a message for your next move.</span>
@@ -97,21 +106,25 @@
           {/if}
         </ol>
         <div role="status" class="stack">
-          {#if attempt.dropped > 0}
-            <p class="dim">That took back {countOf(attempt.dropped)} on messages that are different now.</p>
+          {#if attempt.droppedMoveCount > 0}
+            <p class="dim">
+              That took back {moveCountText(attempt.droppedMoveCount)} on messages that are different now.
+            </p>
           {/if}
           {#if !isStepping}
             <p data-testid="puzzle-result-{progress}">
               {#if !isSolved}
-                <b class:alarm={left <= 0}>{left <= 0 ? 'Not yet.' : left < needed ? 'So far:' : 'Without a move:'}</b>
+                <b class:alarm={movesLeft <= 0}
+                  >{movesLeft <= 0 ? 'Not yet.' : movesLeft < movesNeeded ? 'So far:' : 'Without a move:'}</b
+                >
               {/if}
               {round.result ?? 'The round can’t finish.'}
             </p>
           {/if}
           {#if isSolved}
-            <p class="good" tabindex="-1" {@attach show}>
-              <b data-testid="puzzle-solved">You did it in {countOf(round.moves.length)}.</b>
-              {left < 0 ? `It can be done in ${countOf(needed)}.` : ''}
+            <p class="good" tabindex="-1" {@attach focusSuccess}>
+              <b data-testid="puzzle-solved">You did it in {moveCountText(round.moves.length)}.</b>
+              {movesLeft < 0 ? `It can be done in ${moveCountText(movesNeeded)}.` : ''}
             </p>
             <p class="why">{puzzle.explanation}</p>
           {:else if attempt.deservesHint}
@@ -121,7 +134,7 @@
             </details>
           {/if}
         </div>
-        {#if isSolved || (left <= 0 && round.moves.length > 1)}
+        {#if isSolved || (movesLeft <= 0 && round.moves.length > 1)}
           <p><Button onclick={() => void attempt.begin()}>Start again</Button></p>
         {/if}
       </div>
@@ -173,7 +186,7 @@
     white-space: normal;
   }
 
-  /* It stays in sight while the messages scroll, so that each move shows what it has led to. */
+  /* The list of moves stays in sight while the messages scroll, so that the player sees each move's result. */
   .moves {
     position: sticky;
     bottom: 0;

@@ -1,122 +1,129 @@
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { PlayedPuzzle, PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 
-type Play = (moves: readonly MessageAction[]) => Promise<PlayedPuzzle | null>;
+/** Simulates the puzzle's round with these moves. */
+type PlayPuzzle = (moves: readonly MessageAction[]) => Promise<PlayedPuzzle | null>;
 
-interface Round extends PlayedPuzzle {
+interface AttemptRound extends PlayedPuzzle {
   /** In the order of their messages. A message has at most one. */
   readonly moves: readonly MessageAction[];
 }
 
 const FAILURES_BEFORE_HINT = 2;
 
-/** Somebody's moves in a puzzle, and the round that they lead to. */
+/**
+ * A player's attempt at a puzzle: their moves, and the simulated round that these lead to. A move is a fault that is
+ * aimed at one message, such as losing it. Messages are numbered in the order in which they're sent.
+ */
 export class Attempt {
-  /** Null until it has been played. */
-  round = $state.raw<Round | null>(null);
+  /** Null until the simulator has played the round for the first time. */
+  round = $state.raw<AttemptRound | null>(null);
   /** The number of the selected message. */
-  chosen = $state<number | null>(null);
+  selectedNumber = $state<number | null>(null);
   isBusy = $state(false);
   /** Whether the simulator failed at the last round that it was asked for. */
-  isBroken = $state(false);
+  hasSimulatorFailed = $state(false);
   /** Whether the player goes through the messages one at a time, without seeing the later ones. */
   isStepping = $state(false);
   /** How many moves the last change has removed, because their messages are no longer sent. */
-  dropped = $state(0);
+  droppedMoveCount = $state(0);
   /** Counts failed attempts: all moves were used without a solution, or a move was taken back before that. */
-  private failures = $state(0);
-  private readonly playPuzzle: Play;
+  private failureCount = $state(0);
+  private readonly playPuzzle: PlayPuzzle;
   private readonly movesNeeded: number;
 
-  constructor(playPuzzle: Play, movesNeeded: number) {
+  constructor(playPuzzle: PlayPuzzle, movesNeeded: number) {
     this.playPuzzle = playPuzzle;
     this.movesNeeded = movesNeeded;
   }
 
   get deservesHint(): boolean {
-    return this.failures >= FAILURES_BEFORE_HINT;
+    return this.failureCount >= FAILURES_BEFORE_HINT;
   }
 
-  /** Takes back all moves. */
+  /** Plays the round without any moves, which takes back those made so far. */
   async begin(): Promise<void> {
     if (this.isBusy) return;
     this.countGivingUp();
-    [this.isStepping, this.chosen] = [false, null];
+    [this.isStepping, this.selectedNumber] = [false, null];
     await this.play([], []);
   }
 
-  /** Begins again, with the first message. */
+  /** Takes back all moves, and starts stepping at the first message. */
   async beginStepping(): Promise<void> {
     await this.begin();
-    this.chosen = this.round?.messages[0]?.number ?? null;
-    this.isStepping = this.chosen !== null;
+    this.selectedNumber = this.round?.messages[0]?.number ?? null;
+    this.isStepping = this.selectedNumber !== null;
   }
 
   /** Selects the next message, or the one before. After the last one, the whole round is shown again. */
-  step(by: 1 | -1): void {
+  step(direction: 1 | -1): void {
     const numbers = this.round?.messages.map(({ number }) => number) ?? [];
-    this.chosen = numbers[numbers.indexOf(this.chosen!) + by] ?? null;
-    this.isStepping = this.chosen !== null;
+    this.selectedNumber = numbers[numbers.indexOf(this.selectedNumber!) + direction] ?? null;
+    this.isStepping = this.selectedNumber !== null;
   }
 
-  async make(move: MessageAction): Promise<void> {
+  async makeMove(move: MessageAction): Promise<void> {
     if (this.isBusy) return;
-    await this.change(move.message, [move]);
+    await this.replaceMove(move.message, [move]);
     const { isSolved, moves } = this.round!;
-    if (!isSolved && moves.length >= this.movesNeeded) this.failures += 1;
+    if (!isSolved && moves.length >= this.movesNeeded) this.failureCount += 1;
     if (this.isStepping && !isSolved) this.step(1);
-    else [this.isStepping, this.chosen] = [false, null];
+    else [this.isStepping, this.selectedNumber] = [false, null];
   }
 
   async undo({ message }: MessageAction): Promise<void> {
     if (this.isBusy) return;
     this.countGivingUp();
-    await this.change(message, []);
-    this.chosen = this.isStepping ? message : null;
+    await this.replaceMove(message, []);
+    this.selectedNumber = this.isStepping ? message : null;
   }
 
   /** Counts taking moves back as a failure, unless all moves were used: that has been counted already. */
   private countGivingUp(): void {
-    const made = this.round?.moves.length ?? 0;
-    if (made > 0 && made < this.movesNeeded) this.failures += 1;
+    const moveCount = this.round?.moves.length ?? 0;
+    if (moveCount > 0 && moveCount < this.movesNeeded) this.failureCount += 1;
   }
 
   /** Replaces what happens to one message. The other moves stay with their messages. */
-  private async change(number: number, instead: readonly MessageAction[]): Promise<void> {
+  private async replaceMove(number: number, newMoves: readonly MessageAction[]): Promise<void> {
     const { moves, messages } = this.round!;
-    const earlier = moves.filter(({ message }) => message < number);
-    const later = moves.filter(({ message }) => message > number);
+    const earlierMoves = moves.filter(({ message }) => message < number);
+    const laterMoves = moves.filter(({ message }) => message > number);
     await this.play(
-      [...earlier, ...instead],
-      later.map((move) => ({ move, identity: identityOf(move.message, messages) })),
+      [...earlierMoves, ...newMoves],
+      laterMoves.map((move) => ({ move, identity: identityOf(move.message, messages) })),
     );
   }
 
-  /** A move gives later messages other numbers. So later moves are added one by one, each where its message is now. */
+  /**
+   * Plays the round with `fixedMoves`, and with as many of `laterMoves` as still apply. A move renumbers the messages
+   * after it, so later moves are added one by one, each at the message that now has the same identity.
+   */
   private async play(
-    certain: readonly MessageAction[],
-    later: readonly { readonly move: MessageAction; readonly identity: string }[],
+    fixedMoves: readonly MessageAction[],
+    laterMoves: readonly { readonly move: MessageAction; readonly identity: string }[],
   ): Promise<void> {
     this.isBusy = true;
-    let moves = certain;
+    let moves = fixedMoves;
     let played = await this.tryToPlay(moves);
     while (played !== null) {
       const { messages } = played;
       const [next] = messages
         .filter(({ number }) => number > (moves.at(-1)?.message ?? -1))
-        .flatMap(({ number, moves: possible }) => {
-          const { move } = later.find(({ identity }) => identity === identityOf(number, messages)) ?? {};
-          return possible.filter((each) => move && isSameKind(each, move));
+        .flatMap(({ number, moves: possibleMoves }) => {
+          const { move } = laterMoves.find(({ identity }) => identity === identityOf(number, messages)) ?? {};
+          return possibleMoves.filter((each) => move && isSameKind(each, move));
         });
       if (next === undefined) break;
       moves = [...moves, next];
       played = await this.tryToPlay(moves);
     }
     this.isBusy = false;
-    this.isBroken = played === null;
+    this.hasSimulatorFailed = played === null;
     if (played === null) return;
     this.round = { ...played, moves };
-    this.dropped = certain.length + later.length - moves.length;
+    this.droppedMoveCount = fixedMoves.length + laterMoves.length - moves.length;
   }
 
   private async tryToPlay(moves: readonly MessageAction[]): Promise<PlayedPuzzle | null> {
@@ -132,11 +139,11 @@ export class Attempt {
 const nodeOf = (move: MessageAction) => ('node' in move ? move.node : null);
 const isSameKind = (a: MessageAction, b: MessageAction) => a.do === b.do && nodeOf(a) === nodeOf(b);
 
-/** Identifies a message even if its number changes: as Ada's second ‘buy’ to Ben, for example. */
+/** Identifies a message even if its number changes: as Ada's second ‘buy’ to Ben, for example. `says` is its label. */
 function identityOf(number: number, messages: readonly PuzzleMessage[]): string {
   const { from, to, says } = messages.find((message) => message.number === number)!;
-  const before = messages.filter(
-    (one) => one.number < number && one.from === from && one.to === to && one.says === says,
+  const earlierAlike = messages.filter(
+    (other) => other.number < number && other.from === from && other.to === to && other.says === says,
   );
-  return JSON.stringify([from, to, says, before.length]);
+  return JSON.stringify([from, to, says, earlierAlike.length]);
 }

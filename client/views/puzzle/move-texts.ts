@@ -1,12 +1,16 @@
 import { DELAY_MS, type MessageAction, PAUSE } from '#src/lesson/lab-kit/action.ts';
 import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 
-/** A puzzle's moves in words. */
+/**
+ * The texts for a puzzle's moves. A move is a fault that the player aims at one message: at the message itself, or, if
+ * the move has a `node`, at its sender or receiver.
+ */
 
-export const countOf = (moves: number): string =>
-  moves === 1 ? 'one move' : `${['two', 'three'][moves - 2] ?? moves} moves`;
+/** 'one move', 'three moves', '4 moves'. */
+export const moveCountText = (count: number): string =>
+  count === 1 ? 'one move' : `${['two', 'three'][count - 2] ?? count} moves`;
 
-const ORDERS = {
+const BUTTON_LABELS = {
   lose: 'Lose it',
   deliver: 'Deliver it',
   delay: `Delay it by ${DELAY_MS / 1_000} s`,
@@ -14,22 +18,22 @@ const ORDERS = {
 };
 
 /** A move as the label of a button below its message. */
-export function orderOf(move: MessageAction, { from, to }: PuzzleMessage): string {
-  if (!('node' in move)) return ORDERS[move.do];
+export function moveButtonLabel(move: MessageAction, { from, to }: PuzzleMessage): string {
+  if (!('node' in move)) return BUTTON_LABELS[move.do];
   const name = move.node === 'sender' ? from : to;
   return move.do === 'pause' ? `Pause ${name} for ${PAUSE.ms / 1_000} s` : `Restart ${name}`;
 }
 
-const FATES = { lose: 'is lost', deliver: 'arrives', delay: 'is late', repeat: 'arrives twice' };
+const EFFECT_WORDS = { lose: 'is lost', deliver: 'arrives', delay: 'is late', repeat: 'arrives twice' };
 
 /** A move as a sentence, for the list of moves. */
-export function sentenceOf(move: MessageAction, { from, to, says }: PuzzleMessage): string {
-  if (!('node' in move)) return `‘${says}’ from ${from} to ${to} ${FATES[move.do]}.`;
-  const [name, did] = move.node === 'sender' ? [from, 'sending'] : [to, 'receiving'];
-  return `${name} ${move.do === 'pause' ? 'is paused' : 'restarts'} after ${did} ‘${says}’.`;
+export function moveSentence(move: MessageAction, { from, to, says }: PuzzleMessage): string {
+  if (!('node' in move)) return `‘${says}’ from ${from} to ${to} ${EFFECT_WORDS[move.do]}.`;
+  const [name, verb] = move.node === 'sender' ? [from, 'sending'] : [to, 'receiving'];
+  return `${name} ${move.do === 'pause' ? 'is paused' : 'restarts'} after ${verb} ‘${says}’.`;
 }
 
-const ABILITIES = {
+const ALLOWED_MOVE_WORDS = {
   lose: 'lose messages',
   deliver: 'deliver lost messages',
   delay: 'delay messages',
@@ -39,5 +43,5 @@ const ABILITIES = {
 };
 
 /** Says which kinds of move a puzzle allows, if it doesn't allow all. */
-export const limitOf = (only: readonly MessageAction['do'][]): string =>
-  `This time, you can only ${new Intl.ListFormat('en-GB').format(only.map((name) => ABILITIES[name]))}.`;
+export const allowedMovesSentence = (allowedMoves: readonly MessageAction['do'][]): string =>
+  `This time, you can only ${new Intl.ListFormat('en-GB').format(allowedMoves.map((name) => ALLOWED_MOVE_WORDS[name]))}.`;

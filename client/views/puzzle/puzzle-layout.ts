@@ -1,14 +1,17 @@
 import { sumOf } from '#src/lesson/lab-kit/lab.ts';
-import type { StoryView } from '#src/room/lesson/story.ts';
+import type { Timeline } from '#src/room/activity/timeline.ts';
 import type { PuzzleMessage } from '#src/simulator/what-if/puzzle.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** Lays out a puzzle's list and time axis, so that long waits and repeated retries take little space. */
+/**
+ * Lays out the list of messages and the time axis of a puzzle's round, so that long waits and retries take little
+ * space. A repeat is a message like an earlier one.
+ */
 
 /** It isn't worth hiding fewer messages than this behind a button. */
-const MIN_FOLDED = 4;
+const MIN_FOLDED_MESSAGES = 4;
 
-/** If there are more than a few messages, the time before a repeat is drawn this much narrower. */
+/** In a round of more than `FEW_MESSAGES`, an interval that ends at a repeat gets only this share of its width. */
 const REPEAT_SHARE = 0.15;
 const FEW_MESSAGES = 12;
 /**
@@ -16,52 +19,62 @@ const FEW_MESSAGES = 12;
  */
 const END_SHARE = 0.1;
 
-/** The numbers of messages that say what an earlier one has said, between the same nodes and with the same fate. */
+/**
+ * The numbers of the repeats: messages with the sender, receiver and label of an earlier one, and likewise lost or not.
+ */
 function repeatsIn(messages: readonly PuzzleMessage[]): ReadonlySet<number> {
   const keys = messages.map(({ from, to, says, isLost }) => JSON.stringify([from, to, says, isLost]));
   return new Set(messages.flatMap(({ number }, i) => (keys.indexOf(keys[i]!) < i ? number : [])));
 }
 
 /**
- * The lines of a list of messages. A line with several is a run of repeats.
+ * Groups messages into the lines of a list. A line with several messages stands for consecutive repeats.
  *
- * @param isKept whether a message needs a line of its own anyway
+ * @param needsOwnLine whether the message with this number must not be folded
  */
-export function linesOf(
+export function foldedLinesOf(
   messages: readonly PuzzleMessage[],
-  isKept: (number: number) => boolean,
+  needsOwnLine: (number: number) => boolean,
 ): readonly (readonly [PuzzleMessage, ...PuzzleMessage[]])[] {
   const repeats = repeatsIn(messages);
-  const mayFold = ({ number }: PuzzleMessage) => repeats.has(number) && !isKept(number);
-  const runs: [PuzzleMessage, ...PuzzleMessage[]][] = [];
+  const mayFold = ({ number }: PuzzleMessage) => repeats.has(number) && !needsOwnLine(number);
+  const groups: [PuzzleMessage, ...PuzzleMessage[]][] = [];
   for (const message of messages) {
-    const last = runs.at(-1);
+    const last = groups.at(-1);
     if (last && mayFold(last[0]) && mayFold(message)) last.push(message);
-    else runs.push([message]);
+    else groups.push([message]);
   }
-  return runs.flatMap((run) => (run.length < MIN_FOLDED ? run.map((message): typeof run => [message]) : [run]));
+  return groups.flatMap((group) =>
+    group.length < MIN_FOLDED_MESSAGES ? group.map((message): typeof group => [message]) : [group],
+  );
 }
 
 /**
- * How far along the picture a time is, from 0 to 1. On an even axis, ten seconds of waiting would squeeze all
- * messages before them into a heap. So the width of a wait only grows with the square root of its length.
+ * Returns a function that says how far along the axis a time is, from 0 to 1. On a linear axis, ten seconds of waiting
+ * would squeeze all messages before them into a heap. So the width of the interval between two events only grows with
+ * the square root of its length.
  */
-export function scaleOf(
-  { rows, arrows, lastsMs }: StoryView,
+export function timeScaleOf(
+  { rows, arrows, lastsMs }: Timeline,
   messages: readonly PuzzleMessage[],
 ): (at: Milliseconds) => number {
   const repeats = messages.length > FEW_MESSAGES ? repeatsIn(messages) : new Set();
-  const timesOf = (some: typeof arrows) => some.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]);
-  const endings = rows.flatMap(({ states }) => states.at(-1)?.from ?? []);
-  const news = new Set([...endings, ...timesOf(arrows.filter(({ number }) => !repeats.has(number!)))]);
-  const times = [...new Set([0, lastsMs, ...endings, ...timesOf(arrows)])].sort((a, b) => a - b);
-  const waits = times.slice(1).map((to, i) => {
+  const timesOf = (someArrows: typeof arrows) =>
+    someArrows.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]);
+  const finalStateTimes = rows.flatMap(({ states }) => states.at(-1)?.from ?? []);
+  /** The times at which something other than a repeat happens. */
+  const keyTimes = new Set([...finalStateTimes, ...timesOf(arrows.filter(({ number }) => !repeats.has(number!)))]);
+  const times = [...new Set([0, lastsMs, ...finalStateTimes, ...timesOf(arrows)])].sort((a, b) => a - b);
+  const intervals = times.slice(1).map((to, i) => {
     const from = times[i]!;
-    return { from, to, width: Math.sqrt(to - from) * (news.has(to) ? 1 : REPEAT_SHARE) };
+    return { from, to, width: Math.sqrt(to - from) * (keyTimes.has(to) ? 1 : REPEAT_SHARE) };
   });
-  waits.at(-1)!.width += END_SHARE * sumOf(waits.map(({ width }) => width));
+  intervals.at(-1)!.width += END_SHARE * sumOf(intervals.map(({ width }) => width));
   const widthUntil = (at: Milliseconds) =>
-    waits.reduce((sum, { from, to, width }) => sum + width * Math.min(1, Math.max(0, (at - from) / (to - from))), 0);
-  const whole = widthUntil(lastsMs);
-  return (at) => widthUntil(at) / whole;
+    intervals.reduce(
+      (sum, { from, to, width }) => sum + width * Math.min(1, Math.max(0, (at - from) / (to - from))),
+      0,
+    );
+  const totalWidth = widthUntil(lastsMs);
+  return (at) => widthUntil(at) / totalWidth;
 }

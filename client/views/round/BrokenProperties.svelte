@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What should have held in a round, and didn't. */
+  /** Names the properties (invariants) that a lab's round has violated. The page calls them rules. */
   const { names }: { names: readonly string[] } = $props();
 </script>
 

@@ -8,74 +8,81 @@
   import { usualOutcomes } from '../../session/loading/simulator.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Button from '../../ui/Button.svelte';
-  import { alikeTeams } from './alike-teams.ts';
+  import { alikeTeamsSentence } from './alike-teams.ts';
   import BrokenProperties from './BrokenProperties.svelte';
   import { shortNameList } from '../words/sentences.ts';
-  import Diagram from '../story/diagrams/Diagram.svelte';
-  import Moments from '../story/Moments.svelte';
+  import Diagram from '../timeline/diagrams/Diagram.svelte';
+  import Moments from '../timeline/Moments.svelte';
   import RoundAgain from '../what-if/RoundAgain.svelte';
-  import StoryPicture from '../story/StoryPicture.svelte';
+  import TimelinePicture from '../timeline/TimelinePicture.svelte';
 
-  /** All of a result at once, for a handout, a recording or a closer look: its outcome, its reason, and its name. */
+  /**
+   * The whole result of a lab's round, for a handout, a recording or a closer look: a headline, the story (a picture of
+   * why it ended that way), and the concept that it shows. If the class played in teams, each team has its own ending,
+   * and one of them is shown. `UnfoldingResult.svelte` shows the same step by step.
+   */
   interface Props {
-    lesson: RoundResult;
+    activity: RoundResult;
     /** False in a saved lesson, where nothing can be pressed or looked up. */
     isLive?: boolean;
-    /** A team's round, for playing it again with changes. */
+    /** Returns what the simulator needs to replay a team's round. Without it, ‘What if …?’ isn't offered. */
     roundOf?: (team: number | undefined) => ClassRound;
-    /** A picture of the lab's own for the team whose story is told. It takes the place of the timeline. */
+    /** A picture that is special to this lab, for the team that is shown. It takes the place of the timeline. */
     picture?: Snippet<[team: number]> | undefined;
-    /** Whether the class changes this round, instead of looking at its story. */
+    /** Whether ‘What if …?’ is open, which replays the round with changed messages, in place of the story. */
     asksWhatIf?: boolean;
     children?: Snippet;
   }
-  let { lesson, isLive = true, roundOf, picture, asksWhatIf = $bindable(false), children }: Props = $props();
-  const { concept, endings } = $derived(lesson);
+  let { activity, isLive = true, roundOf, picture, asksWhatIf = $bindable(false), children }: Props = $props();
+  const { concept, endings } = $derived(activity);
 
   /** The team that the teacher has chosen. Null at first, and then a typical team's story is shown. */
   let chosenTeam = $state<number | null>(null);
   const shownEnding = $derived(endings.find(({ team }) => team === chosenTeam) ?? endings[0]);
-  const { result, story, broken } = $derived(shownEnding ?? lesson);
-  const byOutcome = $derived(
+  /** `broken` names the violated properties. `story` is a sentence if there is no picture. */
+  const { result, story, broken } = $derived(shownEnding ?? activity);
+  const teamsByOutcome = $derived(
     [...new Set(endings.map((each) => each.outcome))]
       .map((each) => ({ outcome: each, teams: endings.filter((ending) => ending.outcome === each) }))
       .sort((a, b) => b.teams.length - a.teams.length),
   );
 
-  const siteOf = (href: string) => new URL(href).hostname.replace(/^www\./, '');
+  const hostOf = (href: string) => new URL(href).hostname.replace(/^www\./, '');
 
-  /** Longer headlines are smaller, so that the picture and what it's called fit below them. */
+  /** Longer headlines get a smaller font, so that the picture and the concept's name fit below them. */
   const LONG_HEADLINE_LENGTH = 120;
 
+  /** Increasing this restarts the timeline's animation. */
   let replayCount = $state(0);
   const timeline = $derived(typeof story === 'string' ? null : story);
   /** If the lab has a better picture, its timeline is only shown on request. */
   const hasPicture = $derived(picture !== undefined || timeline?.diagram !== undefined);
   let wantsTimeline = $state(false);
-  const whyNot = $derived(whyNoWhatIf(lesson.name));
-  const canAsk = $derived(roundOf !== undefined && whyNot === undefined);
+  const noWhatIfReason = $derived(whyNoWhatIf(activity.name));
+  const canAskWhatIf = $derived(roundOf !== undefined && noWhatIfReason === undefined);
   /** The timeline is drawn a moment after the headline, so that a page with a large class stays responsive. */
-  let isDrawn = $state(untrack(() => !isLive));
+  let isTimelineDue = $state(untrack(() => !isLive));
   onMount(() => {
-    const timer = setTimeout(() => (isDrawn = true));
+    const timer = setTimeout(() => (isTimelineDue = true));
     return () => clearTimeout(timer);
   });
 
-  /** The answer that theory expects, if this round has shown another one. */
-  const expected = $derived(missedAnswerOf(lesson));
-  /** How often simulated classes show the expected answer. It's only looked up after an unusual round. */
-  let usually = $state<string | null>(null);
-  const unusualRound = $derived(isLive && expected !== null ? lesson.round : null);
+  /** The answer to the lab's question that theory expects. Null unless this round has shown another answer. */
+  const expectedAnswer = $derived(missedAnswerOf(activity));
+  /** A sentence on how often simulated classes show the expected answer. It's only looked up after an unusual round. */
+  let frequencyText = $state<string | null>(null);
+  /** The round's number, if it didn't show the expected answer. */
+  const unusualRound = $derived(isLive && expectedAnswer !== null ? activity.round : null);
   $effect(() => {
-    usually = null;
-    if (unusualRound !== null) untrack(lookUpUsual).catch(reportError);
+    frequencyText = null;
+    if (unusualRound !== null) untrack(lookUpFrequency).catch(reportError);
   });
 
-  async function lookUpUsual(): Promise<void> {
-    const { name, settings, size, round } = lesson;
-    const found = await usualOutcomes(name, settings, size);
-    if (found === null || expected === null || round !== unusualRound) return;
-    usually = `Of ${found.rounds} simulated classes, ${found.outcomes[expected] ?? 0} ended as expected.`;
+  async function lookUpFrequency(): Promise<void> {
+    const { name, settings, size, round } = activity;
+    const statistics = await usualOutcomes(name, settings, size);
+    if (statistics === null || expectedAnswer === null || round !== unusualRound) return;
+    frequencyText = `Of ${statistics.roundCount} simulated classes, ${statistics.outcomes[expectedAnswer] ?? 0} ended as expected.`;
   }
 </script>
 
@@ -86,12 +93,12 @@
       <BrokenProperties names={broken} />
       {#if shownEnding}
         <p class="alike">
-          {alikeTeams(endings, shownEnding)}
+          {alikeTeamsSentence(endings, shownEnding)}
           This is the story of {shortNameList(shownEnding.names)}.
         </p>
-        <p class="dim">{lesson.ask}</p>
+        <p class="dim">{activity.ask}</p>
         <ul class="teams">
-          {#each byOutcome as { outcome, teams } (outcome)}
+          {#each teamsByOutcome as { outcome, teams } (outcome)}
             <li>
               <span>{outcome ?? 'Otherwise'}</span>
               <span class="wrap">
@@ -111,16 +118,16 @@
           {/each}
         </ul>
       {/if}
-      {#if expected !== null}
+      {#if expectedAnswer !== null}
         <p class="alike">
-          This round points to ‘{lesson.outcome}’, but theory expects ‘{expected}’.
-          {#if usually}<span transition:fade>{usually}</span>{/if}
+          This round points to ‘{activity.outcome}’, but theory expects ‘{expectedAnswer}’.
+          {#if frequencyText}<span transition:fade>{frequencyText}</span>{/if}
         </p>
       {/if}
     </div>
     {#if isLive}
       <div class="wrap">
-        {#if canAsk}
+        {#if canAskWhatIf}
           <Button aria-pressed={asksWhatIf} onclick={() => (asksWhatIf = !asksWhatIf)}>What if …?</Button>
         {/if}
         {#if timeline && hasPicture}
@@ -134,41 +141,41 @@
     {/if}
   </header>
   <Boundary what="the story">
-    {#if canAsk && roundOf && asksWhatIf}
-      {#key `${lesson.round} ${shownEnding?.team}`}
-        <RoundAgain lab={lesson.name} played={roundOf(shownEnding?.team)} headline={result} />
+    {#if canAskWhatIf && roundOf && asksWhatIf}
+      {#key `${activity.round} ${shownEnding?.team}`}
+        <RoundAgain lab={activity.name} classRound={roundOf(shownEnding?.team)} headline={result} />
       {/key}
     {:else if timeline && (wantsTimeline || !hasPicture)}
-      {#if isDrawn}{#key `${replayCount} ${chosenTeam}`}<StoryPicture story={timeline} />{/key}{/if}
+      {#if isTimelineDue}{#key `${replayCount} ${chosenTeam}`}<TimelinePicture {timeline} />{/key}{/if}
     {:else if picture}
       <div class="own-picture">
         {#if timeline?.diagram}
-          <Diagram diagram={timeline.diagram} story={timeline} />
+          <Diagram diagram={timeline.diagram} {timeline} />
         {:else if timeline}
           <Moments moments={timeline.moments} />
         {/if}
         {@render picture(shownEnding?.team ?? 0)}
       </div>
     {:else if timeline?.diagram}
-      <Diagram diagram={timeline.diagram} story={timeline} />
+      <Diagram diagram={timeline.diagram} {timeline} />
     {:else if typeof story === 'string'}
       <p class="none">{story}</p>
     {/if}
   </Boundary>
-  <footer hidden={canAsk && asksWhatIf}>
+  <footer hidden={canAskWhatIf && asksWhatIf}>
     {#if concept}
       <p class="called">
         This is called <b>{concept.name}</b>{concept.more ? `; ${concept.more}` : ''}.
       </p>
     {/if}
-    <p>{lesson.why}</p>
+    <p>{activity.why}</p>
     {#if concept}
       <p class="small dim">
-        Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.read} ({siteOf(concept.href)})</a
+        Read on: <a href={concept.href} target="_blank" rel="noopener">{concept.read} ({hostOf(concept.href)})</a
         >{concept.source ? `. See also ${concept.source}.` : ''}
       </p>
     {/if}
-    {#if isLive && whyNot}<p class="small dim">{whyNot}</p>{/if}
+    {#if isLive && noWhatIfReason}<p class="small dim">{noWhatIfReason}</p>{/if}
   </footer>
   {@render children?.()}
 </article>

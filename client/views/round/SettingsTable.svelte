@@ -1,21 +1,25 @@
 <script lang="ts">
-  import type { Cell, Table } from '#src/lesson/observer/charts.ts';
-  import { percent } from './format-measurement.ts';
+  import type { TableCell, SettingsTable } from '#src/lesson/observer/charts.ts';
+  import { wholePercent } from './format-measurement.ts';
 
-  /** All settings of a lab. Each cell shows what this class has measured, and opens a round with them. */
+  /**
+   * A cell for each combination of three settings of a lab. The values of one setting are the rows, those of `inner`
+   * the columns, and each value of `outer` has a table. A cell shows what this class has measured, and a click on it
+   * opens a round with its settings.
+   */
   interface Props {
-    table: Table;
+    table: SettingsTable;
     /** Null if no round can be opened. */
-    onopen: ((settings: Cell['settings']) => void) | null;
+    onopen: ((settings: TableCell['settings']) => void) | null;
   }
   const { table, onopen }: Props = $props();
   const [outer, inner] = $derived(table.columns);
 </script>
 
 <section class="stack" aria-label="What this class has found">
-  {#each outer.values as head, group (head)}
-    <table class:first={group === 0}>
-      <caption>{outer.label} <b>{head}</b></caption>
+  {#each outer.values as outerValue, tableIndex (outerValue)}
+    <table class:first={tableIndex === 0}>
+      <caption>{outer.label} <b>{outerValue}</b></caption>
       <thead>
         <tr>
           <th scope="row">{inner.label}</th>
@@ -23,15 +27,15 @@
         </tr>
       </thead>
       <tbody>
-        {#each table.rows as { says, cells } (says)}
+        {#each table.rows as { label: rowLabel, cells } (rowLabel)}
           <tr>
-            <th scope="row">{says}</th>
+            <th scope="row">{rowLabel}</th>
             {#each inner.values as column, i (column)}
-              {@const cell = cells[group * inner.values.length + i]!}
+              {@const cell = cells[tableIndex * inner.values.length + i]!}
               <td>
                 <button
                   type="button"
-                  aria-current={cell.isNow}
+                  aria-current={cell.isCurrent}
                   disabled={onopen === null}
                   onclick={() => onopen?.(cell.settings)}
                 >
@@ -39,7 +43,7 @@
                   {#each cell.measures ?? [] as { name, label, value } (name)}
                     <span class:whole={value === 1} title={label}>
                       <span class="unseen">{label}:</span>
-                      {percent(value)}
+                      {wholePercent(value)}
                     </span>
                   {:else}
                     <span class="open">? <span class="unseen">Not played yet</span></span>
@@ -54,7 +58,7 @@
   {/each}
   <p class="dim">
     Of 100 runs,
-    {table.figures.map((each, i) => `${i === 0 ? 'above' : 'below'}: ${each.toLowerCase()}`).join('; ')}.
+    {table.measureLabels.map((each, i) => `${i === 0 ? 'above' : 'below'}: ${each.toLowerCase()}`).join('; ')}.
     {#if onopen}Choose a cell, and ask the class.{/if}
   </p>
 </section>

@@ -1,21 +1,25 @@
 <script lang="ts">
+  /** The steps of a lab's script as a checklist, with a progress bar at the current step. */
   interface Props {
     steps: readonly string[];
-    /** The index of the current step. */
-    at: number;
-    /** From 0 to 1; null if unknown. */
+    currentIndex: number;
+    /** How much of the current step is done, from 0 to 1. Null if that's unknown. */
     progress?: number | null;
   }
-  const { steps, at, progress = null }: Props = $props();
+  const { steps, currentIndex, progress = null }: Props = $props();
 </script>
 
 <ol class="dim">
   {#each steps as step, index (step)}
-    <li class:now={index === at} class:past={index < at} aria-current={index === at ? 'step' : undefined}>
-      <span class="mark mono" aria-hidden="true">{index < at ? '✓' : index + 1}</span>
+    <li
+      class:now={index === currentIndex}
+      class:past={index < currentIndex}
+      aria-current={index === currentIndex ? 'step' : undefined}
+    >
+      <span class="mark mono" aria-hidden="true">{index < currentIndex ? '✓' : index + 1}</span>
       <span>
         {step}
-        {#if index === at && progress !== null}
+        {#if index === currentIndex && progress !== null}
           <progress value={progress} aria-label="How far it is"></progress>
         {/if}
       </span>

@@ -1,53 +1,60 @@
 <script lang="ts">
   import { missedAnswerOf, verdictsOf } from '#src/lesson/lead/unfolding.ts';
-  import { WITH_VERDICT } from '#src/room/lesson/diagram.ts';
-  import type { TeacherLessonView, Unfolding } from '#src/lesson/observer/lesson-view.ts';
+  import { WITH_VERDICT } from '#src/room/activity/diagram.ts';
+  import type { TeacherActivityView, Unfolding } from '#src/lesson/observer/activity-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import Fitted from '../../ui/Fitted.svelte';
-  import Diagram from '../story/diagrams/Diagram.svelte';
-  import { leftOutOf } from '../story/left-out.ts';
-  import Moments from '../story/Moments.svelte';
-  import StoryPicture from '../story/StoryPicture.svelte';
-  import { alikeTeams } from './alike-teams.ts';
-  import { rightOf } from './format-measurement.ts';
+  import Diagram from '../timeline/diagrams/Diagram.svelte';
+  import { leftOutCaptionOf } from '../timeline/left-out.ts';
+  import Moments from '../timeline/Moments.svelte';
+  import TimelinePicture from '../timeline/TimelinePicture.svelte';
+  import { alikeTeamsSentence } from './alike-teams.ts';
+  import { rightAnswerCount } from './format-measurement.ts';
 
-  /** A result on the projector: one step at a time, with one large sentence. `Result.svelte` has all of it at once. */
-  const { lesson, unfolding }: { lesson: TeacherLessonView; unfolding: Unfolding } = $props();
-  const { told } = $derived(unfolding);
-  const { concept } = $derived(lesson);
+  /**
+   * The result of a lab's round on the projector, one slide for each click: the headline, each decisive moment of the
+   * story (the picture of why it ended that way), the verdict that names the cause, the concept's name (`idea`), and
+   * then everything together (`whole`). `Result.svelte` shows all of it at once.
+   */
+  const { activity, unfolding }: { activity: TeacherActivityView; unfolding: Unfolding } = $props();
+  const { round } = $derived(unfolding);
+  const { concept } = $derived(activity);
   const step = $derived(unfolding.steps[unfolding.index]!);
-  const story = $derived(typeof told.story === 'string' ? null : told.story);
+  const story = $derived(typeof round.story === 'string' ? null : round.story);
 
-  const missed = $derived(missedAnswerOf(lesson));
-  const rightAnswers = $derived(lesson.answers.filter(({ isRight }) => isRight).map(({ text }) => text));
-  const whose = $derived(
-    told.source === 'simulator'
+  /** The answer to the lab's question that theory expects. Null unless this round has shown another answer. */
+  const missedAnswer = $derived(missedAnswerOf(activity));
+  const rightAnswers = $derived(activity.answers.filter(({ isRight }) => isRight).map(({ text }) => text));
+  /** Says whose round is explained: a simulated one, or one team's. Null if it's the whole class's. */
+  const sourceLabel = $derived(
+    round.source === 'simulator'
       ? 'Simulated: if you played again'
-      : told.team === null
+      : round.team === null
         ? null
-        : `Team ${told.team + 1}`,
+        : `Team ${round.team + 1}`,
   );
 
   const sentence = $derived.by(() => {
     if (step.kind === 'moment') return story?.moments[step.index]?.says;
-    return step.kind === 'verdict' && story?.diagram ? verdictsOf(story.diagram)[step.index] : told.result;
+    return step.kind === 'verdict' && story?.diagram ? verdictsOf(story.diagram)[step.index] : round.result;
   });
-  /** How far the picture is drawn. Undefined for all of it. */
-  const at = $derived(
+  /** The index of the moment up to which the picture is drawn. Verdicts follow the moments. Undefined for all of it. */
+  const currentMoment = $derived(
     step.kind === 'moment' ? step.index : step.kind === 'verdict' ? WITH_VERDICT + step.index : undefined,
   );
 
   let width = $state(0);
   /** A narrower timeline has no room for its labels. */
   const MIN_TIMELINE_PX = 760;
-  /** A timeline's texts have fixed sizes, so it's enlarged as a whole: as much as there is room for. */
+  /** A timeline's texts have fixed sizes, so it's enlarged as a whole: the fewer rows it has, the more. */
   const zoom = $derived.by(() => {
-    const rows = (story?.rows.length ?? 0) + (at === undefined ? 2 : 0);
-    return Math.max(1, Math.min(rows <= 4 ? 1.5 : rows <= 5 ? 1.35 : 1.15, width / MIN_TIMELINE_PX));
+    // The whole picture also has the list of moments and a caption, which count as two rows.
+    const rowCount = (story?.rows.length ?? 0) + (currentMoment === undefined ? 2 : 0);
+    return Math.max(1, Math.min(rowCount <= 4 ? 1.5 : rowCount <= 5 ? 1.35 : 1.15, width / MIN_TIMELINE_PX));
   });
 </script>
 
-{#snippet called()}
+{#snippet conceptSentence()}
   {#if concept}This is called <b>{concept.name}</b>.{/if}
 {/snippet}
 
@@ -56,30 +63,34 @@
   {#if step.kind === 'headline'}
     <Fitted maxPx={28}>
       <div role="status">
-        <h2>{missed === null ? '' : 'This time was an exception. '}{lesson.result}</h2>
+        <h2>{missedAnswer === null ? '' : 'This time was an exception. '}{activity.result}</h2>
       </div>
-      {#if lesson.endings[0]}
-        <p class="dim">That was team {lesson.endings[0].team + 1}. {alikeTeams(lesson.endings, lesson.endings[0])}</p>
+      {#if activity.endings[0]}
+        <p class="dim">
+          That was team {activity.endings[0].team + 1}. {alikeTeamsSentence(activity.endings, activity.endings[0])}
+        </p>
       {/if}
-      {#if typeof lesson.story === 'string' && missed === null}<p>{lesson.story}</p>{/if}
+      {#if typeof activity.story === 'string' && missedAnswer === null}<p>{activity.story}</p>{/if}
       <div class="prediction">
-        <p class="dim">You were asked: {lesson.ask}</p>
+        <p class="dim">You were asked: {activity.ask}</p>
         <p>
-          <b class="good">{missed === null ? '✓' : 'Usually:'} {rightAnswers.join(', or ')}</b>
-          {#if lesson.answered > 0}
-            <span class="dim">· {rightOf(lesson.answers)} of {lesson.answered} of you expected that.</span>
+          <b class="good">{missedAnswer === null ? '✓' : 'Usually:'} {rightAnswers.join(', or ')}</b>
+          {#if activity.answeredCount > 0}
+            <span class="dim"
+              >· {rightAnswerCount(activity.answers)} of {activity.answeredCount} of you expected that.</span
+            >
           {/if}
         </p>
       </div>
     </Fitted>
   {:else if step.kind === 'another round'}
     <Fitted maxPx={28}>
-      <p class="whose">{whose}</p>
-      <h2 aria-live="polite">{told.result}</h2>
+      <p class="whose">{sourceLabel}</p>
+      <h2 aria-live="polite">{round.result}</h2>
     </Fitted>
   {:else if step.kind === 'idea'}
     <Fitted maxPx={32}>
-      <h2 aria-live="polite">{@render called()}</h2>
+      <h2 aria-live="polite">{@render conceptSentence()}</h2>
       {#if concept?.more}<p>{concept.more[0]!.toUpperCase()}{concept.more.slice(1)}.</p>{/if}
     </Fitted>
   {:else}
@@ -93,22 +104,26 @@
     <Boundary what="the story">
       {#if story?.diagram}
         {@const { diagram } = story}
-        <Fitted maxPx={step.kind === 'whole' ? 24 : 30}><Diagram {diagram} {story} {at} isFitted /></Fitted>
+        <Fitted maxPx={step.kind === 'whole' ? 24 : 30}
+          ><Diagram {diagram} timeline={story} {currentMoment} isFitted /></Fitted
+        >
       {:else if story}
         <div class="timeline" bind:clientWidth={width}>
-          {#if at === undefined}<Moments moments={story.moments} />{/if}
-          <div class="rows" style:zoom><StoryPicture {story} hasCaptions={false} at={at ?? Infinity} /></div>
-          {#if at === undefined}<p class="left-out dim">{leftOutOf(story)}</p>{/if}
+          {#if currentMoment === undefined}<Moments moments={story.moments} />{/if}
+          <div class="rows" style:zoom>
+            <TimelinePicture timeline={story} hasCaptions={false} currentMoment={currentMoment ?? Infinity} />
+          </div>
+          {#if currentMoment === undefined}<p class="left-out dim">{leftOutCaptionOf(story)}</p>{/if}
         </div>
       {:else}
-        <Fitted maxPx={28}><p>{told.story}</p></Fitted>
+        <Fitted maxPx={28}><p>{round.story}</p></Fitted>
       {/if}
     </Boundary>
     <footer>
       <p class="called">
-        {#if step.kind === 'whole'}{@render called()}{/if}
+        {#if step.kind === 'whole'}{@render conceptSentence()}{/if}
       </p>
-      {#if whose}<p class={told.source === 'simulator' ? 'whose' : 'dim'}>{whose}</p>{/if}
+      {#if sourceLabel}<p class={round.source === 'simulator' ? 'whose' : 'dim'}>{sourceLabel}</p>{/if}
     </footer>
   {/if}
 </article>

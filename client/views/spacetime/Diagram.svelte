@@ -2,13 +2,17 @@
   import { inSight } from '../../ui/dom/in-sight.ts';
   import { pointOn } from '../../ui/dom/zoom.ts';
   import { CanvasColors } from '../../ui/dom/canvas.ts';
-  import { ticksOf } from './clock.ts';
+  import { ticksOf } from './time-axis.ts';
   import { handleKey } from './keys.ts';
   import type { SpaceTimeProps, SpaceTimeView } from './space-time.svelte.ts';
   import { paint } from './paint.ts';
   import { withShownNames } from '#src/room/hidden-text.ts';
   import { getHidden } from '../hidden-words.ts';
 
+  /**
+   * Draws the space-time (Lamport) diagram on a canvas: a line for each node, and an arrow for each message. It turns
+   * the wheel, drags, pinches and keys into calls of `view`, which holds the scroll position and the zoom.
+   */
   interface Props extends SpaceTimeProps {
     view: SpaceTimeView;
     /** A screen reader reads this out whenever it changes. */
@@ -17,11 +21,13 @@
   const { view, nodes, now, selected, selectedNode, announcement, onselectnode }: Props = $props();
   const hidden = getHidden();
 
-  let box = $state<HTMLElement>();
+  let pictureElement = $state<HTMLElement>();
   let isOverEvent = $state(false);
   const bottom = $derived(view.y(nodes.length - 0.5));
+  /** `orders` are the teacher's actions, such as a partition, which are labelled below the rows. */
   const { strokes, orders } = $derived(view.picture);
 
+  /** Paints the canvas, and paints it again whenever the strokes or the theme's colours change. */
   function draw(canvas: HTMLCanvasElement): () => void {
     const colors = new CanvasColors(canvas);
     const repaint = () => paint(canvas, colors, strokes);
@@ -29,20 +35,23 @@
     return colors.watch(repaint);
   }
 
+  /** Turning the wheel this far zooms by a factor of e. */
+  const WHEEL_ZOOM_PX = 200;
+
   function onWheel(event: WheelEvent & { readonly currentTarget: HTMLElement }): void {
     const { scrollHeight, clientHeight } = event.currentTarget;
-    const scrolls = scrollHeight > clientHeight && !event.shiftKey;
-    if (event.ctrlKey) view.zoom(Math.exp(event.deltaY / 200), pointOf(event).x);
+    const scrollsRows = scrollHeight > clientHeight && !event.shiftKey;
+    if (event.ctrlKey) view.zoom(Math.exp(event.deltaY / WHEEL_ZOOM_PX), pointOf(event).x);
     else if (event.deltaX !== 0) view.scrollBy(-event.deltaX);
-    else if (!scrolls) view.scrollBy(-event.deltaY);
+    else if (!scrollsRows) view.scrollBy(-event.deltaY);
     else return;
     event.preventDefault();
   }
 
-  const pointOf = (event: MouseEvent) => pointOn(box!, event);
+  const pointOf = (event: MouseEvent) => pointOn(pictureElement!, event);
 
   /** A press that moves further isn't a click. */
-  const CLICK_PX = 4;
+  const MAX_CLICK_PX = 4;
   /** If two fingers were closer than this, zooming would jump. */
   const MIN_PINCH_PX = 20;
   /** The x of each finger or of the pressed mouse, by pointer id. */
@@ -54,31 +63,31 @@
     if (event.button !== 0 || event.target === event.currentTarget) return;
     if (pressedXs.size === 0) movedPx = 0;
     pressedXs.set(event.pointerId, pointOf(event).x);
-    box!.setPointerCapture(event.pointerId);
+    pictureElement!.setPointerCapture(event.pointerId);
   }
 
   function onPointerMove(event: PointerEvent): void {
     const { x, y } = pointOf(event);
-    const before = pressedXs.get(event.pointerId);
-    if (before === undefined) {
+    const previousX = pressedXs.get(event.pointerId);
+    if (previousX === undefined) {
       isOverEvent = view.eventAt({ x, y }) !== null;
       return;
     }
     pressedXs.set(event.pointerId, x);
-    movedPx += Math.abs(x - before);
-    if (movedPx <= CLICK_PX) return;
-    const other = [...pressedXs].find(([id]) => id !== event.pointerId)?.[1];
-    if (other === undefined) return view.scrollBy(x - before);
-    const [gapBefore, gapAfter] = [before, x].map((each) => Math.max(MIN_PINCH_PX, Math.abs(each - other)));
-    view.zoom(gapBefore! / gapAfter!, other);
+    movedPx += Math.abs(x - previousX);
+    if (movedPx <= MAX_CLICK_PX) return;
+    const otherFingerX = [...pressedXs].find(([id]) => id !== event.pointerId)?.[1];
+    if (otherFingerX === undefined) return view.scrollBy(x - previousX);
+    const [gapBefore, gapAfter] = [previousX, x].map((each) => Math.max(MIN_PINCH_PX, Math.abs(each - otherFingerX)));
+    view.zoom(gapBefore! / gapAfter!, otherFingerX);
   }
 
   function onPointerUp(event: PointerEvent): void {
-    if (!pressedXs.delete(event.pointerId) || movedPx > CLICK_PX) return;
-    const at = pointOf(event);
-    const node = nodes[view.rowAt(at.y)];
-    if (at.x < 0 && node) onselectnode?.(node.id);
-    else view.select(view.eventAt(at));
+    if (!pressedXs.delete(event.pointerId) || movedPx > MAX_CLICK_PX) return;
+    const point = pointOf(event);
+    const node = nodes[view.rowAt(point.y)];
+    if (point.x < 0 && node) onselectnode?.(node.id);
+    else view.select(view.eventAt(point));
   }
 
   function onKeydown(event: KeyboardEvent): void {
@@ -93,7 +102,7 @@
   tabindex="0"
   role="application"
   aria-label="Space-time diagram. Arrow keys go from event to event. The button Events lists them."
-  style:--pitch="{view.pitch}px"
+  style:--pitch="{view.pitchPx}px"
   bind:clientHeight={view.height}
   onkeydown={onKeydown}
   onwheel={onWheel}
@@ -113,10 +122,10 @@
     style:cursor={isOverEvent ? 'pointer' : 'grab'}
     style:--bottom="{bottom}px"
     aria-hidden="true"
-    bind:this={box}
+    bind:this={pictureElement}
     bind:clientWidth={view.width}
   >
-    {#each ticksOf(view, view.recorded.from) as { x, label } (label)}
+    {#each ticksOf(view, view.recordedPeriod.from) as { x, label } (label)}
       <span class="clip" title={label} style:left="{x}px">{label}</span>
     {/each}
     {#each orders as order, i (i)}
@@ -159,7 +168,7 @@
     text-align: end;
   }
 
-  /* A band across the picture. */
+  /* The selected node's row is a band across the picture. */
   .chosen {
     background: var(--sunk);
     box-shadow: 0 0 0 100vmax var(--sunk);

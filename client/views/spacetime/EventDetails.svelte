@@ -3,26 +3,28 @@
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
   import { timeOfDay } from '../words/time-words.ts';
-  import { clockLabel } from './clock.ts';
-  import { labelOf } from './picture.ts';
+  import { formatElapsed } from './time-axis.ts';
+  import { eventLabel } from './picture.ts';
   import { getHidden } from '../hidden-words.ts';
-  import { shownEvent } from './shown-event.ts';
+  import { eventText } from './event-text.ts';
 
+  /** The event that is selected in the space-time diagram, in words, and on request what its node's clocks read. */
   interface Props {
     event: TraceEvent;
-    /** The moment that seconds are counted from. */
+    /** The time at which the recording begins. The event's time is shown relative to it. */
     start: Milliseconds;
     nameOf: (node: NodeId) => string;
     onclose: () => void;
   }
   const { event, start, nameOf, onclose }: Props = $props();
   const hidden = getHidden();
-  let open = $state(false);
+  let showsClocks = $state(false);
 
   const clocks = $derived([
-    ['Wall clock', timeOfDay(event.wall)],
-    ['Off true time by', `${Math.round(event.wall - event.at)} ms`],
-    // A write on a board has no monotonic time.
+    ['Wall clock', timeOfDay(event.wallClockMs)],
+    // `event.at` is the true time, and `wallClockMs` what the node's own, possibly skewed, clock read.
+    ['Off true time by', `${Math.round(event.wallClockMs - event.at)} ms`],
+    // An edit of the shared board has no monotonic time.
     ...(Number.isNaN(event.monotonic) ? [] : [['Since it started', `${(event.monotonic / 1000).toFixed(3)} s`]]),
   ]);
 </script>
@@ -30,14 +32,14 @@
 <section aria-label="The selected event">
   <div class="beside">
     <p>
-      <b>{labelOf(event, nameOf)}</b>
-      {shownEvent(hidden(), event, nameOf)}
-      <span class="dim">at {clockLabel(event.at - start, 1)}</span>
+      <b>{eventLabel(event, nameOf)}</b>
+      {eventText(hidden(), event, nameOf)}
+      <span class="dim">at {formatElapsed(event.at - start, 1)}</span>
     </p>
-    <Button look="plain" aria-expanded={open} onclick={() => (open = !open)}>Clocks</Button>
+    <Button look="plain" aria-expanded={showsClocks} onclick={() => (showsClocks = !showsClocks)}>Clocks</Button>
     <Button look="plain" onclick={onclose}>Clear</Button>
   </div>
-  {#if open}
+  {#if showsClocks}
     <dl>
       {#each clocks as [name, value] (name)}
         <div>

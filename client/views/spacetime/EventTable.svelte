@@ -3,14 +3,15 @@
   import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
   import Button from '../../ui/Button.svelte';
   import Grid from '../../ui/Grid.svelte';
-  import { clockLabel } from './clock.ts';
-  import { labelOf } from './picture.ts';
+  import { formatElapsed } from './time-axis.ts';
+  import { eventLabel } from './picture.ts';
   import { getHidden } from '../hidden-words.ts';
-  import { shownEvent } from './shown-event.ts';
+  import { eventText } from './event-text.ts';
 
-  /** Lists events, one page at a time: thousands of rows would freeze the tab. */
+  /** The events of the space-time diagram as a table, one page at a time: thousands of rows would freeze the tab. */
   interface Props {
     events: readonly TraceEvent[];
+    /** The time at which the recording begins. Times are shown relative to it. */
     start: Milliseconds;
     selected: TraceEvent | null;
     nameOf: (node: NodeId) => string;
@@ -19,11 +20,11 @@
   const { events, start, selected, nameOf, onselect }: Props = $props();
   const hidden = getHidden();
 
-  const PAGE = 50;
-  let page = $state(0);
-  const lastPage = $derived(Math.max(0, Math.ceil(events.length / PAGE) - 1));
-  const shownPage = $derived(Math.min(page, lastPage));
-  const shown = $derived(events.slice(shownPage * PAGE, (shownPage + 1) * PAGE));
+  const PAGE_SIZE = 50;
+  let requestedPage = $state(0);
+  const lastPage = $derived(Math.max(0, Math.ceil(events.length / PAGE_SIZE) - 1));
+  const currentPage = $derived(Math.min(requestedPage, lastPage));
+  const pageEvents = $derived(events.slice(currentPage * PAGE_SIZE, (currentPage + 1) * PAGE_SIZE));
 </script>
 
 <section aria-label="The picture as a table">
@@ -31,29 +32,31 @@
     <Grid
       label="Events in the picture, by time"
       columns={['Event', 'What happened', 'Lamport'].map((name) => ({ id: name, name }))}
-      rows={shown.map((event, i) => ({
+      rows={pageEvents.map((event, i) => ({
         id: String(i),
-        name: clockLabel(event.at - start, 1),
+        name: formatElapsed(event.at - start, 1),
         cells: [
-          { label: labelOf(event, nameOf) },
-          { label: shownEvent(hidden(), event, nameOf) },
+          { label: eventLabel(event, nameOf) },
+          { label: eventText(hidden(), event, nameOf) },
           { label: String(event.lamport) },
         ],
       }))}
-      selected={selected ? [String(shown.indexOf(selected))] : []}
-      onchoose={(row) => row !== null && onselect(shown[Number(row)]!)}
+      selected={selected ? [String(pageEvents.indexOf(selected))] : []}
+      onchoose={(row) => row !== null && onselect(pageEvents[Number(row)]!)}
     >
       {#snippet mark({ label })}{label}{/snippet}
     </Grid>
   </div>
   <nav class="beside" aria-label="Pages of the table">
-    <Button look="plain" disabled={shownPage === 0} onclick={() => (page = shownPage - 1)}>Earlier</Button>
+    <Button look="plain" disabled={currentPage === 0} onclick={() => (requestedPage = currentPage - 1)}>Earlier</Button>
     <span class="dim">
       {events.length === 0
         ? 'Nothing happened in this window.'
-        : `${shownPage * PAGE + 1} to ${shownPage * PAGE + shown.length} of ${events.length}`}
+        : `${currentPage * PAGE_SIZE + 1} to ${currentPage * PAGE_SIZE + pageEvents.length} of ${events.length}`}
     </span>
-    <Button look="plain" disabled={shownPage === lastPage} onclick={() => (page = shownPage + 1)}>Later</Button>
+    <Button look="plain" disabled={currentPage === lastPage} onclick={() => (requestedPage = currentPage + 1)}
+      >Later</Button
+    >
   </nav>
 </section>
 

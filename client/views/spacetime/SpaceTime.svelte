@@ -9,22 +9,27 @@
   import Diagram from './Diagram.svelte';
   import EventDetails from './EventDetails.svelte';
   import EventTable from './EventTable.svelte';
-  import { labelOf } from './picture.ts';
+  import { eventLabel } from './picture.ts';
   import { type SpaceTimeProps, SpaceTimeView } from './space-time.svelte.ts';
   import { getHidden } from '../hidden-words.ts';
-  import { shownEvent } from './shown-event.ts';
+  import { eventText } from './event-text.ts';
 
+  /**
+   * The panel that shows a class's recorded events (its trace), in three tabs: as a space-time (Lamport) diagram, as a
+   * table, and as charts of the traffic.
+   */
   interface Props extends SpaceTimeProps {
+    /** What waits to be sent on each link. Null in a replay, because queues aren't recorded. */
     queues: readonly LinkQueue[] | null;
-    /** In a lecture, only these nodes have a line at first. */
+    /** In a large class, only these nodes have a line, until somebody asks for all. */
     subset?: { readonly title: string; readonly nodes: SpaceTimeProps['nodes'] } | null;
   }
   const { subset = null, queues, nodes, ...rest }: Props = $props();
   const hidden = getHidden();
   let showsAll = $state(false);
-  const shown = $derived({ ...rest, nodes: subset === null || showsAll ? nodes : subset.nodes });
-  const { traceIndex, version, now, selected, second = null } = $derived(rest);
-  const view = new SpaceTimeView(() => shown);
+  const diagramProps = $derived({ ...rest, nodes: subset === null || showsAll ? nodes : subset.nodes });
+  const { traceIndex, traceVersion, now, selected, secondSelected = null } = $derived(rest);
+  const view = new SpaceTimeView(() => diagramProps);
 
   const TABS = [
     { value: 'time', name: 'Time' },
@@ -32,51 +37,52 @@
     { value: 'traffic', name: 'Traffic' },
   ] as const;
   let tab = $state<(typeof TABS)[number]['value']>('time');
-  function showTab(at: typeof tab): void {
-    tab = at;
+  function showTab(newTab: typeof tab): void {
+    tab = newTab;
     // Nobody can read rows that keep moving.
-    if (at === 'events') view.follow(false);
+    if (newTab === 'events') view.follow(false);
   }
 
   const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? id;
 
-  const ready = $derived(view.width > 0);
-  let box = $state<HTMLElement>();
+  const isMeasured = $derived(view.width > 0);
+  let panel = $state<HTMLElement>();
   // Brings events that were selected elsewhere into the picture.
   $effect(() => {
-    const events = [selected, second].filter((event) => event !== null);
-    if (ready && events.length > 0) untrack(() => view.show(events));
-    if (second === null) return;
+    const events = [selected, secondSelected].filter((event) => event !== null);
+    if (isMeasured && events.length > 0) untrack(() => view.bringIntoView(events));
+    if (secondSelected === null) return;
     tab = 'time';
     // On a phone, the diagram is further down.
-    box?.scrollIntoView({ block: 'nearest' });
+    panel?.scrollIntoView({ block: 'nearest' });
   });
 
   const caption = $derived.by(() => {
     if (selected === null) {
       if (subset !== null && !showsAll) return `${subset.title}. Select another node to see theirs.`;
-      const { messages, arrows } = view.picture;
-      if (arrows.length < messages) return `One in ${Math.round(messages / arrows.length)} messages is drawn.`;
+      const { messageCount, arrows } = view.picture;
+      if (arrows.length < messageCount) return `One in ${Math.round(messageCount / arrows.length)} messages is drawn.`;
       return arrows.some(({ isLost }) => isLost) ? 'A message that ends in a cross was lost.' : '';
     }
-    if (second === null) return 'Bold: what could have caused it. Faint: what it knew nothing of.';
-    const order = traceIndex.causality.order(selected, second);
-    const [a, b] = [selected, second].map((event) => labelOf(event, nameOf));
-    if (order === 'concurrent' && Object.keys(second.vector).length >= MAX_CLOCK_ENTRIES)
+    if (secondSelected === null) return 'Bold: what could have caused it. Faint: what it knew nothing of.';
+    const order = traceIndex.causality.order(selected, secondSelected);
+    const [a, b] = [selected, secondSelected].map((event) => eventLabel(event, nameOf));
+    // A vector clock of the maximum size may have dropped entries, so it can't prove that events are concurrent.
+    if (order === 'concurrent' && Object.keys(secondSelected.vector).length >= MAX_CLOCK_ENTRIES)
       return `${a} and ${b} seem concurrent. In a class this large, the page may have missed a message between them.`;
     if (order === 'concurrent') return `${a} and ${b} are concurrent: neither could know of the other.`;
     return order === 'before' ? `${a} happened before ${b}.` : `${b} happened before ${a}.`;
   });
 </script>
 
-{#snippet tool(label: string, key: string, sign: string, act: () => void)}
-  <Button look="plain" aria-label={label} title="{label} ({key})" onclick={act}>{sign}</Button>
+{#snippet tool(label: string, key: string, symbol: string, act: () => void)}
+  <Button look="plain" aria-label={label} title="{label} ({key})" onclick={act}>{symbol}</Button>
 {/snippet}
 
-<section class="spacetime" aria-label="Space and time" bind:this={box}>
+<section class="spacetime" aria-label="Space and time" bind:this={panel}>
   <header class="beside wrap">
     <Choice label="What has happened" options={TABS} chosen={tab} onchoose={showTab} />
-    {#if tab !== 'traffic' && version > 0}
+    {#if tab !== 'traffic' && traceVersion > 0}
       <div class="beside" role="toolbar" aria-label="The space-time diagram">
         {@render tool('Previous event', ',', '‹', () => view.step(-1))}
         {@render tool('Next event', '.', '›', () => view.step(1))}
@@ -89,34 +95,34 @@
           {showsAll ? `Only ${subset.title}` : `Show all ${nodes.length}`}
         </Button>
       {/if}
-      {#if !view.following}
+      {#if !view.isFollowing}
         <Button look="plain" onclick={() => view.follow(true)}>Back to now</Button>
       {/if}
     {/if}
   </header>
-  <!-- Hidden rather than removed, so that it keeps its data. -->
+  <!-- The traffic tab is hidden rather than removed, so that it keeps the queue sizes that it has seen. -->
   <div class="rest" hidden={tab !== 'traffic'}><Traffic {traceIndex} {now} {queues} {nameOf} /></div>
-  {#if version === 0 && tab !== 'traffic'}
+  {#if traceVersion === 0 && tab !== 'traffic'}
     <p class="nothing dim">
       Nothing has happened yet. Each node will be a line here, and each message an arrow from one line to another.
     </p>
   {:else if tab === 'events'}
     <EventTable
       events={view.events}
-      start={view.recorded.from}
+      start={view.recordedPeriod.from}
       {selected}
       {nameOf}
       onselect={(event) => view.select(event)}
     />
   {:else if tab === 'time'}
     <Diagram
-      {...shown}
+      {...diagramProps}
       {view}
-      announcement={selected ? `${labelOf(selected, nameOf)} ${shownEvent(hidden(), selected, nameOf)}` : ''}
+      announcement={selected ? `${eventLabel(selected, nameOf)} ${eventText(hidden(), selected, nameOf)}` : ''}
     />
   {/if}
   {#if selected !== null && tab !== 'traffic'}
-    <EventDetails event={selected} start={view.recorded.from} {nameOf} onclose={() => view.select(null)} />
+    <EventDetails event={selected} start={view.recordedPeriod.from} {nameOf} onclose={() => view.select(null)} />
   {/if}
 </section>
 

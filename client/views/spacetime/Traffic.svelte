@@ -5,17 +5,21 @@
   import type { LinkQueue } from '#src/lesson/observer/observed.ts';
   import { inSight } from '../../ui/dom/in-sight.ts';
   import { scrollable } from '../../ui/dom/scrollable.ts';
-  import { bytes } from '../words/rule-words.ts';
+  import { formatBytes } from '../words/rule-words.ts';
   import {
     minuteBefore,
-    pathOf,
-    roundedUp,
+    chartPathOf,
+    roundUpForAxis,
     type TrafficSecond,
     slowestDirection,
     type DirectionLatency,
   } from './traffic.ts';
-  import { duration } from '../words/time-words.ts';
+  import { roundedDuration } from '../words/time-words.ts';
 
+  /**
+   * Two line charts of the last minute: the messages that the class sent each second, and the bytes that waited in its
+   * links' queues.
+   */
   interface Props {
     traceIndex: TraceIndex;
     now: Milliseconds;
@@ -26,62 +30,65 @@
   const { traceIndex, now, queues, nameOf }: Props = $props();
 
   let isVisible = $state(false);
-  // The newest second isn't over, and reports about the previous one may still be on their way.
-  const end = $derived(isVisible ? Math.floor(now / 1_000) - 1 : null);
-  let minute = $state.raw<readonly TrafficSecond[]>([]);
-  let slowest = $state.raw<DirectionLatency | null>(null);
-  let fullest = $state.raw<LinkQueue | null>(null);
+  // The charts end before this second since 1970. They lag by one, because reports about the last whole second may
+  // still be on their way. Null while nobody sees them, so nothing is computed.
+  const endSecond = $derived(isVisible ? Math.floor(now / 1_000) - 1 : null);
+  let lastMinute = $state.raw<readonly TrafficSecond[]>([]);
+  let slowestLink = $state.raw<DirectionLatency | null>(null);
+  let longestQueue = $state.raw<LinkQueue | null>(null);
   $effect(() => {
-    if (end !== null) untrack(() => refresh(end));
+    if (endSecond !== null) untrack(() => refresh(endSecond));
   });
-  function refresh(end: number): void {
+  function refresh(endSecond: number): void {
     const longestFirst = [...(queues ?? [])].sort((a, b) => b.bytes - a.bytes);
-    fullest = longestFirst[0] ?? null;
-    slowest = slowestDirection(end, traceIndex);
+    longestQueue = longestFirst[0] ?? null;
+    slowestLink = slowestDirection(endSecond, traceIndex);
     const queuedBytes = queues && longestFirst.reduce((sum, { bytes }) => sum + bytes, 0);
-    minute = minuteBefore(end, traceIndex, minute, queuedBytes);
+    lastMinute = minuteBefore(endSecond, traceIndex, lastMinute, queuedBytes);
   }
   const directionText = ({ from, to }: DirectionLatency | LinkQueue) => `${nameOf(from)} to ${nameOf(to)}`;
-  const size = (count: number): string => bytes(Number(count.toPrecision(2)));
+  const sizeText = (count: number): string => formatBytes(Number(count.toPrecision(2)));
 </script>
 
-{#snippet line(
+{#snippet chart(
   title: string,
   sentence: string,
   values: readonly (number | null)[],
   format: (value: number) => string,
-  minTop: number,
+  minAxisMax: number,
 )}
-  {@const top = roundedUp(Math.max(minTop, ...values.map((value) => value ?? 0)))}
+  {@const axisMax = roundUpForAxis(Math.max(minAxisMax, ...values.map((value) => value ?? 0)))}
   <section>
     <h3>{title}</h3>
     <b>{format(values.at(-1) ?? 0)}</b>
     <p class="dim">{sentence}</p>
   </section>
   <div class="line">
-    <span class="dim">{format(top)}</span>
+    <span class="dim">{format(axisMax)}</span>
     <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
-      <path d={pathOf(values, top)} />
+      <path d={chartPathOf(values, axisMax)} />
     </svg>
   </div>
 {/snippet}
 
-<div class="traffic" {@attach inSight((seen) => (isVisible = seen))} {@attach scrollable}>
-  {@render line(
+<div class="traffic" {@attach inSight((isSeen) => (isVisible = isSeen))} {@attach scrollable}>
+  {@render chart(
     'Messages a second',
-    slowest
-      ? `Slowest link: ${directionText(slowest)}, ${duration(Math.max(0, slowest.meanMs))}`
+    slowestLink
+      ? `Slowest link: ${directionText(slowestLink)}, ${roundedDuration(Math.max(0, slowestLink.meanMs))}`
       : 'No message has arrived lately.',
-    minute.map(({ messages }) => messages),
+    lastMinute.map(({ messages }) => messages),
     String,
     10,
   )}
   {#if queues !== null}
-    {@render line(
+    {@render chart(
       'Waiting in queues',
-      fullest?.bytes ? `Longest queue: ${directionText(fullest)}, ${size(fullest.bytes)}` : 'Every link keeps up.',
-      minute.map(({ queuedBytes }) => queuedBytes),
-      size,
+      longestQueue?.bytes
+        ? `Longest queue: ${directionText(longestQueue)}, ${sizeText(longestQueue.bytes)}`
+        : 'Every link keeps up.',
+      lastMinute.map(({ queuedBytes }) => queuedBytes),
+      sizeText,
       1_000,
     )}
   {/if}

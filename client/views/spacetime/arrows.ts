@@ -1,6 +1,9 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** Time goes to the right, and each node has a row. */
+/**
+ * The geometry of messages' arrows, for the live space-time diagram and for a lab's timeline. Time goes to the right,
+ * and each node has a row.
+ */
 
 export interface DiagramPoint {
   readonly x: number;
@@ -9,32 +12,34 @@ export interface DiagramPoint {
 
 /** Maps times and rows to pixels. Rows are counted from the top. */
 export interface DiagramLayout {
+  /** `from` and `to` are the visible period. */
   readonly from: Milliseconds;
   readonly to: Milliseconds;
   x(at: Milliseconds): number;
   y(row: number): number;
-  /** How far something covers a row, from its centre line. Arrows begin and end there. */
-  edge?(row: number, at: Milliseconds): number;
-  /** The height at which a lost message was stopped, if that's known. */
+  /** How far a box or a mark reaches from a row's centre line, in pixels. Arrows begin and end at that edge. */
+  edgePx?(row: number, at: Milliseconds): number;
+  /** The y at which a lost message was stopped, if that's known. */
   stopY?(message: DiagramMessage): number | undefined;
 }
 
-/** In drawing order: later ones cover earlier ones. */
+/** How strongly a stroke is drawn. They're in drawing order: later ones cover earlier ones. */
 export const WEIGHTS = ['faint', 'quiet', 'plain', 'bold'] as const;
-export type Weight = (typeof WEIGHTS)[number];
+export type StrokeWeight = (typeof WEIGHTS)[number];
 
 /** Something to draw: `line` and `tip` are SVG path data. */
 export interface Stroke {
   readonly line?: string;
   /** An arrowhead or a mark, which is filled. */
   readonly tip?: string;
-  readonly weight: Weight;
+  readonly weight: StrokeWeight;
   /** A CSS colour, such as `var(--ink)`. */
   readonly color: string;
   readonly isDotted?: boolean;
 }
 
 export interface DiagramMessage extends Pick<Stroke, 'weight' | 'color'> {
+  /** `from` and `to` are the rows of the sender and the receiver. */
   readonly from: number;
   readonly to: number;
   readonly sentAt: Milliseconds;
@@ -50,36 +55,36 @@ export interface Arrow extends Stroke {
 }
 
 /** Where a lost message's arrow ends, as a share of its path. */
-const LOST_AFTER = 0.55;
+const LOST_ARROW_SHARE = 0.55;
 
-/** Half of the angle of an arrowhead. */
+/** Half of the angle of an arrowhead, in radians. */
 const HEAD_ANGLE = 0.39;
 
 /**
- * The arrows of these messages. A lost one ends in a cross, with the slope of the median latency, and goes at least
- * `minLostPx` to the right.
+ * The arrows of these messages. A lost one ends in a cross, has the slope of the median latency, and goes at least
+ * `minLostPx` to the right. `tipPx` is the size of arrowheads and crosses.
  */
-export function arrowsOf<Sent extends DiagramMessage>(
-  messages: readonly Sent[],
+export function arrowsOf<Message extends DiagramMessage>(
+  messages: readonly Message[],
   layout: DiagramLayout,
   tipPx: number,
   minLostPx = 0,
-): (Sent & Arrow)[] {
-  const times = messages
+): (Message & Arrow)[] {
+  const latenciesMs = messages
     .flatMap(({ sentAt, arrivesAt }) => (arrivesAt === null ? [] : arrivesAt - sentAt))
     .sort((a, b) => a - b);
-  const usualMs = times[Math.floor(times.length / 2)] ?? 0;
+  const medianLatencyMs = latenciesMs[Math.floor(latenciesMs.length / 2)] ?? 0;
   const point = (row: number, at: Milliseconds, direction: number): DiagramPoint => {
-    return { x: layout.x(at), y: layout.y(row) + direction * (layout.edge?.(row, at) ?? 0) };
+    return { x: layout.x(at), y: layout.y(row) + direction * (layout.edgePx?.(row, at) ?? 0) };
   };
   return messages.map((message) => {
     const { from, to, sentAt, arrivesAt, isOnItsWay } = message;
     const isLost = arrivesAt === null && !isOnItsWay;
     const direction = Math.sign(to - from);
     const begin = point(from, sentAt, direction);
-    let end = point(to, arrivesAt ?? sentAt + usualMs, -direction);
+    let end = point(to, arrivesAt ?? sentAt + medianLatencyMs, -direction);
     if (arrivesAt === null) {
-      const y = layout.stopY?.(message) ?? begin.y + LOST_AFTER * (end.y - begin.y);
+      const y = layout.stopY?.(message) ?? begin.y + LOST_ARROW_SHARE * (end.y - begin.y);
       const share = (y - begin.y) / (end.y - begin.y);
       end = { x: begin.x + Math.max(minLostPx, share * (end.x - begin.x)), y };
     }
@@ -91,7 +96,7 @@ export function arrowsOf<Sent extends DiagramMessage>(
       isDotted: arrivesAt === null,
       color: isLost ? 'var(--alarm)' : message.color,
       line: `M${coordinates(begin)}L${coordinates(end)}`,
-      tip: isLost ? `M${coordinates(end)}${cross(tipPx)}` : isOnItsWay ? '' : headAt(begin, end, tipPx),
+      tip: isLost ? `M${coordinates(end)}${crossPath(tipPx)}` : isOnItsWay ? '' : arrowheadPath(begin, end, tipPx),
     };
   });
 }
@@ -99,15 +104,15 @@ export function arrowsOf<Sent extends DiagramMessage>(
 const coordinates = ({ x, y }: DiagramPoint): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
 /** Relative SVG path data for a cross of this size, centred on the current point. */
-export function cross(px: number): string {
-  const thick = px / 5;
-  const bar = `l${thick} ${thick}l${-px} ${px}l${-thick} ${-thick}z`;
-  return `m${-3 * thick} ${-2 * thick}l${thick} ${-thick}l${px} ${px}l${-thick} ${thick}zm${px} ${-thick}${bar}`;
+export function crossPath(px: number): string {
+  const thickness = px / 5;
+  const bar = `l${thickness} ${thickness}l${-px} ${px}l${-thickness} ${-thickness}z`;
+  return `m${-3 * thickness} ${-2 * thickness}l${thickness} ${-thickness}l${px} ${px}l${-thickness} ${thickness}zm${px} ${-thickness}${bar}`;
 }
 
-function headAt(begin: DiagramPoint, end: DiagramPoint, px: number): string {
+function arrowheadPath(begin: DiagramPoint, end: DiagramPoint, px: number): string {
   const angle = Math.atan2(end.y - begin.y, end.x - begin.x);
-  const side = (turned: number) =>
-    coordinates({ x: end.x - px * Math.cos(angle + turned), y: end.y - px * Math.sin(angle + turned) });
+  const side = (angleOffset: number) =>
+    coordinates({ x: end.x - px * Math.cos(angle + angleOffset), y: end.y - px * Math.sin(angle + angleOffset) });
   return `M${coordinates(end)}L${side(HEAD_ANGLE)}L${side(-HEAD_ANGLE)}z`;
 }

@@ -1,24 +1,28 @@
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { SpaceTimeView } from './space-time.svelte.ts';
 
+/** The keyboard shortcuts of the space-time diagram, as the help dialog lists them. */
 export const SPACE_TIME_KEYS = [
-  { key: 'Space', does: 'stop the picture, or follow what happens' },
-  { key: '.', does: 'step to the next event' },
-  { key: ',', does: 'step to the previous one' },
-  { key: '← →', does: 'along a lifeline; without a selection, through time' },
-  { key: '↑ ↓', does: 'to the line above or below' },
-  { key: '+ −', does: 'more or less detail' },
-  { key: 'Home End', does: 'to the beginning, or to now' },
+  { key: 'Space', action: 'stop the picture, or follow what happens' },
+  { key: '.', action: 'step to the next event' },
+  { key: ',', action: 'step to the previous one' },
+  { key: '← →', action: 'along a lifeline; without a selection, through time' },
+  { key: '↑ ↓', action: 'to the line above or below' },
+  { key: '+ −', action: 'more or less detail' },
+  { key: 'Home End', action: 'to the beginning, or to now' },
 ] as const;
 
-/** True if the key did something. */
+/** This many presses of an arrow key scroll by the picture's width. */
+const PRESSES_PER_WIDTH = 5;
+
+/** Carries out a shortcut. Returns false if the key isn't one. */
 export function handleKey(key: string, view: SpaceTimeView, selected: TraceEvent | null): boolean {
   const direction = ['.', 'ArrowRight', 'ArrowDown'].includes(key) ? 1 : -1;
   const isSideways = key === 'ArrowLeft' || key === 'ArrowRight';
-  if (key === ' ') view.follow(!view.following);
+  if (key === ' ') view.follow(!view.isFollowing);
   else if (key === '.' || key === ',') view.step(direction);
   else if (isSideways && selected) view.step(direction, [selected.node]);
-  else if (isSideways) view.scrollBy((-direction * view.width) / 5);
+  else if (isSideways) view.scrollBy((-direction * view.width) / PRESSES_PER_WIDTH);
   else if (selected && key.startsWith('Arrow')) view.stepAcross(direction);
   else if (selected && key === 'Escape') view.select(null);
   else if (key === '+' || key === '=') view.zoomBy(1);

@@ -1,31 +1,31 @@
 import { type CanvasColors, clearCanvas } from '../../ui/dom/canvas.ts';
 import { type Stroke, WEIGHTS } from './arrows.ts';
 
-const WIDTHS = { faint: 1, quiet: 1, plain: 1.5, bold: 2.4 };
+const LINE_WIDTHS_PX = { faint: 1, quiet: 1, plain: 1.5, bold: 2.4 };
 const ALPHAS = { faint: 0.16, quiet: 0.55, plain: 0.85, bold: 1 };
 
 /** A long path is slower than several short ones, because a canvas computes where its lines cross. */
-const LINES_AT_ONCE = 64;
+const MAX_LINES_PER_PATH = 64;
 
-/** Strokes that look alike are drawn at once, bold ones last. */
+/** Paints the space-time diagram. Strokes that look alike are drawn together for speed, and bold ones last. */
 export function paint(canvas: HTMLCanvasElement, colors: CanvasColors, strokes: readonly Stroke[]): void {
   const context = clearCanvas(canvas);
-  const looks = new Map<string, Stroke[]>();
+  const strokesByLook = new Map<string, Stroke[]>();
   for (const stroke of WEIGHTS.flatMap((weight) => strokes.filter((each) => each.weight === weight))) {
     const look = `${stroke.weight} ${stroke.color} ${stroke.isDotted}`;
-    if (!looks.has(look)) looks.set(look, []);
-    looks.get(look)!.push(stroke);
+    if (!strokesByLook.has(look)) strokesByLook.set(look, []);
+    strokesByLook.get(look)!.push(stroke);
   }
-  for (const alike of looks.values()) {
-    const { weight, color, isDotted } = alike[0]!;
+  for (const group of strokesByLook.values()) {
+    const { weight, color, isDotted } = group[0]!;
     context.strokeStyle = context.fillStyle = colors.get(color);
-    context.lineWidth = WIDTHS[weight];
+    context.lineWidth = LINE_WIDTHS_PX[weight];
     context.globalAlpha = ALPHAS[weight];
     context.setLineDash(isDotted ? [3, 3] : []);
-    for (let i = 0; i < alike.length; i += LINES_AT_ONCE) {
-      const batch = alike.slice(i, i + LINES_AT_ONCE);
-      context.stroke(new Path2D(batch.map(({ line }) => line).join('')));
+    for (let i = 0; i < group.length; i += MAX_LINES_PER_PATH) {
+      const chunk = group.slice(i, i + MAX_LINES_PER_PATH);
+      context.stroke(new Path2D(chunk.map(({ line }) => line).join('')));
     }
-    context.fill(new Path2D(alike.map(({ tip }) => tip).join('')));
+    context.fill(new Path2D(group.map(({ tip }) => tip).join('')));
   }
 }

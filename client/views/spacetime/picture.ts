@@ -1,10 +1,15 @@
-import { levelOf } from '#src/node/trace/batch-summary.ts';
+import { samplingLevelOf } from '#src/node/trace/batch-summary.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Flight, ReceiveEvent, SendEvent } from '#src/node/trace/messages.ts';
 import type { TraceOrder, TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { isBackground, lookOfProtocol } from '../marks/protocol-looks.ts';
-import { type Arrow, arrowsOf, cross, type DiagramLayout, type Stroke, type Weight } from './arrows.ts';
+import { type Arrow, arrowsOf, crossPath, type DiagramLayout, type Stroke, type StrokeWeight } from './arrows.ts';
+
+/**
+ * Turns the visible period of a class's trace into the strokes of a space-time (Lamport) diagram: a lifeline for each
+ * node, an arrow for each message, and a mark for each other event.
+ */
 
 export interface SpaceTimeNode {
   readonly id: NodeId;
@@ -19,42 +24,44 @@ export interface DiagramInput {
   /** The true time or, in a replay, the moment that's shown. */
   readonly now: Milliseconds;
   readonly selected: TraceEvent | null;
-  /** Compared with the selected event: could one have caused the other? */
-  readonly second?: TraceEvent | null;
+  /** A second selected event, to see whether one of the two could have caused the other. */
+  readonly secondSelected?: TraceEvent | null;
 }
 
 export interface DiagramPicture {
   readonly strokes: readonly Stroke[];
-  /** Two for a message that arrived twice. */
+  /** The strokes that are arrows. A message that arrived twice has two. */
   readonly arrows: readonly Arrow[];
-  /** How many messages are in the visible span, drawn or not. */
-  readonly messages: number;
-  /** What the teacher did, except to nodes that aren't shown. */
+  /** How many messages are in the visible period, drawn or not. */
+  readonly messageCount: number;
+  /** The teacher's actions, such as a partition or a crash, except those aimed at a node that isn't shown. */
   readonly orders: readonly TraceOrder[];
 }
 
+/** The size of an arrowhead. */
 const TIP_PX = 8;
-const LOST_PX = 16;
+const MIN_LOST_ARROW_PX = 16;
 
 export function pictureOf(
   layout: DiagramLayout,
-  { traceIndex, nodes, now, selected, second = null }: DiagramInput,
+  { traceIndex, nodes, now, selected, secondSelected = null }: DiagramInput,
 ): DiagramPicture {
   const { from, to } = layout;
+  /** The selected event's light cone: what happened before it, and what after it. */
   const cone = selected && traceIndex.causality.cone(selected);
   /** The selected event and its causal past are bold, its future is plain, and concurrent events are faint. */
-  const weightOf = (event: TraceEvent): Weight => {
+  const weightOf = (event: TraceEvent): StrokeWeight => {
     const order = cone?.orderOf(event) ?? 'after';
     return order === 'concurrent' ? 'faint' : order === 'after' ? 'plain' : 'bold';
   };
   /** A message is in the past if its receipt is, and in the future if its sending is. */
-  const weightOfMessage = (send: SendEvent, receive: ReceiveEvent | null): Weight => {
+  const weightOfMessage = (send: SendEvent, receive: ReceiveEvent | null): StrokeWeight => {
     if (receive !== null && weightOf(receive) === 'bold') return 'bold';
     return send === selected || weightOf(send) === 'plain' ? 'plain' : 'faint';
   };
 
-  const rowOf = new Map(nodes.map(({ id }, row) => [id, row]));
-  const end = Math.min(to, Math.max(now, traceIndex.span?.to ?? now));
+  const rowByNode = new Map(nodes.map(({ id }, row) => [id, row]));
+  const end = Math.min(to, Math.max(now, traceIndex.timeRange?.to ?? now));
   const lifelines = nodes.flatMap(({ id, color }, row) =>
     traceIndex.runStatesDuring(id, from, end).flatMap((period): Stroke[] => {
       if (period.state !== 'up' && period.state !== 'paused') return [];
@@ -63,12 +70,13 @@ export function pictureOf(
     }),
   );
 
+  /** A flight is a message's send event with its receipts. */
   const flights = traceIndex
     .flightsDuring(from, to)
-    .filter((flight) => rowOf.has(flight.from) && rowOf.has(flight.to) && !isBackground(flight.protocol));
+    .filter((flight) => rowByNode.has(flight.from) && rowByNode.has(flight.to) && !isBackground(flight.protocol));
   const messages = sampled(flights).flatMap(({ send, receipts, givenUpAt }) => {
     const isOnItsWay = receipts.length === 0 && givenUpAt > now;
-    const route = { from: rowOf.get(send.node)!, to: rowOf.get(send.to)!, sentAt: send.at, isOnItsWay };
+    const route = { from: rowByNode.get(send.node)!, to: rowByNode.get(send.to)!, sentAt: send.at, isOnItsWay };
     return (receipts.length > 0 ? receipts : [null]).map((receive) => ({
       ...route,
       arrivesAt: receive?.at ?? null,
@@ -76,34 +84,41 @@ export function pictureOf(
       color: lookOfProtocol(send.protocol).color,
     }));
   });
-  const arrows = arrowsOf(messages, layout, TIP_PX, LOST_PX);
+  const arrows = arrowsOf(messages, layout, TIP_PX, MIN_LOST_ARROW_PX);
 
   const marks = traceIndex.between(from, to).flatMap((event): Stroke[] => {
-    const row = rowOf.get(event.node);
-    if (row === undefined || event.type === 'send' || event.type === 'receive' || !isShown(event)) return [];
+    const row = rowByNode.get(event.node);
+    if (row === undefined || event.type === 'send' || event.type === 'receive' || !isEventShown(event)) return [];
     const [shape, color = 'var(--ink-2)'] = markOf(event);
     const tip = `M${Math.round(layout.x(event.at))} ${layout.y(row)}${shape}`;
     return [{ tip, weight: weightOf(event), color }];
   });
-  const rings = [selected, second].flatMap((event): Stroke[] => {
-    if (!event || !rowOf.has(event.node)) return [];
-    const line = `M${layout.x(event.at) - 8} ${layout.y(rowOf.get(event.node)!)}a8 8 0 1 0 16 0a8 8 0 1 0-16 0`;
+  /** A circle around each selected event. */
+  const rings = [selected, secondSelected].flatMap((event): Stroke[] => {
+    if (!event || !rowByNode.has(event.node)) return [];
+    const line = `M${layout.x(event.at) - 8} ${layout.y(rowByNode.get(event.node)!)}a8 8 0 1 0 16 0a8 8 0 1 0-16 0`;
     return [{ line, weight: 'bold', color: INK }];
   });
   const orders = traceIndex
     .orders()
-    .filter(({ at, version, node }) => at >= from && at <= to && (version !== null || rowOf.has(node)));
-  return { strokes: [...lifelines, ...arrows, ...marks, ...rings], arrows, messages: flights.length, orders };
+    // An action with a `version` has changed the room's state, so it concerns every node.
+    .filter(({ at, version, node }) => at >= from && at <= to && (version !== null || rowByNode.has(node)));
+  return { strokes: [...lifelines, ...arrows, ...marks, ...rings], arrows, messageCount: flights.length, orders };
 }
 
-/** Hides background events except verdicts: a hundred heartbeats a second would hide the one message that matters. */
-export function isShown(event: TraceEvent): boolean {
+/**
+ * Whether the diagram shows an event. Of background protocols, such as the failure detector, it only shows verdicts on
+ * nodes: a hundred heartbeats a second would hide the one message that matters.
+ */
+export function isEventShown(event: TraceEvent): boolean {
   if (!('protocol' in event) || !isBackground(event.protocol)) return true;
-  return event.type === 'note' && event.kind === 'verdict';
+  return event.type === 'annotation' && event.kind === 'verdict';
 }
 
-/** 'Heron 31' is its 31st event; 'Heron 2.31' is the 31st of its second incarnation. */
-export function labelOf({ node, incarnation, sequence }: TraceEvent, nameOf: (node: NodeId) => string): string {
+/**
+ * An event's name. 'Heron 31' is the 31st event of the node Heron; 'Heron 2.31' is the 31st of its second incarnation.
+ */
+export function eventLabel({ node, incarnation, sequence }: TraceEvent, nameOf: (node: NodeId) => string): string {
   return `${nameOf(node)} ${incarnation === 1 ? '' : `${incarnation}.`}${sequence}`;
 }
 
@@ -111,36 +126,38 @@ export function labelOf({ node, incarnation, sequence }: TraceEvent, nameOf: (no
 export const MAX_DRAWN_MESSAGES = 1_000;
 
 /**
- * Samples messages by hash. It always leaves out the same ones, so that arrows don't flicker while somebody scrolls.
+ * Halves the messages, by their hashes, until few enough are left. It always leaves out the same ones, so that arrows
+ * don't flicker while somebody scrolls.
  */
 function sampled(flights: readonly Flight[]): readonly Flight[] {
-  let kept = flights;
-  for (let level = 1; kept.length > MAX_DRAWN_MESSAGES; level++)
-    kept = kept.filter(({ from, message }) => levelOf(from, message) >= level);
-  return kept;
+  let sample = flights;
+  for (let level = 1; sample.length > MAX_DRAWN_MESSAGES; level++)
+    sample = sample.filter(({ from, message }) => samplingLevelOf(from, message) >= level);
+  return sample;
 }
 
 const INK = 'var(--ink)';
 
-/** A path from the event's point on its line, and its colour. */
-type Mark = readonly [shape: string, color?: string];
+/** An event's symbol: SVG path data that is relative to the event's point on its lifeline, and its colour. */
+type EventMark = readonly [shape: string, color?: string];
 
-const BAR: Mark = ['m-1-6h2v12h-2z'];
-const WARNING: Mark = ['m-3 6l3-6 3 6z', 'var(--alarm)'];
+const BAR: EventMark = ['m-1-6h2v12h-2z'];
+const WARNING: EventMark = ['m-3 6l3-6 3 6z', 'var(--alarm)'];
 
-const MARKS: { readonly [Type in TraceEvent['type']]?: Mark } = {
+const MARKS: { readonly [Type in TraceEvent['type']]?: EventMark } = {
   start: BAR,
   stop: BAR,
   resume: BAR,
   pause: ['m-3-5h2v10h-2zm4 0h2v10h-2z'],
-  crash: [cross(10), INK],
+  crash: [crossPath(10), INK],
   order: ['m0-5l5 5-5 5-5-5z', INK],
   drop: WARNING,
   quarantine: WARNING,
 };
 
-function markOf(event: TraceEvent): Mark {
-  if (event.type !== 'note') return MARKS[event.type] ?? ['m-.6 2h1.2v4h-1.2z'];
+/** Events without a mark of their own are a tick below the line. A protocol's annotations are drawn above it. */
+function markOf(event: TraceEvent): EventMark {
+  if (event.type !== 'annotation') return MARKS[event.type] ?? ['m-.6 2h1.2v4h-1.2z'];
   const isEdit = event.protocol === 'board' && event.kind === 'edit';
   return [isEdit ? 'm0-1l4-7h-8z' : 'm-.6-7h1.2v5h-1.2z', lookOfProtocol(event.protocol).color];
 }

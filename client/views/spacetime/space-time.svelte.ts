@@ -1,18 +1,21 @@
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { DiagramLayout } from './arrows.ts';
-import { isShown, type DiagramInput, type DiagramPicture, pictureOf } from './picture.ts';
+import { isEventShown, type DiagramInput, type DiagramPicture, pictureOf } from './picture.ts';
 
 export interface SpaceTimeProps extends DiagramInput {
-  /** `TraceIndex.changes` at the page's last update. Later changes aren't drawn yet. */
-  readonly version: number;
+  /**
+   * `TraceIndex.changeCount` at the page's last update, so 0 while the trace is empty. The index isn't reactive, so
+   * reading this is what makes the picture follow it.
+   */
+  readonly traceVersion: number;
   readonly selectedNode?: NodeId | null;
   readonly onselect: (event: TraceEvent | null) => void;
   readonly onselectnode?: (node: NodeId) => void;
 }
 
 /** The margin for the time labels above the rows, and for the teacher's actions below them. */
-const MARGIN_PX = 24;
+const VERTICAL_MARGIN_PX = 24;
 
 /** The smallest distance between two rows, so that their names don't touch. */
 const MIN_PITCH_PX = 18;
@@ -21,10 +24,10 @@ const MIN_PITCH_PX = 18;
 const MAX_PITCH_PX = 64;
 
 /** The margin before the first event, and after the last one. */
-const LEAD_PX = 10;
+const SIDE_MARGIN_PX = 10;
 
 /** The initial zoom: about seven seconds fit a laptop, and messages over slow links are visibly slanted. */
-const FIRST_MS_PER_PX = 6;
+const INITIAL_MS_PER_PX = 6;
 
 /** At this zoom, a message over a LAN is as wide as the screen, and no message is faster. */
 const MIN_MS_PER_PX = 0.01;
@@ -32,16 +35,17 @@ const MIN_MS_PER_PX = 0.01;
 /** At this zoom, a lesson of 90 minutes fits the screen. */
 const MAX_MS_PER_PX = 5_000;
 
-const ZOOM = 1.5;
+/** One step of the zoom buttons and keys. */
+const ZOOM_FACTOR = 1.5;
 
 /** How close to an event a tap must be: about the precision of a finger. */
 const REACH_PX = 14;
 
-const NOTHING: DiagramPicture = { strokes: [], arrows: [], messages: 0, orders: [] };
+const EMPTY_PICTURE: DiagramPicture = { strokes: [], arrows: [], messageCount: 0, orders: [] };
 
 /**
- * The visible span of the space-time diagram: scrolls, zooms, and steps from event to event. The page owns the
- * selection.
+ * The visible period of the space-time diagram, which has a row for each node and time along x. It scrolls, zooms, and
+ * steps from event to event. The page owns the selection.
  */
 export class SpaceTimeView implements DiagramLayout {
   /** The width of the picture, without the column of names. */
@@ -49,7 +53,7 @@ export class SpaceTimeView implements DiagramLayout {
   height = $state(0);
   isVisible = $state(true);
   /** The moment at the right edge; null while the picture follows the present. */
-  #to = $state<Milliseconds | null>(null);
+  #rightEdge = $state<Milliseconds | null>(null);
   /** Null until somebody zooms. Until then, a short recording fills the picture. */
   #msPerPx = $state<number | null>(null);
   readonly #props: () => SpaceTimeProps;
@@ -58,30 +62,31 @@ export class SpaceTimeView implements DiagramLayout {
     this.#props = props;
   }
 
-  readonly following = $derived(this.#to === null);
+  readonly isFollowing = $derived(this.#rightEdge === null);
 
-  readonly recorded = $derived.by(() => {
-    const { traceIndex, version, now } = this.#props();
-    const span = version > 0 ? traceIndex.span : null;
-    return { from: span?.from ?? now, to: Math.max(now, span?.to ?? now) };
+  /** The period that the trace covers, up to now. */
+  readonly recordedPeriod = $derived.by(() => {
+    const { traceIndex, traceVersion, now } = this.#props();
+    const timeRange = traceVersion > 0 ? traceIndex.timeRange : null;
+    return { from: timeRange?.from ?? now, to: Math.max(now, timeRange?.to ?? now) };
   });
 
   /** The distance between rows, in pixels. If they don't fit, the picture is higher than its frame, which scrolls. */
-  readonly pitch = $derived.by(() => {
-    const pitch = (this.height - 2 * MARGIN_PX) / Math.max(1, this.#props().nodes.length);
-    return Math.min(MAX_PITCH_PX, Math.max(MIN_PITCH_PX, pitch));
+  readonly pitchPx = $derived.by(() => {
+    const pitchPx = (this.height - 2 * VERTICAL_MARGIN_PX) / Math.max(1, this.#props().nodes.length);
+    return Math.min(MAX_PITCH_PX, Math.max(MIN_PITCH_PX, pitchPx));
   });
 
   readonly msPerPx = $derived.by(() => {
-    const { from, to } = this.recorded;
-    const filled = Math.max(1, to - from) / Math.max(1, this.width - 2 * LEAD_PX);
-    return this.#msPerPx ?? Math.min(FIRST_MS_PER_PX, filled);
+    const { from, to } = this.recordedPeriod;
+    const fittingMsPerPx = Math.max(1, to - from) / Math.max(1, this.width - 2 * SIDE_MARGIN_PX);
+    return this.#msPerPx ?? Math.min(INITIAL_MS_PER_PX, fittingMsPerPx);
   });
 
   /** The time at the right edge. It's never so early that a short recording wouldn't start at the left edge. */
   readonly to = $derived.by(() => {
-    const first = this.recorded.from + (this.width - LEAD_PX) * this.msPerPx;
-    return Math.max(this.#to ?? this.#props().now, first);
+    const earliestTo = this.recordedPeriod.from + (this.width - SIDE_MARGIN_PX) * this.msPerPx;
+    return Math.max(this.#rightEdge ?? this.#props().now, earliestTo);
   });
 
   readonly from = $derived(this.timeAt(0));
@@ -95,51 +100,55 @@ export class SpaceTimeView implements DiagramLayout {
   }
 
   y(row: number): number {
-    return MARGIN_PX + this.pitch * (row + 0.5);
+    return VERTICAL_MARGIN_PX + this.pitchPx * (row + 0.5);
   }
 
   rowAt(y: number): number {
-    return Math.floor((y - MARGIN_PX) / this.pitch);
+    return Math.floor((y - VERTICAL_MARGIN_PX) / this.pitchPx);
   }
 
   readonly picture = $derived.by(() => {
-    const { version } = this.#props();
-    return version > 0 && this.width > 0 && this.isVisible ? pictureOf(this, this.#props()) : NOTHING;
+    const { traceVersion } = this.#props();
+    return traceVersion > 0 && this.width > 0 && this.isVisible ? pictureOf(this, this.#props()) : EMPTY_PICTURE;
   });
 
   readonly events = $derived.by(() => {
-    const { traceIndex, version, nodes } = this.#props();
+    const { traceIndex, traceVersion, nodes } = this.#props();
     return traceIndex
       .between(this.from, this.to)
-      .filter((event) => version > 0 && isShown(event) && nodes.some(({ id }) => id === event.node));
+      .filter((event) => traceVersion > 0 && isEventShown(event) && nodes.some(({ id }) => id === event.node));
   });
 
-  follow(follows: boolean): void {
-    this.#to = follows ? null : this.to;
+  /** Lets the right edge follow the present, or freezes it where it is. */
+  follow(shouldFollow: boolean): void {
+    this.#rightEdge = shouldFollow ? null : this.to;
   }
 
+  /** Positive values scroll back in time. */
   scrollBy(px: number): void {
-    this.#lookAt(this.to - px * this.msPerPx);
+    this.#setRightEdge(this.to - px * this.msPerPx);
   }
 
-  /** Keeps the moment at `x` in place or, while following the present, the right edge. */
+  /** Zooms out by this factor. The moment at `x` stays in place or, while following the present, the right edge. */
   zoom(factor: number, x = this.width / 2): void {
     const at = this.timeAt(x);
     const msPerPx = Math.min(MAX_MS_PER_PX, Math.max(MIN_MS_PER_PX, this.msPerPx * factor));
-    if (!this.following) this.#lookAt(at + (this.width - x) * msPerPx);
+    if (!this.isFollowing) this.#setRightEdge(at + (this.width - x) * msPerPx);
     this.#msPerPx = msPerPx;
   }
 
+  /** 1 zooms in, and -1 out. */
   zoomBy(steps: 1 | -1): void {
-    this.zoom(ZOOM ** -steps);
+    this.zoom(ZOOM_FACTOR ** -steps);
   }
 
-  show(events: readonly TraceEvent[]): void {
+  /** Scrolls, and zooms out if necessary, until all these events are in the picture. It stops following the present. */
+  bringIntoView(events: readonly TraceEvent[]): void {
     const times = events.map(({ at }) => at);
     const [first, last] = [Math.min(...times), Math.max(...times)];
     if (first >= this.from && last <= this.to) return this.follow(false);
-    const msPerPx = Math.max(this.msPerPx, (last - first) / (this.width - 2 * LEAD_PX));
-    this.#lookAt((first + last + this.width * msPerPx) / 2);
+    const msPerPx = Math.max(this.msPerPx, (last - first) / (this.width - 2 * SIDE_MARGIN_PX));
+    this.#setRightEdge((first + last + this.width * msPerPx) / 2);
     this.#msPerPx = msPerPx;
   }
 
@@ -149,26 +158,26 @@ export class SpaceTimeView implements DiagramLayout {
    */
   step(direction: 1 | -1, nodes = this.#props().nodes.map(({ id }) => id)): void {
     const events = nodes.flatMap((node) => this.#eventsOf(node)).sort((a, b) => a.at - b.at);
-    const here = events.indexOf(this.#props().selected!);
-    const edge =
+    const selectedIndex = events.indexOf(this.#props().selected!);
+    const edgeIndex =
       direction > 0 ? events.findIndex(({ at }) => at >= this.from) : events.findLastIndex(({ at }) => at <= this.to);
-    this.select(events[here < 0 ? edge : here + direction]);
+    this.select(events[selectedIndex < 0 ? edgeIndex : selectedIndex + direction]);
   }
 
   /** Selects the event that is nearest in time on the row above or below. Empty rows are skipped. */
   stepAcross(direction: 1 | -1): void {
     const { nodes, selected } = this.#props();
     if (selected === null) return;
-    const here = nodes.findIndex(({ id }) => id === selected.node);
-    const others = direction > 0 ? nodes.slice(here + 1) : nodes.slice(0, here).reverse();
+    const selectedIndex = nodes.findIndex(({ id }) => id === selected.node);
+    const others = direction > 0 ? nodes.slice(selectedIndex + 1) : nodes.slice(0, selectedIndex).reverse();
     this.select(others.map(({ id }) => this.#nearest(id, selected.at)).find((event) => event !== undefined));
   }
 
   /** The event on that row that is nearest in time, if it's within reach of the pointer. */
   eventAt({ x, y }: { readonly x: number; readonly y: number }): TraceEvent | null {
     const node = this.#props().nodes[this.rowAt(y)];
-    const found = node && this.#nearest(node.id, this.timeAt(x));
-    return found && Math.abs(this.x(found.at) - x) <= REACH_PX ? found : null;
+    const nearest = node && this.#nearest(node.id, this.timeAt(x));
+    return nearest && Math.abs(this.x(nearest.at) - x) <= REACH_PX ? nearest : null;
   }
 
   /** Selects an event, or nothing for null. Undefined means that a step found no event, so the selection stays. */
@@ -177,15 +186,15 @@ export class SpaceTimeView implements DiagramLayout {
   }
 
   #eventsOf(node: NodeId): TraceEvent[] {
-    return this.#props().traceIndex.causality.eventsOf(node).filter(isShown);
+    return this.#props().traceIndex.causality.eventsOf(node).filter(isEventShown);
   }
 
   #nearest(node: NodeId, time: Milliseconds): TraceEvent | undefined {
     return this.#eventsOf(node).sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0];
   }
 
-  #lookAt(to: Milliseconds): void {
-    const { recorded } = this;
-    this.#to = Math.min(recorded.to, Math.max(recorded.from, to));
+  #setRightEdge(to: Milliseconds): void {
+    const { recordedPeriod } = this;
+    this.#rightEdge = Math.min(recordedPeriod.to, Math.max(recordedPeriod.from, to));
   }
 }

@@ -3,43 +3,48 @@
   import { innerWidth } from 'svelte/reactivity/window';
   import { parseNodeId } from '#src/node/vocabulary.ts';
   import type { DrawnMesh } from '../mesh/drawn-mesh.ts';
-  import type { FlightSource, MotionCount } from '../mesh/flights/flight-source.ts';
+  import type { FlightSource, FlightCounts } from '../mesh/flights/flight-source.ts';
   import MeshView from '../mesh/MeshView.svelte';
   import type { StageTools } from './stage-tools.ts';
   import PulledPlugs from './PulledPlugs.svelte';
   import type { StageState } from './stage-state.svelte.ts';
 
-  /** The picture of the class, with the teacher's tools at work in it. It fills its parent, which must be positioned. */
+  /**
+   * The picture of the class's nodes and links, with its legend. It passes clicks and strokes on to the selection and
+   * to the teacher's tools. It fills its parent, which must be positioned.
+   */
   interface Props {
     /** For screen readers. */
     label: string;
     mesh: DrawnMesh;
-    motion: FlightSource | null;
+    /** The messages to animate along the links. Null for none. */
+    flightSource: FlightSource | null;
     pageState: StageState;
-    /** Null if nothing can be changed. */
+    /** The teacher's tools for injecting faults. Null if the viewer can't change the network. */
     tools: StageTools | null;
     /** How many pixels at the top are covered by something else. */
-    top?: number;
+    topInsetPx?: number;
     /** The nodes to draw a box around: the team that the space-time diagram shows. */
     outlinedNodes?: readonly { readonly id: string }[];
-    /** Gets null if no messages are ever shown. */
-    legend?: Snippet<[count: MotionCount | null]> | undefined;
+    /** Draws the legend. It gets the counts of the messages in flight, or null if none are animated. */
+    legend?: Snippet<[count: FlightCounts | null]> | undefined;
   }
-  const { label, mesh, motion, pageState, tools, top = 0, outlinedNodes = [], legend }: Props = $props();
+  const { label, mesh, flightSource, pageState, tools, topInsetPx = 0, outlinedNodes = [], legend }: Props = $props();
 
   const { selection } = $derived(pageState);
   const selectedNodes = $derived(new Set<string>(selection.nodes));
   const selectedLinks = $derived(
-    pageState.hoveredLink === null ? selection.linkKeys : new Set([...selection.linkKeys, pageState.hoveredLink]),
+    pageState.hoveredLinkKey === null ? selection.linkKeys : new Set([...selection.linkKeys, pageState.hoveredLinkKey]),
   );
-  let count = $state.raw<MotionCount | null>(null);
-  let bottom = $state(0);
+  let flightCounts = $state.raw<FlightCounts | null>(null);
+  let legendHeightPx = $state(0);
   /**
-   * The height reserved for saying who has pulled a plug. It never shrinks, or the class would move with every pull.
+   * The height reserved for the notices of who has unplugged whom. It never shrinks, or the nodes would move whenever a
+   * notice comes or goes.
    */
-  let pullsPx = $state(0);
+  let unplugNoticesPx = $state(0);
   /** On a phone, there's no room for the legend next to the picture. */
-  const narrow = $derived((innerWidth.current ?? Infinity) < 600);
+  const isNarrow = $derived((innerWidth.current ?? Infinity) < 600);
 
   function onnode(id: string, extendsSelection: boolean): void {
     const node = parseNodeId(id);
@@ -49,6 +54,7 @@
   }
 
   function onlink(key: string): void {
+    // A link's key is the ids of its two nodes, with a space between them.
     const [a, b] = key.split(' ').map(parseNodeId);
     if (a !== undefined && b !== undefined) tools?.clickLink(a, b);
   }
@@ -62,33 +68,37 @@
 <MeshView
   {label}
   {mesh}
-  {motion}
-  insets={{ top: top + pullsPx, bottom }}
+  {flightSource}
+  insets={{ top: topInsetPx + unplugNoticesPx, bottom: legendHeightPx }}
   {selectedNodes}
   {selectedLinks}
   {outlinedNodes}
   {onnode}
   {onnodekey}
-  onnothing={() => selection.clear()}
-  oncount={(now) => (count = now)}
+  onbackground={() => selection.clear()}
+  oncount={(latestCounts) => (flightCounts = latestCounts)}
   {onlink}
   sides={tools?.sides ?? null}
-  drawing={tools?.isDrawing ?? false}
+  isDrawing={tools?.isDrawing ?? false}
   stroke={tools?.stroke ?? []}
-  onstroke={(...drawn) => tools?.draw(...drawn)}
+  onstroke={(...strokeArgs) => tools?.draw(...strokeArgs)}
 />
-<div class="pulled" style:top="{top}px" bind:offsetHeight={null, (px: number) => (pullsPx = Math.max(pullsPx, px))}>
+<div
+  class="pulled"
+  style:top="{topInsetPx}px"
+  bind:offsetHeight={null, (px: number) => (unplugNoticesPx = Math.max(unplugNoticesPx, px))}
+>
   <PulledPlugs nodes={mesh.nodes} />
 </div>
 {#if legend}
-  <div class="legend" bind:offsetHeight={bottom}>
-    {#if narrow}
+  <div class="legend" bind:offsetHeight={legendHeightPx}>
+    {#if isNarrow}
       <details>
         <summary class="tiny">What the marks mean</summary>
-        {@render legend(motion && count)}
+        {@render legend(flightSource && flightCounts)}
       </details>
     {:else}
-      {@render legend(motion && count)}
+      {@render legend(flightSource && flightCounts)}
     {/if}
   </div>
 {/if}

@@ -3,14 +3,14 @@
   import NodeDisc from '../marks/NodeDisc.svelte';
   import type { MeshNode } from '../mesh/drawn-mesh.ts';
 
-  /** Says who has pulled whose plug, for as long as it's out. */
+  /** Students can cut a classmate's node off from the network (‘pull its plug’). This says who has unplugged whom. */
   const { nodes }: { nodes: readonly Pick<MeshNode, 'id' | 'name' | 'unpluggedBy'>[] } = $props();
-  // A recording may claim more than the server allows.
-  const pulled = $derived(nodes.filter(({ unpluggedBy }) => unpluggedBy).slice(0, MAX_PULLED_AT_ONCE));
+  // The server limits how many nodes are unplugged at once, but a recording is untrusted and may claim more.
+  const unpluggedNodes = $derived(nodes.filter(({ unpluggedBy }) => unpluggedBy).slice(0, MAX_PULLED_AT_ONCE));
 </script>
 
 <div role="status">
-  {#each pulled as { id, name, unpluggedBy } (id)}
+  {#each unpluggedNodes as { id, name, unpluggedBy } (id)}
     <p data-testid="pulled-plug">
       <NodeDisc look="unplugged" size={30} /><span><b>{unpluggedBy}</b> unplugged <b>{name}</b></span>
     </p>

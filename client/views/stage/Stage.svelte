@@ -2,13 +2,13 @@
   import { onDestroy, type Snippet, untrack } from 'svelte';
   import type { Milliseconds } from '#src/node/vocabulary.ts';
   import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
-  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+  import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import AfterFrames from '../../ui/AfterFrames.svelte';
   import { linkKey } from '../mesh/drawn-parts.ts';
   import { drawnMesh, NEW_NODES_PER_FRAME, nodesForDiagram } from '../mesh/drawn-mesh.ts';
   import MeshLegend from '../mesh/MeshLegend.svelte';
-  import { flightsIn, type MotionCount } from '../mesh/flights/flight-source.ts';
+  import { flightsIn, type FlightCounts } from '../mesh/flights/flight-source.ts';
   import SpaceTime from '../spacetime/SpaceTime.svelte';
   import { setElectionWatch } from './raft-checks/election-context.ts';
   import { ElectionWatch } from './raft-checks/election-watch.ts';
@@ -17,16 +17,20 @@
   import type { StageTools } from './stage-tools.ts';
   import type { StageState } from './stage-state.svelte.ts';
 
-  /** The picture of the class above its space-time diagram: live or recorded, with or without the teacher's tools. */
+  /**
+   * The main area of a page that shows the whole class: the picture of its nodes and links, above its space-time
+   * diagram. The class may be live or recorded.
+   */
   interface Props {
     /** For screen readers. */
     label: string;
     classSnapshot: ClassSnapshot;
-    /** The moment at which moving messages are drawn. Null if none are. */
-    motion: (() => Milliseconds) | null;
-    lesson: TeacherLessonView | null;
+    /** Returns the time for which messages in flight are drawn. Null if they aren't animated. */
+    animationTime: (() => Milliseconds) | null;
+    /** The lab or question that is open. Null if none is. */
+    activity: TeacherActivityView | null;
     pageState: StageState;
-    /** Null if nothing can be changed. */
+    /** The teacher's tools for injecting faults. Null if the viewer can't change the network. */
     tools?: StageTools | null;
     /** Covers the top of the picture. */
     toolbar?: Snippet;
@@ -34,50 +38,53 @@
     view?: Snippet | null;
     /** Replaces everything: a question, or how to join. */
     cover?: Snippet | null;
-    /** Between the picture and the diagram. */
+    /** A recording's playback controls, between the picture and the diagram. */
     playback?: Snippet;
     /** False leaves out the space-time diagram. */
     hasDiagram?: boolean;
   }
   const props: Props = $props();
-  const { label, classSnapshot, lesson, pageState } = $derived(props);
+  const { label, classSnapshot, activity, pageState } = $derived(props);
   const { tools = null, toolbar, view = null, cover = null, playback, hasDiagram = true } = $derived(props);
-  const { scene, traceIndex, version, queues } = $derived(classSnapshot);
+  const { classMoment, traceIndex, version, queues } = $derived(classSnapshot);
 
   /**
-   * The watch is created here and not in a view, because views are removed whenever a lab's question covers the stage,
-   * and a new watch would have to read all election events again. `traceIndex` never changes.
+   * Checks Raft's invariants. It's created here and not in a view, because views are removed whenever a lab's question
+   * covers the stage, and a new checker would have to read all election events again. `traceIndex` never changes.
    */
-  const watch = new ElectionWatch(untrack(() => traceIndex));
-  setElectionWatch(watch);
-  watch.start();
-  onDestroy(() => watch.stop());
+  const electionWatch = new ElectionWatch(untrack(() => traceIndex));
+  setElectionWatch(electionWatch);
+  electionWatch.start();
+  onDestroy(() => electionWatch.stop());
 
   /** A link counts as in use for this long after a message, so one with a heartbeat every second stays visible. */
   const ACTIVE_MS = 1_500;
 
-  /** The lab that is being played. */
-  const playedLab = $derived(lesson !== null && lesson.groups.length > 0 ? lesson.name : null);
+  /** The name of the lab that is being played, which is also the name of its protocol. Null if none is. */
+  const runningLab = $derived(activity !== null && activity.groups.length > 0 ? activity.name : null);
   /** The keys of the links that the lab is using. In a large group only these are drawn, as all would be a tangle. */
-  const activeLinks = $derived.by(() => {
+  const activeLinkKeys = $derived.by(() => {
+    // `traceIndex` isn't reactive, but `version` increases when it changes.
     void version;
-    if (playedLab === null) return new Set<string>();
-    const flights = traceIndex.flightsDuring(scene.at - ACTIVE_MS, scene.at);
-    return new Set(flights.flatMap(({ protocol, from, to }) => (protocol === playedLab ? linkKey(from, to) : [])));
+    if (runningLab === null) return new Set<string>();
+    const flights = traceIndex.flightsDuring(classMoment.at - ACTIVE_MS, classMoment.at);
+    return new Set(flights.flatMap(({ protocol, from, to }) => (protocol === runningLab ? linkKey(from, to) : [])));
   });
-  const mesh = $derived(drawnMesh(scene, lesson, activeLinks));
+  const mesh = $derived(drawnMesh(classMoment, activity, activeLinkKeys));
   /** A large class is drawn over several frames: first the page, then the picture, its nodes, and last the diagram. */
   const framesToFill = $derived(Math.floor(mesh.nodes.length / NEW_NODES_PER_FRAME));
-  const motion = $derived(props.motion && flightsIn(traceIndex, props.motion, playedLab));
+  const flightSource = $derived(props.animationTime && flightsIn(traceIndex, props.animationTime, runningLab));
   const { selection } = $derived(pageState);
-  const nodesOfEvents = $derived([pageState.event, pageState.secondEvent].flatMap((event) => event?.node ?? []));
-  const shownInDiagram = $derived(nodesForDiagram(mesh, lesson, selection.nodes, nodesOfEvents));
+  const selectedEventNodes = $derived(
+    [pageState.selectedEvent, pageState.conflictingEvent].flatMap((event) => event?.node ?? []),
+  );
+  const diagramSubset = $derived(nodesForDiagram(mesh, activity, selection.nodes, selectedEventNodes));
   /** The height in pixels of the toolbar and the election problems, which cover the top of the picture. */
-  let top = $state(0);
+  let topInsetPx = $state(0);
 </script>
 
-{#snippet legend(count: MotionCount | null)}
-  <MeshLegend {mesh} {count} />
+{#snippet legend(flightCounts: FlightCounts | null)}
+  <MeshLegend {mesh} {flightCounts} />
 {/snippet}
 
 <section class="stage" class:covered={cover !== null || !hasDiagram} aria-label="The class">
@@ -85,19 +92,24 @@
     <div class="cover">{@render cover()}</div>
   {:else}
     <div class="picture" class:with-view={view !== null}>
-      <div class="over" bind:offsetHeight={top}>
+      <div class="over" bind:offsetHeight={topInsetPx}>
         {@render toolbar?.()}
         <Boundary what="the election’s problems">
-          <ElectionProblems {watch} {version} {scene} onshow={(events) => pageState.showInTime(events)} />
+          <ElectionProblems
+            watch={electionWatch}
+            {version}
+            {classMoment}
+            onshow={(events) => pageState.showInDiagram(events)}
+          />
         </Boundary>
       </div>
       {#if view}
         <div class="view scroll">{@render view()}</div>
       {:else}
         <AfterFrames frames={Math.min(1, framesToFill)}>
-          {@const outlinedNodes = shownInDiagram !== null && playedLab !== null ? shownInDiagram.nodes : []}
+          {@const outlinedNodes = diagramSubset !== null && runningLab !== null ? diagramSubset.nodes : []}
           <Boundary what="the mesh">
-            <MeshArea {label} {mesh} {motion} {pageState} {tools} {top} {outlinedNodes} {legend} />
+            <MeshArea {label} {mesh} {flightSource} {pageState} {tools} {topInsetPx} {outlinedNodes} {legend} />
           </Boundary>
         </AfterFrames>
       {/if}
@@ -110,15 +122,15 @@
         <Boundary what="the space-time diagram">
           <SpaceTime
             {traceIndex}
-            {version}
+            traceVersion={version}
             nodes={mesh.nodes}
-            subset={shownInDiagram}
-            now={scene.at}
+            subset={diagramSubset}
+            now={classMoment.at}
             {queues}
-            selected={pageState.event}
-            second={pageState.secondEvent}
+            selected={pageState.selectedEvent}
+            secondSelected={pageState.conflictingEvent}
             selectedNode={selection.nodes[0] ?? null}
-            onselect={(event) => pageState.select(event)}
+            onselect={(event) => pageState.selectEvent(event)}
             onselectnode={(id) => selection.selectNode(id)}
           />
         </Boundary>

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import { linkKey } from '../mesh/drawn-parts.ts';
 
 export interface LinkDirection {
@@ -8,95 +8,106 @@ export interface LinkDirection {
   readonly to: NodeId;
 }
 
-/** The picture, the diagram below it and the panel all share the selection. */
+/**
+ * What is selected on the stage, the main area of a page that shows the whole class. The picture of the nodes, the
+ * space-time diagram below it and the side panel all share this state.
+ */
 export class StageState {
   readonly selection = new Selection();
-  /** The `linkKey` that is hovered or focused in a list. */
-  hoveredLink = $state<string | null>(null);
-  event = $state.raw<TraceEvent | null>(null);
+  /** The key of the link that is hovered or focused in a list. */
+  hoveredLinkKey = $state<string | null>(null);
+  selectedEvent = $state.raw<TraceEvent | null>(null);
   /** A second event to show, because it contradicts the selected one. */
-  secondEvent = $state.raw<TraceEvent | null>(null);
+  conflictingEvent = $state.raw<TraceEvent | null>(null);
 
-  select(event: TraceEvent | null): void {
-    [this.event, this.secondEvent] = [event, null];
+  selectEvent(event: TraceEvent | null): void {
+    [this.selectedEvent, this.conflictingEvent] = [event, null];
   }
 
-  showInTime(events: readonly TraceEvent[]): void {
-    [this.event, this.secondEvent] = [events[0] ?? null, events[1] ?? null];
+  /** Selects the first event in the space-time diagram, and the second as its conflicting event. */
+  showInDiagram(events: readonly TraceEvent[]): void {
+    [this.selectedEvent, this.conflictingEvent] = [events[0] ?? null, events[1] ?? null];
   }
 
   clear(): void {
     this.selection.clear();
-    this.select(null);
-    this.hoveredLink = null;
+    this.selectEvent(null);
+    this.hoveredLinkKey = null;
   }
 }
 
-/** Up to this many players, the class can follow their messages in the mesh. More get a card for each team. */
+/**
+ * Up to this many players, the class can follow their messages in the mesh. With more, each team gets a summary card.
+ */
 const MAX_PLAYERS_IN_MESH = 12;
 
 /**
- * A lab's question, teams or result, or a plan's first or last slide. It covers the class until the teacher hides it.
- * Each new phase shows it again.
+ * Decides what covers the picture of the class on the projector: a lab's question, teams or result, or the first or
+ * last slide of a lesson plan. The teacher can hide the cover, and each new phase shows it again.
  */
 export class Cover {
   #hiddenInPhase = $state<string | null>(null);
-  #closerLook = $state<{ readonly step: string; readonly at: CloserLook } | null>(null);
-  readonly #lesson: () => TeacherLessonView | null;
+  #detour = $state<{ readonly stepKey: string; readonly view: Detour } | null>(null);
+  readonly #activity: () => TeacherActivityView | null;
   readonly #planSlide: () => string | null;
-  readonly #phase = $derived.by(() => {
-    const lesson = this.#lesson();
-    return lesson ? `${lesson.round} ${lesson.phase}` : this.#planSlide();
+  /** Changes with each round and phase of the open lab or question, or with the plan's slide. */
+  readonly #phaseKey = $derived.by(() => {
+    const activity = this.#activity();
+    return activity ? `${activity.round} ${activity.phase}` : this.#planSlide();
   });
-  readonly #step = $derived.by(() => `${this.#phase} ${this.#lesson()?.unfolding?.index}`);
+  /** Also changes with each step in which a result is explained (its `unfolding`). */
+  readonly #stepKey = $derived.by(() => `${this.#phaseKey} ${this.#activity()?.unfolding?.index}`);
   readonly content = $derived.by(() => {
-    const lesson = this.#lesson();
-    if (lesson === null) return this.#phase === null ? null : 'plan';
-    if (lesson.phase !== 'play') return lesson.phase === 'result' ? 'result' : 'question';
-    return lesson.players.length > 1 && lesson.players.flat().length > MAX_PLAYERS_IN_MESH ? 'teams' : null;
+    const activity = this.#activity();
+    if (activity === null) return this.#phaseKey === null ? null : 'plan';
+    if (activity.phase !== 'play') return activity.phase === 'result' ? 'result' : 'question';
+    return activity.players.length > 1 && activity.players.flat().length > MAX_PLAYERS_IN_MESH ? 'teams' : null;
   });
-  /** The teacher has asked for the class, with its timeline. */
-  readonly isHidden = $derived(this.#phase !== null && this.#hiddenInPhase === this.#phase);
+  /** Whether the teacher has hidden the cover in this phase, to see the class and its space-time diagram. */
+  readonly isHidden = $derived(this.#phaseKey !== null && this.#hiddenInPhase === this.#phaseKey);
   readonly isShown = $derived(this.content !== null && !this.isHidden);
-  /** What replaces the result's current step, until it goes to another one. */
-  readonly closerLook = $derived(this.#closerLook?.step === this.#step ? this.#closerLook.at : null);
+  /** The view that the teacher has opened instead of the result's current step. The next step closes it. */
+  readonly detour = $derived(this.#detour?.stepKey === this.#stepKey ? this.#detour.view : null);
 
   /** @param planSlide names the slide of a plan that is about to begin, or is over; null if there is none */
-  constructor(lesson: () => TeacherLessonView | null, planSlide: () => string | null = () => null) {
-    this.#lesson = lesson;
+  constructor(activity: () => TeacherActivityView | null, planSlide: () => string | null = () => null) {
+    this.#activity = activity;
     this.#planSlide = planSlide;
   }
 
   show(isShown: boolean): void {
-    this.#hiddenInPhase = isShown ? null : this.#phase;
+    this.#hiddenInPhase = isShown ? null : this.#phaseKey;
   }
 
-  lookCloser(at: CloserLook | null): void {
-    this.#closerLook = at && { step: this.#step, at };
+  /** With null, it goes back to the result's step. */
+  openDetour(view: Detour | null): void {
+    this.#detour = view && { stepKey: this.#stepKey, view };
     this.show(true);
   }
 }
 
-type CloserLook = 'details' | 'what if';
+/** A result's details, or ‘What if?’, which repeats the round with one message changed. */
+type Detour = 'details' | 'what if';
 
-export type Selected =
+export type SelectionTarget =
   | { readonly kind: 'nothing' }
   /** Views that can only show one node use the first. */
   | { readonly kind: 'nodes'; readonly ids: readonly NodeId[] }
   /** A link, and the direction that's being edited. */
   | { readonly kind: 'link'; readonly direction: LinkDirection }
   /** A row or a column of the table of links. */
-  | { readonly kind: 'ways'; readonly title: string; readonly directions: readonly LinkDirection[] };
+  | { readonly kind: 'directions'; readonly title: string; readonly directions: readonly LinkDirection[] };
 
-const NOTHING: Selected = { kind: 'nothing' };
+const NOTHING: SelectionTarget = { kind: 'nothing' };
 
+/** The nodes or links that are selected. */
 export class Selection {
-  current = $state.raw<Selected>(NOTHING);
+  current = $state.raw<SelectionTarget>(NOTHING);
 
   readonly nodes = $derived(this.current.kind === 'nodes' ? this.current.ids : []);
   readonly direction = $derived(this.current.kind === 'link' ? this.current.direction : null);
   readonly directions = $derived<readonly LinkDirection[]>(
-    this.current.kind === 'ways'
+    this.current.kind === 'directions'
       ? this.current.directions
       : this.current.kind === 'link'
         ? [this.current.direction]
@@ -112,10 +123,10 @@ export class Selection {
 
   /** With `extend`, adds the node to the selection or removes it. */
   selectNode(id: NodeId, extend = false): void {
-    const before = this.nodes;
-    const rest = before.filter((other) => other !== id);
-    if (extend) this.#setNodes(rest.length < before.length ? rest : [...before, id]);
-    else this.#setNodes(before.length === 1 && rest.length === 0 ? [] : [id]);
+    const selectedIds = this.nodes;
+    const otherIds = selectedIds.filter((other) => other !== id);
+    if (extend) this.#setNodes(otherIds.length < selectedIds.length ? otherIds : [...selectedIds, id]);
+    else this.#setNodes(selectedIds.length === 1 && otherIds.length === 0 ? [] : [id]);
   }
 
   selectLink(direction: LinkDirection): void {
@@ -123,12 +134,13 @@ export class Selection {
   }
 
   selectDirections(title: string, directions: readonly LinkDirection[]): void {
-    this.current = { kind: 'ways', title, directions };
+    this.current = { kind: 'directions', title, directions };
   }
 
-  keepOnly(present: ReadonlySet<string>): void {
+  /** Deselects the nodes that have left. A selection of links is cleared if one of their ends has left. */
+  keepOnly(presentIds: ReadonlySet<string>): void {
     const { current } = this;
-    const hasLeft = (id: string): boolean => !present.has(id);
+    const hasLeft = (id: string): boolean => !presentIds.has(id);
     if (current.kind === 'nodes' && current.ids.some(hasLeft)) this.#setNodes(current.ids.filter((id) => !hasLeft(id)));
     else if (this.directions.some(({ from, to }) => hasLeft(from) || hasLeft(to))) this.clear();
   }

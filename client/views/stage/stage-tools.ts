@@ -1,16 +1,21 @@
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { Box, Point } from '../mesh/layout/geometry.ts';
 
-/** What the picture of the class needs from the teacher's tools. Without any, a click only selects. */
+/**
+ * What the picture of the class needs from the teacher's tools, which inject faults by clicks and by drawing lines.
+ * Without tools, a click only selects.
+ */
 export interface StageTools {
   /** Whether the pointer draws a line, instead of dragging nodes. */
   readonly isDrawing: boolean;
+  /** The line that is being drawn between nodes, to split the class. */
   readonly stroke: readonly Point[];
   /** The side that each node would be on, while the teacher prepares a split. */
   readonly sides: ReadonlyMap<NodeId, 'one' | 'other'> | null;
-  draw(stroke: readonly Point[], places: ReadonlyMap<string, Point>, box: Box, done: boolean): void;
+  /** Is called whenever the stroke grows, and once more when it's finished. `box` is the picture's area. */
+  draw(stroke: readonly Point[], nodePositions: ReadonlyMap<string, Point>, box: Box, isFinished: boolean): void;
   clickNode(id: NodeId, extendsSelection: boolean): void;
   clickLink(a: NodeId, b: NodeId): void;
-  /** @returns whether the key meant something */
+  /** Handles a key press on a focused node. Returns whether the key did something. */
   nodeKey(key: string, id: NodeId): boolean;
 }

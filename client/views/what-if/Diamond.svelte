@@ -1,8 +1,11 @@
 <script lang="ts">
-  import type { Mark } from './marks.svelte.ts';
+  import type { EndingMark } from './marks.svelte.ts';
 
-  /** The mark of whatever changes the ending: in a line of text, or at a point of a picture. */
-  const { mark = 'message', at }: { mark?: Mark; at?: { readonly x: number; readonly y: number } } = $props();
+  /**
+   * The diamond that marks a message at which a change gives a round another ending. With `at`, it's drawn at that
+   * point of the parent's SVG, and otherwise in a line of text.
+   */
+  const { mark = 'message', at }: { mark?: EndingMark; at?: { readonly x: number; readonly y: number } } = $props();
 
   const SHAPE = 'm0 -8l8 8l-8 8l-8 -8z';
 </script>

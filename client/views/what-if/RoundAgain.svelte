@@ -6,28 +6,33 @@
   import WhatIf from './WhatIf.svelte';
   import SimulatorFailed from '../SimulatorFailed.svelte';
 
-  /** The round that the class has just played, or a simulated one like it, to change one message after the other. */
+  /**
+   * Opens ‘What if …?’, in which people change what happened to a round's messages. The simulator first reproduces the
+   * round that the class has just played or, if it can't, plays one like it.
+   */
   interface Props {
+    /** The lab's name. */
     lab: string;
-    played: ClassRound;
+    classRound: ClassRound;
     /** The result that the page already shows. */
     headline: string | null;
     /** Whether to mark the messages that change the ending. */
     hasMarks?: boolean;
   }
-  const { lab, played, headline, hasMarks = true }: Props = $props();
+  const { lab, classRound, headline, hasMarks = true }: Props = $props();
 
-  // `played` is replaced many times a second, but only its recording can change: that arrives after the result.
-  const isRecorded = $derived(played.recorded !== null);
-  const finding = $derived.by(() => {
+  // `classRound` is replaced many times a second, but only its recording can change, which arrives after the result. So
+  // the search for a round only depends on this flag.
+  const isRecorded = $derived(classRound.recorded !== null);
+  const roundPromise = $derived.by(() => {
     void isRecorded;
-    const found = untrack(() => roundToChange(lab, played));
-    found.catch(reportError);
-    return found;
+    const promise = untrack(() => roundToChange(lab, classRound));
+    promise.catch(reportError);
+    return promise;
   });
 </script>
 
-{#await finding}
+{#await roundPromise}
   <p class="dim" role="status">The simulator is playing the round …</p>
 {:then found}
   <Boundary what="this round">
@@ -48,7 +53,7 @@
         <WhatIf
           play={playAgain(lab, round)}
           {headline}
-          tryChanges={hasMarks ? (signal) => playInBackground(lab, round, signal) : null}
+          startWorker={hasMarks ? (signal) => playInBackground(lab, round, signal) : null}
         />
       </div>
     {/if}

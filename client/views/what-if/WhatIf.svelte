@@ -2,87 +2,102 @@
   import { untrack } from 'svelte';
   import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
   import Button from '../../ui/Button.svelte';
-  import { alignStories } from './align-stories.ts';
+  import { alignTimelines } from './align-timelines.ts';
   import Diamond from './Diamond.svelte';
-  import { Marks } from './marks.svelte.ts';
+  import { MarkSearch } from './marks.svelte.ts';
   import MarksLegend from './MarksLegend.svelte';
-  import StoryPicture from '../story/StoryPicture.svelte';
+  import TimelinePicture from '../timeline/TimelinePicture.svelte';
   import type { PlayAgain, ResultWith } from '../../session/loading/simulator.ts';
-  import { Experiment, type Way } from './what-if.svelte.ts';
+  import { Experiment, type Alternative } from './what-if.svelte.ts';
   import SimulatorFailed from '../SimulatorFailed.svelte';
 
-  /** Lets somebody change what happened to one message of a round, and shows both endings, one above the other. */
+  /**
+   * ‘What if …?’ lets somebody change what happened to one message of a simulated round, and shows both endings as
+   * timelines, one above the other.
+   */
   interface Props {
+    /** Simulates the round with a list of changes. */
     play: PlayAgain;
-    /** Plays the round in the background. With it, the messages that change the ending are marked. */
-    tryChanges?: ((signal: AbortSignal) => ResultWith) | null;
+    /**
+     * Starts a worker that simulates the round, until the signal aborts. If it's given, all single changes are tried,
+     * and the messages at which one changes the ending are marked.
+     */
+    startWorker?: ((signal: AbortSignal) => ResultWith) | null;
     /** The faults that the round begins with. */
     changes?: readonly MessageAction[] | undefined;
     /** The result that the page already shows. */
     headline?: string | null;
   }
-  const { play, tryChanges = null, changes = [], headline = null }: Props = $props();
+  const { play, startWorker = null, changes = [], headline = null }: Props = $props();
 
   const experiment = untrack(() => new Experiment(play));
   void untrack(() => experiment.begin(changes));
-  const { round, other, chosen, message, ways, nodeWays, isBusy } = $derived(experiment);
-  const hasMarks = $derived(tryChanges !== null);
-  const marks = $derived(round && hasMarks ? untrack(() => new Marks(experiment)) : null);
+  const { round, changedRound, selectedNumber, selectedMessage, alternatives, nodeAlternatives, isBusy } =
+    $derived(experiment);
+  const hasMarks = $derived(startWorker !== null);
+  const markSearch = $derived(round && hasMarks ? untrack(() => new MarkSearch(experiment)) : null);
   $effect(() => {
-    const search = marks;
-    untrack(() => void search?.search(tryChanges!));
+    const search = markSearch;
+    untrack(() => void search?.run(startWorker!));
     return () => search?.stop();
   });
-  const stories = $derived.by(() => {
+  const timelines = $derived.by(() => {
     if (round === null) return null;
-    const { story } = round.told;
-    return other ? alignStories(story, other.told.story) : ([story] as const);
+    const { story } = round.simulation;
+    return changedRound ? alignTimelines(story, changedRound.simulation.story) : ([story] as const);
   });
 
-  const endOf = (result: string | null) => result ?? 'The round can’t finish.';
+  const endingText = (result: string | null) => result ?? 'The round can’t finish.';
   /** On a phone, the choices for each newly selected message may lie below what the page shows. */
   function keepInSight(choices: HTMLElement): void {
-    if (chosen !== null) choices.scrollIntoView({ block: 'nearest' });
+    if (selectedNumber !== null) choices.scrollIntoView({ block: 'nearest' });
   }
   /** The other ending may lie below what the page shows. */
-  const show = (end: HTMLElement) => end.scrollIntoView({ block: 'center' });
+  const scrollToEnding = (ending: HTMLElement) => ending.scrollIntoView({ block: 'center' });
 </script>
 
-{#snippet wayButton(way: Way, mark: 'message' | 'node')}
-  {@const changesEnding = marks?.changesEnding(chosen!, way)}
+{#snippet alternativeButton(alternative: Alternative, mark: 'message' | 'node')}
+  {@const changesEnding = markSearch?.changesEnding(selectedNumber!, alternative)}
   <Button
     disabled={isBusy}
     title={changesEnding ? 'This changes the ending' : null}
-    onclick={() => void experiment.change(way)}
+    onclick={() => void experiment.tryAlternative(alternative)}
     >{#if changesEnding}<Diamond {mark} />{/if}
-    {way.says}</Button
+    {alternative.label}</Button
   >
 {/snippet}
 
-{#if round && stories}
+{#if round && timelines}
   <section class="stack" aria-label="What if?" {@attach (section) => section.scrollIntoView({ block: 'nearest' })}>
     {#if headline === null}<h2>What if …?</h2>{/if}
-    {#if headline !== round.told.result}<p class="end">{endOf(round.told.result)}</p>{/if}
+    {#if headline !== round.simulation.result}<p class="end">{endingText(round.simulation.result)}</p>{/if}
     <p class="dim">
-      Select an arrow in this picture. What if that message {round.told.isStream
+      Select an arrow in this picture. What if that message {round.simulation.isStream
         ? 'had come later'
         : 'had been lost, or had arrived'}?
     </p>
     <div class="picture">
-      <StoryPicture
-        story={stories[0]}
-        {chosen}
-        marks={marks?.byMessage}
-        onmessage={(number) => experiment.choose(number)}
+      <TimelinePicture
+        timeline={timelines[0]}
+        {selectedNumber}
+        marks={markSearch?.byMessage}
+        onselectmessage={(number) => experiment.select(number)}
       />
     </div>
-    {#if marks}<MarksLegend {marks} {chosen} onchoose={(number) => experiment.choose(number)} />{/if}
+    {#if markSearch}<MarksLegend
+        search={markSearch}
+        {selectedNumber}
+        onchoose={(number) => experiment.select(number)}
+      />{/if}
     <div class="ways">
       <Button look="plain" aria-label="The message before" onclick={() => experiment.step(-1)}>←</Button>
       <Button look="plain" aria-label="The next message" onclick={() => experiment.step(1)}>→</Button>
-      {#if message}
-        <p role="status">What if ‘{message.type}’ from {message.from} to {message.to}</p>
-        {#each ways as way (way.says)}{@render wayButton(way, 'message')}{/each}
+      {#if selectedMessage}
+        <p role="status">What if ‘{selectedMessage.type}’ from {selectedMessage.from} to {selectedMessage.to}</p>
+        {#each alternatives as alternative (alternative.label)}{@render alternativeButton(
+            alternative,
+            'message',
+          )}{/each}
       {:else}
         <p class="dim">Or step through the messages.</p>
       {/if}
@@ -90,30 +105,33 @@
         <Button look="plain" disabled={isBusy} onclick={() => void experiment.begin()}>Start again</Button>
       {/if}
     </div>
-    {#if message}
+    {#if selectedMessage}
       <div class="ways" {@attach keepInSight}>
         <p>or if, right after that,</p>
-        {#each nodeWays as way (way.says)}{@render wayButton(way, 'node')}{/each}
+        {#each nodeAlternatives as alternative (alternative.label)}{@render alternativeButton(
+            alternative,
+            'node',
+          )}{/each}
       </div>
     {/if}
-    {#if other}
-      <div role="status" {@attach show}>
-        {#if other.told.result === round.told.result}
+    {#if changedRound}
+      <div role="status" {@attach scrollToEnding}>
+        {#if changedRound.simulation.result === round.simulation.result}
           <p class="end">For the class, it ends the same.</p>
         {:else}
-          <p class="end"><del>{endOf(round.told.result)}</del></p>
-          <p class="end"><b>{endOf(other.told.result)}</b></p>
+          <p class="end"><del>{endingText(round.simulation.result)}</del></p>
+          <p class="end"><b>{endingText(changedRound.simulation.result)}</b></p>
         {/if}
       </div>
-      {#if stories[1]}<div class="picture"><StoryPicture story={stories[1]} {chosen} /></div>{/if}
+      {#if timelines[1]}<div class="picture"><TimelinePicture timeline={timelines[1]} {selectedNumber} /></div>{/if}
       <p>
-        <Button disabled={isBusy} onclick={() => void experiment.goOn()}>Go on from here</Button>
+        <Button disabled={isBusy} onclick={() => void experiment.keepChange()}>Go on from here</Button>
         <span class="dim">Keep this change, and add another.</span>
       </p>
     {/if}
   </section>
 {/if}
-{#if experiment.isBroken}<SimulatorFailed />{/if}
+{#if experiment.hasSimulatorFailed}<SimulatorFailed />{/if}
 
 <style>
   section {

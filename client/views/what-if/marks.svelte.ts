@@ -1,89 +1,109 @@
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { ResultWith } from '../../session/loading/simulator.ts';
-import type { Experiment, Way } from './what-if.svelte.ts';
+import type { Experiment, Alternative } from './what-if.svelte.ts';
 
-/** What changes the ending: the fate of the message itself, or only a reload or a pause right after it. */
-export type Mark = 'message' | 'node';
+/**
+ * What changes a round's ending: a fault of the message itself, or only a reload or a pause of a node right after it.
+ */
+export type EndingMark = 'message' | 'node';
 
 /**
  * The search ends after this long: a class doesn't look at one picture for longer, nor should a phone compute longer.
  */
-const MAX_MARKING_MS: Milliseconds = 60_000;
+const MAX_SEARCH_MS: Milliseconds = 60_000;
 
-interface Try {
+/** One change to try, at the message with this number. `changes` also has those that the round already has. */
+interface Trial {
   readonly message: number;
-  readonly mark: Mark;
-  readonly way: Way;
+  readonly mark: EndingMark;
+  readonly alternative: Alternative;
   readonly changes: readonly MessageAction[];
 }
 
-/** Tries each change that is offered for a message in the picture, and keeps those that change the ending. */
-export class Marks {
-  tried = $state(0);
+/**
+ * The search behind the marks of ‘What if …?’. It simulates the round once for each change that is offered for a
+ * message in the picture, and marks the messages at which a change gives another ending.
+ */
+export class MarkSearch {
+  triedCount = $state(0);
   isSearching = $state(true);
-  readonly #tries: readonly Try[];
-  readonly #result: string | null;
-  #decisive = $state.raw<readonly Try[]>([]);
-  readonly #stopped = new AbortController();
+  readonly #trials: readonly Trial[];
+  /** The sentence that says how the round ends without a further change. */
+  readonly #baselineResult: string | null;
+  /** The trials so far that have led to another ending. */
+  #decisiveTrials = $state.raw<readonly Trial[]>([]);
+  readonly #abortController = new AbortController();
 
-  /** For the round that the experiment shows now. */
+  /** Prepares a search in the round that the experiment shows now. */
   constructor(experiment: Experiment) {
-    const { told } = experiment.round!;
-    const drawn = experiment.drawn.flatMap((number) => told.messages.find((each) => each.number === number) ?? []);
-    const triesOf = (mark: Mark, message: number, ways: readonly Way[]) =>
-      ways.map((way) => ({ message, mark, way, changes: experiment.changesWith(message, way) }));
-    // The messages' own fates come first, in case there's no time for everything.
-    this.#tries = [
-      ...drawn.flatMap((message) => triesOf('message', message.number, experiment.waysOf(message))),
-      ...drawn.flatMap((message) => triesOf('node', message.number, experiment.nodeWaysOf(message))),
+    const { simulation } = experiment.round!;
+    const drawnMessages = experiment.drawnNumbers.flatMap(
+      (number) => simulation.messages.find((each) => each.number === number) ?? [],
+    );
+    const trialsOf = (mark: EndingMark, message: number, alternatives: readonly Alternative[]) =>
+      alternatives.map((alternative) => ({
+        message,
+        mark,
+        alternative,
+        changes: experiment.changesWith(message, alternative),
+      }));
+    // Faults of the messages themselves come first, in case there's no time for everything.
+    this.#trials = [
+      ...drawnMessages.flatMap((message) => trialsOf('message', message.number, experiment.alternativesOf(message))),
+      ...drawnMessages.flatMap((message) => trialsOf('node', message.number, experiment.nodeAlternativesOf(message))),
     ];
-    this.#result = told.result;
+    this.#baselineResult = simulation.result;
   }
 
-  get total(): number {
-    return this.#tries.length;
+  get trialCount(): number {
+    return this.#trials.length;
   }
 
-  /** By the numbers of the messages. Of two marks, the one that was found first counts. */
-  get byMessage(): ReadonlyMap<number, Mark> {
-    return new Map(this.#decisive.toReversed().map(({ message, mark }) => [message, mark]));
+  /** The marks, by the numbers of their messages. If a message has two, the one that was found first counts. */
+  get byMessage(): ReadonlyMap<number, EndingMark> {
+    return new Map(this.#decisiveTrials.toReversed().map(({ message, mark }) => [message, mark]));
   }
 
-  changesEnding(message: number, { says }: Way): boolean {
-    return this.#decisive.some((found) => found.message === message && found.way.says === says);
+  changesEnding(message: number, { label }: Alternative): boolean {
+    return this.#decisiveTrials.some((trial) => trial.message === message && trial.alternative.label === label);
   }
 
-  /** The mark to jump between. In many labs, a reload changes the ending at any moment, so the other mark says more. */
-  get strongest(): Mark | null {
-    return this.#decisive[0]?.mark ?? null;
+  /**
+   * The kind of mark to jump between: `message` if there is any, because those are tried first. In many labs, a reload
+   * changes the ending at any moment, so a `node` mark says less.
+   */
+  get strongestMark(): EndingMark | null {
+    return this.#decisiveTrials[0]?.mark ?? null;
   }
 
   /** The next message with the strongest mark, or the one before. After the last one comes the first. */
-  next(from: number | null, by: 1 | -1): number | undefined {
-    const marked = this.#decisive.flatMap(({ message, mark }) => (mark === this.strongest ? message : []));
-    marked.sort((a, b) => by * (a - b));
-    return marked.find((number) => from === null || by * (number - from) > 0) ?? marked[0];
+  nextMarked(current: number | null, direction: 1 | -1): number | undefined {
+    const markedNumbers = this.#decisiveTrials.flatMap(({ message, mark }) =>
+      mark === this.strongestMark ? message : [],
+    );
+    markedNumbers.sort((a, b) => direction * (a - b));
+    return markedNumbers.find((number) => current === null || direction * (number - current) > 0) ?? markedNumbers[0];
   }
 
-  /** @param open starts whatever plays the rounds. It has to end when the signal says so */
-  async search(open: (signal: AbortSignal) => ResultWith): Promise<void> {
-    const { signal } = this.#stopped;
-    const resultWith = open(signal);
-    const timer = setTimeout(() => this.stop(), MAX_MARKING_MS);
+  /** @param startWorker starts what simulates the rounds, which has to stop when the signal aborts */
+  async run(startWorker: (signal: AbortSignal) => ResultWith): Promise<void> {
+    const { signal } = this.#abortController;
+    const resultWith = startWorker(signal);
+    const timer = setTimeout(() => this.stop(), MAX_SEARCH_MS);
     signal.addEventListener('abort', () => clearTimeout(timer));
-    for (const one of this.#tries) {
-      const played = await resultWith(one.changes).catch((error: unknown) => void reportError(error));
+    for (const trial of this.#trials) {
+      const played = await resultWith(trial.changes).catch((error: unknown) => void reportError(error));
       if (signal.aborted) return;
       if (!played) break;
-      if (played.result !== this.#result) this.#decisive = [...this.#decisive, one];
-      this.tried += 1;
+      if (played.result !== this.#baselineResult) this.#decisiveTrials = [...this.#decisiveTrials, trial];
+      this.triedCount += 1;
     }
     this.stop();
   }
 
   stop(): void {
-    this.#stopped.abort();
+    this.#abortController.abort();
     this.isSearching = false;
   }
 }

@@ -1,24 +1,25 @@
-import type { StoryView } from '#src/room/lesson/story.ts';
+import type { Timeline } from '#src/room/activity/timeline.ts';
 import { type MessageAction, possibleFaults } from '#src/lesson/lab-kit/action.ts';
-import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
+import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import type { PlayAgain } from '../../session/loading/simulator.ts';
 
-interface Round {
+interface ExperimentRound {
   readonly changes: readonly MessageAction[];
   /** The simulator's result for the round with these changes. */
-  readonly told: WhatIf & { readonly story: StoryView };
+  readonly simulation: WhatIfResult & { readonly story: Timeline };
 }
 
 /** Something else that could have happened to a message, with the label of its button. */
-export interface Way {
-  readonly says: string;
+export interface Alternative {
+  readonly label: string;
   /** Null undoes what has been changed about this message. */
   readonly fault: MessageAction | null;
 }
 
 type Labels = { readonly [Name in MessageAction['do']]: string };
 
-const DONE: Labels = {
+/** The buttons' labels complete the question ‘What if this message (or its sender, or its receiver) …?’. */
+const FAULT_LABELS: Labels = {
   lose: 'had been lost',
   deliver: 'had arrived',
   delay: 'had come later',
@@ -27,7 +28,7 @@ const DONE: Labels = {
   pause: 'had been paused',
 };
 
-const UNDONE: Labels = {
+const UNDO_LABELS: Labels = {
   lose: 'had arrived',
   deliver: 'had been lost',
   delay: 'had come on time',
@@ -36,108 +37,117 @@ const UNDONE: Labels = {
   pause: 'hadn’t been followed by a pause',
 };
 
-/** A round, and the same round with one change more. */
+/**
+ * The state of ‘What if …?’: a simulated round of a lab, and the same round with one more change. A change is a fault
+ * that is aimed at one message, such as losing it. Messages are numbered in the order in which they're sent.
+ */
 export class Experiment {
-  round = $state.raw<Round | null>(null);
+  round = $state.raw<ExperimentRound | null>(null);
   /** The round with one more change, to compare with `round`. Null until something has been changed. */
-  other = $state.raw<Round | null>(null);
+  changedRound = $state.raw<ExperimentRound | null>(null);
   /** The number of the selected message. */
-  chosen = $state<number | null>(null);
+  selectedNumber = $state<number | null>(null);
   isBusy = $state(false);
   /** Whether the simulator failed at the last round that it was asked for. */
-  isBroken = $state(false);
+  hasSimulatorFailed = $state(false);
   private readonly playAgain: PlayAgain;
 
   constructor(playAgain: PlayAgain) {
     this.playAgain = playAgain;
   }
 
-  /** The messages in the picture, in the order in which they left. */
-  get drawn(): readonly number[] {
-    const arrows = this.round?.told.story.arrows ?? [];
+  /** The numbers of the messages in the picture, in ascending order. */
+  get drawnNumbers(): readonly number[] {
+    const arrows = this.round?.simulation.story.arrows ?? [];
     return arrows.flatMap(({ number }) => number ?? []).sort((a, b) => a - b);
   }
 
-  get message(): WhatIf['messages'][number] | null {
-    return this.round?.told.messages.find(({ number }) => number === this.chosen) ?? null;
+  get selectedMessage(): WhatIfResult['messages'][number] | null {
+    return this.round?.simulation.messages.find(({ number }) => number === this.selectedNumber) ?? null;
   }
 
   /** What else could have happened to the selected message. */
-  get ways(): readonly Way[] {
-    return this.message ? this.waysOf(this.message) : [];
+  get alternatives(): readonly Alternative[] {
+    return this.selectedMessage ? this.alternativesOf(this.selectedMessage) : [];
   }
 
-  waysOf(message: WhatIf['messages'][number]): readonly Way[] {
-    const changed = this.round!.changes.find((fault) => fault.message === message.number);
-    const undone = changed ? [{ says: UNDONE[changed.do], fault: null }] : [];
-    const others = this.faultsOf(message).flatMap((fault) => ('node' in fault ? [] : { says: DONE[fault.do], fault }));
-    return [...undone, ...others.filter(({ says }) => says !== undone[0]?.says)];
+  alternativesOf(message: WhatIfResult['messages'][number]): readonly Alternative[] {
+    const existingChange = this.round!.changes.find((fault) => fault.message === message.number);
+    const undo = existingChange ? [{ label: UNDO_LABELS[existingChange.do], fault: null }] : [];
+    const others = this.faultsOf(message).flatMap((fault) =>
+      'node' in fault ? [] : { label: FAULT_LABELS[fault.do], fault },
+    );
+    return [...undo, ...others.filter(({ label }) => label !== undo[0]?.label)];
   }
 
-  /** What could have happened to its sender and its receiver right after it. */
-  get nodeWays(): readonly Way[] {
-    return this.message ? this.nodeWaysOf(this.message) : [];
+  /** What could have happened to the selected message's sender and receiver right after it. */
+  get nodeAlternatives(): readonly Alternative[] {
+    return this.selectedMessage ? this.nodeAlternativesOf(this.selectedMessage) : [];
   }
 
-  nodeWaysOf(message: WhatIf['messages'][number]): readonly Way[] {
+  nodeAlternativesOf(message: WhatIfResult['messages'][number]): readonly Alternative[] {
     const names = { sender: message.from, receiver: message.to };
     return this.faultsOf(message).flatMap((fault) =>
-      'node' in fault ? { says: `${names[fault.node]} ${DONE[fault.do]}`, fault } : [],
+      'node' in fault ? { label: `${names[fault.node]} ${FAULT_LABELS[fault.do]}`, fault } : [],
     );
   }
 
-  private faultsOf({ number, lost }: WhatIf['messages'][number]): readonly MessageAction[] {
-    return possibleFaults(number, { isLost: lost, isStream: this.round!.told.isStream ?? false, mayCrash: true });
+  private faultsOf({ number, lost }: WhatIfResult['messages'][number]): readonly MessageAction[] {
+    return possibleFaults(number, { isLost: lost, isStream: this.round!.simulation.isStream ?? false, mayCrash: true });
   }
 
   /** Shows the round with these changes, and selects the message that was changed last. */
   async begin(changes: readonly MessageAction[] = []): Promise<void> {
     const round = await this.play(changes, null);
-    [this.round, this.other, this.chosen] = [round, null, changes.at(-1)?.message ?? null];
+    [this.round, this.changedRound, this.selectedNumber] = [round, null, changes.at(-1)?.message ?? null];
   }
 
-  choose(number: number): void {
-    [this.chosen, this.other] = [number, null];
+  select(number: number): void {
+    [this.selectedNumber, this.changedRound] = [number, null];
   }
 
   /** Selects the next message, or the one before. */
-  step(by: 1 | -1): void {
-    const { drawn, chosen } = this;
-    const at = chosen === null ? (by === 1 ? -1 : 0) : drawn.indexOf(chosen);
-    const next = drawn[(at + by + drawn.length) % drawn.length];
-    if (next !== undefined) this.choose(next);
+  step(direction: 1 | -1): void {
+    const { drawnNumbers, selectedNumber } = this;
+    const index = selectedNumber === null ? (direction === 1 ? -1 : 0) : drawnNumbers.indexOf(selectedNumber);
+    const next = drawnNumbers[(index + direction + drawnNumbers.length) % drawnNumbers.length];
+    if (next !== undefined) this.select(next);
   }
 
-  /** The round's changes, if that message had gone this way. */
-  changesWith(number: number, { fault }: Way): readonly MessageAction[] {
+  /** The round's changes, with this alternative in place of any change to the message with this number. */
+  changesWith(number: number, { fault }: Alternative): readonly MessageAction[] {
     const others = this.round!.changes.filter(({ message }) => message !== number);
     return fault === null ? others : [...others, fault];
   }
 
-  async change(way: Way): Promise<void> {
-    const { round, chosen } = this;
-    if (round === null || chosen === null) return;
-    const other = await this.play(this.changesWith(chosen, way), round.changes);
-    if (this.round === round && this.chosen === chosen) this.other = other;
+  /**
+   * Plays the round with this alternative for the selected message. The result is dropped if the selection has changed.
+   */
+  async tryAlternative(alternative: Alternative): Promise<void> {
+    const { round, selectedNumber } = this;
+    if (round === null || selectedNumber === null) return;
+    const changedRound = await this.play(this.changesWith(selectedNumber, alternative), round.changes);
+    if (this.round === round && this.selectedNumber === selectedNumber) this.changedRound = changedRound;
   }
 
-  /** Goes on from the other ending. */
-  async goOn(): Promise<void> {
-    if (this.other !== null) await this.begin(this.other.changes);
+  /** Makes the changed round the one to start from, so that another change can be added. */
+  async keepChange(): Promise<void> {
+    if (this.changedRound !== null) await this.begin(this.changedRound.changes);
   }
 
+  /** @param baselineChanges those of the round to compare with: the story explains what differs from it */
   private async play(
     changes: readonly MessageAction[],
-    before: readonly MessageAction[] | null,
-  ): Promise<Round | null> {
+    baselineChanges: readonly MessageAction[] | null,
+  ): Promise<ExperimentRound | null> {
     this.isBusy = true;
-    this.isBroken = false;
+    this.hasSimulatorFailed = false;
     try {
-      const told = await this.playAgain(changes, before);
-      return told?.story ? { changes, told: { ...told, story: told.story } } : null;
+      const simulation = await this.playAgain(changes, baselineChanges);
+      return simulation?.story ? { changes, simulation: { ...simulation, story: simulation.story } } : null;
     } catch (error) {
       reportError(error);
-      this.isBroken = true;
+      this.hasSimulatorFailed = true;
       return null;
     } finally {
       this.isBusy = false;

@@ -1,12 +1,18 @@
 import { MS_A_DAY_PER_PPM } from '#src/node/clocks/clock-sync.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { Path, ConnectionStage } from '#src/node/wire/link-messages.ts';
+import type { LinkPath, ConnectionStage } from '#src/node/wire/link-messages.ts';
 import type { OtherClockView } from '../../session/student/snapshot/other-clocks.ts';
 import type { PeerView } from '../../session/student/snapshot/peer-view.ts';
 import { asSentence, shortNameList } from './sentences.ts';
-import { duration } from './time-words.ts';
+import { roundedDuration } from './time-words.ts';
 
-export const PATH_WORDS: { readonly [P in Path]: { readonly word: string; readonly explanation: string } } = {
+/**
+ * The texts in which a student's node describes its peers: their links, their liveness, and their clocks. The node
+ * speaks for itself, so ‘I’ is the node.
+ */
+
+/** How a link is routed. `host`, `srflx` and `relay` are ICE's candidate types. */
+export const PATH_WORDS: { readonly [Path in LinkPath]: { readonly word: string; readonly explanation: string } } = {
   host: {
     word: 'direct',
     explanation: 'Straight from one device to the other, inside the same network.',
@@ -29,7 +35,7 @@ export const PATH_WORDS: { readonly [P in Path]: { readonly word: string; readon
 /** The steps of setting up a link. `waiting` comes before them, and isn't drawn. */
 export const CONNECTION_STAGES_DRAWN = ['signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
 
-export const CONNECTION_STAGE_WORDS: { readonly [R in ConnectionStage]: string } = {
+export const CONNECTION_STAGE_WORDS: { readonly [Stage in ConnectionStage]: string } = {
   waiting: 'It waits for its turn to be called.',
   signaled: 'The server has passed on that we want to talk.',
   offered: 'One has said how it can talk; the other is answering.',
@@ -38,29 +44,34 @@ export const CONNECTION_STAGE_WORDS: { readonly [R in ConnectionStage]: string }
   joined: 'We are linked.',
 };
 
-/** @param partial the node learns about most others from a few neighbours */
-export function describePeer(peer: PeerView, partial: boolean): string {
+/**
+ * A peer's status in a few words. `verdict` is the failure detector's, and an unplugged peer has gone offline on
+ * purpose.
+ *
+ * @param isPartialView whether the node only has links to a few neighbours, and learns about the others from them
+ */
+export function describePeer(peer: PeerView, isPartialView: boolean): string {
   if (!peer.plugged) return 'is unplugged';
   if (peer.state === 'left') return 'has left';
   if (peer.link === 'cut') return `the link is cut${verdictSuffix(peer, ': ')}`;
   if (peer.link === 'connecting' && peer.verdict !== 'dead') return 'connecting';
   if (peer.verdict !== 'alive') {
-    const silent = peer.silentMs === null ? 'silent' : `silent for ${duration(peer.silentMs)}`;
-    return silent + verdictSuffix(peer, ': ');
+    const silence = peer.silentMs === null ? 'silent' : `silent for ${roundedDuration(peer.silentMs)}`;
+    return silence + verdictSuffix(peer, ': ');
   }
-  if (peer.link === 'closed') return partial ? 'there, as I hear' : 'no link to it';
-  const answers = peer.rttMs === null ? 'linked' : `answers ${roughly(peer.rttMs)}`;
-  return peer.path === 'relay' ? `${answers}, ${PATH_WORDS.relay.word}` : answers;
+  if (peer.link === 'closed') return isPartialView ? 'there, as I hear' : 'no link to it';
+  const status = peer.rttMs === null ? 'linked' : `answers ${roundTripWords(peer.rttMs)}`;
+  return peer.path === 'relay' ? `${status}, ${PATH_WORDS.relay.word}` : status;
 }
 
-/** To one digit, so that the text rarely changes and needn't be drawn again. */
-function roughly(ms: Milliseconds): string {
-  return ms < 10 ? 'within 10 ms' : `in ~${duration(Number(ms.toPrecision(1)))}`;
+/** A round-trip time to one significant digit, so that the text rarely changes and needn't be drawn again. */
+function roundTripWords(ms: Milliseconds): string {
+  return ms < 10 ? 'within 10 ms' : `in ~${roundedDuration(Number(ms.toPrecision(1)))}`;
 }
 
-function verdictSuffix({ verdict }: PeerView, before: string): string {
+function verdictSuffix({ verdict }: PeerView, separator: string): string {
   if (verdict === 'alive') return '';
-  return `${before}I ${verdict === 'dead' ? 'have declared it dead' : 'suspect it'}`;
+  return `${separator}I ${verdict === 'dead' ? 'have declared it dead' : 'suspect it'}`;
 }
 
 /** Says why a peer is suspected or declared dead. Empty if there's nothing to explain. */
@@ -70,22 +81,22 @@ export function explainVerdict({ verdict, reason, suspectedBy, plugged }: PeerVi
   return [asSentence(reason), others].filter((words) => words !== '').join(' ');
 }
 
-/** '12 ms ahead, ± 3 ms'. An offset within its error counts as none. */
+/** A peer's clock offset: '12 ms ahead, ± 3 ms'. An offset within its error counts as none. */
 export function offsetWords({ offset }: OtherClockView): string {
   if (offset === null) return 'not measured yet';
   const { ms, errorMs } = offset;
-  const error = `± ${duration(errorMs)}`;
+  const error = `± ${roundedDuration(errorMs)}`;
   if (Math.abs(ms) <= errorMs) return `same as mine, ${error}`;
-  return `${duration(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}, ${error}`;
+  return `${roundedDuration(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}, ${error}`;
 }
 
-/** 'gains 0.3 s a day: 4.0 ± 1.2 ppm'. */
+/** A peer's clock drift: 'gains 0.3 s a day: 4.0 ± 1.2 ppm'. */
 export function driftWords({ offset, drift, isDriftWithinBounds }: OtherClockView): string {
   if (offset === null) return '';
   if (drift === null) return 'drift not known yet';
   const { ppm, errorPpm } = drift;
   if (Math.abs(ppm) <= errorPpm) return `no drift seen, ± ${formatPpm(errorPpm)} ppm`;
-  const perDay = duration(Math.abs(ppm) * MS_A_DAY_PER_PPM);
+  const perDay = roundedDuration(Math.abs(ppm) * MS_A_DAY_PER_PPM);
   const text = `${ppm > 0 ? 'gains' : 'loses'} ${perDay} a day: ${formatPpm(Math.abs(ppm))} ± ${formatPpm(errorPpm)} ppm`;
   return isDriftWithinBounds ? text : `${text}, more than a good clock`;
 }

@@ -1,47 +1,53 @@
-import type { Rule } from '#src/node/network/link-rule.ts';
+import type { LinkFaults } from '#src/node/network/link-rule.ts';
 import type { NodeCondition } from '#src/node/network/node-condition.ts';
 
-const SHAPES = { uniform: '', normal: ' (bell)', 'long-tailed': ' (long tail)' } as const;
+/** Short texts for the faults that a teacher has injected: a link's rule, and a node's condition. */
 
-export function ruleWords(rule: Rule): string {
+/** What is added to a latency to name its distribution. */
+const SHAPE_SUFFIXES = { uniform: '', normal: ' (bell)', 'long-tailed': ' (long tail)' } as const;
+
+/** '200 ms ± 50 ms, 10% lost'. */
+export function ruleWords(rule: LinkFaults): string {
   if (rule.cut === true) return 'cut';
   const words = [
     rule.blackhole === true ? 'black hole' : '',
     latencyWords(rule),
-    chance(rule.loss, rule.lossBurst ? `lost in bursts of ${formatNumber(rule.lossBurst)}` : 'lost'),
-    chance(rule.duplicate, 'doubled'),
-    chance(rule.reorder, 'held back'),
-    chance(rule.corrupt, 'damaged'),
-    rule.bytesPerSecond === undefined ? '' : `${bytes(rule.bytesPerSecond)}/s`,
-    rule.queueBytes === undefined ? '' : `queue ${bytes(rule.queueBytes)}`,
+    chanceWords(rule.loss, rule.lossBurst ? `lost in bursts of ${formatNumber(rule.lossBurst)}` : 'lost'),
+    chanceWords(rule.duplicate, 'doubled'),
+    chanceWords(rule.reorder, 'held back'),
+    chanceWords(rule.corrupt, 'damaged'),
+    rule.bytesPerSecond === undefined ? '' : `${formatBytes(rule.bytesPerSecond)}/s`,
+    rule.queueBytes === undefined ? '' : `queue ${formatBytes(rule.queueBytes)}`,
   ].filter((word) => word !== '');
   return words.length === 0 ? 'nothing' : words.join(', ');
 }
 
-function latencyWords({ latencyMs = 0, jitterMs = 0, latencyShape = 'uniform' }: Rule): string {
+function latencyWords({ latencyMs = 0, jitterMs = 0, latencyShape = 'uniform' }: LinkFaults): string {
   if (latencyMs === 0) return '';
-  const spread = jitterMs === 0 ? '' : ` ± ${formatDuration(jitterMs)}${SHAPES[latencyShape]}`;
+  const spread = jitterMs === 0 ? '' : ` ± ${formatDuration(jitterMs)}${SHAPE_SUFFIXES[latencyShape]}`;
   return `${formatDuration(latencyMs)}${spread}`;
 }
 
-function chance(share: number | undefined, effect: string): string {
-  return share === undefined || share === 0 ? '' : `${percent(share)} ${effect}`;
+function chanceWords(share: number | undefined, effect: string): string {
+  return share === undefined || share === 0 ? '' : `${formatPercent(share)} ${effect}`;
 }
 
 /** '200 ms', '1.5 s', '−5 s', '2 min'. */
 export function formatDuration(ms: number): string {
-  const size = Math.abs(ms);
+  const absoluteMs = Math.abs(ms);
   const sign = ms < 0 ? '−' : '';
-  if (size < 1000) return `${sign}${formatNumber(size)} ms`;
-  return size < 60_000 ? `${sign}${formatNumber(size / 1000)} s` : `${sign}${formatNumber(size / 60_000)} min`;
+  if (absoluteMs < 1000) return `${sign}${formatNumber(absoluteMs)} ms`;
+  return absoluteMs < 60_000
+    ? `${sign}${formatNumber(absoluteMs / 1000)} s`
+    : `${sign}${formatNumber(absoluteMs / 60_000)} min`;
 }
 
-export function percent(share: number): string {
+export function formatPercent(share: number): string {
   return `${formatNumber(share * 100)}%`;
 }
 
 /** '50 kB', '1.5 MB'; 1 kB is 1,000 bytes. */
-export function bytes(count: number): string {
+export function formatBytes(count: number): string {
   if (count < 1000) return `${formatNumber(count)} B`;
   return count < 1_000_000 ? `${formatNumber(count / 1000)} kB` : `${formatNumber(count / 1_000_000)} MB`;
 }
@@ -51,16 +57,18 @@ function formatNumber(value: number): string {
   return String(Math.round(value * 100) / 100);
 }
 
-export type Condition = Omit<NodeCondition, 'id'>;
+/** The faults of one node, such as a skewed clock or lost messages, without saying which node it is. */
+export type NodeFaults = Omit<NodeCondition, 'id'>;
 
-export function conditionWords(condition: Condition): string {
+/** 'clock +5 s, slow by 200 ms'. Empty if the node has no faults. */
+export function conditionWords(condition: NodeFaults): string {
   const { wallOffsetMs = 0, driftPpm = 0, sendOmission = 0, receiveOmission = 0 } = condition;
   const { slowMs = 0 } = condition;
   return [
     wallOffsetMs === 0 ? '' : `clock ${wallOffsetMs > 0 ? '+' : ''}${formatDuration(wallOffsetMs)}`,
     driftPpm === 0 ? '' : `drift ${driftPpm > 0 ? '+' : '−'}${formatNumber(Math.abs(driftPpm))} ppm`,
-    sendOmission === 0 ? '' : `sends lose ${percent(sendOmission)}`,
-    receiveOmission === 0 ? '' : `hears ${percent(1 - receiveOmission)}`,
+    sendOmission === 0 ? '' : `sends lose ${formatPercent(sendOmission)}`,
+    receiveOmission === 0 ? '' : `hears ${formatPercent(1 - receiveOmission)}`,
     slowMs === 0 ? '' : `slow by ${formatDuration(slowMs)}`,
   ]
     .filter((word) => word !== '')

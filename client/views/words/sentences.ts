@@ -4,9 +4,9 @@ import { listOf } from '../../ui/list.ts';
 
 /** 'Otter', 'Otter and Lynx', 'Otter, Lynx and 3 more'. */
 export function shortNameList(names: readonly string[], maxNames = 3): string {
-  const shown = names.length > maxNames ? names.slice(0, maxNames - 1) : names;
-  const rest = names.length - shown.length;
-  return listOf(rest === 0 ? shown : [...shown, `${rest} more`]);
+  const listedNames = names.length > maxNames ? names.slice(0, maxNames - 1) : names;
+  const restCount = names.length - listedNames.length;
+  return listOf(restCount === 0 ? listedNames : [...listedNames, `${restCount} more`]);
 }
 
 /** Adds a capital letter and a full stop, and keeps numbers and their units on one line. */
@@ -16,6 +16,6 @@ export function asSentence(reason: string): string {
   return `${nonBreaking.charAt(0).toUpperCase()}${nonBreaking.slice(1)}.`;
 }
 
-/** What a broadcast or a note carries, short enough to quote. */
+/** The payload of a broadcast or of a student's note, short enough to quote. */
 export const payloadText = (payload: Json): string =>
   shortened(typeof payload === 'string' ? payload : JSON.stringify(payload));

@@ -1,7 +1,7 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** '8 ms', '0.4 ms', '3.4 s', '2 min'. */
-export function duration(ms: Milliseconds): string {
+/** A measured duration, rounded: '8 ms', '0.4 ms', '3.4 s', '2 min'. */
+export function roundedDuration(ms: Milliseconds): string {
   if (ms < 1) return `${ms.toFixed(1)} ms`;
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
@@ -9,17 +9,17 @@ export function duration(ms: Milliseconds): string {
 }
 
 /** '10:42:07.310', in local time. */
-export function timeOfDay(wall: Milliseconds): string {
-  const at = new Date(wall);
-  return `${at.toTimeString().slice(0, 8)}.${String(at.getMilliseconds()).padStart(3, '0')}`;
+export function timeOfDay(wallClockMs: Milliseconds): string {
+  const date = new Date(wallClockMs);
+  return `${date.toTimeString().slice(0, 8)}.${String(date.getMilliseconds()).padStart(3, '0')}`;
 }
 
 /** '10:42:07', for a running clock. */
-export function secondOfDay(wall: Milliseconds): string {
-  return timeOfDay(wall).slice(0, -4);
+export function secondOfDay(wallClockMs: Milliseconds): string {
+  return timeOfDay(wallClockMs).slice(0, -4);
 }
 
 /** '10:42' */
-export function minuteOfDay(wall: Milliseconds): string {
-  return secondOfDay(wall).slice(0, -3);
+export function minuteOfDay(wallClockMs: Milliseconds): string {
+  return secondOfDay(wallClockMs).slice(0, -3);
 }

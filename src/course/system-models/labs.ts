@@ -1,5 +1,5 @@
 import allOrNothing from '../labs/all-or-nothing/lab.ts';
-import { definitionOf, type LabNode } from '../../lesson/lab-kit/lab-node.ts';
+import { protocolDefinitionOf, type LabNode } from '../../lesson/lab-kit/lab-node.ts';
 import {
   type AnyLab,
   type AnyLabTypes,
@@ -11,97 +11,108 @@ import { assignmentOf, RoundState } from '../../lesson/lab-kit/round.ts';
 import theDuel from '../labs/the-duel/lab.ts';
 import { PROPOSERS } from '../labs/the-duel/paxos.ts';
 import twoKings from '../labs/two-kings/lab.ts';
-import type { LabTypes as Kings } from '../labs/two-kings/member.ts';
-import { type Lesson, NO_LESSON } from '../../room/lesson/lesson.ts';
+import type { LabTypes as TwoKingsTypes } from '../labs/two-kings/member.ts';
+import { type Activity, NO_ACTIVITY } from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
-import type { Trial } from './trial.ts';
-import { BEGINS_AT, MAX_WRITE_MS } from './world.ts';
+import type { ModelTrial } from './trial.ts';
+import { FAULTS_BEGIN_AT, MAX_WRITE_MS } from './world.ts';
 
-interface LabSpecification extends Pick<Trial<LabNode>, 'nodes' | 'mayStop' | 'withinMs'> {
+/**
+ * The trials of the algorithms that labs implement: Paxos, two-phase commit and two elections. A trial starts an
+ * algorithm in the simulator, and judges it. These do so by what the lab's nodes report.
+ */
+
+interface LabSpecification extends Pick<ModelTrial<LabNode>, 'nodeCount' | 'maxStopped' | 'deadlineMs'> {
   readonly settings: { readonly [name: string]: Json };
   /** Makes the choice that starts the algorithm, at the first node. */
   readonly choose?: (first: LabNode) => void;
+  /** Whether the reports so far show that safety is violated. */
   readonly isBroken: (all: Group<AnyLabTypes>) => boolean;
   readonly isDone: (survivors: Group<AnyLabTypes>) => boolean;
 }
 
 /** Lets the simulator play a lab's protocol under any system model, and judge it by safety and liveness. */
-function trialOf(lab: AnyLab, specification: LabSpecification): Trial<LabNode> {
-  let lesson: Lesson = { ...NO_LESSON, lab: lab.name, number: 1, phase: 'play' };
-  let round = new RoundState(lab, lesson);
-  const trial: Trial<LabNode> = {
+function labTrial(lab: AnyLab, specification: LabSpecification): ModelTrial<LabNode> {
+  let activity: Activity = { ...NO_ACTIVITY, lab: lab.name, number: 1, phase: 'play' };
+  let round = new RoundState(lab, activity);
+  const trial: ModelTrial<LabNode> = {
     ...specification,
-    add: (node) => node.add(definitionOf(lab, { isSimulated: true })),
-    begins: (run, index) => {
+    addProtocols: (node) => node.add(protocolDefinitionOf(lab, { isSimulated: true })),
+    startNode: (run, index) => {
       const { members, time } = run.cluster;
-      if (time.now() < BEGINS_AT) return time.at(BEGINS_AT, () => trial.begins(run, index));
-      if (lesson.groups.length === 0) {
+      if (time.now() < FAULTS_BEGIN_AT) return time.at(FAULTS_BEGIN_AT, () => trial.startNode(run, index));
+      if (activity.groups.length === 0) {
         const settings = { ...startingSettings(lab), ...specification.settings };
-        lesson = { ...lesson, settings, groups: [members.map(({ id }) => id)] };
-        round = new RoundState(lab, lesson);
+        activity = { ...activity, settings, groups: [members.map(({ id }) => id)] };
+        round = new RoundState(lab, activity);
       }
       const { id, node, protocols, incarnation } = members[index]!;
-      node.dispatch(() => protocols.use(assignmentOf(lesson, id)));
+      node.dispatch(() => protocols.assign(assignmentOf(activity, id)));
       if (index === 0 && incarnation === 1) node.dispatch(() => specification.choose?.(protocols));
     },
-    lesson: () => lesson,
-    left: (run, index) => {
-      lesson = { ...lesson, gone: [...lesson.gone, run.cluster.members[index]!.id] };
-      for (const each of run.left) trial.begins(run, each);
+    activity: () => activity,
+    onNodeGone: (run, index) => {
+      activity = { ...activity, gone: [...activity.gone, run.cluster.members[index]!.id] };
+      // Starting a node again only gives it the new list of nodes that have gone.
+      for (const survivor of run.survivors) trial.startNode(run, survivor);
     },
-    breaks: (event) => {
+    violatesSafety: (event) => {
       round.add(event);
-      return event.type === 'note' && round.groups().some(specification.isBroken);
+      return event.type === 'annotation' && round.groups().some(specification.isBroken);
     },
-    isDone: ({ left }) => {
+    isDone: (run) => {
       const [all] = round.groups();
-      return specification.isDone(all!.filter(({ place }) => left.includes(place)) as never);
+      return specification.isDone(all!.filter(({ place }) => run.survivors.includes(place)) as never);
     },
   };
   return trial;
 }
 
-/** Safety: no two colours are chosen. Liveness: in the end, every proposer knows one. */
+/**
+ * The values that Paxos chooses from are colours. Safety: no two are chosen. Liveness: in the end, every proposer knows
+ * one.
+ */
 export const paxosTrial = () =>
-  trialOf(theDuel, {
-    nodes: 5,
-    mayStop: 1,
-    withinMs: 20_000,
+  labTrial(theDuel, {
+    nodeCount: 5,
+    maxStopped: 1,
+    deadlineMs: 20_000,
     settings: { retry: 'after a while' },
+    // The lab’s measure `two` says whether two colours were chosen.
     isBroken: theDuel.measures.two.share,
     isDone: (survivors) =>
-      survivors.every(({ place, reported }) => place >= PROPOSERS || reported.colour !== undefined),
+      survivors.every(({ place, reported }) => place >= PROPOSERS || reported.chosenColour !== undefined),
   });
 
 /** Safety: all commit, or nobody does. Liveness: in the end, every voter knows which. */
 export const commitTrial = () =>
-  trialOf(allOrNothing, {
-    nodes: 5,
-    mayStop: 2,
-    withinMs: 60_000,
+  labTrial(allOrNothing, {
+    nodeCount: 5,
+    maxStopped: 2,
+    deadlineMs: 60_000,
     settings: {},
     choose: (coordinator) => coordinator.choose('begin', true),
-    isBroken: (all) => new Set(all.flatMap(({ reported }) => reported.commits ?? [])).size > 1,
+    isBroken: (all) => new Set(all.flatMap(({ reported }) => reported.didCommit ?? [])).size > 1,
     isDone: (survivors) =>
       survivors.every(({ reported, at, downAt }) => {
-        const sinceVoteMs = (downAt ?? Infinity) - at['votes']!;
+        const sinceVoteMs = (downAt ?? Infinity) - at['votedYes']!;
         // A node that crashed just after it voted may have lost the vote, which wasn't on the disk yet.
-        const isTakenBack = sinceVoteMs >= 0 && sinceVoteMs <= MAX_WRITE_MS;
-        return reported.votes === undefined || reported.commits !== undefined || isTakenBack;
+        const mayHaveLostVote = sinceVoteMs >= 0 && sinceVoteMs <= MAX_WRITE_MS;
+        return reported.votedYes === undefined || reported.didCommit !== undefined || mayHaveLostVote;
       }),
   });
 
-/** The leader that a node follows in this incarnation, or itself if it leads. */
+/** The leader that a node follows, or itself if it leads. Null if it has reported none since it last restarted. */
 const leaderOf = ({ isUp, upAt, reported, at }: PlayerView<AnyLabTypes>) =>
-  isUp && at['leader']! > upAt! ? (reported as Kings['reported']).leader : null;
+  isUp && at['leader']! > upAt! ? (reported as TwoKingsTypes['reported']).leader : null;
 
 /** Safety: at most one living node has followers. Liveness: in the end, all follow one leader. */
-export const electionTrial = (by: Kings['settings']['by']) =>
-  trialOf(twoKings, {
-    nodes: 5,
-    mayStop: 2,
-    withinMs: 15_000,
-    settings: { by },
+export const electionTrial = (algorithm: TwoKingsTypes['settings']['by']) =>
+  labTrial(twoKings, {
+    nodeCount: 5,
+    maxStopped: 2,
+    deadlineMs: 15_000,
+    settings: { by: algorithm },
     isBroken: (all) => {
       const followed = new Set(all.map(leaderOf));
       return all.filter(({ id, isUp }) => isUp && followed.has(id)).length > 1;

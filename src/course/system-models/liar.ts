@@ -14,25 +14,29 @@ const TRUTH_SHARE = 0.3;
 const STRATEGIES = ['honest', 'honest', 'changes', 'repeats'] as const;
 
 /** How many recent values are remembered for each field. */
-const MAX_HEARD = 20;
+const MAX_RECENT_VALUES = 20;
 
 /** Only texts of plain words are altered. Others, such as JSON in a string, have a format that a change would break. */
-const WORDS = /^[a-z][\w ]*$/i;
+const PLAIN_WORDS = /^[a-z][\w ]*$/i;
 
-/** If these fields were changed, nobody would accept the message. */
+/**
+ * The fields that protocols use to route a message, or to match it with a round or a request. If they were changed, no
+ * node would accept the message.
+ */
 const ROUTING_FIELDS = ['type', 'what', 'to', 'number', 'run', 'round', 'id'];
 
 /**
- * Makes one node lie. A lie is a valid message with one changed value: an earlier one from the same field, the next
- * number, or no instead of yes. Each receiver may get a different lie, or none.
+ * Makes one node Byzantine, by altering its messages where they're received. A lie is a valid message with changed
+ * values: an earlier one from the same field, the next number, or no instead of yes. Each receiver may get a different
+ * lie, or none.
  */
-export class Liar {
+export class LieInjector {
   private readonly isLiar: (id: NodeId) => boolean;
   private readonly random: Random;
   /**
    * The recent values of each field, by its path: the protocol, the message types and the field names that lead to it.
    */
-  private readonly heard = new Map<string, unknown[]>();
+  private readonly recentValues = new Map<string, unknown[]>();
   private readonly strategies = new Map<string, (typeof STRATEGIES)[number]>();
 
   constructor(isLiar: (id: NodeId) => boolean, random: Random) {
@@ -41,21 +45,22 @@ export class Liar {
   }
 
   /** Wraps every protocol that this node adds from now on, so that it gets altered messages from the liar. */
-  speaksTo(node: Node): void {
+  intercept(node: Node): void {
     const add = node.add.bind(node) as (definition: AnyDefinition) => unknown;
-    const lied = (definition: AnyDefinition): AnyDefinition => ({
+    const withLies = (definition: AnyDefinition): AnyDefinition => ({
       ...definition,
       create: (host) => {
         const protocol = definition.create(host);
         const receive = protocol.receive.bind(protocol);
         protocol.receive = (from: NodeId, message: unknown) => {
           this.rememberValues(definition.name, message);
-          const lies = this.isLiar(from) && this.random.next() >= TRUTH_SHARE;
-          if (lies && saysNothing(message)) return;
-          const said = lies ? this.lieFor(definition.name, message) : message;
-          if (!v.is(definition.schema, said)) return;
+          const isLying = this.isLiar(from) && this.random.next() >= TRUTH_SHARE;
+          // A message without a value to alter is dropped instead.
+          if (isLying && hasNothingToAlter(message)) return;
+          const delivered = isLying ? this.lieFor(definition.name, message) : message;
+          if (!v.is(definition.schema, delivered)) return;
           try {
-            receive(from, said);
+            receive(from, delivered);
           } catch {
             // The protocol threw on a lie, which is ignored. An honest node may have forwarded that lie.
           }
@@ -63,13 +68,14 @@ export class Liar {
         return protocol;
       },
     });
-    node.add = ((definition: AnyDefinition) => add(lied(definition))) as typeof node.add;
+    node.add = ((definition: AnyDefinition) => add(withLies(definition))) as typeof node.add;
   }
 
-  private rememberValues(path: string, said: unknown): void {
-    const heard = this.heard.get(path) ?? [];
-    this.heard.set(path, [...heard.slice(1 - MAX_HEARD), said]);
-    for (const [field, value] of partsOf(said)) this.rememberValues(`${pathWithType(path, said)} ${field}`, value);
+  private rememberValues(path: string, value: unknown): void {
+    const recentValues = this.recentValues.get(path) ?? [];
+    this.recentValues.set(path, [...recentValues.slice(1 - MAX_RECENT_VALUES), value]);
+    for (const [field, child] of alterableFields(value))
+      this.rememberValues(`${pathWithType(path, value)} ${field}`, child);
   }
 
   private strategyAt(path: string): (typeof STRATEGIES)[number] {
@@ -78,37 +84,43 @@ export class Liar {
     return strategy;
   }
 
-  private lieFor(path: string, said: unknown): unknown {
-    const parts = partsOf(said);
+  private lieFor(path: string, value: unknown): unknown {
+    const fields = alterableFields(value);
     const strategy = this.strategyAt(path);
-    if (parts.length > 0 && (strategy !== 'repeats' || !path.includes(' '))) {
-      const lies = Object.fromEntries(
-        parts.map(([part, value]) => [part, this.lieFor(`${pathWithType(path, said)} ${part}`, value)]),
+    // A path without a space is that of a whole message, which is never replayed as a whole.
+    if (fields.length > 0 && (strategy !== 'repeats' || !path.includes(' '))) {
+      const alteredFields = Object.fromEntries(
+        fields.map(([field, child]) => [field, this.lieFor(`${pathWithType(path, value)} ${field}`, child)]),
       );
-      return Array.isArray(said) ? Object.assign([...said], lies) : { ...(said as object), ...lies };
+      return Array.isArray(value)
+        ? Object.assign([...value], alteredFields)
+        : { ...(value as object), ...alteredFields };
     }
-    if (strategy === 'honest') return said;
-    const heard = this.heard.get(path)!;
-    if (strategy === 'repeats') return heard[this.random.below(heard.length)];
-    if (typeof said === 'boolean') return !said;
-    if (typeof said === 'number') return said + 1;
-    return typeof said === 'string' && WORDS.test(said) ? `not ${said}` : said;
+    if (strategy === 'honest') return value;
+    const recentValues = this.recentValues.get(path)!;
+    if (strategy === 'repeats') return recentValues[this.random.below(recentValues.length)];
+    if (typeof value === 'boolean') return !value;
+    if (typeof value === 'number') return value + 1;
+    return typeof value === 'string' && PLAIN_WORDS.test(value) ? `not ${value}` : value;
   }
 }
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- reason: whatever is said can be changed
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- reason: the messages of any protocol can be altered
 type AnyDefinition = ProtocolDefinition<any, any>;
 
-/** Adds a message's type to its path, because fields of different types of message are unrelated. */
-function pathWithType(path: string, said: unknown): string {
-  const { type, what, to } = said as { readonly [field: string]: unknown };
+/**
+ * Adds a message's type to its path, because fields of different types of message are unrelated. Protocols name the
+ * type in `type`, `what` or `to`.
+ */
+function pathWithType(path: string, value: unknown): string {
+  const { type, what, to } = value as { readonly [field: string]: unknown };
   return `${path} ${type ?? what ?? to ?? ''}`;
 }
 
-const saysNothing = (said: unknown): boolean =>
-  typeof said === 'object' && said !== null && partsOf(said).every(([, part]) => saysNothing(part));
+const hasNothingToAlter = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && alterableFields(value).every(([, child]) => hasNothingToAlter(child));
 
-function partsOf(said: unknown): [string, unknown][] {
-  if (typeof said !== 'object' || said === null) return [];
-  return Object.entries(said).filter(([field]) => !ROUTING_FIELDS.includes(field));
+function alterableFields(value: unknown): [string, unknown][] {
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).filter(([field]) => !ROUTING_FIELDS.includes(field));
 }

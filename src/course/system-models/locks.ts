@@ -1,15 +1,20 @@
-import { type Lock, lockOver } from '../../protocols/store/lock.ts';
+import { type Lock, lockProtocol } from '../../protocols/store/lock.ts';
 import { addRaftStore, type RaftStore } from '../../protocols/store/client.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { raftTrial } from './raft.ts';
-import type { Run, Trial } from './trial.ts';
-import { CALM_FROM } from './world.ts';
+import type { TrialRun, ModelTrial } from './trial.ts';
+import { STABLE_FROM } from './world.ts';
+
+/**
+ * The trial of a lock with leases on top of Raft, with or without fencing tokens. A trial starts an algorithm in the
+ * simulator, and judges it by safety and liveness. Each node keeps acquiring the lock, and writes while it has it.
+ */
 
 interface LockNode extends RaftStore {
   readonly lock: Lock;
 }
 
-const NAME = 'door';
+const LOCK_NAME = 'door';
 
 /**
  * The lease is longer than a write takes even if Raft's leader dies. So with bounded delays, only a node that restarts
@@ -17,85 +22,92 @@ const NAME = 'door';
  */
 const LEASE_MS: Milliseconds = 3_000;
 
+/** How long a node waits for the lock: longer than any run. */
+const ACQUIRE_WAIT_MS: Milliseconds = 60_000;
+
 /** The time between acquiring the lock and writing. */
 const WORK_MS: Milliseconds = 700;
 
 /** How long a node waits before it acquires the lock again, so that others get their turn. */
 const REST_MS: Milliseconds = 1_500;
 
-/** Safety: nobody writes once another node has had the lock. Liveness: everybody gets it. */
-export function lockWith(checksTokens: boolean): Trial<LockNode> {
+/**
+ * Safety: no write is accepted once another node has had the lock. Liveness: every node gets the lock. The store always
+ * checks tokens, so without `checksTokens`, a stale write counts as accepted even if it was rejected.
+ */
+export function lockTrial(checksTokens: boolean): ModelTrial<LockNode> {
   const raft = raftTrial();
-  let newest = 0;
-  const served = new Set<number>();
-  /** The token of each node that works with the lock. */
-  const working = new Map<number, number>();
+  let highestToken = 0;
+  /** The indexes of the nodes that have had the lock since faults ended. */
+  const servedNodes = new Set<number>();
+  /** The token of each node that works with the lock, by its index. */
+  const tokenByHolder = new Map<number, number>();
 
   /** One node's loop: it acquires the lock, works, writes if its lease isn’t over, and releases the lock. */
-  const work = (run: Run<LockNode>, index: number): void => {
-    const rest = () => later(run, index, REST_MS, () => work(run, index));
+  const work = (run: TrialRun<LockNode>, index: number): void => {
+    const rest = () => afterDelay(run, index, REST_MS, () => work(run, index));
     const { lock } = run.cluster.members[index]!.protocols;
-    lock.acquire(NAME, { leaseMs: LEASE_MS, waitMs: 60_000 }, (outcome) => {
+    lock.acquire(LOCK_NAME, { leaseMs: LEASE_MS, waitMs: ACQUIRE_WAIT_MS }, (outcome) => {
       if (!('ok' in outcome && outcome.ok)) return rest();
       const { token } = outcome;
-      working.set(index, token);
+      tokenByHolder.set(index, token);
       const release = () => {
-        working.delete(index);
-        lock.release(NAME, token, rest);
+        tokenByHolder.delete(index);
+        lock.release(LOCK_NAME, token, rest);
       };
-      later(run, index, WORK_MS, () => {
-        if (run.cluster.time.now() >= CALM_FROM) served.add(index);
-        if (lock.state(NAME).held === token) write(run, index, token, release);
+      afterDelay(run, index, WORK_MS, () => {
+        if (run.cluster.time.now() >= STABLE_FROM) servedNodes.add(index);
+        if (lock.state(LOCK_NAME).held === token) write(run, index, token, release);
         else release();
       });
     });
   };
 
   return {
-    nodes: 3,
-    mayStop: 1,
+    nodeCount: 3,
+    maxStopped: 1,
     // Raft's time to elect a leader, and then a turn with the lock for each node.
-    withinMs: 30_000,
-    add: (node) => {
+    deadlineMs: 30_000,
+    addProtocols: (node) => {
       const raftStore = addRaftStore(node);
-      return { ...raftStore, lock: node.add(lockOver(raftStore.kv, raftStore.elections)) };
+      return { ...raftStore, lock: node.add(lockProtocol(raftStore.kv, raftStore.elections)) };
     },
-    begins: (run, index) => {
-      raft.begins(run as never, index);
+    startNode: (run, index) => {
+      raft.startNode(run as never, index);
       // The program that works with the lock hasn’t noticed that the node has crashed and restarted.
-      const token = working.get(index);
-      if (token !== undefined) later(run, index, WORK_MS, () => write(run, index, token, () => {}));
+      const token = tokenByHolder.get(index);
+      if (token !== undefined) afterDelay(run, index, WORK_MS, () => write(run, index, token, () => {}));
       run.cluster.members[index]!.node.dispatch(() => work(run, index));
     },
-    breaks: (event) => {
-      if (event.type !== 'note' || event.protocol !== 'lock') return false;
+    violatesSafety: (event) => {
+      if (event.type !== 'annotation' || event.protocol !== 'lock') return false;
       const { kind, detail } = event;
       const token = Number(detail['token']);
       if (kind === 'written') return token < Number(detail['newest']) && (detail['taken'] === true || !checksTokens);
       if (kind !== 'held') return false;
       // No two holders ever have the same token.
-      const isOld = token <= newest;
-      newest = Math.max(newest, token);
-      return isOld;
+      const isReused = token <= highestToken;
+      highestToken = Math.max(highestToken, token);
+      return isReused;
     },
-    isDone: ({ left }) => left.every((index) => served.has(index)),
+    isDone: ({ survivors }) => survivors.every((index) => servedNodes.has(index)),
   };
 }
 
 /** Retries a write until it's answered, without checking the lease again. */
-function write(run: Run<LockNode>, index: number, token: number, then: () => void): void {
+function write(run: TrialRun<LockNode>, index: number, token: number, onAnswered: () => void): void {
   const { lock } = run.cluster.members[index]!.protocols;
-  lock.write(NAME, token, index, (end) => {
-    if ('token' in end) then();
-    else later(run, index, WORK_MS, () => write(run, index, token, then));
+  lock.write(LOCK_NAME, token, index, (outcome) => {
+    if ('token' in outcome) onAnswered();
+    else afterDelay(run, index, WORK_MS, () => write(run, index, token, onAnswered));
   });
 }
 
 /** Runs `act` at a node after a delay, unless the node has restarted since, or is paused or down by then. */
-function later({ cluster }: Run<LockNode>, index: number, ms: Milliseconds, act: () => void): void {
+function afterDelay({ cluster }: TrialRun<LockNode>, index: number, delayMs: Milliseconds, act: () => void): void {
   const { incarnation } = cluster.members[index]!;
-  cluster.time.after(ms, () => {
-    const { node, incarnation: now, responsive } = cluster.members[index]!;
-    if (now === incarnation && responsive) node.step(act);
+  cluster.time.after(delayMs, () => {
+    const { node, incarnation: currentIncarnation, responsive } = cluster.members[index]!;
+    if (currentIncarnation === incarnation && responsive) node.step(act);
   });
 }

@@ -1,54 +1,61 @@
 import { RaftInvariants } from '../../protocols/raft/invariants.ts';
-import { DEFAULT_CHOICES } from '../../room/choices.ts';
+import { DEFAULT_OPTIONS } from '../../room/protocol-options.ts';
 import { addRaftStore, type RaftStore } from '../../protocols/store/client.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import type { Run, Trial } from './trial.ts';
-import { CALM_FROM } from './world.ts';
-
-const PUTS_EVERY_MS: Milliseconds = 1_000;
+import type { TrialRun, ModelTrial } from './trial.ts';
+import { STABLE_FROM } from './world.ts';
 
 /**
- * Safety: nobody else leads a configuration in the same term, and no two logs differ. Liveness: in the end one leads, and all
- * know it.
+ * The trial of the class’s Raft. A trial starts an algorithm in the simulator, and judges it by safety and liveness.
  */
-export function raftTrial(): Trial<RaftStore> {
+
+const PUT_EVERY_MS: Milliseconds = 1_000;
+
+/**
+ * Safety: a configuration has at most one leader in each term, and Raft’s invariants about logs hold. Liveness: in the
+ * end one node leads, and all know it.
+ */
+export function raftTrial(): ModelTrial<RaftStore> {
   const invariants = new RaftInvariants();
+  /** The first leader that any node has named, by configuration and term. */
   const leaders = new Map<string, unknown>();
-  const isContradicted = (event: TraceEvent) => {
-    if (event.type !== 'note' || event.kind !== 'role' || event.detail['leader'] === null) return false;
+  const namesSecondLeader = (event: TraceEvent) => {
+    if (event.type !== 'annotation' || event.kind !== 'role' || event.detail['leader'] === null) return false;
     const { configuration, term, leader } = event.detail;
-    const before = leaders.get(`${configuration} ${term}`) ?? leader;
-    leaders.set(`${configuration} ${term}`, before);
-    return before !== leader;
+    const firstLeader = leaders.get(`${configuration} ${term}`) ?? leader;
+    leaders.set(`${configuration} ${term}`, firstLeader);
+    return firstLeader !== leader;
   };
-  const keepWriting = (run: Run<RaftStore>, index: number, incarnation: number) => {
+  const keepWriting = (run: TrialRun<RaftStore>, index: number, incarnation: number) => {
     const { time, members } = run.cluster;
     const member = members[index]!;
-    if (member.incarnation !== incarnation || time.now() > CALM_FROM) return;
+    if (member.incarnation !== incarnation || time.now() > STABLE_FROM) return;
     member.node.dispatch(() => member.protocols.kv.put('key', index, () => {}));
-    time.after(PUTS_EVERY_MS, () => keepWriting(run, index, incarnation));
+    time.after(PUT_EVERY_MS, () => keepWriting(run, index, incarnation));
   };
   return {
-    nodes: 3,
-    mayStop: 1,
+    nodeCount: 3,
+    maxStopped: 1,
     // Failed elections have lengthened the timeouts by the time that delays become bounded: up to about ten seconds.
-    withinMs: 20_000,
-    add: (node) => addRaftStore(node),
-    begins: (run, index) => {
+    deadlineMs: 20_000,
+    addProtocols: (node) => addRaftStore(node),
+    startNode: (run, index) => {
       const { members } = run.cluster;
       const { node, protocols, incarnation } = members[index]!;
+      // Each node gets the room's options, as if the first node had chosen Raft for the class.
       const by = { id: members[0]!.id, incarnation: 1 };
       const election = { algorithm: 'raft', epoch: 1, by } as const;
-      node.dispatch(() => protocols.elections.use({ ...DEFAULT_CHOICES, election }));
+      node.dispatch(() => protocols.elections.setOptions({ ...DEFAULT_OPTIONS, election }));
+      // One node writes, so that there are logs to compare.
       if (index === 1) keepWriting(run, index, incarnation);
     },
-    breaks: (event) => isContradicted(event) || invariants.add(event).length > 0,
-    isDone: ({ cluster: { members }, left }) => {
-      const held = left.map((index) => members[index]!.protocols.elections.state());
-      const [first] = held;
-      const leads = left.some((index) => members[index]!.id === first?.leader);
-      return leads && held.every(({ leader }) => leader === first?.leader);
+    violatesSafety: (event) => namesSecondLeader(event) || invariants.add(event).length > 0,
+    isDone: ({ cluster: { members }, survivors }) => {
+      const states = survivors.map((index) => members[index]!.protocols.elections.state());
+      const [first] = states;
+      const isLeaderAlive = survivors.some((index) => members[index]!.id === first?.leader);
+      return isLeaderAlive && states.every(({ leader }) => leader === first?.leader);
     },
   };
 }

@@ -5,7 +5,11 @@ import type { SimulationResult } from '../../simulator/scenarios/simulate.ts';
 import { TraceHash } from '../../simulator/trace-hash.ts';
 import { runOf } from './run.ts';
 
-/** The seed draws the assumptions. Whatever theory guarantees under them must hold. */
+/**
+ * The scenario `models` of `npm run sim`. The seed draws an algorithm and a system model, and whatever theory
+ * guarantees in that model must hold. Each algorithm has its own number of nodes, and faults can't be picked, so two
+ * parameters are unused.
+ */
 export const modelsSimulation = {
   name: 'models',
   run(
@@ -15,23 +19,23 @@ export const modelsSimulation = {
     onEvent?: (event: TraceEvent) => void,
   ): SimulationResult {
     const random = new Random(seed);
-    const any = <Value>(of: readonly Value[]) => of[random.below(of.length)]!;
-    const assumed: Assumptions = {
-      algorithm: any(ALGORITHMS),
-      delays: any(DELAYS),
-      failures: any(FAILURES),
+    const pick = <Value>(values: readonly Value[]) => values[random.below(values.length)]!;
+    const assumptions: Assumptions = {
+      algorithm: pick(ALGORITHMS),
+      delays: pick(DELAYS),
+      failures: pick(FAILURES),
     };
     const hash = new TraceHash();
-    const { unsafeAt, doneAt } = runOf(assumed, seed, {
+    const { unsafeAt, doneAt } = runOf(assumptions, seed, {
       event: (event) => {
         hash.event(event);
         onEvent?.(event);
       },
     });
-    const text = Object.values(assumed).join(', ');
+    const text = Object.values(assumptions).join(', ');
     const violations = [
-      ...(unsafeAt !== null && isSafe(assumed) ? [{ rule: 'what is safe stays safe', text }] : []),
-      ...(doneAt === null && isLive(assumed) ? [{ rule: 'what is live comes to an end', text }] : []),
+      ...(unsafeAt !== null && isSafe(assumptions) ? [{ rule: 'what is safe stays safe', text }] : []),
+      ...(doneAt === null && isLive(assumptions) ? [{ rule: 'what is live comes to an end', text }] : []),
     ];
     return { violations, hash: hash.hex, faults: [], history: [] };
   },

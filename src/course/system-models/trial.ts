@@ -1,32 +1,38 @@
-import type { Lesson } from '../../room/lesson/lesson.ts';
+import type { Activity } from '../../room/activity/activity.ts';
 import type { Node } from '../../node/runtime/node.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { type Cluster } from '../../simulator/cluster.ts';
 
-/** One algorithm in one run. */
-export interface Trial<Protocols> {
-  readonly nodes: number;
+/**
+ * How to start one algorithm in a simulated cluster, and how to judge it by safety and liveness. A trial keeps state,
+ * so each run needs a new one. Nodes are named by their index in the cluster.
+ */
+export interface ModelTrial<Protocols> {
+  readonly nodeCount: number;
   /** How many nodes may stop for good: fewer than half of those that decide. */
-  readonly mayStop: number;
-  /** How long the run waits for the goal. If the algorithm reaches it at all, it does by then. */
-  readonly withinMs: Milliseconds;
+  readonly maxStopped: number;
+  /** How long the run waits for the goal. If the algorithm reaches its goal at all, it does by then. */
+  readonly deadlineMs: Milliseconds;
   /** Adds the algorithm's protocols to a node. */
-  readonly add: (node: Node) => Protocols;
-  /** Called for each incarnation of each node, once the nodes are linked. */
-  readonly begins: (run: Run<Protocols>, index: number) => void;
-  /** The lesson's state, if the algorithm is a lab, so that a recording shows the run as that lab. */
-  readonly lesson?: () => Lesson;
+  readonly addProtocols: (node: Node) => Protocols;
+  /** Starts the algorithm at one node. It’s called for each incarnation of each node, once the nodes are linked. */
+  readonly startNode: (run: TrialRun<Protocols>, index: number) => void;
+  /**
+   * If the algorithm is a lab's protocol: the state of that opened lab, so that a recording shows the run as that lab.
+   */
+  readonly activity?: () => Activity;
   /** Called when the others learn that this node has stopped for good. */
-  readonly left?: (run: Run<Protocols>, index: number) => void;
-  /** Whether this event violates safety. It isn't called for a liar's events. */
-  readonly breaks: (event: TraceEvent) => boolean;
+  readonly onNodeGone?: (run: TrialRun<Protocols>, index: number) => void;
+  /** Whether this event violates safety. It isn't called for the events of a Byzantine node. */
+  readonly violatesSafety: (event: TraceEvent) => boolean;
   /** Whether the algorithm has reached its goal (liveness). */
-  readonly isDone: (run: Run<Protocols>) => boolean;
+  readonly isDone: (run: TrialRun<Protocols>) => boolean;
 }
 
-export interface Run<Protocols> {
+/** A run in progress, as its trial sees it. */
+export interface TrialRun<Protocols> {
   readonly cluster: Cluster<Protocols>;
   /** Indexes of the nodes that neither lie nor have stopped for good. */
-  readonly left: readonly number[];
+  readonly survivors: readonly number[];
 }

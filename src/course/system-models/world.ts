@@ -5,15 +5,24 @@ import type { Milliseconds } from '../../node/vocabulary.ts';
 import type { TimedFault } from '../../simulator/fault.ts';
 import type { Random } from '../../node/runtime/random.ts';
 
-/** When faults begin. By then, the nodes have found each other. */
-export const BEGINS_AT: Milliseconds = 3_000;
+/**
+ * Draws what happens to one run under a system model: how long messages take, which nodes crash and when, and which
+ * node is Byzantine (the liar).
+ */
 
-/** No fault begins after this time. In a partially synchronous system, delays are bounded from here on. */
-export const CALM_FROM: Milliseconds = 9_000;
+/** When faults begin. By then, the nodes have found each other. */
+export const FAULTS_BEGIN_AT: Milliseconds = 3_000;
+
+/**
+ * No fault begins after this time. In a partially synchronous system, it's the global stabilisation time: delays are
+ * bounded from here on.
+ */
+export const STABLE_FROM: Milliseconds = 9_000;
 
 /** The longest delay while delays are bounded: a tenth of the least time that any node waits for an answer. */
-const BOUND_MS: Milliseconds = 50;
+const DELAY_BOUND_MS: Milliseconds = 50;
 
+/** The longest that a write to a disk takes. */
 export const MAX_WRITE_MS: Milliseconds = 20;
 
 /** While delays are unbounded, each link is held up and quick in turns, for random times up to these. */
@@ -21,57 +30,62 @@ const MAX_HELD_UP_MS: Milliseconds = 15_000;
 const MAX_QUICK_MS: Milliseconds = 4_000;
 
 /** The delays, the faults and the liar of one run, as its system model allows them. */
-export interface World {
-  readonly delayAt: (now: () => Milliseconds) => Delay;
+export interface ModelWorld {
+  /** Makes the function that gives each message its delay. It needs the simulation’s clock. */
+  readonly delayFor: (now: () => Milliseconds) => Delay;
   readonly faults: readonly TimedFault[];
   /** The index of the Byzantine node, or null if there's none. */
-  readonly liar: number | null;
+  readonly liarIndex: number | null;
 }
 
-export function worldOf(
+export function drawWorld(
   { delays, failures }: Pick<Assumptions, 'delays' | 'failures'>,
-  { nodes, mayStop }: { readonly nodes: number; readonly mayStop: number },
+  { nodeCount, maxStopped }: { readonly nodeCount: number; readonly maxStopped: number },
   random: Random,
-): World {
-  const all = Array.from({ length: nodes }, (_, index) => index);
-  const order = shuffled(all, random.fork('who').next);
-  const when = random.fork('when');
-  const between = (from: Milliseconds, to: Milliseconds) => from + (to - from) * when.next();
-  const turnMs = (CALM_FROM - BEGINS_AT) / nodes;
-  const backAgain = order.map((node, turn): TimedFault => ({
+): ModelWorld {
+  const indexes = Array.from({ length: nodeCount }, (_, index) => index);
+  const faultOrder = shuffled(indexes, random.fork('who').next);
+  const timeRandom = random.fork('when');
+  const timeBetween = (from: Milliseconds, to: Milliseconds) => from + (to - from) * timeRandom.next();
+  // Nodes that restart crash one after another, each in a time slot of its own.
+  const slotMs = (STABLE_FROM - FAULTS_BEGIN_AT) / nodeCount;
+  const restarts = faultOrder.map((node, slot): TimedFault => ({
     do: 'crash',
     keepDisk: failures === 'come back',
     node,
-    at: between(BEGINS_AT + turn * turnMs, BEGINS_AT + (turn + 0.5) * turnMs),
-    forMs: between(0, turnMs),
+    at: timeBetween(FAULTS_BEGIN_AT + slot * slotMs, FAULTS_BEGIN_AT + (slot + 0.5) * slotMs),
+    forMs: timeBetween(0, slotMs),
   }));
-  const stopped = order
-    .slice(0, mayStop)
-    .map((node): TimedFault => ({ do: 'crash', node, at: between(BEGINS_AT, CALM_FROM) }));
-  const heldUpUntil = { bounded: 0, 'bounded in the end': CALM_FROM, 'not bounded': Infinity };
+  const crashStops = faultOrder
+    .slice(0, maxStopped)
+    .map((node): TimedFault => ({ do: 'crash', node, at: timeBetween(FAULTS_BEGIN_AT, STABLE_FROM) }));
+  const heldUpUntil = { bounded: 0, 'bounded in the end': STABLE_FROM, 'not bounded': Infinity };
   return {
-    delayAt: (now) => delayIn(now, heldUpUntil[delays], random.fork('delays')),
-    faults: failures === 'lie' ? [] : failures === 'stop' ? stopped : backAgain,
-    liar: failures === 'lie' ? order[0]! : null,
+    delayFor: (now) => drawDelays(now, heldUpUntil[delays], random.fork('delays')),
+    faults: failures === 'lie' ? [] : failures === 'stop' ? crashStops : restarts,
+    liarIndex: failures === 'lie' ? faultOrder[0]! : null,
   };
 }
 
-/** Messages on a link that's held up arrive when it's free again. */
-function delayIn(now: () => Milliseconds, until: Milliseconds, random: Random): Delay {
-  const ways = new Map<string, { isHeldUp: boolean; until: Milliseconds }>();
-  const quickMs = () => MAX_QUICK_MS * random.next();
-  const heldUpMs = () => MAX_HELD_UP_MS * random.next() ** 2;
+/**
+ * Draws the delays of messages. Before `heldUpUntil`, each direction of a link is sometimes held up, and its messages
+ * then arrive when it's free again.
+ */
+function drawDelays(now: () => Milliseconds, heldUpUntil: Milliseconds, random: Random): Delay {
+  const phaseByLink = new Map<string, { isHeldUp: boolean; endsAt: Milliseconds }>();
+  const quickPhaseMs = () => MAX_QUICK_MS * random.next();
+  const heldUpPhaseMs = () => MAX_HELD_UP_MS * random.next() ** 2;
   return (from, to) => {
-    const quick = BOUND_MS * random.next();
+    const baseDelayMs = DELAY_BOUND_MS * random.next();
     const at = now();
-    if (at < BEGINS_AT || at >= until) return quick;
+    if (at < FAULTS_BEGIN_AT || at >= heldUpUntil) return baseDelayMs;
     const key = `${from} ${to}`;
-    let way = ways.get(key) ?? { isHeldUp: false, until: BEGINS_AT + quickMs() };
-    while (way.until <= at) {
-      const forMs = way.isHeldUp ? quickMs() : heldUpMs();
-      way = { isHeldUp: !way.isHeldUp, until: way.until + forMs };
+    let phase = phaseByLink.get(key) ?? { isHeldUp: false, endsAt: FAULTS_BEGIN_AT + quickPhaseMs() };
+    while (phase.endsAt <= at) {
+      const forMs = phase.isHeldUp ? quickPhaseMs() : heldUpPhaseMs();
+      phase = { isHeldUp: !phase.isHeldUp, endsAt: phase.endsAt + forMs };
     }
-    ways.set(key, way);
-    return way.isHeldUp ? Math.min(way.until, until) - at + quick : quick;
+    phaseByLink.set(key, phase);
+    return phase.isHeldUp ? Math.min(phase.endsAt, heldUpUntil) - at + baseDelayMs : baseDelayMs;
   };
 }

@@ -1,41 +1,50 @@
-import { type BoardAction, type Edit, knows, MAX_POSITION } from '../../protocols/merge/edit.ts';
+import { type BoardAction, type Edit, hasSeenEdit, MAX_POSITION } from '../../protocols/merge/edit.ts';
 import { MAX_IN_SCENE } from '../../room/board-scene-schema.ts';
 import { type BoardScene, type Dispute, MAX_THING_LENGTH } from '../../room/board-scene.ts';
 import type { Phrase } from '../../room/hidden.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
-import { type Act, isOpen, sideOf, stepOf } from './steps.ts';
+import { type SceneAct, isOpen, sideOf, stepOf } from './steps.ts';
 
 /**
- * All that students do in the scene is an edit of the real board, even a prediction. This file makes those edits, and
- * reads them. README.md has SCENE-4 and SCENE-5.
+ * The board's scene is a guided exercise in acts (`steps.ts`). Students add short texts (‘things’) to a list while
+ * they're split into a blue and a pink side. In the dispute, one side removes a thing while the other adds it again,
+ * and each writes a name into one register, the captain.
+ *
+ * All that students do in it is an edit of the real board, even a prediction (a guess). This file makes those edits,
+ * and reads them.
  */
 
-export type ListAct = Exclude<Act, 'dispute'>;
+export type ListAct = Exclude<SceneAct, 'dispute'>;
 export type GuessAct = 'split' | 'dispute';
 
-const PREFIX = 'scene: ';
+const KEY_PREFIX = 'scene: ';
 
-/** Each act has a list of its own, so all engines begin it from the same one, whatever they have lost before. */
-export const listKey = (act: ListAct) => `${PREFIX}${act}`;
-const guessKey = (act: GuessAct) => `${PREFIX}${act}?`;
-/** A set with the first few things. A list's items have no identity, so only a set's can be ‘added again’. */
-export const BAG_KEY = `${PREFIX}bag`;
-export const CAPTAIN_KEY = `${PREFIX}captain`;
+/**
+ * Each act has a list of its own, so all merge engines begin it from the same state, whatever they have lost before.
+ */
+export const listKey = (act: ListAct) => `${KEY_PREFIX}${act}`;
+const guessKey = (act: GuessAct) => `${KEY_PREFIX}${act}?`;
+/** The bag is a set with the first few things. The dispute needs it, because only a set's item can be ‘added again’. */
+export const BAG_KEY = `${KEY_PREFIX}bag`;
+export const CAPTAIN_KEY = `${KEY_PREFIX}captain`;
 
-/** The free board leaves these fields out. */
-export const isSceneKey = (key: string): boolean => key.startsWith(PREFIX);
+/** Outside the scene, pages leave these fields out of the board. */
+export const isSceneKey = (key: string): boolean => key.startsWith(KEY_PREFIX);
 
-/** So many, that the teacher is unlikely to hide them all. */
+/**
+ * The disputed thing comes from the bag. With this many, the teacher is unlikely to have hidden them all as offensive.
+ */
 const BAG_SIZE = 5;
 
-/** A class up to this size would fill no projector with one thing each. */
-const SMALL_CLASS = 8;
+/** In a class up to this size, each student may add several things, or the list would look empty. */
+const MAX_SMALL_CLASS_SIZE = 8;
 const THINGS_IN_SMALL_CLASS = 3;
 
 /** The most that a page lets one student do in one field. Further edits come from a console, and don't count. */
 export const MAX_EDITS_PER_AUTHOR = THINGS_IN_SMALL_CLASS + 1;
 
-export const ANSWERS = {
+/** The answers that students can choose from, when they predict how an act ends. */
+export const GUESS_ANSWERS = {
   split: [
     'Everything from both sides',
     'Only the longer list',
@@ -47,20 +56,20 @@ export const ANSWERS = {
 
 export type ThingEdit = Edit & { readonly action: Extract<BoardAction, { do: 'insert' }> };
 
-/** In causal order, like `edits`. */
+/** The edits that add a thing to this act's list, in causal order like `edits`. */
 export function thingEdits(edits: readonly Edit[], act: ListAct): ThingEdit[] {
   const key = listKey(act);
-  return withinShares(
+  return withinQuotas(
     edits.filter((edit): edit is ThingEdit => edit.action.do === 'insert' && edit.action.key === key),
   );
 }
 
-export const wordsOf = ({ author, action }: ThingEdit): Phrase => ({
+export const phraseOf = ({ author, action }: ThingEdit): Phrase => ({
   by: author.node,
   text: action.item.slice(0, MAX_THING_LENGTH),
 });
 
-/** The things in the set, the oldest first. */
+/** The things in the bag, the oldest first. */
 export function bagOf(edits: readonly Edit[]): Phrase[] {
   return edits.flatMap(({ author, action }) =>
     action.do === 'add' && action.key === BAG_KEY && action.item.length <= MAX_THING_LENGTH
@@ -73,22 +82,24 @@ export function bagOf(edits: readonly Edit[]): Phrase[] {
 export function disputeEdits(edits: readonly Edit[], thing: string): Edit[] {
   const isOfThing = ({ action }: Edit) =>
     (action.do === 'add' || action.do === 'remove') && action.key === BAG_KEY && action.item === thing;
-  return withinShares(
+  return withinQuotas(
     edits.filter((edit) => isOfThing(edit) || (edit.action.do === 'set' && edit.action.key === CAPTAIN_KEY)),
   );
 }
 
 export function disputeOf(edits: readonly Edit[], thing: string): Dispute {
-  const all = disputeEdits(edits, thing);
-  const doing = (what: BoardAction['do']) => all.filter(({ action }) => action.do === what);
-  const authorsOf = (some: readonly Edit[]) => [...new Set(some.map(({ author }) => author.node))];
-  const [additions, named] = [doing('add'), doing('set')];
-  const isAgain = (edit: Edit) => additions.some((other) => other !== edit && knows(edit.seen, other));
+  const relevantEdits = disputeEdits(edits, thing);
+  const editsOfKind = (kind: BoardAction['do']) => relevantEdits.filter(({ action }) => action.do === kind);
+  const authorsOf = (chosenEdits: readonly Edit[]) => [...new Set(chosenEdits.map(({ author }) => author.node))];
+  const [additions, captainEdits] = [editsOfKind('add'), editsOfKind('set')];
+  const isRepeatedAddition = (edit: Edit) => additions.some((other) => other !== edit && hasSeenEdit(edit.seen, other));
   return {
-    removers: authorsOf(doing('remove')),
-    adders: authorsOf(additions.filter(isAgain)),
-    // One who was replaced by somebody who knew of them isn't in the dispute any more.
-    captains: authorsOf(named.filter((edit) => !named.some((other) => other !== edit && knows(other.seen, edit)))),
+    removers: authorsOf(editsOfKind('remove')),
+    adders: authorsOf(additions.filter(isRepeatedAddition)),
+    // Only concurrent captains conflict. One that a causally later edit has overwritten doesn't count.
+    captains: authorsOf(
+      captainEdits.filter((edit) => !captainEdits.some((other) => other !== edit && hasSeenEdit(other.seen, edit))),
+    ),
   };
 }
 
@@ -97,18 +108,18 @@ export function guessesOf(edits: readonly Edit[], act: GuessAct): Map<NodeId, nu
   const guesses = new Map<NodeId, number>();
   for (const { author, action } of edits) {
     if (action.do !== 'set' || action.key !== guessKey(act)) continue;
-    const answer = ANSWERS[act].findIndex((_, index) => index === action.value);
+    const answer = GUESS_ANSWERS[act].findIndex((_, index) => index === action.value);
     if (answer >= 0 && (guesses.has(author.node) || guesses.size < MAX_IN_SCENE)) guesses.set(author.node, answer);
   }
   return guesses;
 }
 
-export function hasWrittenIn(scene: BoardScene, act: Act, edits: readonly Edit[]): boolean {
+export function hasWrittenIn(scene: BoardScene, act: SceneAct, edits: readonly Edit[]): boolean {
   if (act !== 'dispute') return thingEdits(edits, act).length > 0;
   return Object.values(disputeOf(edits, scene.disputed?.text ?? '')).some((nodes: NodeId[]) => nodes.length > 0);
 }
 
-export interface Student {
+export interface SceneStudent {
   readonly id: NodeId;
   /** All edits that their node has, in causal order. */
   readonly edits: readonly Edit[];
@@ -116,52 +127,53 @@ export interface Student {
   readonly classSize: number;
 }
 
-/** What one student's page offers now. Each offer makes the edits for it, and is null if it isn't there. */
+/** The buttons that one student's page offers now. Each is the edits that it makes, or null if it isn't on offer. */
 export interface Offers {
   readonly add: ((text: string) => BoardAction[]) | null;
   readonly guess: { readonly act: GuessAct; readonly choose: (answer: number) => BoardAction[] } | null;
   /** The blue side removes the disputed thing, and the pink side adds it again. Once for each side is enough. */
   readonly disagree: BoardAction[] | null;
-  readonly lead: BoardAction[] | null;
+  /** Names this student as captain, unless their side has one. */
+  readonly becomeCaptain: BoardAction[] | null;
 }
 
-const NOTHING: Offers = { add: null, guess: null, disagree: null, lead: null };
+const NO_OFFERS: Offers = { add: null, guess: null, disagree: null, becomeCaptain: null };
 
-export function offersFor(scene: BoardScene, student: Student): Offers {
+export function offersFor(scene: BoardScene, student: SceneStudent): Offers {
   const { name, act, isApart } = stepOf(scene);
   const side = sideOf(scene, student.id);
-  if (!isOpen(scene) || (isApart && side === null)) return NOTHING;
+  if (!isOpen(scene) || (isApart && side === null)) return NO_OFFERS;
   switch (name) {
     case 'together':
     case 'split':
-      return { ...NOTHING, add: adding(act, student) };
+      return { ...NO_OFFERS, add: offerToAdd(act, student) };
     case 'blue first':
     case 'pink last':
-      return name.startsWith(side!) ? { ...NOTHING, add: adding(act, student) } : NOTHING;
+      return name.startsWith(side!) ? { ...NO_OFFERS, add: offerToAdd(act, student) } : NO_OFFERS;
     case 'predict':
     case 'predict again':
-      return { ...NOTHING, guess: { act, choose: (value) => [{ do: 'set', key: guessKey(act), value }] } };
+      return { ...NO_OFFERS, guess: { act, choose: (value) => [{ do: 'set', key: guessKey(act), value }] } };
     case 'disagree': {
       const item = scene.disputed!.text;
       const { removers, adders, captains } = disputeOf(student.edits, item);
-      const isThere = bagOf(student.edits).some(({ text }) => text === item);
-      const isDue = isThere && (side === 'blue' ? removers : adders).length === 0;
+      const isInBag = bagOf(student.edits).some(({ text }) => text === item);
+      const mayDisagree = isInBag && (side === 'blue' ? removers : adders).length === 0;
       const hasCaptain = captains.some((id) => sideOf(scene, id) === side);
       return {
-        ...NOTHING,
-        disagree: isDue ? [{ do: side === 'blue' ? 'remove' : 'add', key: BAG_KEY, item }] : null,
-        lead: hasCaptain ? null : [{ do: 'set', key: CAPTAIN_KEY, value: student.id }],
+        ...NO_OFFERS,
+        disagree: mayDisagree ? [{ do: side === 'blue' ? 'remove' : 'add', key: BAG_KEY, item }] : null,
+        becomeCaptain: hasCaptain ? null : [{ do: 'set', key: CAPTAIN_KEY, value: student.id }],
       };
     }
     default:
-      return NOTHING;
+      return NO_OFFERS;
   }
 }
 
-/** An unplugged student may add one more, so that there's something to merge when they come back. */
-function adding(act: ListAct, { id, edits, isPlugged, classSize }: Student): Offers['add'] {
-  const allowed = (classSize <= SMALL_CLASS ? THINGS_IN_SMALL_CLASS : 1) + (isPlugged ? 0 : 1);
-  if (thingEdits(edits, act).filter(({ author }) => author.node === id).length >= allowed) return null;
+/** Null once the student has added enough. A disconnected one may add one more, so that there's something to merge. */
+function offerToAdd(act: ListAct, { id, edits, isPlugged, classSize }: SceneStudent): Offers['add'] {
+  const maxThings = (classSize <= MAX_SMALL_CLASS_SIZE ? THINGS_IN_SMALL_CLASS : 1) + (isPlugged ? 0 : 1);
+  if (thingEdits(edits, act).filter(({ author }) => author.node === id).length >= maxThings) return null;
   return (item) => {
     const bag = bagOf(edits);
     const goesInBag = act !== 'clock' && bag.length < BAG_SIZE && bag.every(({ text }) => text !== item);
@@ -172,9 +184,9 @@ function adding(act: ListAct, { id, edits, isPlugged, classSize }: Student): Off
   };
 }
 
-function withinShares<Some extends Edit>(edits: readonly Some[]): Some[] {
+function withinQuotas<Kind extends Edit>(edits: readonly Kind[]): Kind[] {
   const counts = new Map<NodeId, number>();
-  const isWithinShare = ({ author: { node } }: Edit) =>
+  const isWithinQuota = ({ author: { node } }: Edit) =>
     counts.set(node, (counts.get(node) ?? 0) + 1).get(node)! <= MAX_EDITS_PER_AUTHOR;
-  return edits.filter(isWithinShare).slice(0, MAX_IN_SCENE);
+  return edits.filter(isWithinQuota).slice(0, MAX_IN_SCENE);
 }

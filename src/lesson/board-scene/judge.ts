@@ -4,30 +4,31 @@ import {
   type EditId,
   fieldId,
   type FieldKind,
-  idOf,
+  editIdOf,
   mergeSeen,
   type ReplicaKey,
-  type Seen,
+  type VersionVector,
 } from '../../protocols/merge/edit.ts';
 import type { MergeEngine } from '../../protocols/merge/engine.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
-import { compareStamps, LastWriteWins } from '../../protocols/merge/last-write-wins.ts';
+import { compareTimestamps, LastWriteWins } from '../../protocols/merge/last-write-wins.ts';
 import type { BoardScene, DisputeOutcome, ListOutcome, SceneCrdt, Thing, ThingFate } from '../../room/board-scene.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import { ANSWERS, BAG_KEY, CAPTAIN_KEY, disputeEdits, disputeOf, guessesOf, listKey } from './edits.ts';
-import { type GuessAct, type ListAct, type ThingEdit, thingEdits, wordsOf } from './edits.ts';
+import { GUESS_ANSWERS, BAG_KEY, CAPTAIN_KEY, disputeEdits, disputeOf, guessesOf, listKey } from './edits.ts';
+import { type GuessAct, type ListAct, type ThingEdit, thingEdits, phraseOf } from './edits.ts';
 import { sideOf } from './steps.ts';
 
 /**
- * Finds out what became of an act, by giving its real edits to the real engines. A lecture takes seconds, so the slow
- * functions are generators that pause after each edit. README.md has SCENE-6 to SCENE-8.
+ * Works out the result of one act of the board's scene, a guided exercise in which two sides add short texts (‘things’)
+ * to a list while they're split. It replays the act's real edits in the real merge engines. That takes seconds for a
+ * large class, so the slow functions are generators that pause after each edit.
  */
 
 /** What an observer knows of the board. */
 export interface Evidence {
   /** In causal order. */
   readonly edits: readonly Edit[];
-  /** True time. */
+  /** When the edit was really made, whatever its author's clock said. */
   madeAt(edit: Edit): Milliseconds;
   wasUnplugged(edit: Edit): boolean;
 }
@@ -39,10 +40,10 @@ const LWW: EngineFactory = (world) => new LastWriteWins('lww', world);
 export function thingOf(scene: BoardScene, act: ListAct, edit: ThingEdit, evidence: Evidence): Thing {
   const side = act === 'together' ? null : sideOf(scene, edit.author.node);
   const place = evidence.wasUnplugged(edit) ? 'unplugged' : (side ?? 'together');
-  return { ...wordsOf(edit), place, wall: edit.wall, at: evidence.madeAt(edit) };
+  return { ...phraseOf(edit), place, wallClockMs: edit.wallClockMs, at: evidence.madeAt(edit) };
 }
 
-/** The ones among these things that last write wins has, once it has all of them. */
+/** Which of these edits' things are still on the list, once last write wins has merged them all. */
 export function keptByLastWriteWins(act: ListAct, edits: readonly ThingEdit[]): ReadonlySet<EditId> {
   const replay = new Replay(LWW);
   for (const edit of edits) replay.add(edit);
@@ -56,18 +57,19 @@ export function* judgeList(
   crdts: Crdts,
 ): Generator<void, ListOutcome> {
   const edits = thingEdits(evidence.edits, act);
-  const written = edits.map((edit) => ({ edit, thing: thingOf(scene, act, edit, evidence) }));
+  const editedThings = edits.map((edit) => ({ edit, thing: thingOf(scene, act, edit, evidence) }));
   const lww = yield* replayed(LWW, edits);
-  const listOf = (seen: Seen | null) => editsIn(lww.read(seen).engine, 'list', listKey(act));
+  const listOf = (seen: VersionVector | null) => editsIn(lww.read(seen).engine, 'list', listKey(act));
   const merged = listOf(null);
-  const ofSide = (side: Thing['place']) => written.flatMap(({ edit, thing }) => (thing.place === side ? edit : []));
-  const sideLists = { blue: listOf(seenByAny(ofSide('blue'))), pink: listOf(seenByAny(ofSide('pink'))) };
+  const editsOfSide = (side: Thing['place']) =>
+    editedThings.flatMap(({ edit, thing }) => (thing.place === side ? edit : []));
+  const sideLists = { blue: listOf(seenByAny(editsOfSide('blue'))), pink: listOf(seenByAny(editsOfSide('pink'))) };
   const fateOf = (edit: Edit, { place }: Thing): ThingFate => {
-    if (merged.has(idOf(edit))) return 'kept';
-    return (place === 'blue' || place === 'pink') && !sideLists[place].has(idOf(edit)) ? 'overwritten' : 'lost';
+    if (merged.has(editIdOf(edit))) return 'kept';
+    return (place === 'blue' || place === 'pink') && !sideLists[place].has(editIdOf(edit)) ? 'overwritten' : 'lost';
   };
-  const things = written
-    .toSorted((a, b) => compareStamps({ edit: a.edit, at: null }, { edit: b.edit, at: null }))
+  const things = editedThings
+    .toSorted((a, b) => compareTimestamps({ edit: a.edit, hybridTime: null }, { edit: b.edit, hybridTime: null }))
     .map(({ edit, thing }) => ({ ...thing, fate: fateOf(edit, thing) }));
 
   const counts = yield* readEach(crdts, edits, (engine) => ({ kept: editsIn(engine, 'list', listKey(act)).size }));
@@ -79,18 +81,23 @@ export function* judgeList(
   };
 }
 
-export function* judgeDispute(thing: string, { edits: all }: Evidence, crdts: Crdts): Generator<void, DisputeOutcome> {
-  const edits = disputeEdits(all, thing);
+/** In the dispute, one side removes `thing` while the other adds it again, and both write the captain's register. */
+export function* judgeDispute(
+  thing: string,
+  { edits: allEdits }: Evidence,
+  crdts: Crdts,
+): Generator<void, DisputeOutcome> {
+  const edits = disputeEdits(allEdits, thing);
   const engines = new Map<SceneCrdt | 'lww', EngineFactory>([['lww', LWW], ...crdts]);
   const decisions = yield* readEach(engines, edits, (engine) => {
     // A captain is whoever made the edit, so nobody can put words of their own into the table.
-    const named = editsIn(engine, 'value', CAPTAIN_KEY);
+    const visibleEdits = editsIn(engine, 'value', CAPTAIN_KEY);
     return {
       hasThing: engine.value().set.get(BAG_KEY)?.includes(thing) ?? false,
-      captains: [...new Set(edits.flatMap((edit) => (named.has(idOf(edit)) ? edit.author.node : [])))],
+      captains: [...new Set(edits.flatMap((edit) => (visibleEdits.has(editIdOf(edit)) ? edit.author.node : [])))],
     };
   });
-  return { ...disputeOf(all, thing), decisions, guesses: tally(all, 'dispute') };
+  return { ...disputeOf(allEdits, thing), decisions, guesses: tally(allEdits, 'dispute') };
 }
 
 /** Gives the edits to each engine, and reads it. An engine that throws is left out. */
@@ -100,8 +107,8 @@ function* readEach<Name, Reading>(
   read: (engine: MergeEngine) => Reading,
 ): Generator<void, ({ readonly engine: Name } & Reading)[]> {
   const readings = [];
-  for (const [engine, make] of engines) {
-    const replay = yield* replayed(make, edits);
+  for (const [engine, createEngine] of engines) {
+    const replay = yield* replayed(createEngine, edits);
     const merged = replay.read();
     const reading = read(merged.engine);
     if (merged.failure === null) readings.push({ engine, ...reading });
@@ -110,8 +117,8 @@ function* readEach<Name, Reading>(
   return readings;
 }
 
-function* replayed(make: EngineFactory, edits: readonly Edit[]): Generator<void, Replay> {
-  const replay = new Replay(make);
+function* replayed(createEngine: EngineFactory, edits: readonly Edit[]): Generator<void, Replay> {
+  const replay = new Replay(createEngine);
   for (const edit of edits) {
     replay.add(edit);
     yield;
@@ -119,18 +126,20 @@ function* replayed(make: EngineFactory, edits: readonly Edit[]): Generator<void,
   return replay;
 }
 
-/** The edits whose items or values a field shows. */
+/** The ids of the edits whose items or values are visible in a field. */
 function editsIn(engine: MergeEngine, kind: FieldKind, key: string): ReadonlySet<EditId> {
   return new Set(engine.read(fieldId({ kind, key }), kind).atoms.map(({ edit }) => edit));
 }
 
-function seenByAny(edits: readonly Edit[]): Seen {
-  const all = new Map<ReplicaKey, number>();
-  for (const { seen } of edits) mergeSeen(all, seen);
-  return all;
+/** The merged version vector of these edits: everything that any of their authors had seen. */
+function seenByAny(edits: readonly Edit[]): VersionVector {
+  const merged = new Map<ReplicaKey, number>();
+  for (const { seen } of edits) mergeSeen(merged, seen);
+  return merged;
 }
 
+/** For each answer of the act's prediction, how many students chose it. */
 function tally(edits: readonly Edit[], act: GuessAct): number[] {
   const guesses = [...guessesOf(edits, act).values()];
-  return ANSWERS[act].map((_, answer) => guesses.filter((guess) => guess === answer).length);
+  return GUESS_ANSWERS[act].map((_, answer) => guesses.filter((guess) => guess === answer).length);
 }

@@ -1,22 +1,28 @@
-import { idOf } from '../../protocols/merge/edit.ts';
+import { editIdOf } from '../../protocols/merge/edit.ts';
 import type { BoardScene, Dispute, JudgedThing, ListOutcome, Side, Thing } from '../../room/board-scene.ts';
 import type { Phrase } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { ANSWERS, disputeOf, guessesOf, type ListAct, type ThingEdit, thingEdits } from './edits.ts';
+import { GUESS_ANSWERS, disputeOf, guessesOf, type ListAct, type ThingEdit, thingEdits } from './edits.ts';
 import { type Evidence, keptByLastWriteWins, thingOf } from './judge.ts';
 import { CLOCK_AHEAD_MS, sideOf, stepOf } from './steps.ts';
-import { ENGINE_NAMES, type Naming, questionOf, quoted, RULES } from './words.ts';
-import { tellCrdt, tellDispute, tellGuesses, tellLastWriteWins, tellOverwritten } from './words.ts';
+import { ENGINE_NAMES, type Naming, questionOf, quoted, CONFLICT_RULES } from './words.ts';
+import { explainCrdt, explainDispute, guessesText, explainLastWriteWins, explainOverwritten } from './words.ts';
 import { counted, listed } from '../lab-kit/wording.ts';
 
-/** What the projector shows in each step, as plain data. Phones show a result's picture below their own story. */
+/**
+ * What the projector shows in each step of the board's scene, as plain data. In that guided exercise, students add
+ * short texts (‘things’) to a list, are split into a blue and a pink side, and see what last write wins and the CRDTs
+ * keep. `steps.ts` has its acts and steps. Phones show a result's picture, too, below their student's own result.
+ */
 
+/** One thing on a list, drawn as a small label. */
 export interface Chip extends Phrase {
-  /** What is drawn. `text` is what its author wrote. */
-  readonly shown: string;
+  /** What is drawn. It differs from `text`, which its author wrote, if the teacher has hidden that. */
+  readonly displayText: string;
   readonly author: string;
-  /** Colour means the side, and nothing else. */
+  /** The side whose colour it has. Null for no colour. */
   readonly side: Side | null;
+  /** It's drawn as lost or removed. */
   readonly isGone: boolean;
 }
 
@@ -31,10 +37,12 @@ export interface ListPicture {
 /** How much of what somebody wrote while cut off is left in one engine. */
 type Survival = 'kept' | 'lost' | 'partly-lost';
 
-export const survivalOf = (lost: number, written: number): Survival =>
-  lost === 0 ? 'kept' : lost === written ? 'lost' : 'partly-lost';
+export const survivalOf = (lostCount: number, writtenCount: number): Survival =>
+  lostCount === 0 ? 'kept' : lostCount === writtenCount ? 'lost' : 'partly-lost';
 
-/** A student who has written while their plug was out. */
+/**
+ * A student who has written while their node was unplugged: cut off from all others, and not only from the other side.
+ */
 export interface AwayRow {
   readonly by: NodeId;
   readonly name: string;
@@ -44,6 +52,10 @@ export interface AwayRow {
   readonly fate: string;
 }
 
+/**
+ * How one engine resolved the dispute: whether the thing stays that one side removed and the other added again, and who
+ * is captain after each side named one. `rule` is the engine's rule in words, if there was a conflict.
+ */
 export interface DecisionRow {
   readonly engine: string;
   readonly thing: { readonly result: string; readonly rule: string | null };
@@ -53,31 +65,35 @@ export interface DecisionRow {
 
 export interface ScenePicture {
   readonly headline: string;
+  /** The explanation below the headline. */
   readonly why: string | null;
+  /** The answers to choose from, in a step that asks for a prediction. */
   readonly answers: readonly string[];
   readonly lists: readonly ListPicture[];
+  /** Whether the split is drawn between the lists. */
   readonly hasWall: boolean;
   readonly decisions: { readonly thing: string; readonly rows: readonly DecisionRow[] } | null;
-  /** Large, side by side. */
+  /** Counts in words, which are drawn large and side by side. */
   readonly scores: readonly string[];
+  /** The students who wrote while they were unplugged. */
   readonly away: readonly AwayRow[];
-  readonly notes: readonly string[];
+  readonly footnotes: readonly string[];
 }
 
 /** The class as an observer sees it now. */
 export interface LiveClass extends Evidence {
-  /** Sleepers aren't waited for. */
+  /** The nodes whose pages run. The class doesn't wait for phones that are asleep. */
   readonly awake: readonly NodeId[];
-  /** Whether any node whose plug is in has this edit. */
+  /** Whether any node that isn't unplugged has this edit. */
   hasArrived(edit: ThingEdit): boolean;
 }
 
 export interface Wording extends Naming {
-  /** '10:42:07', or exactly: '10:42:07.310'. */
-  timeOf(wall: Milliseconds, isExact: boolean): string;
+  /** Formats a time as '10:42:07' or, if `isExact`, as '10:42:07.310'. */
+  timeOf(wallClockMs: Milliseconds, isExact: boolean): string;
 }
 
-const BLANK = {
+const BLANK_PICTURE = {
   why: null,
   answers: [],
   lists: [],
@@ -85,7 +101,7 @@ const BLANK = {
   decisions: null,
   scores: [],
   away: [],
-  notes: [],
+  footnotes: [],
 } satisfies Omit<ScenePicture, 'headline'>;
 
 const SIDES = ['blue', 'pink'] as const;
@@ -94,7 +110,7 @@ const SIDE_TITLES = { blue: 'Blue side', pink: 'Pink side' };
 /** A sentence quotes this many things or names, and counts the rest. */
 const MAX_QUOTED = 3;
 
-const MEETING = 'The wall is down, and the two sides are meeting again…';
+const MERGING_HEADLINE = 'The wall is down, and the two sides are meeting again…';
 
 export function pictureOf(scene: BoardScene, live: LiveClass, wording: Wording): ScenePicture {
   const { name, act, isApart } = stepOf(scene);
@@ -103,21 +119,21 @@ export function pictureOf(scene: BoardScene, live: LiveClass, wording: Wording):
   if (act === 'together') return togetherPicture(scene, live, wording);
 
   if (name === 'predict' || name === 'predict again') {
-    const frozen = scene.outcomes[act]?.guesses;
+    const finalGuesses = scene.outcomes[act]?.guesses;
     const guessers = guessesOf(live.edits, act);
-    const answered = frozen?.reduce((sum, count) => sum + count, 0) ?? guessers.size;
-    const count = frozen
-      ? `${answered} answered.`
-      : `${answered} of ${together(live.awake, guessers.keys())} have answered.`;
+    const answerCount = finalGuesses?.reduce((sum, count) => sum + count, 0) ?? guessers.size;
+    const status = finalGuesses
+      ? `${answerCount} answered.`
+      : `${answerCount} of ${unionSize(live.awake, guessers.keys())} have answered.`;
     const question = questionOf(act, scene.disputed ? quoted(scene.disputed, wording) : '');
-    return { ...BLANK, ...question, answers: ANSWERS[act], scores: [count] };
+    return { ...BLANK_PICTURE, ...question, answers: GUESS_ANSWERS[act], scores: [status] };
   }
 
   const apart = act === 'dispute' ? disputePicture(scene, live, wording) : apartPicture(scene, act, live, wording);
-  return isApart ? apart : { ...apart, headline: MEETING, why: null, hasWall: false };
+  return isApart ? apart : { ...apart, headline: MERGING_HEADLINE, why: null, hasWall: false };
 }
 
-/** Null unless the step shows a result, and that has been written. */
+/** Null unless the step shows a result, and that result has been worked out. */
 export function resultPictureOf(scene: BoardScene, wording: Wording): ScenePicture | null {
   const { name, act, isApart } = stepOf(scene);
   if (act === 'together' || isApart) return null;
@@ -130,10 +146,10 @@ export function resultPictureOf(scene: BoardScene, wording: Wording): ScenePictu
 export function chipOf(thing: Pick<Thing, 'by' | 'text' | 'place'>, naming: Naming): Chip {
   const { by, text, place } = thing;
   const side = place === 'blue' || place === 'pink' ? place : null;
-  return { by, text, shown: naming.textOf(thing), author: naming.nameOf(by), side, isGone: false };
+  return { by, text, displayText: naming.textOf(thing), author: naming.nameOf(by), side, isGone: false };
 }
 
-/** Nothing is compared here, unless somebody has unplugged, written, and come back. */
+/** Before the first split, engines are only compared if somebody has unplugged, written, and come back. */
 function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): ScenePicture {
   const written = thingEdits(live.edits, 'together').map((edit) => ({
     edit,
@@ -150,33 +166,34 @@ function togetherPicture(scene: BoardScene, live: LiveClass, wording: Wording): 
     : null;
   const away = written.flatMap((each): AwayThing[] => {
     if (each.thing.place !== 'unplugged') return [];
-    return [{ ...each.thing, fate: !each.hasArrived ? null : kept!.has(idOf(each.edit)) ? 'kept' : 'lost' }];
+    return [{ ...each.thing, fate: !each.hasArrived ? null : kept!.has(editIdOf(each.edit)) ? 'kept' : 'lost' }];
   });
   const things = arrived.map(({ thing }) => thing);
-  const status = haveWritten(
+  const status = writtenStatus(
     live.awake,
     written.map(({ thing }) => thing),
   );
   const chips = things.map((thing) => chipOf(thing, wording));
   return {
-    ...BLANK,
+    ...BLANK_PICTURE,
     headline: scene.task,
     lists: [{ side: null, title: 'Your list', status, detail: null, chips }],
     away: awayRows(away, wording, 'both'),
-    notes: kept
+    footnotes: kept
       ? [`This is the CRDT’s list. Last write wins only has ${kept.size} of its ${counted(things.length, 'thing')}.`]
       : [],
   };
 }
 
 function apartPicture(scene: BoardScene, act: Exclude<ListAct, 'together'>, live: LiveClass, wording: Wording) {
-  const frozen = scene.outcomes[act]?.things;
-  const things: readonly Thing[] = frozen ?? thingEdits(live.edits, act).map((edit) => thingOf(scene, act, edit, live));
+  const finalThings = scene.outcomes[act]?.things;
+  const things: readonly Thing[] =
+    finalThings ?? thingEdits(live.edits, act).map((edit) => thingOf(scene, act, edit, live));
   const { name } = stepOf(scene);
   const lists = SIDES.map((side): ListPicture => {
-    const own = things.filter(({ place }) => place === side);
+    const theirThings = things.filter(({ place }) => place === side);
     const isOnSide = (id: NodeId) => sideOf(scene, id) === side;
-    const count = haveWritten(
+    const writtenText = writtenStatus(
       live.awake.filter(isOnSide),
       things.filter(({ by }) => isOnSide(by)),
     );
@@ -184,15 +201,15 @@ function apartPicture(scene: BoardScene, act: Exclude<ListAct, 'together'>, live
     return {
       side,
       title: SIDE_TITLES[side],
-      status: frozen ? counted(own.length, 'thing') : waits ? 'waits' : count,
+      status: finalThings ? counted(theirThings.length, 'thing') : waits ? 'waits' : writtenText,
       detail: null,
-      chips: own.map((thing) => chipOf(thing, wording)),
+      chips: theirThings.map((thing) => chipOf(thing, wording)),
     };
   });
   const away = things.flatMap((thing) => (thing.place === 'unplugged' ? { ...thing, fate: null } : []));
-  const before = thingEdits(live.edits, 'together').map((edit) => thingOf(scene, 'together', edit, live));
-  const ahead = `The blue side’s clocks are now ${CLOCK_AHEAD_MS / 60_000} minutes ahead`;
-  const words =
+  const olderThings = thingEdits(live.edits, 'together').map((edit) => thingOf(scene, 'together', edit, live));
+  const clockSentence = `The blue side’s clocks are now ${CLOCK_AHEAD_MS / 60_000} minutes ahead`;
+  const caption =
     act === 'split'
       ? {
           headline: `You are split. ${scene.task}`,
@@ -203,17 +220,17 @@ function apartPicture(scene: BoardScene, act: Exclude<ListAct, 'together'>, live
             name === 'blue first'
               ? 'You are split again. The blue side writes first.'
               : 'Now the pink side writes, last.',
-          why: `${ahead}. Add one thing to a new list.`,
+          why: `${clockSentence}. Add one thing to a new list.`,
         };
-  const hasBefore = act === 'split' && before.length > 0;
+  const hasBefore = act === 'split' && olderThings.length > 0;
   return {
-    ...BLANK,
-    ...words,
+    ...BLANK_PICTURE,
+    ...caption,
     lists,
     hasWall: true,
     away: awayRows(away, wording, 'none'),
-    notes: hasBefore
-      ? [`From before the split, both sides have ${someOf(before.map((each) => quoted(each, wording)))}.`]
+    footnotes: hasBefore
+      ? [`From before the split, both sides have ${shortList(olderThings.map((each) => quoted(each, wording)))}.`]
       : [],
   };
 }
@@ -221,38 +238,39 @@ function apartPicture(scene: BoardScene, act: Exclude<ListAct, 'together'>, live
 function lastWritePicture(outcome: ListOutcome, wording: Wording): ScenePicture {
   const { things, before, guesses } = outcome;
   const [blue, pink] = SIDES.map((side) => things.findLast(({ place }) => place === side));
-  const isClose = blue !== undefined && pink !== undefined && Math.abs(blue.wall - pink.wall) < 1_000;
+  // If the sides' last writes are less than a second apart, their times need milliseconds to show which was later.
+  const isClose = blue !== undefined && pink !== undefined && Math.abs(blue.wallClockMs - pink.wallClockMs) < 1_000;
   const lists = SIDES.map((side): ListPicture => {
-    const own = things.filter(({ place }) => place === side);
-    const last = own.at(-1);
-    const has = (fate: JudgedThing['fate']) => own.some((thing) => thing.fate === fate);
+    const theirThings = things.filter(({ place }) => place === side);
+    const last = theirThings.at(-1);
+    const has = (fate: JudgedThing['fate']) => theirThings.some((thing) => thing.fate === fate);
     const status = !has('kept') ? 'thrown away' : has('lost') ? 'partly lost' : 'everybody has it now';
     return {
       side,
       title: `${SIDE_TITLES[side]}’s list`,
       status: last ? status : 'nothing new',
       detail: last
-        ? `Last saved by ${wording.nameOf(last.by)}, whose clock said ${wording.timeOf(last.wall, isClose)}`
+        ? `Last saved by ${wording.nameOf(last.by)}, whose clock said ${wording.timeOf(last.wallClockMs, isClose)}`
         : null,
-      chips: own.map((thing) => ({
+      chips: theirThings.map((thing) => ({
         ...chipOf(thing, wording),
         isGone: thing.fate !== 'kept',
       })),
     };
   });
   const overwritten = things.filter(({ fate }) => fate === 'overwritten').map((thing) => quoted(thing, wording));
-  const notes = [
-    overwritten.length > 0 && tellOverwritten(someOf(overwritten), overwritten.length),
-    [before > 0 && `Both lists also have the ${counted(before, 'thing')} from before.`, tellGuesses('split', guesses)]
+  const footnotes = [
+    overwritten.length > 0 && explainOverwritten(shortList(overwritten), overwritten.length),
+    [before > 0 && `Both lists also have the ${counted(before, 'thing')} from before.`, guessesText('split', guesses)]
       .filter(Boolean)
       .join(' '),
   ];
   return {
-    ...BLANK,
-    ...tellLastWriteWins(outcome, wording),
+    ...BLANK_PICTURE,
+    ...explainLastWriteWins(outcome, wording),
     lists,
     away: awayRows(withoutSide(things), wording, 'last write wins'),
-    notes: notes.filter((note): note is string => Boolean(note)),
+    footnotes: footnotes.filter((footnote): footnote is string => Boolean(footnote)),
   };
 }
 
@@ -262,8 +280,8 @@ function crdtPicture(outcome: ListOutcome, wording: Wording): ScenePicture {
   const chips = things.map((thing) => chipOf(thing, wording));
   const status = before > 0 ? `the list also has its ${counted(before, 'older thing')}` : '';
   return {
-    ...BLANK,
-    ...tellCrdt(outcome),
+    ...BLANK_PICTURE,
+    ...explainCrdt(outcome),
     lists: [{ side: null, title: 'Added while you were split', status, detail: null, chips }],
     away: awayRows(withoutSide(things), wording, 'both'),
   };
@@ -274,27 +292,27 @@ function disputePicture(scene: BoardScene, live: LiveClass, wording: Wording): S
   const thing = quoted(disputed, wording);
   const { removers, adders, captains }: Dispute = scene.outcomes.dispute ?? disputeOf(live.edits, disputed.text);
   const lists = SIDES.map((side): ListPicture => {
-    const [doers, verb] = side === 'blue' ? [removers, 'removed it'] : [adders, 'added it again'];
-    const named = captains.filter((id) => sideOf(scene, id) === side);
-    const chip = chipOf({ ...disputed, place: doers.length > 0 ? side : 'together' }, wording);
+    const [authors, verb] = side === 'blue' ? [removers, 'removed it'] : [adders, 'added it again'];
+    const sideCaptains = captains.filter((id) => sideOf(scene, id) === side);
+    const chip = chipOf({ ...disputed, place: authors.length > 0 ? side : 'together' }, wording);
     const captainChip = (by: NodeId): Chip => ({
       ...chip,
       by,
       text: '',
-      shown: `Captain: ${wording.nameOf(by)}`,
+      displayText: `Captain: ${wording.nameOf(by)}`,
       author: '',
       side,
     });
     return {
       side,
       title: SIDE_TITLES[side],
-      status: doers.length > 0 ? `${namesOf(doers, wording)} ${verb}` : 'hasn’t touched it yet',
+      status: authors.length > 0 ? `${namesOf(authors, wording)} ${verb}` : 'hasn’t touched it yet',
       detail: null,
-      chips: [{ ...chip, author: '', isGone: side === 'blue' && doers.length > 0 }, ...named.map(captainChip)],
+      chips: [{ ...chip, author: '', isGone: side === 'blue' && authors.length > 0 }, ...sideCaptains.map(captainChip)],
     };
   });
   return {
-    ...BLANK,
+    ...BLANK_PICTURE,
     headline: `You are split again. Blue: remove ${thing}. Pink: add it again.`,
     why: 'And the class needs one captain, so each side names one. Who dares?',
     lists,
@@ -307,7 +325,7 @@ function decisionPicture({ outcomes: { dispute }, disputed }: BoardScene, wordin
   const { removers, adders, captains } = dispute;
   const thing = quoted(disputed!, wording);
   const rows = dispute.decisions.map(({ engine, hasThing, captains: kept }): DecisionRow => {
-    const rules = RULES[engine];
+    const rules = CONFLICT_RULES[engine];
     return {
       engine: ENGINE_NAMES[engine],
       thing: {
@@ -324,53 +342,64 @@ function decisionPicture({ outcomes: { dispute }, disputed }: BoardScene, wordin
       },
     };
   });
-  const guesses = tellGuesses('dispute', dispute.guesses);
-  return { ...BLANK, ...tellDispute(dispute, thing), decisions: { thing, rows }, notes: guesses ? [guesses] : [] };
+  const guesses = guessesText('dispute', dispute.guesses);
+  return {
+    ...BLANK_PICTURE,
+    ...explainDispute(dispute, thing),
+    decisions: { thing, rows },
+    footnotes: guesses ? [guesses] : [],
+  };
 }
 
-/** Its fate is null until it has met the others. */
+/** A thing that was written while unplugged. Its fate is null until it has reached the other nodes. */
 type AwayThing = Thing & { readonly fate: JudgedThing['fate'] | null };
 
-/** Besides the unplugged, that's a latecomer who wrote in the console before they had a side. */
+/** The things of authors who were unplugged, and of latecomers who wrote in the console before they had a side. */
 const withoutSide = (things: readonly JudgedThing[]) =>
   things.filter(({ place }) => place !== 'blue' && place !== 'pink');
 
-function awayRows(things: readonly AwayThing[], naming: Naming, tells: 'none' | 'last write wins' | 'both'): AwayRow[] {
+function awayRows(
+  things: readonly AwayThing[],
+  naming: Naming,
+  shownEngines: 'none' | 'last write wins' | 'both',
+): AwayRow[] {
   return [...new Set(things.map(({ by }) => by))].map((by) => {
-    const own = things.filter((thing) => thing.by === by);
-    const lost = own.filter(({ fate }) => fate === 'lost').length;
-    const them = own.length === 1 ? 'it' : 'them';
-    const lww =
-      lost === 0 ? `Last write wins kept ${them}` : `Last write wins lost ${lost === own.length ? them : lost}`;
-    const fate = tells === 'both' ? `${lww}. The CRDT kept ${them}.` : `${lww}.`;
-    const survival = survivalOf(lost, own.length);
-    const isUnmerged = own.some((thing) => thing.fate === null);
+    const theirThings = things.filter((thing) => thing.by === by);
+    const lostCount = theirThings.filter(({ fate }) => fate === 'lost').length;
+    const them = theirThings.length === 1 ? 'it' : 'them';
+    const lwwText =
+      lostCount === 0
+        ? `Last write wins kept ${them}`
+        : `Last write wins lost ${lostCount === theirThings.length ? them : lostCount}`;
+    const fate = shownEngines === 'both' ? `${lwwText}. The CRDT kept ${them}.` : `${lwwText}.`;
+    const survival = survivalOf(lostCount, theirThings.length);
+    const isUnmerged = theirThings.some((thing) => thing.fate === null);
     return {
       by,
       name: naming.nameOf(by),
-      chips: own.map((thing) => ({
+      chips: theirThings.map((thing) => ({
         ...chipOf(thing, naming),
-        isGone: tells === 'last write wins' && thing.fate === 'lost',
+        isGone: shownEngines === 'last write wins' && thing.fate === 'lost',
       })),
       outcome: isUnmerged ? 'unmerged' : `lww-${survival}-crdt-kept`,
-      fate: tells === 'none' ? '' : isUnmerged ? 'Still unplugged.' : fate,
+      fate: shownEngines === 'none' ? '' : isUnmerged ? 'Still unplugged.' : fate,
     };
   });
 }
 
-/** Those who have written count even if they sleep now. */
-function haveWritten(awake: readonly NodeId[], things: readonly Phrase[]): string {
+/** A text such as ‘3 of 7 have written’. Students who have written count even if their phones are asleep now. */
+function writtenStatus(awake: readonly NodeId[], things: readonly Phrase[]): string {
   const writers = new Set(things.map(({ by }) => by));
-  return `${writers.size} of ${together(awake, writers)} ${writers.size === 1 ? 'has' : 'have'} written`;
+  return `${writers.size} of ${unionSize(awake, writers)} ${writers.size === 1 ? 'has' : 'have'} written`;
 }
 
-const together = (some: Iterable<NodeId>, others: Iterable<NodeId>) => new Set([...some, ...others]).size;
+const unionSize = (some: Iterable<NodeId>, others: Iterable<NodeId>) => new Set([...some, ...others]).size;
 
-const someOf = (all: readonly string[], max = MAX_QUOTED) =>
-  listed(all.length > max ? [...all.slice(0, max - 1), `${all.length - max + 1} more`] : all);
+const shortList = (texts: readonly string[], max = MAX_QUOTED) =>
+  listed(texts.length > max ? [...texts.slice(0, max - 1), `${texts.length - max + 1} more`] : texts);
 
 const namesOf = (ids: readonly NodeId[], naming: Naming) =>
-  someOf(
+  shortList(
     ids.map((id) => naming.nameOf(id)),
     2,
   );

@@ -3,17 +3,29 @@ import type { BoardScene, Side } from '../../room/board-scene.ts';
 import type { Phrase } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
-/** The steps of the board's scene, and how ‘Next’ and ‘Back’ move through them. README.md has SCENE-1 to SCENE-3. */
+/**
+ * The board's scene is a guided exercise: students add short texts (‘things’) to a shared list, are split into a blue
+ * and a pink side, and see what is left when the sides are merged. This file has its steps, and how ‘Next’ and ‘Back’
+ * move through them. A scene shows its `step`, while its split (`wall`) follows the furthest step so far, `reached`.
+ */
 
 export const DEFAULT_TASK = 'What shall we take on the trip? Add one thing.';
 
-/** Longer than a teacher talks between the two sides' turns. */
+/**
+ * How far ahead the blue side's clocks are set in the last act: longer than a teacher talks between the sides' turns.
+ */
 export const CLOCK_AHEAD_MS: Milliseconds = 10 * 60_000;
 
-/** After the first, each act splits the class, lets it write, and heals it. */
-export type Act = 'together' | 'split' | 'dispute' | 'clock';
+/**
+ * An act is a few steps that make one point. After the first, each splits the class, lets it write, and heals it: with
+ * plain additions, with conflicting edits, and with a wrong clock.
+ */
+export type SceneAct = 'together' | 'split' | 'dispute' | 'clock';
 
-/** `label` is what the button says that leads to a step. The class may read it, so it gives nothing away. */
+/**
+ * `isApart` says whether the class is split. `label` is the text of the button that leads to the step: the class may
+ * read it, so it gives nothing away.
+ */
 export const STEPS = [
   { name: 'together', act: 'together', isApart: false, label: '' },
   { name: 'split', act: 'split', isApart: true, label: 'Split in two' },
@@ -26,16 +38,16 @@ export const STEPS = [
   { name: 'blue first', act: 'clock', isApart: true, label: 'What if a clock is wrong?' },
   { name: 'pink last', act: 'clock', isApart: true, label: 'The pink side’s turn' },
   { name: 'clock wins', act: 'clock', isApart: false, label: 'Heal' },
-] as const satisfies readonly { name: string; act: Act; isApart: boolean; label: string }[];
+] as const satisfies readonly { name: string; act: SceneAct; isApart: boolean; label: string }[];
 
-export type Step = (typeof STEPS)[number];
-export type StepName = Step['name'];
+export type SceneStep = (typeof STEPS)[number];
+export type SceneStepName = SceneStep['name'];
 
-export const stepOf = ({ step }: BoardScene): Step => STEPS[step]!;
+export const stepOf = ({ step }: BoardScene): SceneStep => STEPS[step]!;
 
-/** What a move needs to know of the class. */
-export interface Cast {
-  /** All nodes of the room, by name. */
+/** What `forward` needs to know of the class. */
+export interface SceneClass {
+  /** All nodes of the room, sorted by name. */
   readonly nodes: readonly NodeId[];
   /** A thing that the sides can disagree about. Null if nobody has added any. */
   readonly disputable: Phrase | null;
@@ -54,14 +66,14 @@ export function nextLabel(scene: BoardScene): string | null {
   return scene.step < scene.reached ? 'Go on' : STEPS[scene.step + 1]!.label;
 }
 
-/** Whether students can still write or answer in the shown step. Once the sides have met, an act stands still. */
+/** Whether students can still write or answer in the shown step. Once an act's sides have merged, they can't. */
 export function isOpen(scene: BoardScene): boolean {
   const furthest = STEPS[scene.reached]!;
   return stepOf(scene).act === furthest.act && (furthest.isApart || furthest.act === 'together');
 }
 
-/** The act whose sides have just been healed, until its outcome is written. */
-export function actToJudge({ reached, outcomes }: BoardScene): Exclude<Act, 'together'> | null {
+/** The act whose split has just been healed, if its outcome hasn't been worked out yet. */
+export function actToJudge({ reached, outcomes }: BoardScene): Exclude<SceneAct, 'together'> | null {
   const { act, isApart } = STEPS[reached]!;
   return act === 'together' || isApart || outcomes[act] ? null : act;
 }
@@ -71,42 +83,48 @@ export function sideOf({ sides }: Pick<BoardScene, 'sides'>, id: NodeId): Side |
   return sides.pink.includes(id) ? 'pink' : null;
 }
 
-export function forward(scene: BoardScene, { nodes, disputable }: Cast): BoardScene {
+export function forward(scene: BoardScene, { nodes, disputable }: SceneClass): BoardScene {
   if (isOver(scene) || actToJudge(scene) !== null) return scene;
-  const isNew = scene.step === scene.reached;
-  const disputed = isNew && stepOf(scene).name === 'crdt' ? disputable : scene.disputed;
+  const isAtFurthest = scene.step === scene.reached;
+  const disputed = isAtFurthest && stepOf(scene).name === 'crdt' ? disputable : scene.disputed;
   const step = neighbouringStep({ ...scene, disputed }, 1);
-  if (!isNew) return { ...scene, step };
-  const raisesWall = scene.wall === null && STEPS[step]!.isApart;
-  return reach({ ...scene, disputed, sides: raisesWall ? sidesFor(nodes, scene.sides) : scene.sides }, step);
+  if (!isAtFurthest) return { ...scene, step };
+  const beginsSplit = scene.wall === null && STEPS[step]!.isApart;
+  return reach({ ...scene, disputed, sides: beginsSplit ? sidesFor(nodes, scene.sides) : scene.sides }, step);
 }
 
-/** @param hasWritten whether anybody has written in the furthest act. If not, a click too many is simply taken back */
+/**
+ * @param hasWritten whether anybody has written in the furthest act. If so, ‘Back’ only shows the earlier step. If not,
+ * it also undoes the step's split
+ */
 export function backward(scene: BoardScene, hasWritten: boolean): BoardScene {
   if (scene.step === 0) return scene;
   const step = neighbouringStep(scene, -1);
-  const takesBack = scene.step === scene.reached && stepOf(scene).isApart && !hasWritten;
-  return takesBack ? reach(scene, step) : { ...scene, step };
+  const undoesStep = scene.step === scene.reached && stepOf(scene).isApart && !hasWritten;
+  return undoesStep ? reach(scene, step) : { ...scene, step };
 }
 
-/** The teacher has drawn a wall instead of pressing ‘Next’. */
+/**
+ * Enters the first split with the teacher's own sides, if they have split the class by hand instead of pressing ‘Next’.
+ */
 export function splitInto(scene: BoardScene, [blue, pink]: readonly [NodeId[], NodeId[]]): BoardScene {
   return reach({ ...scene, sides: { blue, pink } }, 1);
 }
 
 /** Gives each latecomer a place on the smaller side. Returns the same scene if there's none. */
 export function withLatecomers(scene: BoardScene, nodes: readonly NodeId[]): BoardScene {
-  const sides = scene.wall === null ? scene.sides : seated(nodes, scene.sides);
+  const sides = scene.wall === null ? scene.sides : assignSides(nodes, scene.sides);
   return sides === scene.sides ? scene : { ...scene, sides };
 }
 
-/** A class that has nothing to disagree about skips that act. */
+/** The next or the previous step. If the class has no thing to disagree about, the dispute is skipped. */
 function neighbouringStep({ step, disputed }: BoardScene, direction: 1 | -1): number {
-  let found = step + direction;
-  if (disputed === null) while (STEPS[found]!.act === 'dispute') found += direction;
-  return found;
+  let index = step + direction;
+  if (disputed === null) while (STEPS[index]!.act === 'dispute') index += direction;
+  return index;
 }
 
+/** Makes this step both the shown and the furthest one, and splits or heals the class to match. */
 function reach(scene: BoardScene, step: number): BoardScene {
   const { act, isApart } = STEPS[step]!;
   const wall = isApart ? { blueAheadMs: act === 'clock' ? CLOCK_AHEAD_MS : 0 } : null;
@@ -116,15 +134,20 @@ function reach(scene: BoardScene, step: number): BoardScene {
 /** Everybody stays on their side, unless one side has nobody left. */
 function sidesFor(nodes: readonly NodeId[], sides: BoardScene['sides']): BoardScene['sides'] {
   const [blue, pink] = [sides.blue, sides.pink].map((side) => side.filter((id) => nodes.includes(id)));
-  return seated(nodes, blue!.length > 0 && pink!.length > 0 ? { blue: blue!, pink: pink! } : { blue: [], pink: [] });
+  return assignSides(
+    nodes,
+    blue!.length > 0 && pink!.length > 0 ? { blue: blue!, pink: pink! } : { blue: [], pink: [] },
+  );
 }
 
-/** Those who have left keep their place, because their things still count for that side. */
-function seated(nodes: readonly NodeId[], sides: BoardScene['sides']): BoardScene['sides'] {
-  const present = (side: readonly NodeId[]) => side.filter((id) => nodes.includes(id)).length;
+/**
+ * Puts each node without a side on the smaller one. Nodes that have left stay listed, because their things still count.
+ */
+function assignSides(nodes: readonly NodeId[], sides: BoardScene['sides']): BoardScene['sides'] {
+  const presentCount = (side: readonly NodeId[]) => side.filter((id) => nodes.includes(id)).length;
   return nodes.reduce((before, id) => {
     if (sideOf({ sides: before }, id) !== null) return before;
-    const smaller = present(before.pink) < present(before.blue) ? 'pink' : 'blue';
+    const smaller = presentCount(before.pink) < presentCount(before.blue) ? 'pink' : 'blue';
     return before[smaller].length < MAX_IN_SCENE ? { ...before, [smaller]: [...before[smaller], id] } : before;
   }, sides);
 }

@@ -1,18 +1,22 @@
 import type { DisputeOutcome, JudgedThing, ListOutcome, SceneCrdt } from '../../room/board-scene.ts';
 import type { Phrase } from '../../room/hidden.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { ANSWERS, type GuessAct } from './edits.ts';
+import { GUESS_ANSWERS, type GuessAct } from './edits.ts';
 import { counted, listed } from '../lab-kit/wording.ts';
 
-/** What projector and phones say about an outcome. Every sentence is made from it, so none can be false. */
+/**
+ * The sentences of the board's scene, a guided exercise in which a blue and a pink side add short texts (‘things’) to a
+ * list while they're split, and are then merged. Each sentence is made from the outcome of the real merge. A thing's
+ * `wallClockMs` is its author's timestamp, and `at` is when it was really written.
+ */
 
 export interface Naming {
   nameOf(id: NodeId): string;
   /** A student's words, unless the teacher has hidden them. */
-  textOf(words: Phrase): string;
+  textOf(phrase: Phrase): string;
 }
 
-export interface Telling {
+export interface Caption {
   readonly headline: string;
   readonly why: string;
 }
@@ -25,8 +29,13 @@ export const ENGINE_NAMES: { readonly [Name in SceneCrdt | 'lww']: string } = {
   loro: 'Loro',
 };
 
-/** How each decides about the disputed thing, and about the captain. */
-export const RULES: { readonly [Name in SceneCrdt | 'lww']: { readonly thing: string; readonly captain: string } } = {
+/**
+ * How each engine resolves a concurrent removal and addition of one thing, and two concurrent writes of a register,
+ * which holds the name of a captain.
+ */
+export const CONFLICT_RULES: {
+  readonly [Name in SceneCrdt | 'lww']: { readonly thing: string; readonly captain: string };
+} = {
   lww: { thing: 'the later tap wins', captain: 'the later tap wins' },
   crdt: { thing: 'adding always wins', captain: 'all stay until you choose' },
   yjs: { thing: 'adding always wins', captain: 'the phone with the higher id wins' },
@@ -34,12 +43,12 @@ export const RULES: { readonly [Name in SceneCrdt | 'lww']: { readonly thing: st
   loro: { thing: 'the edit with the higher count wins', captain: 'the edit with the higher count wins' },
 };
 
-/** True times come from different phones' notes, so smaller differences mean nothing. */
+/** The real times of edits on different phones are only estimates, so smaller differences than this mean nothing. */
 const CLEARLY_EARLIER_MS: Milliseconds = 1_000;
 
-export const quoted = (words: Phrase, naming: Naming): string => `‘${naming.textOf(words)}’`;
+export const quoted = (phrase: Phrase, naming: Naming): string => `‘${naming.textOf(phrase)}’`;
 
-export function questionOf(act: GuessAct, disputed: string): Telling {
+export function questionOf(act: GuessAct, disputed: string): Caption {
   return act === 'split'
     ? {
         headline: 'The sides are about to meet again. What will be left?',
@@ -51,7 +60,8 @@ export function questionOf(act: GuessAct, disputed: string): Telling {
       };
 }
 
-export function tellLastWriteWins({ things }: ListOutcome, naming: Naming): Telling {
+export function explainLastWriteWins({ things }: ListOutcome, naming: Naming): Caption {
+  // The things are sorted by their timestamps, so the last one is the write that won.
   const winner = things.at(-1);
   if (winner === undefined)
     return {
@@ -69,60 +79,62 @@ export function tellLastWriteWins({ things }: ListOutcome, naming: Naming): Tell
     };
 
   const { place } = lost[0]!;
-  const ofPlace = things.filter((thing) => thing.place === place);
+  const thingsOfPlace = things.filter((thing) => thing.place === place);
   const isWholeSide =
     (place === 'blue' || place === 'pink') &&
     lost.every((thing) => thing.place === place) &&
-    ofPlace.every(({ fate }) => fate !== 'kept');
-  const { length } = isWholeSide ? ofPlace : things.filter(({ fate }) => fate !== 'kept');
-  const gone = `${isWholeSide ? `The ${place} side’s ` : ''}${counted(length, 'thing')} ${length === 1 ? 'is' : 'are'} gone.`;
+    thingsOfPlace.every(({ fate }) => fate !== 'kept');
+  const { length } = isWholeSide ? thingsOfPlace : things.filter(({ fate }) => fate !== 'kept');
+  const lossSentence = `${isWholeSide ? `The ${place} side’s ` : ''}${counted(length, 'thing')} ${length === 1 ? 'is' : 'are'} gone.`;
   const reallyLast = lost.reduce((a, b) => (b.at > a.at ? b : a));
   if (!wonByClock(winner, reallyLast))
     return {
-      headline: `Last write wins kept one list. ${gone}`,
+      headline: `Last write wins kept one list. ${lossSentence}`,
       why: `The network is back. By this rule, every write saves the whole list, and ${name} saved last. So that list replaced the other on every phone.`,
     };
-  const first = winner.place === 'blue' || winner.place === 'pink' ? `The ${winner.place} side` : name;
+  const subject = winner.place === 'blue' || winner.place === 'pink' ? `The ${winner.place} side` : name;
   return {
-    headline: `${first} wrote first, and still won. ${gone}`,
-    why: `${name} saved ${span(reallyLast.at - winner.at)} before ${naming.nameOf(reallyLast.by)}, but ${name}’s clock was ${span(skewOf(winner) - skewOf(reallyLast))} ahead. The rule ‘last write wins’ believes the clock.`,
+    headline: `${subject} wrote first, and still won. ${lossSentence}`,
+    why: `${name} saved ${durationText(reallyLast.at - winner.at)} before ${naming.nameOf(reallyLast.by)}, but ${name}’s clock was ${durationText(skewOf(winner) - skewOf(reallyLast))} ahead. The rule ‘last write wins’ believes the clock.`,
   };
 }
 
-export const tellOverwritten = (things: string, count: number): string =>
+export const explainOverwritten = (things: string, count: number): string =>
   `Not because of the split: ${things} had already been overwritten by ${count === 1 ? 'another write' : 'other writes'} on the same side.`;
 
-export function tellCrdt({ things, crdts }: ListOutcome): Telling & { readonly scores: readonly [string, string] } {
-  const all = things.length;
+export function explainCrdt({ things, crdts }: ListOutcome): Caption & { readonly scores: readonly [string, string] } {
+  const total = things.length;
   const kept = crdts[0]?.kept ?? 0;
-  const score = (count: number) => `${count} of ${all}`;
-  const others = crdts.slice(1).map(({ engine, kept: count }) => ({ name: ENGINE_NAMES[engine], count }));
-  const libraries = others.every(({ count }) => count === kept)
-    ? listed(others.map(({ name }) => name))
-    : listed(others.map(({ name, count }) => `${name} (${count})`));
-  const everything = all === 1 ? 'the one thing' : `all ${all} things`;
+  const score = (count: number) => `${count} of ${total}`;
+  const libraryScores = crdts.slice(1).map(({ engine, kept: count }) => ({ name: ENGINE_NAMES[engine], count }));
+  const libraries = libraryScores.every(({ count }) => count === kept)
+    ? listed(libraryScores.map(({ name }) => name))
+    : listed(libraryScores.map(({ name, count }) => `${name} (${count})`));
+  const everything = total === 1 ? 'the one thing' : `all ${total} things`;
   return {
-    headline: all === 0 ? 'A CRDT had nothing to merge.' : `A CRDT kept ${kept === all ? everything : score(kept)}.`,
+    headline:
+      total === 0 ? 'A CRDT had nothing to merge.' : `A CRDT kept ${kept === total ? everything : score(kept)}.`,
     why: 'In a CRDT (a conflict-free replicated data type), each write only says ‘add this’. So the two sides’ edits can be put together in any order.',
     scores: [
       `Last write wins kept ${score(things.filter(({ fate }) => fate === 'kept').length)}`,
-      `${others.length > 0 ? `Our CRDT and the libraries ${libraries}` : 'Our CRDT'} kept ${score(kept)}`,
+      `${libraryScores.length > 0 ? `Our CRDT and the libraries ${libraries}` : 'Our CRDT'} kept ${score(kept)}`,
     ],
   };
 }
 
-export function tellDispute({ removers, adders, captains, decisions }: DisputeOutcome, disputed: string): Telling {
+export function explainDispute({ removers, adders, captains, decisions }: DisputeOutcome, disputed: string): Caption {
   const crdts = decisions.filter(({ engine }) => engine !== 'lww');
-  const keeping = crdts.filter(({ hasThing }) => hasThing).length;
+  const keepingCount = crdts.filter(({ hasThing }) => hasThing).length;
   const sentences: string[] = [];
   if (removers.length > 0 && adders.length > 0) {
-    if (keeping === crdts.length) sentences.push(`In every CRDT, adding ${disputed} beat removing it.`);
-    else sentences.push(keeping === 0 ? `Every CRDT removed ${disputed}.` : `The CRDTs disagree about ${disputed}.`);
+    if (keepingCount === crdts.length) sentences.push(`In every CRDT, adding ${disputed} beat removing it.`);
+    else
+      sentences.push(keepingCount === 0 ? `Every CRDT removed ${disputed}.` : `The CRDTs disagree about ${disputed}.`);
   }
-  const dropping = crdts.filter((decision) => decision.captains.length < captains.length);
-  if (dropping.length > 0)
+  const droppingCrdts = crdts.filter((decision) => decision.captains.length < captains.length);
+  if (droppingCrdts.length > 0)
     sentences.push(
-      `${dropping.length === crdts.length ? 'All' : listed(dropping.map(({ engine }) => ENGINE_NAMES[engine]))} threw a captain away.`,
+      `${droppingCrdts.length === crdts.length ? 'All' : listed(droppingCrdts.map(({ engine }) => ENGINE_NAMES[engine]))} threw a captain away.`,
     );
   return sentences.length === 0
     ? { headline: 'The sides didn’t contradict each other.', why: 'So there was nothing to decide.' }
@@ -132,16 +144,16 @@ export function tellDispute({ removers, adders, captains, decisions }: DisputeOu
       };
 }
 
-/** Null if nobody has answered. */
-export function tellGuesses(act: GuessAct, guesses: readonly number[]): string | null {
-  const all = guesses.reduce((sum, count) => sum + count, 0);
-  if (all === 0) return null;
-  const most = Math.max(...guesses);
-  return `${most} of ${all} had expected: ‘${ANSWERS[act][guesses.indexOf(most)]}’.`;
+/** The most popular prediction, in a sentence. Null if nobody has answered. */
+export function guessesText(act: GuessAct, guesses: readonly number[]): string | null {
+  const total = guesses.reduce((sum, count) => sum + count, 0);
+  if (total === 0) return null;
+  const maxCount = Math.max(...guesses);
+  return `${maxCount} of ${total} had expected: ‘${GUESS_ANSWERS[act][guesses.indexOf(maxCount)]}’.`;
 }
 
 /** What last write wins did to one student's thing. */
-export function tellOwnThing(thing: JudgedThing, { things }: ListOutcome, naming: Naming): Telling {
+export function explainOwnThing(thing: JudgedThing, { things }: ListOutcome, naming: Naming): Caption {
   const winner = things.at(-1)!;
   const yours = `Your ${quoted(thing, naming)}`;
   const name = winner.by === thing.by ? 'You' : naming.nameOf(winner.by);
@@ -161,17 +173,17 @@ export function tellOwnThing(thing: JudgedThing, { things }: ListOutcome, naming
       return {
         headline: `${yours} is gone.`,
         why: wonByClock(winner, thing)
-          ? `${name} saved ${list} ${span(thing.at - winner.at)} before you wrote, but with a clock that showed a later time. The rule ‘last write wins’ kept only that list.`
-          : `${name} saved ${list} ${span(winner.wall - thing.wall)} later, and it lacked yours because you had been cut off from each other. The rule ‘last write wins’ kept only that list.`,
+          ? `${name} saved ${list} ${durationText(thing.at - winner.at)} before you wrote, but with a clock that showed a later time. The rule ‘last write wins’ kept only that list.`
+          : `${name} saved ${list} ${durationText(winner.wallClockMs - thing.wallClockMs)} later, and it lacked yours because you had been cut off from each other. The rule ‘last write wins’ kept only that list.`,
       };
   }
 }
 
-const skewOf = ({ wall, at }: JudgedThing) => wall - at;
+const skewOf = ({ wallClockMs, at }: JudgedThing) => wallClockMs - at;
 
 const wonByClock = (winner: JudgedThing, loser: JudgedThing) => winner.at < loser.at - CLEARLY_EARLIER_MS;
 
-function span(ms: Milliseconds): string {
+function durationText(ms: Milliseconds): string {
   const seconds = Math.round(ms / 1_000);
   if (seconds < 1) return 'a moment';
   return seconds < 120 ? counted(seconds, 'second') : counted(Math.round(seconds / 60), 'minute');

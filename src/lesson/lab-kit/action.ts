@@ -2,8 +2,8 @@ import type { FaultNamed, MessageFault } from '../../node/network/fault.ts';
 import type { Json, Milliseconds } from '../../node/vocabulary.ts';
 
 /**
- * What the network, a device or a person does in a simulated round. Puzzles, ‘What if?’ and the search all describe a
- * round by its seed and a list of these.
+ * What the network, a device or a person does in a simulated round of a lab. A seed and a list of actions describe a
+ * round completely. Puzzles, the ‘What if?’ view and the search for counterexamples all use them.
  */
 export type Action = MessageAction | ChoiceAction | AbsenceAction;
 
@@ -16,29 +16,32 @@ export const PAUSE = { do: 'pause', ms: 3_000 } as const satisfies FaultNamed<'p
 /** An action's `crash` is that of a page that reloads. */
 export const RELOAD = { do: 'crash', forMs: 500, keepDisk: true } as const satisfies FaultNamed<'crash'>;
 
-/** These happen to a message's sender when it has left, or to its receiver when it has arrived. */
-export const AT_A_NODE = [RELOAD.do, PAUSE.do] as const;
+/** The faults that hit a message's sender just after it has left, or its receiver just after it has arrived. */
+export const NODE_FAULTS = [RELOAD.do, PAUSE.do] as const;
 
 /**
  * A fault that is aimed at a message. Messages are numbered in the order in which they leave. Players of puzzles only
  * have these actions.
  */
 export type MessageAction = { readonly message: number } & (
-  MessageFault | { readonly do: (typeof AT_A_NODE)[number]; readonly node: 'sender' | 'receiver' }
+  MessageFault | { readonly do: (typeof NODE_FAULTS)[number]; readonly node: 'sender' | 'receiver' }
 );
 
-/** Every fault that can be aimed at a message. Puzzles, ‘What if?’ and the search all choose from these. */
+/**
+ * Every fault that can be aimed at a message. A lost message can only be delivered after all, and a message on a
+ * reliable stream can only be delayed.
+ */
 export function possibleFaults(
   message: number,
   { isLost, isStream, mayCrash }: { readonly isLost: boolean; readonly isStream: boolean; readonly mayCrash: boolean },
 ): MessageAction[] {
-  const arriving = isStream ? (['delay'] as const) : (['lose', 'delay', 'repeat'] as const);
-  const onTheWay = isLost ? (['deliver'] as const) : arriving;
-  const atANode = mayCrash ? (['pause', 'crash'] as const) : (['pause'] as const);
-  const nodes = isLost ? (['sender'] as const) : (['sender', 'receiver'] as const);
+  const faultsIfArriving = isStream ? (['delay'] as const) : (['lose', 'delay', 'repeat'] as const);
+  const messageFaults = isLost ? (['deliver'] as const) : faultsIfArriving;
+  const nodeFaults = mayCrash ? (['pause', 'crash'] as const) : (['pause'] as const);
+  const targets = isLost ? (['sender'] as const) : (['sender', 'receiver'] as const);
   return [
-    ...onTheWay.map((name) => ({ message, do: name })),
-    ...nodes.flatMap((node) => atANode.map((name) => ({ message, do: name, node }))),
+    ...messageFaults.map((name) => ({ message, do: name })),
+    ...targets.flatMap((node) => nodeFaults.map((name) => ({ message, do: name, node }))),
   ];
 }
 
@@ -59,6 +62,6 @@ export interface AbsenceAction {
   readonly place: number;
 }
 
-export const isAtMessage = (action: Action): action is MessageAction => 'message' in action;
+export const isMessageAction = (action: Action): action is MessageAction => 'message' in action;
 export const isChoice = (action: Action): action is ChoiceAction => action.do === 'decide';
-export const isAbsence = (action: Action): action is AbsenceAction => !isAtMessage(action) && !isChoice(action);
+export const isAbsence = (action: Action): action is AbsenceAction => !isMessageAction(action) && !isChoice(action);

@@ -1,14 +1,15 @@
 import * as v from 'valibot';
 import type { BoardValue, EngineName } from '../../protocols/merge/engine.ts';
-import { EditRefused, idOf, type BoardAction, type Edit } from '../../protocols/merge/edit.ts';
+import { EditRefused, editIdOf, type BoardAction, type Edit } from '../../protocols/merge/edit.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { crc32, encodeBody } from '../../node/wire/frame.ts';
 import { messagesOf, type LabHost, type Messages, type Player } from './lab.ts';
 import type { WithBoard } from './services.ts';
 
 /**
- * What the protocols of all labs on the shared board have in common. The board spreads edits by itself, so a protocol only
- * says when to write, and when to count what the board shows. `board-lab.ts` has what their descriptions share.
+ * What the protocols of all labs on the shared board have in common. The board is a replicated document of named
+ * fields, and spreads edits by itself. So a protocol only says when to write, and when to count what the board shows.
+ * A round begins with its opening: the edits that set up its fields. `board-lab.ts` has what the `lab.ts` files share.
  *
  *     the first node                            every other node
  *     | makes the opening edits                 |
@@ -24,14 +25,17 @@ export const boardMessages = messagesOf({
 });
 
 export const boardReports = {
-  /** Only the first node reports this. */
+  /** Every node has the opening. Only the first node reports this. */
   hasBegun: v.boolean(),
-  /** This node won't write any more. Report it together with `has`, so that the fingerprint includes its last edit. */
+  /**
+   * This node won't write any more. Report it together with `fingerprint`, so that the latter includes the last edit.
+   */
   isDone: v.boolean(),
-  /** A fingerprint of the edits that this node has: `RoundFields.mark`. */
-  has: v.string(),
+  /** Equal for nodes that have the same edits: `RoundFields.fingerprint`. */
+  fingerprint: v.string(),
 };
 
+/** `persisted.opening` is the id of the last opening edit. */
 type BoardTypes = {
   settings: object;
   persisted: { opening: string };
@@ -49,10 +53,10 @@ export interface BoardPlay {
   /** The first node makes the round's opening edits, and returns the id of the last one. */
   readonly open: () => string;
   /** Called at the first node, once everybody has the opening. */
-  readonly begun: () => void;
+  readonly onBegun: () => void;
   /** Called when it's time to write, and again after a restart. */
   readonly write: () => void;
-  /** Called once a second, as soon as the board has the opening. */
+  /** Reports what the board shows. It's called once a second, as soon as the board has the opening. */
   readonly count: () => void;
 }
 
@@ -89,26 +93,26 @@ export function playOnBoard(host: BoardHost, play: BoardPlay): Required<Player<B
     start() {
       if (persisted.opening !== undefined) {
         keepCounting();
-        // It doesn't wait for the others: they may be cut off until it has written.
+        // A restarted node doesn't wait for the others: they may be cut off until it has written.
         writeSoon();
       } else if (self === group[0]) join(play.open());
       if (self !== group[0]) return;
       // After a restart, the first node sends `begin` again, because some nodes may have missed it.
       host.callWithRetry(others, 'begin', { opening: persisted.opening! }, () =>
         host.callWithRetry(others, 'write', {}, () => {
-          play.begun();
+          play.onBegun();
           writeSoon();
         }),
       );
     },
     begin(from, { opening }, answer) {
-      const look = (): void => {
-        const isHere = board.records.some(({ edit }) => idOf(edit) === opening);
-        if (!isHere) return void host.after(COUNT_EVERY_MS / 4, look);
+      const answerOnceOpened = (): void => {
+        const hasOpening = board.records.some(({ edit }) => editIdOf(edit) === opening);
+        if (!hasOpening) return void host.after(COUNT_EVERY_MS / 4, answerOnceOpened);
         if (persisted.opening === undefined) join(opening);
         answer({});
       };
-      if (from === group[0]) look();
+      if (from === group[0]) answerOnceOpened();
     },
     write(from, _body, answer) {
       if (from !== group[0] || persisted.opening === undefined) return;
@@ -125,15 +129,15 @@ export function splitKey(key: string): { readonly name: string; readonly tag: st
 }
 
 /** The number of different tags: four digits in base 36. */
-const TAGS = 36 ** 4;
+const TAG_COUNT = 36 ** 4;
 
 /**
- * One team's fields in one round. Their keys end with a random tag, because the board may hold more: an earlier round if the
- * server was away, or another team's opening that came before this node knew its team.
+ * One team's fields in one round. Their keys end with a random tag, because the board may hold more: an earlier round
+ * if the server was away, or another team's opening that came before this node knew its team.
  */
 export class RoundFields {
   private readonly host: BoardHost;
-  private knownTag: string | undefined;
+  private cachedTag: string | undefined;
 
   constructor(host: BoardHost) {
     this.host = host;
@@ -142,11 +146,11 @@ export class RoundFields {
   /** Makes the opening edits under a new tag, and returns the id of the last one. */
   open(...actions: readonly BoardAction[]): string {
     const { board, random } = this.host;
-    const tag = ` #${Math.floor(TAGS * random()).toString(36)}`;
+    const tag = ` #${Math.floor(TAG_COUNT * random()).toString(36)}`;
     return actions.map((action) => board.edit({ ...action, key: action.key + tag }).edit).at(-1)!;
   }
 
-  /** Does nothing if the board is full. */
+  /** Edits one of this round's fields. Does nothing if the board is full. */
   edit(action: BoardAction): void {
     try {
       this.host.board.edit({ ...action, key: this.keyOf(action.key) });
@@ -156,23 +160,24 @@ export class RoundFields {
   }
 
   /** Wraps a function so that it only runs if the board has had more edits since its last call. */
-  ifChanged(act: () => void): () => void {
-    let knownEdits = -1;
+  ifChanged(callback: () => void): () => void {
+    let lastEditCount = -1;
     return () => {
       const { length } = this.host.board.records;
-      if (length !== knownEdits) act();
-      knownEdits = length;
+      if (length !== lastEditCount) callback();
+      lastEditCount = length;
     };
   }
 
+  /** The board's key for this round's field of that name. */
   keyOf(name: string): string {
     const { board, persisted } = this.host;
-    const opening = () => board.records.find(({ edit }) => idOf(edit) === persisted.opening);
-    this.knownTag ??= splitKey(opening()?.edit.action.key ?? '').tag;
-    return name + this.knownTag;
+    const opening = () => board.records.find(({ edit }) => editIdOf(edit) === persisted.opening);
+    this.cachedTag ??= splitKey(opening()?.edit.action.key ?? '').tag;
+    return name + this.cachedTag;
   }
 
-  /** What an engine shows of a field. Undefined if this node lacks the engine. */
+  /** A field's value, as one merge engine has it. Undefined if this node doesn't run that engine. */
   read<Kind extends keyof BoardValue>(engine: EngineName, kind: Kind, name: string) {
     const fields = this.host.board.engine(engine)?.engine.value()[kind];
     return fields?.get(this.keyOf(name)) as ReturnType<BoardValue[Kind]['get']>;
@@ -187,15 +192,15 @@ export class RoundFields {
   /** What people wrote after the opening. */
   get edits(): readonly Edit[] {
     const all = this.allEdits;
-    return all.slice(all.findIndex((edit) => idOf(edit) === this.host.persisted.opening) + 1);
+    return all.slice(all.findIndex((edit) => editIdOf(edit) === this.host.persisted.opening) + 1);
   }
 
   get ownEdits(): readonly Edit[] {
     return this.edits.filter(({ author }) => author.node === this.host.self);
   }
 
-  /** A fingerprint. Nodes with the same mark have the same edits. */
-  get mark(): string {
-    return crc32(encodeBody(this.edits.map(idOf).sort())).toString(16);
+  /** A checksum of the edits' ids, to tell whether two nodes have the same edits. */
+  get fingerprint(): string {
+    return crc32(encodeBody(this.edits.map(editIdOf).sort())).toString(16);
   }
 }

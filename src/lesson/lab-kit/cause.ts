@@ -1,9 +1,11 @@
 import type { NodeId } from '../../node/vocabulary.ts';
 
-/** A lab's reports and `send` events name the message that led to them, under this key of their detail. */
+/**
+ * In a node's trace, each report and each `send` of a lab names the message that led to it, under this key of `detail`.
+ */
 export const CAUSE = 'caused by';
 
-/** A message, by its sender and the sender's own number for it. Null stands for a node's own initiative. */
+/** A message's id: its sender, and the sender's sequence number for it. Null if the node acted of its own accord. */
 export type Cause = string | null;
 
 export const causeOf = (sender: NodeId, number: number): Cause => `${sender} ${number}`;

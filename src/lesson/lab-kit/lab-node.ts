@@ -8,29 +8,32 @@ import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import { CAUSE, type Cause, causeOf } from './cause.ts';
 import type { AnyLab, LabHost, LabTypes, Player } from './lab.ts';
-import { noteOfReport, REPORT_NOTE, type ReportedFields } from './report.ts';
+import { detailOfReport, REPORT_KIND, type ReportedFields } from './report.ts';
 import type { Assignment } from './round.ts';
 import { type NodeServices, openServices, type RoundServices } from './services.ts';
 import { hasSignedInRound, signInRound } from './signatures.ts';
 import { ANSWER_SUFFIX, BODY, bodyToRecord } from './label.ts';
 
 /**
- * Runs a lab's protocol in a node, with a new player for each round. A player only ever hears from its own group in its
- * own round, and nothing calls it back once that round has ended.
+ * Runs a lab's protocol in a node. A player is one instance of that protocol, and each round gets a new one. A player
+ * only ever hears from its own group in its own round, and nothing calls it back once that round has ended.
+ *
+ * The node records what happens as annotations in its trace, such as `ready`, `out` (it has left the round) and the
+ * player's reports. The teacher's page reads those in `round.ts`.
  */
 
 /** Messages can arrive before this node has heard of their round. It keeps up to this many of each sender. */
-const MAX_EARLY = 256;
+const MAX_EARLY_MESSAGES = 256;
 
 /** Simulated students take about as long to decide as a quick real one. */
-const THINKS_MS = { min: 500, max: 2_500 };
+const THINK_TIME_MS = { min: 500, max: 2_500 };
 
-const VERSION = 1;
+const PROTOCOL_VERSION = 1;
 
 interface Envelope {
   readonly type: string;
   readonly round: number;
-  /** The question that this message asks or answers. Null if it needs no answer. */
+  /** The id of the request that this message makes or answers. Null if it needs no answer. */
   readonly id: string | null;
   readonly body: object;
 }
@@ -40,25 +43,25 @@ const MAX_BODY_BYTES = 256 * 1024;
 
 /** Players calculate with a body and store it. Its numbers must be small enough that sums and products stay finite. */
 function isStorable(body: { [field: string]: unknown }): boolean {
-  const hasModestNumbers = (value: unknown): boolean => {
+  const hasSafeNumbers = (value: unknown): boolean => {
     if (typeof value === 'number') return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
-    return typeof value !== 'object' || value === null || Object.values(value).every(hasModestNumbers);
+    return typeof value !== 'object' || value === null || Object.values(value).every(hasSafeNumbers);
   };
-  return hasModestNumbers(body) && encodedBytes(body) <= MAX_BODY_BYTES;
+  return hasSafeNumbers(body) && encodedBytes(body) <= MAX_BODY_BYTES;
 }
 
-const answerTo = (type: string) => `${type}${ANSWER_SUFFIX}`;
+const answerTypeOf = (type: string) => `${type}${ANSWER_SUFFIX}`;
 
 /** A question that this node's student can decide at the moment. */
-export interface Asked {
+export interface PendingChoice {
   readonly question: string;
   /** The options to choose from. */
-  readonly from: readonly Json[];
+  readonly options: readonly Json[];
   /** How long until the protocol decides by itself. Null if it waits. */
-  readonly leftMs: Milliseconds | null;
+  readonly remainingMs: Milliseconds | null;
 }
 
-interface OpenQuestion extends Omit<Asked, 'leftMs'> {
+interface OpenQuestion extends Omit<PendingChoice, 'remainingMs'> {
   /** On the monotonic clock. */
   readonly endsAt: Milliseconds | null;
   readonly choose: (choice: Json) => void;
@@ -68,7 +71,7 @@ interface OpenQuestion extends Omit<Asked, 'leftMs'> {
   readonly fallback: () => Json;
 }
 
-/** What a tab or the simulator gives a lab's node. Without any of it, a person plays the lab's own protocol. */
+/** What a tab or the simulator gives a lab's node. By default, a real student plays the lab's built-in protocol. */
 export interface LabEnvironment {
   /** Whether a simulated student decides here, instead of a person. */
   readonly isSimulated?: boolean;
@@ -78,32 +81,36 @@ export interface LabEnvironment {
   readonly ownPlayer?: (host: LabHost<LabTypes>, round: number, signer: Signer) => OwnPlayer | null;
   /** Called when there's something new to see or to decide. */
   readonly onChange?: () => void;
-  readonly plan?: Plan;
+  readonly overrides?: Overrides;
 }
 
 /** Fixes what chance, people and the device would decide: to repeat a recorded round, or to search for a bad one. */
-export interface Plan {
+export interface Overrides {
   /** The seed of the protocol's random numbers. */
   readonly seed?: string;
   /** Called whenever the protocol asks its student. Undefined leaves the choice to a simulated student. */
-  readonly decide?: (question: string, from: readonly Json[]) => Decision | undefined;
-  /** How long a timer really takes. */
-  readonly delayOf?: (delay: Milliseconds) => Milliseconds;
+  readonly decide?: (question: string, options: readonly Json[]) => PlannedChoice | undefined;
+  /** How long a timer really takes, given the delay that the protocol asked for. */
+  readonly actualDelayOf?: (delay: Milliseconds) => Milliseconds;
 }
 
-export interface Decision {
-  /** Null if the student still hadn't chosen by then. */
+export interface PlannedChoice {
+  /** Null if the student still hadn't chosen after `afterMs`. The choice is then left to a simulated student. */
   readonly choice: Json;
   readonly afterMs: Milliseconds;
 }
 
+/** A player that runs the student's own version of the protocol. */
 export interface OwnPlayer {
   readonly player: Player<LabTypes>;
   /** The changed files, as JSON. The teacher can let the whole class play them. */
   readonly code: string;
 }
 
-export function definitionOf(lab: AnyLab, environment: LabEnvironment = {}): ProtocolDefinition<Envelope, LabNode> {
+export function protocolDefinitionOf(
+  lab: AnyLab,
+  environment: LabEnvironment = {},
+): ProtocolDefinition<Envelope, LabNode> {
   const { lane, messages } = lab.protocol;
   const envelope = (type: string, body: v.ObjectEntries) =>
     v.object({
@@ -114,11 +121,11 @@ export function definitionOf(lab: AnyLab, environment: LabEnvironment = {}): Pro
     });
   const schemas = Object.entries(messages).flatMap(([type, [body, answer]]) => [
     envelope(type, body),
-    ...(answer ? [envelope(answerTo(type), answer)] : []),
+    ...(answer ? [envelope(answerTypeOf(type), answer)] : []),
   ]);
   return {
     name: lab.name,
-    version: VERSION,
+    version: PROTOCOL_VERSION,
     lane,
     schema: v.variant('type', schemas as [(typeof schemas)[0]]),
     create: (host) => new LabNode(lab, host, environment),
@@ -126,8 +133,8 @@ export function definitionOf(lab: AnyLab, environment: LabEnvironment = {}): Pro
 }
 
 /**
- * Everything on the disk belongs to a round. Its reports are under this very key, and the persisted fields under keys
- * that start with it.
+ * Every key on the disk begins with its round. The node's reports are stored under the bare prefix, and each persisted
+ * field under the prefix and its name.
  */
 const diskKeyOf = (round: number | undefined) => `${round}/`;
 
@@ -139,7 +146,7 @@ export class LabNode implements Protocol<Envelope> {
   private assignment: Assignment | null | undefined;
   private round: RunningRound | null = null;
   /** Messages of rounds that this node hasn't heard of yet. `number` is the sender's own number for the message. */
-  private early: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
+  private earlyMessages: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
 
   constructor(lab: AnyLab, host: Host<Envelope>, environment: LabEnvironment) {
     this.lab = lab;
@@ -152,23 +159,23 @@ export class LabNode implements Protocol<Envelope> {
   stop(): void {}
 
   /** Takes this node's assignment from the room's state, whenever there's a new one, and after a restart. */
-  use(assignment: Assignment | null): void {
-    // If the room has given up on this node, it only watches from now on, even if it's still running.
+  assign(assignment: Assignment | null): void {
+    // A node's group becomes null if the round goes on without it. It then only watches, even if it's still running.
     const isSame =
       this.assignment !== undefined &&
       assignment?.number === this.assignment?.number &&
       (assignment?.group === null) === (this.assignment?.group === null);
     this.assignment = assignment;
-    if (isSame) return this.round?.use(assignment!);
+    if (isSame) return this.round?.assign(assignment!);
     this.round?.end();
     this.round = null;
     const { disk } = this.host;
     for (const key of disk.keys()) if (!key.startsWith(diskKeyOf(assignment?.number))) disk.delete(key);
-    const early = this.early;
-    this.early = [];
+    const earlyMessages = this.earlyMessages;
+    this.earlyMessages = [];
     if (assignment === null || assignment.group === null) return;
     this.begin(assignment, assignment.group);
-    for (const { from, message, number } of early) this.receive(from, message, number);
+    for (const { from, message, number } of earlyMessages) this.receive(from, message, number);
   }
 
   private begin(assignment: Assignment, group: readonly NodeId[]): void {
@@ -180,10 +187,10 @@ export class LabNode implements Protocol<Envelope> {
     if (hasRestarted && !lab.protocol.recovers) return host.record('out', { round });
     if (!hasRestarted) host.disk.put(diskKeyOf(round), {});
     // The seed is recorded, so that the round can be repeated.
-    const seed = environment.plan?.seed ?? `${host.random()}`;
+    const seed = environment.overrides?.seed ?? `${host.random()}`;
     host.record('ready', { round, isBack: hasRestarted, seed });
     // The last reports may have been lost with the page, so the node repeats them all.
-    if (hasRestarted) host.record(REPORT_NOTE, { round, ...noteOfReport(reportedBefore) });
+    if (hasRestarted) host.record(REPORT_KIND, { round, ...detailOfReport(reportedBefore) });
     this.round = new RunningRound(lab, host, environment, assignment, group, new Random(seed).next);
     this.round.start();
   }
@@ -196,18 +203,20 @@ export class LabNode implements Protocol<Envelope> {
     this.environment.onChange?.();
   }
 
-  /** Records the student's answer to the question of a round. It isn't sent to other nodes. */
+  /** Records the student's prediction for a round. It isn't sent to other nodes. */
   answer(round: number, text: string): void {
     this.host.record('answered', { round, text });
   }
 
-  asked(): readonly Asked[] {
-    return this.round?.asked() ?? [];
+  pendingChoices(): readonly PendingChoice[] {
+    return this.round?.pendingChoices() ?? [];
   }
 
   /**
+   * Decides an open question for the student.
+   *
    * @param choice null if the node should decide by itself, as many times as that question is open now
-   * @returns false if nobody is being asked that
+   * @returns false if no such question is open, or it doesn't offer this choice
    */
   choose(question: string, choice: Json): boolean {
     return this.round?.choose(question, choice) ?? false;
@@ -215,8 +224,8 @@ export class LabNode implements Protocol<Envelope> {
 
   receive(from: NodeId, message: Envelope, number = 0): void {
     const currentRound = this.assignment?.number ?? 0;
-    const hasRoom = () => this.early.filter((kept) => kept.from === from).length < MAX_EARLY;
-    if (message.round > currentRound && hasRoom()) this.early.push({ from, message, number });
+    const hasSpace = () => this.earlyMessages.filter((early) => early.from === from).length < MAX_EARLY_MESSAGES;
+    if (message.round > currentRound && hasSpace()) this.earlyMessages.push({ from, message, number });
     if (message.round === currentRound) this.round?.receive(from, message, causeOf(from, number));
   }
 }
@@ -258,9 +267,9 @@ class RunningRound {
       send: (to, id, message) => this.send(to, { ...message, round, id }),
     });
     const labHost = this.hostFor(assignment, group);
-    const own = environment.ownPlayer?.(labHost, round, host) ?? null;
-    if (own) host.record('own code', { round, code: own.code });
-    this.player = own?.player ?? lab.protocol.create(labHost);
+    const ownPlayer = environment.ownPlayer?.(labHost, round, host) ?? null;
+    if (ownPlayer) host.record('own code', { round, code: ownPlayer.code });
+    this.player = ownPlayer?.player ?? lab.protocol.create(labHost);
   }
 
   start(): void {
@@ -274,24 +283,24 @@ class RunningRound {
   }
 
   /** If somebody has left, open calls may have enough answers now. */
-  use(assignment: Assignment): void {
+  assign(assignment: Assignment): void {
     this.assignment = assignment;
-    this.asking.review();
+    this.asking.recheck();
   }
 
-  asked(): readonly Asked[] {
-    return [...this.openQuestions].map(({ question, from, endsAt }) => ({
+  pendingChoices(): readonly PendingChoice[] {
+    return [...this.openQuestions].map(({ question, options, endsAt }) => ({
       question,
-      from,
-      leftMs: endsAt === null ? null : endsAt - this.host.monotonic(),
+      options,
+      remainingMs: endsAt === null ? null : endsAt - this.host.monotonic(),
     }));
   }
 
   choose(question: string, choice: Json): boolean {
-    const asked = [...this.openQuestions].filter((open) => open.question === question);
-    const answered = choice === null ? asked : asked.filter(({ from }) => isAmong(from, choice)).slice(0, 1);
-    for (const open of answered) open.choose(choice ?? open.fallback());
-    return answered.length > 0;
+    const matching = [...this.openQuestions].filter((open) => open.question === question);
+    const decided = choice === null ? matching : matching.filter(({ options }) => isAmong(options, choice)).slice(0, 1);
+    for (const open of decided) open.choose(choice ?? open.fallback());
+    return decided.length > 0;
   }
 
   receive(from: NodeId, message: Envelope, cause: Cause): void {
@@ -300,24 +309,24 @@ class RunningRound {
   }
 
   private handle(from: NodeId, { type, id, body }: Envelope): void {
-    const { asking, player, cause: question } = this;
+    const { asking, player, cause: requestCause } = this;
     if (!(type in this.lab.protocol.messages)) {
-      if (id !== null) asking.answered(from, id, type.slice(0, -ANSWER_SUFFIX.length), body);
+      if (id !== null) asking.receiveReply(from, id, type.slice(0, -ANSWER_SUFFIX.length), body);
       return;
     }
     if (id === null) return player[type]?.(from, body, () => {});
-    asking.asked(from, id, (reply) =>
+    asking.onRequest(from, id, (reply) =>
       player[type]?.(from, body, (answer) =>
-        this.withCause(question, () => reply({ type: answerTo(type), body: answer })),
+        this.withCause(requestCause, () => reply({ type: answerTypeOf(type), body: answer })),
       ),
     );
   }
 
-  private withCause(cause: Cause, act: () => void): void {
+  private withCause(cause: Cause, callback: () => void): void {
     const outer = this.cause;
     this.cause = cause;
     try {
-      act();
+      callback();
     } finally {
       this.cause = outer;
     }
@@ -328,6 +337,7 @@ class RunningRound {
     this.host.send(to, envelope, { [CAUSE]: this.cause, ...(body !== null && { [BODY]: body }) });
   }
 
+  /** The `LabHost`: everything that the player can use. */
   private hostFor({ number: round, settings, secret }: Assignment, group: readonly NodeId[]): LabHost<LabTypes> {
     const { host } = this;
     const { self, disk } = host;
@@ -365,13 +375,13 @@ class RunningRound {
       },
       callUntil: (isEnough, to, type, body, onEnd) =>
         this.asking.askUntil(isEnough as never, to, { type, body }, onEnd as never),
-      choose: (question, from, onChoice, until) =>
-        this.askStudent(question, from, onChoice as (choice: Json) => void, until),
+      choose: (question, from, onChoice, timeout) =>
+        this.askStudent(question, from, onChoice as (choice: Json) => void, timeout),
       sign: (text) => signInRound(host, round, text),
       hasSigned: (id, text, signature) => hasSignedInRound(host, round, id, text, signature),
       report: (fields) => {
         store(prefix, { ...(disk.get(prefix) as object), ...(fields as object) });
-        host.record(REPORT_NOTE, { round, ...noteOfReport(fields), [CAUSE]: this.cause });
+        host.record(REPORT_KIND, { round, ...detailOfReport(fields), [CAUSE]: this.cause });
         this.environment.onChange?.();
       },
     };
@@ -379,22 +389,22 @@ class RunningRound {
 
   private after(delay: Milliseconds, callback: () => void): Cancel {
     const { cause } = this;
-    return this.host.after(this.environment.plan?.delayOf?.(delay) ?? delay, () => {
+    return this.host.after(this.environment.overrides?.actualDelayOf?.(delay) ?? delay, () => {
       if (!this.isOver) this.withCause(cause, callback);
     });
   }
 
   private askStudent(
     question: string,
-    from: readonly Json[],
+    options: readonly Json[],
     onChoice: (choice: Json) => void,
-    until?: { readonly withinMs: Milliseconds; readonly otherwise: () => Json },
+    timeout?: { readonly withinMs: Milliseconds; readonly otherwise: () => Json },
   ): Cancel {
     const { host, lab, openQuestions, environment, cause } = this;
     const { number: round, settings } = this.assignment;
     const askedAt = host.monotonic();
-    const classmate = lab.choices?.[question]?.classmate;
-    const simulatedChoice = () => classmate?.(from, () => host.random(), settings) as Json | undefined;
+    const simulate = lab.choices?.[question]?.simulatedChoice;
+    const simulatedChoice = () => simulate?.(options, () => host.random(), settings) as Json | undefined;
     /** @returns false if the question was closed already */
     const close = (choice: string | null): boolean => {
       if (!openQuestions.delete(open)) return false;
@@ -405,21 +415,27 @@ class RunningRound {
     const choose = (choice: Json): void => {
       if (close(JSON.stringify(choice))) this.withCause(cause, () => onChoice(choice));
     };
-    const fallback = until?.otherwise ?? (() => simulatedChoice() ?? from[0]!);
-    const open: OpenQuestion = { question, from, choose, fallback, endsAt: until ? askedAt + until.withinMs : null };
+    const fallback = timeout?.otherwise ?? (() => simulatedChoice() ?? options[0]!);
+    const open: OpenQuestion = {
+      question,
+      options,
+      choose,
+      fallback,
+      endsAt: timeout ? askedAt + timeout.withinMs : null,
+    };
     openQuestions.add(open);
     this.recordWhetherOpen(question);
     environment.onChange?.();
-    if (until) this.after(until.withinMs, () => choose(until.otherwise()));
+    if (timeout) this.after(timeout.withinMs, () => choose(timeout.otherwise()));
 
     const simulateStudent = () => {
-      if (!environment.isSimulated || !classmate) return;
-      this.after(THINKS_MS.min + (THINKS_MS.max - THINKS_MS.min) * host.random(), () => {
+      if (!environment.isSimulated || !simulate) return;
+      this.after(THINK_TIME_MS.min + (THINK_TIME_MS.max - THINK_TIME_MS.min) * host.random(), () => {
         const choice = simulatedChoice();
         if (choice !== undefined) choose(choice);
       });
     };
-    const planned = environment.plan?.decide?.(question, from);
+    const planned = environment.overrides?.decide?.(question, options);
     if (planned === undefined) simulateStudent();
     else
       this.after(planned.afterMs, () =>
@@ -428,7 +444,7 @@ class RunningRound {
     return () => void close(null);
   }
 
-  /** Lets the teacher see who the class is waiting for. Simulated students never keep it waiting. */
+  /** Lets the teacher see which students still have to choose. Simulated students never keep the class waiting. */
   private recordWhetherOpen(question: string): void {
     if (this.environment.isSimulated) return;
     const isOpen = [...this.openQuestions].some((open) => open.question === question);

@@ -2,25 +2,28 @@ import type { GenericSchema, InferOutput, ObjectEntries, ObjectSchema } from 'va
 import type { MergeVerdict } from '../../protocols/merge/comparison/comparison.ts';
 import type { BoardEngineName, EngineName } from '../../protocols/merge/engine.ts';
 import type { LinkRule } from '../../node/network/link-rule.ts';
-import type { Diagram } from '../../room/lesson/diagram.ts';
+import type { Diagram } from '../../room/activity/diagram.ts';
 import type { Cancel } from '../../node/runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Lane } from '../../node/wire/lane.ts';
 import type { SystemModels } from './system-models.ts';
 
 /**
- * What a lab consists of. Each has its own folder: a protocol, which reads like the pseudocode in a
- * paper, and `lab.ts`, which describes the lab as data: its question, its steps, what is measured, and
- * what theory predicts. Pages, the console, simulated students and the tests work for every lab,
- * because they use nothing else.
+ * What a lab consists of. A lab is an experiment for a class: students predict an answer, their nodes play one round of
+ * a protocol in groups, and the result shows who was right.
+ *
+ * Each lab has its own folder: a protocol, which reads like the pseudocode in a paper, and `lab.ts`, which describes
+ * the lab as data: its question, its steps, what is measured, and what theory predicts. Pages, the console, simulated
+ * students and the tests work for every lab, because they use nothing else. `src/course/labs/README.md` is the guide.
  */
 
 /**
- * For each type of message, the fields of its body. If it's a question, the fields of the reply come second.
- * Messages are checked when they arrive.
+ * For each type of message, the fields of its body. If it's a request, the fields of the reply come second. Messages
+ * are checked when they arrive.
  */
 export type Schemas = { readonly [type: string]: readonly [ObjectEntries, ObjectEntries?] };
 
+/** Returns its argument, and keeps its exact type for `Messages`. */
 export const messagesOf = <const S extends Schemas>(schemas: S): S => schemas;
 
 export type Messages<S extends Schemas> = {
@@ -30,6 +33,7 @@ export type Messages<S extends Schemas> = {
   };
 };
 
+/** The type of the values that a node reports, from their schemas. */
 export type Reported<S extends ObjectEntries> = { [field in keyof S]: InferOutput<S[field]> };
 
 /**
@@ -41,7 +45,7 @@ export interface LabTypes {
   readonly settings: object;
   /** A secret for each node. No other node is told. */
   readonly secret?: object;
-  /** The questions that people decide: for each one, the type of its options. */
+  /** The decisions that students make for their nodes during a round: for each one, the type of its options. */
   readonly choices?: object;
   /** Data that a node saves to disk, so that it survives a crash or a reload of the page. */
   readonly persisted?: object;
@@ -58,10 +62,11 @@ export interface LabTypes {
   };
 }
 
-type Type<T extends LabTypes> = keyof T['messages'] & string;
-type Body<T extends LabTypes, M extends Type<T>> = T['messages'][M]['body'];
-type Answer<T extends LabTypes, M extends Type<T>> = T['messages'][M]['answer'];
-export type Answers<T extends LabTypes, M extends Type<T>> = ReadonlyMap<NodeId, Answer<T, M>>;
+type MessageType<T extends LabTypes> = keyof T['messages'] & string;
+type Body<T extends LabTypes, M extends MessageType<T>> = T['messages'][M]['body'];
+type AnswerBody<T extends LabTypes, M extends MessageType<T>> = T['messages'][M]['answer'];
+/** The replies to one request, by their senders. */
+export type Answers<T extends LabTypes, M extends MessageType<T>> = ReadonlyMap<NodeId, AnswerBody<T, M>>;
 
 /**
  * Everything that a protocol can use. It has no other way to reach a clock, chance or the network, so the
@@ -78,7 +83,7 @@ interface BasicHost<T extends LabTypes> {
   readonly group: readonly NodeId[];
   /** The group without this node. */
   readonly others: readonly NodeId[];
-  /** No other node is told this. */
+  /** What the lab tells this node alone, such as that it's a traitor. */
   readonly secret: T['secret'];
   /** Uniform in [0, 1). */
   random(): number;
@@ -95,22 +100,22 @@ interface BasicHost<T extends LabTypes> {
    * Saves these fields to disk. Messages that you send afterwards wait until they're saved, so nobody ever
    * hears of something that this node could forget.
    */
-  persist(some: Partial<T['persisted']>): void;
+  persist(fields: Partial<T['persisted']>): void;
 
   /** Sends a message once. It may get lost, so use `callWithRetry` if you need a reply. */
-  send<M extends Type<T>>(to: NodeId, type: M, body: Body<T, M>): void;
+  send<M extends MessageType<T>>(to: NodeId, type: M, body: Body<T, M>): void;
   /**
-   * Sends a question to each of these nodes, and retries every half second until it replies. Calls back once
-   * all have replied, except those that have left the round for good.
+   * Sends a request to each of these nodes, and retries every half second until it replies. Calls back once all have
+   * replied, except those that have left the round for good.
    */
-  callWithRetry<M extends Type<T>>(
+  callWithRetry<M extends MessageType<T>>(
     to: readonly NodeId[],
     type: M,
     body: Body<T, M>,
     onEnd: (answers: Answers<T, M>) => void,
   ): Cancel;
   /** Like `callWithRetry`, but calls back as soon as `enough` returns true. That may never happen. */
-  callUntil<M extends Type<T>>(
+  callUntil<M extends MessageType<T>>(
     enough: (answers: Answers<T, M>) => boolean,
     to: readonly NodeId[],
     type: M,
@@ -118,7 +123,7 @@ interface BasicHost<T extends LabTypes> {
     onEnd: (answers: Answers<T, M>) => void,
   ): Cancel;
 
-  /** Lets this node's student choose. If that takes longer than `withinMs`, `otherwise()` decides. */
+  /** Lets this node's student choose one of the options in `from`. After `withinMs`, `otherwise()` decides instead. */
   choose<Q extends keyof T['choices']>(
     question: Q,
     from: readonly T['choices'][Q][],
@@ -132,16 +137,16 @@ interface BasicHost<T extends LabTypes> {
   hasSigned(id: NodeId, text: string, signature: string): boolean;
 
   /** Shows these values to people. Protocols can't read them, so no decision can depend on them. */
-  report(some: Partial<T['reported']>): void;
+  report(fields: Partial<T['reported']>): void;
 }
 
 /**
- * What one node does in one round: at the start, and when a message arrives. There's a new player for each
- * round, and after a restart. You can answer a question later, but only once. If the question is retried, you
- * don't get it again, unless your node has restarted.
+ * What one node does in one round: at the start, and when a message arrives. There's a new player for each round, and
+ * after a restart. You can answer a request later, but only once. If the request is retried, you don't get it again,
+ * unless your node has restarted.
  */
 export type Player<T extends LabTypes> = { start?(): void } & {
-  [M in Type<T>]?: (from: NodeId, body: Body<T, M>, answer: (body: Answer<T, M>) => void) => void;
+  [M in MessageType<T>]?: (from: NodeId, body: Body<T, M>, answer: (body: AnswerBody<T, M>) => void) => void;
 };
 
 export interface LabProtocol<T extends LabTypes> {
@@ -158,16 +163,17 @@ export interface LabProtocol<T extends LabTypes> {
 /** A setting with a few fixed values. Pages list them, and the console rejects any other. */
 export interface Setting<Value> {
   readonly label: string;
-  /** The allowed values. `start` is the default. */
+  /** The allowed values. */
   readonly of: readonly Value[];
+  /** The default value. */
   readonly start: Value;
 }
 
 /** Whether all members of a group are still here. */
-export const isComplete = (all: Group<AnyLabTypes>): boolean => all.length === all[0].group.length;
+export const isComplete = (group: Group<AnyLabTypes>): boolean => group.length === group[0].group.length;
 
-export const sumOf = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0);
-export const meanOf = (all: readonly number[]): number => sumOf(all) / all.length;
+export const sumOf = (values: readonly number[]): number => values.reduce((sum, one) => sum + one, 0);
+export const meanOf = (values: readonly number[]): number => sumOf(values) / values.length;
 
 /**
  * The most values that `outOf` returns. It needs a limit, because its counts come from nodes, which may report
@@ -175,10 +181,11 @@ export const meanOf = (all: readonly number[]): number => sumOf(all) / all.lengt
  */
 const MAX_EVENTS = 10_000;
 
-/** For a measure of a share: one value for each of `all` events, true for `count` of them. */
-export const outOf = (count: number, all: number): boolean[] =>
-  Array.from({ length: Math.min(all, MAX_EVENTS) }, (_event, i) => i < count);
+/** For a measure such as ‘3 out of 10’: a list of `total` booleans, of which `count` are true. */
+export const outOf = (count: number, total: number): boolean[] =>
+  Array.from({ length: Math.min(total, MAX_EVENTS) }, (_event, i) => i < count);
 
+/** A setting, from its label, its allowed values and its default. */
 export const oneOf = <const Value>(label: string, of: readonly Value[], start: NoInfer<Value>): Setting<Value> => ({
   label,
   of,
@@ -188,16 +195,23 @@ export const oneOf = <const Value>(label: string, of: readonly Value[], start: N
 /** A question for a student, with a button for each option. The console and the script can answer it, too. */
 export interface Choice<T extends LabTypes, Value> {
   readonly label: (value: Value, nameOf: (id: NodeId) => string) => string;
-  /** The button lets a student break the protocol's rules, to see what happens. The search never presses it. */
+  /**
+   * The button lets a student break the protocol's rules. The simulator's search for counterexamples never presses it.
+   */
   readonly breaksRules?: true;
   /** Only a player with a secret is asked this, so the projector doesn't say whom it's waiting for. */
   readonly isSecret?: true;
   /** A simulated student's choice; undefined for none. Without this, the script or a timeout decides. */
-  readonly classmate?: (from: readonly Value[], random: () => number, settings: T['settings']) => Value | undefined;
+  readonly simulatedChoice?: (
+    from: readonly Value[],
+    random: () => number,
+    settings: T['settings'],
+  ) => Value | undefined;
 }
 
-export const anyOf = <Value>(from: readonly Value[], random: () => number): Value =>
-  from[Math.floor(from.length * random())]!;
+/** One of these values, at random. */
+export const anyOf = <Value>(options: readonly Value[], random: () => number): Value =>
+  options[Math.floor(options.length * random())]!;
 
 /** One node, as the teacher's page knows it. A student's page only knows its own node this way. */
 export interface PlayerView<T extends LabTypes> {
@@ -212,7 +226,9 @@ export interface PlayerView<T extends LabTypes> {
   /** The student's own code, if it plays instead of the lab's protocol: the changed files, as JSON. */
   readonly ownCode: string | null;
   readonly isUp: boolean;
-  /** When it last crashed or paused in this round, and last came back. Both are equal if nobody saw it go. */
+  /**
+   * When it last crashed or paused in this round, and last came back. They're equal if only its return was observed.
+   */
   readonly downAt: Milliseconds | null;
   readonly upAt: Milliseconds | null;
 }
@@ -227,27 +243,32 @@ export type Group<T extends LabTypes> = readonly [PlayerView<T>, PlayerView<T>, 
 export type Groups<T extends LabTypes> = readonly [Group<T>, ...Group<T>[]];
 
 /** The actions on nodes that a step of the script can use. */
-export interface Room<T extends LabTypes> {
+export interface Orders<T extends LabTypes> {
   choose<Q extends keyof T['choices']>(id: NodeId, question: Q, choice: T['choices'][Q]): void;
   /** Crashes a node at once, or a second after it has answered a question of this type. */
-  crash(id: NodeId, forMs: Milliseconds, how: { readonly keepDisk: boolean; readonly onceAnswered?: Type<T> }): void;
+  crash(
+    id: NodeId,
+    forMs: Milliseconds,
+    how: { readonly keepDisk: boolean; readonly onceAnswered?: MessageType<T> },
+  ): void;
   /** Stops a node for a while. It doesn't notice. */
   pause(id: NodeId, forMs: Milliseconds): void;
 }
 
-/** All groups begin a step together. */
-export interface Step<T extends LabTypes> {
+/** One step of a round's script. All groups begin a step together. */
+export interface ScriptStep<T extends LabTypes> {
   readonly label: string;
-  readonly does?: (room: Room<T>, group: Group<T>) => void;
-  /** Must stay true once it is: it may be checked late, or again after the teacher's page was reloaded. */
+  /** What is done to the group's nodes when the step begins. */
+  readonly does?: (orders: Orders<T>, group: Group<T>) => void;
+  /** Whether the group has finished the step. It must stay true: it may be checked late, or again after a reload. */
   readonly until: (group: Group<T>) => boolean;
   /** Progress, from 0 to 1. Leave it out if it isn't known. */
   readonly howFar?: (group: Group<T>) => number;
 }
 
 /**
- * What must hold in a lab, by name. Results, puzzles, ‘Try it’ and the grader all use the same list, and name the
- * property that broke. A property is checked on what a group has reported when its round is over.
+ * What must hold in a lab, by name. Results, puzzles, the tests of students' code and the grader all use the same list,
+ * and name the property that broke. A property is checked on what a group has reported when its round is over.
  * `property.ts` explains the three kinds.
  */
 export interface Property<T extends LabTypes> {
@@ -263,7 +284,7 @@ export interface Property<T extends LabTypes> {
 }
 
 /** What the mean of a measure may be with a student's protocol. What must never happen is a property instead. */
-export interface Limits {
+export interface MeasureLimits {
   readonly minMean?: number;
   readonly maxMean?: number;
   /** The mean may be lower than theory says, but not higher. */
@@ -271,11 +292,12 @@ export interface Limits {
 }
 
 /** One value for each group, or one for each event in it. Undefined if the measure doesn't apply. */
-type Values<T extends LabTypes, Value> = (
+type MeasureValues<T extends LabTypes, Value> = (
   group: Group<T>,
   settings: T['settings'],
 ) => Value | undefined | readonly Value[];
 
+/** A number that a round measures: the `share` of some booleans that are true, or the `mean` of some numbers. */
 export type Measure<T extends LabTypes> = {
   readonly label: string;
   /** The expected value for a group of this size. Null, or left out, if nobody has worked it out. */
@@ -283,30 +305,31 @@ export type Measure<T extends LabTypes> = {
   /** Whether theory covers this group: perhaps only if nobody has left. Pages count the group anyway. */
   readonly covers?: (group: Group<T>, settings: T['settings']) => boolean;
   /** The goal for students' own protocols. Without limits, they have to match `theory`. */
-  readonly limits?: (settings: T['settings']) => Limits;
-} & ({ readonly share: Values<T, boolean> } | { readonly mean: Values<T, number> });
+  readonly limits?: (settings: T['settings']) => MeasureLimits;
+} & ({ readonly share: MeasureValues<T, boolean> } | { readonly mean: MeasureValues<T, number> });
 
+/** A message of a round, as the nodes' traces have recorded it. */
 export interface Message<T extends LabTypes> {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly type: Type<T> | `${Type<T>}-answer`;
+  readonly type: MessageType<T> | `${MessageType<T>}-answer`;
   readonly sentAt: Milliseconds;
   /** Null if it was lost. */
   readonly arrivesAt: Milliseconds | null;
   /**
-   * For a reply, its question. Otherwise the message that its sender was handling, perhaps before a timer or a person's
+   * For a reply, its request. Otherwise the message that its sender was handling, perhaps before a timer or a student's
    * choice. Null if the sender acted of its own accord, or if that message wasn't recorded.
    */
   readonly cause?: Message<T> | null;
-  /** Only in a simulated round: the number by which an `Action` refers to this message. */
+  /** Only in a simulated round: the number by which a fault (`action.ts`) is aimed at this message. */
   readonly number?: number;
   /** What it carried, if its label needs that. Read it with `bodyOf`. */
   readonly body?: object;
 }
 
 /** The body of each type of message, replies included. */
-type Bodies<T extends LabTypes> = { [M in Type<T>]: Body<T, M> } & {
-  [M in Type<T> as `${M}-answer`]: Answer<T, M>;
+type Bodies<T extends LabTypes> = { [M in MessageType<T>]: Body<T, M> } & {
+  [M in MessageType<T> as `${M}-answer`]: AnswerBody<T, M>;
 };
 
 /** Undefined if the message has another type, or if its body wasn't recorded. */
@@ -316,7 +339,7 @@ export const bodyOf = <T extends LabTypes, M extends keyof Bodies<T>>(
 ): Bodies<T>[M] | undefined => ((message?.type as string) === type ? (message?.body as Bodies<T>[M]) : undefined);
 
 /**
- * What arrows say, for each type of message. Without a label, they say their type. Only messages whose label is
+ * The text on each type of message's arrow in a story's picture. The default is the type. Only messages whose label is
  * a function are recorded with their bodies.
  */
 export type Labels<T extends LabTypes> = {
@@ -339,17 +362,21 @@ export interface Past<T extends LabTypes> {
   readonly nameOf: (id: NodeId) => string;
 }
 
-/** Why a round ended as it did: the nodes and messages that matter, and one to three decisive moments. */
+/**
+ * Why a round ended as it did: the nodes and messages that matter, and one to three decisive moments. `story.ts` turns
+ * it into a space-time diagram.
+ */
 export interface Story<T extends LabTypes> {
   /** The rows of the picture, from top to bottom. A row can say what a node is, such as 'the ticket shop'. */
   readonly who: readonly (NodeId | readonly [id: NodeId, part: string])[];
   readonly messages: readonly Message<T>[];
+  /** The decisive events: at which node, when, and the sentence that explains each. */
   readonly moments: readonly (readonly [who: NodeId, at: Milliseconds, says: string])[];
   /**
-   * What a node believed or had, in a word or two. If left out, it's the badge. States that end with the same
+   * What a node believed or had, in a word or two. If left out, it's the lab's `badge`. States that end with the same
    * word have the same colour, such as 'leads: Ada' and 'follows Ada'. Those that begin with 'no' are grey.
    *
-   * @param rows who is in the picture. If somebody asks ‘What if?’, that can be others than in `who`
+   * @param rows the nodes in the picture. If a student repeats the round with other faults, they can differ from `who`
    */
   readonly shows?: (id: NodeId, reported: Partial<T['reported']>, rows: readonly NodeId[]) => string | null;
   /** The time that the picture covers. If left out, that's a little more than its moments. */
@@ -358,7 +385,7 @@ export interface Story<T extends LabTypes> {
   readonly keyMessages?: readonly Message<T>[];
   /** Lies, and other messages that did the harm. */
   readonly wrongMessages?: readonly Message<T>[];
-  /** A line through the rows, for somebody who looks at each node once. */
+  /** A cut, as of a global snapshot: a labelled line through the times at which each node was inspected. */
   readonly cut?: { readonly says: string; readonly at: readonly (readonly [who: NodeId, at: Milliseconds])[] };
   /** The picture that books use for this idea, if that isn't a timeline. */
   readonly diagram?: Diagram | undefined;
@@ -386,6 +413,7 @@ export interface Concept {
 /** The one number that a team's card shows while it plays, such as ‘3 of 7’ and ‘know the rumour’. */
 export type LiveValue = readonly [value: number | string, label: string];
 
+/** One node in a scatter plot. */
 export interface Dot {
   readonly x: number;
   readonly y: number;
@@ -410,39 +438,51 @@ export interface Question {
   readonly answers: readonly (string | { readonly right: string })[];
 }
 
+/** Marks an answer as right. */
 export const right = (text: string) => ({ right: text });
 
+/** An answer's text, whether or not it's marked as right. */
 export const textOf = (answer: Question['answers'][number]): string =>
   typeof answer === 'string' ? answer : answer.right;
 
 /** The services that a lab's nodes need. `services.ts` describes them. */
 export interface UsedServices<T extends LabTypes> {
+  /** A coordination service like ZooKeeper. */
   readonly tree?: true;
+  /** The shared board, which several merge engines replicate side by side. */
   readonly board?: true;
   readonly simulator?: {
     /** The simulated class whose story is told instead of the round's. Null if none is worth watching. */
     readonly runToShow: (group: Group<T>) => { readonly label: string; readonly number: number } | null;
     /** A diagram of what all runs together have shown. Pages show it beside that of the story. */
     readonly summary: (group: Group<T>, settings: T['settings']) => Diagram;
-    /** Only needed to play the lab in the simulator. `withSystemModels` adds them, so that no phone has to load them. */
+    /**
+     * Only needed to play the lab in the simulator. `withSystemModels` adds them, so that no phone has to load them.
+     */
     readonly models?: SystemModels;
   };
 }
 
-/** The part of the board's comparison that a lab is about. It only has the `RoundFields` of one team. */
+/**
+ * For a lab on the shared board: which merge engines its result compares, one in each row. The comparison only has the
+ * fields that one team wrote in this round.
+ */
 export interface BoardFocus {
   readonly rows: readonly FocusRow[];
-  /** How many edits open a round. Their content is drawn without an author. */
+  /** How many edits set up the board before students write. Their content is drawn without an author. */
   readonly openingEdits: number;
-  /** The story has a diagram, so the comparison is smaller, and only has a text's beginning until somebody asks for more. */
+  /**
+   * The story has a diagram, so the comparison is drawn smaller, and only shows the beginning of a text until somebody
+   * asks for more.
+   */
   readonly isBelowDiagram?: true;
 }
 
 export interface FocusRow {
   readonly engine: EngineName;
-  /** What the lab's question calls it. */
+  /** What the lab's question calls this engine. */
   readonly name?: string;
-  /** The lab's own explanation, for the verdict that it expects. Other verdicts get the usual one. */
+  /** The lab's own explanation of a verdict on the merge. Other verdicts get the default explanation. */
   readonly explains?: { readonly [verdict in MergeVerdict]?: string };
   /** The lab's own word for a verdict, if the usual one would mislead: ‘All kept’ sounds like ‘right’. */
   readonly calls?: { readonly [verdict in MergeVerdict]?: string };
@@ -450,9 +490,9 @@ export interface FocusRow {
 
 /** How the measures are drawn. Without a chart, they're plotted over a setting. */
 export type Chart<T extends LabTypes> =
-  /** Measures side by side, with short names. */
+  /** Measures side by side. `of` has a short name for each. */
   | { readonly kind: 'bars'; readonly label: string; readonly of: { readonly [measure: string]: string } }
-  /** A trade-off, with a dot for each node. */
+  /** A trade-off, with a dot for each node. `x` and `y` are the labels of the axes. */
   | {
       readonly kind: 'dots';
       readonly x: string;
@@ -473,8 +513,8 @@ export interface Lab<T extends LabTypes> {
   readonly protocol: LabProtocol<T>;
   readonly uses?: UsedServices<T>;
   /**
-   * For a lab that uses the board: the engines that its protocol reads, beside last write wins and our CRDTs. Every phone
-   * has to download and run them. Without this, it's all that a board can run.
+   * For a lab that uses the board: the merge engines that its protocol reads, beside last write wins and our CRDTs.
+   * Every phone has to download and run them. The default is every engine that a board can run.
    */
   readonly moreEngines?: readonly BoardEngineName[];
   /** For a lab that uses the board. Without it, phones show the whole board, and the result compares all its fields. */
@@ -497,7 +537,10 @@ export interface Lab<T extends LabTypes> {
    * The lab must still have a result without them, because a round doesn't start over for ever.
    */
   readonly needsEverybody?: true;
-  /** With `needsEverybody`: a node that is still here, but has lost its part in the round, such as its place in a queue. */
+  /**
+   * With `needsEverybody`: whether a node that is still here has lost its part in the round, such as its place in a
+   * queue.
+   */
   readonly hasDroppedOut?: (self: PlayerView<T>) => boolean;
   /** One secret for each node of the group. It must depend on `random`, or anyone could work it out. */
   readonly secrets?: (
@@ -505,24 +548,25 @@ export interface Lab<T extends LabTypes> {
     random: () => number,
     settings: T['settings'],
   ) => readonly T['secret'][];
-  /** The text that the class sees next to the node's name when the round is over. */
+  /** Puts a node's secret into words, which the class sees next to its name when the round is over. */
   readonly reveals?: (secret: T['secret']) => string | null;
   /** Faults on the links during a round. They can depend on what nodes report, so students can cause them. */
   readonly links?: (group: Group<T>, settings: T['settings']) => readonly LinkRule[];
   readonly choices?: { readonly [Q in keyof T['choices']]: Choice<T, T['choices'][Q]> };
-  readonly script: (settings: T['settings']) => readonly Step<T>[];
+  readonly script: (settings: T['settings']) => readonly ScriptStep<T>[];
   /** What a team's card on the projector shows during the round. It mustn't give a secret away. */
   readonly live?: (group: Group<T>, settings: T['settings']) => LiveValue | null;
   readonly role: (self: PlayerView<T>, settings: T['settings'], nameOf: (id: NodeId) => string) => Role;
-  /** The whole class sees it on the teacher's screen, so it doesn't get the secret. */
+  /** An icon's name or a short text to draw on a node. The whole class sees it, so it doesn't get the secret. */
   readonly badge?: (reported: Partial<T['reported']>) => string | null;
   /**
    * The teacher can end a round at any moment. A group that hasn't finished the script then has no result, unless this
    * says that enough has happened for `result`, `personalResult`, `story` and `measures` to be true.
    */
   readonly hasResult?: (group: Group<T>, settings: T['settings']) => boolean;
+  /** The headline that tells the class what happened. */
   readonly result: (groups: Groups<T>, settings: T['settings']) => string;
-  /** Which answer this round has shown. Tests check that most rounds show the one that's marked as right. */
+  /** Which of the question's answers this round has shown. Tests check that it's mostly the one marked as right. */
   readonly outcome: (groups: Groups<T>, settings: T['settings']) => string;
   /** Why the round ended as it did, or a sentence that says why this one can't show it. */
   readonly story: StoryBuilder<T>;
@@ -540,7 +584,7 @@ export interface Lab<T extends LabTypes> {
   readonly properties?: (settings: T['settings']) => readonly Property<T>[];
   readonly measures: { readonly [name: string]: Measure<T> };
   readonly chart?: Chart<T>;
-  /** The lab's lesson, in a few sentences that go from cause to effect. */
+  /** What the lab teaches, in a few sentences that go from cause to effect. */
   readonly explanation: string;
 }
 
@@ -557,6 +601,7 @@ export function between(a: NodeId, b: NodeId, rule: Omit<LinkRule, 'from' | 'to'
   ];
 }
 
+/** The default value of each setting. */
 export function startingSettings(lab: AnyLab): { readonly [name: string]: Json } {
   const settings = Object.entries(lab.settings) as [string, Setting<Json>][];
   return Object.fromEntries(settings.map(([name, { start }]) => [name, start]));

@@ -4,7 +4,10 @@ import type { Milliseconds } from '../../node/vocabulary.ts';
 
 import type { AnyLab, AnyLabTypes, Message } from './lab.ts';
 
-/** How an arrow learns what its message carried: the sender records the body, and the lab's label puts it into words. */
+/**
+ * The labels of the arrows in a lab's space-time diagram. The sender records a message's body in its trace, and the
+ * lab's `labels` put that body into words.
+ */
 
 /** The body's key in the detail of a `send` event. */
 export const BODY = 'body';
@@ -15,6 +18,7 @@ const MAX_RECORDED_LENGTH = 1_000;
 /** Longer labels would cover the picture. Bodies come from other tabs, and may hold any text. */
 const MAX_LABEL_LENGTH = 32;
 
+/** The type of a reply is that of its request, with this suffix. */
 export const ANSWER_SUFFIX = '-answer';
 
 /** The body as JSON. Null if no label needs it, or if it's too long. */
@@ -28,26 +32,28 @@ export function bodyToRecord({ labels = {} }: AnyLab, type: string, body: object
 export function recordedBody({ protocol }: AnyLab, type: string, recorded: unknown): object | undefined {
   if (typeof recorded !== 'string' || recorded.length > MAX_RECORDED_LENGTH) return undefined;
   const isAnswer = type.endsWith(ANSWER_SUFFIX);
-  const question = isAnswer ? type.slice(0, -ANSWER_SUFFIX.length) : type;
-  const fields = Object.hasOwn(protocol.messages, question) && protocol.messages[question]![isAnswer ? 1 : 0];
+  const requestType = isAnswer ? type.slice(0, -ANSWER_SUFFIX.length) : type;
+  const fields = Object.hasOwn(protocol.messages, requestType) && protocol.messages[requestType]![isAnswer ? 1 : 0];
   if (!fields) return undefined;
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), v.object(fields)), recorded);
   return parsed.success ? parsed.output : undefined;
 }
 
+/** The text on a message's arrow. Without a label, it's the last word of the message's type. */
 export function labelOf({ labels = {} }: Pick<AnyLab, 'labels'>, message: Message<AnyLabTypes>): string {
   const { type, body } = message;
   const label = Object.hasOwn(labels, type) ? labels[type] : undefined;
-  const says = typeof label === 'function' ? body && label(body as never, message) : label;
-  return shortened(says ?? type.replace(/.*-/, ''));
+  const text = typeof label === 'function' ? body && label(body as never, message) : label;
+  return shortened(text ?? type.replace(/.*-/, ''));
 }
 
-/** For texts from other tabs that go into a picture. */
+/** Cuts a text to the length of a label. Use it for any text from another tab that goes into a picture. */
 export const shortened = (text: string): string => shortenedTo(text, MAX_LABEL_LENGTH);
 
 /** The end of a time of day, such as ‘15:03.25’. The hour would depend on the time zone. */
-export function minutesAndSeconds(wallClock: Milliseconds): string {
-  const hundredths = Math.floor(Math.abs(wallClock) / 10) % 360_000;
+export function minutesAndSeconds(wallClockMs: Milliseconds): string {
+  // An hour has 360,000 hundredths of a second.
+  const hundredths = Math.floor(Math.abs(wallClockMs) / 10) % 360_000;
   const twoDigits = (count: number) => `${Math.floor(count)}`.padStart(2, '0');
   return `${twoDigits(hundredths / 6_000)}:${twoDigits((hundredths / 100) % 60)}.${twoDigits(hundredths % 100)}`;
 }

@@ -1,11 +1,13 @@
 import { type AnyLabTypes, type Group, meanOf, type Measure } from './lab.ts';
 
+/** Evaluates one of a lab's measures on the groups that have played a round, next to what theory predicts. */
+
 export interface Measured {
   /** One for each group, or one for each event in it. */
   readonly values: readonly number[];
-  /** The mean of the values. For a share, it's how many of them are true, from 0 to 1. */
+  /** The mean of the values. For a share, the values are 0 or 1, so this is the fraction that were true. */
   readonly value: number;
-  /** Null if nobody has worked it out. */
+  /** The predicted value. Null if the lab has no formula for it. */
   readonly theory: number | null;
 }
 
@@ -23,14 +25,14 @@ export function measured(
   settings: object,
   groups: readonly Group<AnyLabTypes>[],
 ): Measured | null {
-  const counted = groups.flatMap((group) => {
-    const of = 'share' in measure ? measure.share(group, settings) : measure.mean(group, settings);
+  const samples = groups.flatMap((group) => {
+    const groupValues = 'share' in measure ? measure.share(group, settings) : measure.mean(group, settings);
     const theory = measure.theory?.(settings, group.length) ?? null;
-    return [of].flat().flatMap((one) => (one === undefined ? [] : { value: Number(one), theory }));
+    return [groupValues].flat().flatMap((sample) => (sample === undefined ? [] : { value: Number(sample), theory }));
   });
-  if (counted.length === 0) return null;
-  const values = counted.map(({ value }) => value);
-  const theories = counted.flatMap(({ theory }) => theory ?? []);
-  const theory = theories.length === counted.length ? meanOf(theories) : null;
+  if (samples.length === 0) return null;
+  const values = samples.map(({ value }) => value);
+  const theories = samples.flatMap(({ theory }) => theory ?? []);
+  const theory = theories.length === samples.length ? meanOf(theories) : null;
   return { values, value: meanOf(values), theory };
 }

@@ -1,5 +1,10 @@
 import type { AnyLab, AnyLabTypes, Group, LabTypes, Property } from './lab.ts';
 
+/**
+ * The three kinds of properties that a lab can name. Each is checked on what a group of players has reported when its
+ * round is over. A property that isn't `isRequired` is one that the lab breaks on purpose.
+ */
+
 const propertyOf =
   (kind: Property<LabTypes>['kind']) =>
   <T extends LabTypes>(name: string, holds: Property<T>['holds'], { isRequired = true } = {}): Property<T> => ({
@@ -15,10 +20,10 @@ const propertyOf =
  */
 export const always = propertyOf('always');
 
-/** Liveness. It holds when the round is over. That may depend on timing, so no faults are aimed at it. */
+/** Liveness. It holds when the round is over. That may depend on timing, so the search doesn't aim faults at it. */
 export const eventually = propertyOf('eventually');
 
-/** It holds in some rounds. Without this, a protocol that does nothing would be safe. */
+/** It holds in at least some rounds. Without such a property, a protocol that does nothing would pass as safe. */
 export const sometimes = propertyOf('sometimes');
 
 export const propertiesOf = (lab: AnyLab, settings: object): readonly Property<AnyLabTypes>[] =>

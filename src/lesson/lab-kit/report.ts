@@ -5,16 +5,18 @@ import { isJson } from '../../node/wire/schema.ts';
 import type { AnyLab } from './lab.ts';
 
 /**
- * How a report gets from a protocol to those who read it: as a note in the node's trace. Nodes may lie, so whatever
- * reads a report has to get it from `reportIn`, which checks it against the lab's schema.
+ * A lab's protocol reports values for people to see, such as ‘has a ticket’. Each report travels as an annotation in
+ * the node's trace. Nodes may lie, so every reader has to use `parseReport`, which checks it against the lab's schema.
  */
 
 export type ReportedFields = { readonly [field: string]: Json | undefined };
 
-/** The kind of the notes that hold reports. */
-export const REPORT_NOTE = 'told';
+/** The kind of the annotations that hold reports. */
+export const REPORT_KIND = 'told';
 
-/** A note only holds texts, numbers, booleans and null. A list or a record is in it as JSON, under `name:json`. */
+/**
+ * An annotation only holds texts, numbers, booleans and null. A list or a record is in it as JSON, under `name:json`.
+ */
 const JSON_SUFFIX = ':json';
 
 /** The most characters in one field: four times as many as any lab reports in a full class. */
@@ -29,14 +31,14 @@ function isWithinLimits(value: unknown): boolean {
 
 export type ReportSchema = v.GenericSchema<unknown, ReportedFields>;
 
-type Reporting = { readonly protocol: Pick<AnyLab['protocol'], 'reports'> };
+type ReportingLab = { readonly protocol: Pick<AnyLab['protocol'], 'reports'> };
 
-const schemas = new WeakMap<Reporting['protocol']['reports'], ReportSchema>();
+const schemaCache = new WeakMap<ReportingLab['protocol']['reports'], ReportSchema>();
 
 /** What a node may report in one go: any of the lab's fields. Other fields are dropped. */
-export function reportSchemaOf({ protocol: { reports } }: Reporting): ReportSchema {
-  let schema = schemas.get(reports);
-  if (schema === undefined) schemas.set(reports, (schema = newReportSchema(reports)));
+export function reportSchemaOf({ protocol: { reports } }: ReportingLab): ReportSchema {
+  let schema = schemaCache.get(reports);
+  if (schema === undefined) schemaCache.set(reports, (schema = newReportSchema(reports)));
   return schema;
 }
 
@@ -47,30 +49,32 @@ function newReportSchema(reports: v.ObjectEntries): ReportSchema {
   ) as ReportSchema;
 }
 
-export function noteOfReport(fields: ReportedFields): Detail {
-  const note: { [key: string]: Detail[string] } = {};
+export function detailOfReport(fields: ReportedFields): Detail {
+  const detail: { [key: string]: Detail[string] } = {};
   for (const [field, value] of Object.entries(fields)) {
-    if (isStructured(value)) note[field + JSON_SUFFIX] = JSON.stringify(value);
-    else if (value !== undefined) note[field] = value;
+    if (isStructured(value)) detail[field + JSON_SUFFIX] = JSON.stringify(value);
+    else if (value !== undefined) detail[field] = value;
   }
-  return note;
+  return detail;
 }
 
-/** Null if the note holds something that this lab never reports. */
-export function reportIn(note: Detail, lab: Reporting): ReportedFields | null {
-  const fields = fieldsIn(note);
+/** Null if the annotation holds something that this lab never reports. */
+export function parseReport(detail: Detail, lab: ReportingLab): ReportedFields | null {
+  const fields = uncheckedFieldsIn(detail);
   const report = fields && v.safeParse(reportSchemaOf(lab), fields, { abortEarly: true });
   return report?.success ? report.output : null;
 }
 
 /** The fields as they were reported, unchecked. Null if one of them isn't JSON. */
-export function fieldsIn(note: Detail): ReportedFields | null {
-  const keys = Object.keys(note);
-  if (!keys.some((key) => key.endsWith(JSON_SUFFIX))) return note;
+export function uncheckedFieldsIn(detail: Detail): ReportedFields | null {
+  const keys = Object.keys(detail);
+  if (!keys.some((key) => key.endsWith(JSON_SUFFIX))) return detail;
   try {
     return Object.fromEntries(
       keys.map((key) =>
-        key.endsWith(JSON_SUFFIX) ? [key.slice(0, -JSON_SUFFIX.length), JSON.parse(`${note[key]}`)] : [key, note[key]],
+        key.endsWith(JSON_SUFFIX)
+          ? [key.slice(0, -JSON_SUFFIX.length), JSON.parse(`${detail[key]}`)]
+          : [key, detail[key]],
       ),
     );
   } catch {

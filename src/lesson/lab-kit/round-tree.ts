@@ -2,7 +2,7 @@ import type { KvOutcome } from '../../protocols/store/commands.ts';
 import type { TreeClient } from '../../protocols/store/client.ts';
 import type { EntryView } from '../../protocols/store/tree.ts';
 
-interface Naming {
+interface CreateOptions {
   /** Adds a number to the name, higher than any before. */
   readonly numbered: boolean;
   /** The name stays until the round ends, whatever happens to its node. */
@@ -15,14 +15,14 @@ interface Naming {
  */
 export interface LabTree {
   /** Calls back with the name, or null if it's taken. */
-  create(name: string, how: Naming, onEnd: (name: string | null) => void): void;
+  create(name: string, options: CreateOptions, onEnd: (name: string | null) => void): void;
   remove(name: string): void;
   /**
-   * Calls back with all names, sorted, and the version of this one. It's 0 if the name doesn't exist. With an
-   * empty name, you get the version of the whole list.
+   * Calls back with all names, sorted, and the version of `name`, which is 0 if it doesn't exist. If `name` is empty,
+   * you get the version of the whole list.
    */
   look(name: string, onEnd: (names: readonly string[], version: number) => void): void;
-  /** Calls back once, as soon as the version is a different one. So you can't miss a change after `look`. */
+  /** Calls back once, as soon as the name's version differs from `version`. So you can't miss a change after `look`. */
   watch(name: string, version: number, onChange: () => void): void;
 }
 
@@ -37,13 +37,19 @@ export class RoundTree implements LabTree {
     this.root = root;
   }
 
-  create(name: string, how: Naming, onEnd: (name: string | null) => void): void {
-    this.tree.create(`${this.root}/${name}`, null, { numbered: how.numbered, ephemeral: !how.lasting }, (outcome) => {
-      if (this.isOver) return;
-      if (isRefused(outcome, 'no-place')) return this.createRoot(() => this.create(name, how, onEnd));
-      const path = 'ok' in outcome && outcome.ok ? (outcome.value as string) : null;
-      onEnd(path?.slice(this.root.length + 1) ?? null);
-    });
+  create(name: string, options: CreateOptions, onEnd: (name: string | null) => void): void {
+    this.tree.create(
+      `${this.root}/${name}`,
+      null,
+      { numbered: options.numbered, ephemeral: !options.lasting },
+      (outcome) => {
+        if (this.isOver) return;
+        // `no-place` means that the parent doesn't exist yet.
+        if (isRefused(outcome, 'no-place')) return this.createRoot(() => this.create(name, options, onEnd));
+        const path = 'ok' in outcome && outcome.ok ? (outcome.value as string) : null;
+        onEnd(path?.slice(this.root.length + 1) ?? null);
+      },
+    );
   }
 
   remove(name: string): void {
@@ -53,10 +59,10 @@ export class RoundTree implements LabTree {
   look(name: string, onEnd: (names: readonly string[], version: number) => void): void {
     this.tree.look(this.root, (outcome) => {
       if (this.isOver) return;
-      const list = lookOf(outcome);
+      const list = entryOf(outcome);
       if (name === '') return onEnd(list?.children ?? [], list?.version ?? 0);
-      this.tree.look(`${this.root}/${name}`, (found) => {
-        if (!this.isOver) onEnd(list?.children ?? [], lookOf(found)?.version ?? 0);
+      this.tree.look(`${this.root}/${name}`, (entryOutcome) => {
+        if (!this.isOver) onEnd(list?.children ?? [], entryOf(entryOutcome)?.version ?? 0);
       });
     });
   }
@@ -73,13 +79,13 @@ export class RoundTree implements LabTree {
   }
 
   /** Creates the round's branch. For all but the first node, this fails because it already exists, and that's fine. */
-  private createRoot(then: () => void): void {
+  private createRoot(onCreated: () => void): void {
     this.tree.create(this.root, null, {}, () => {
-      if (!this.isOver) then();
+      if (!this.isOver) onCreated();
     });
   }
 }
 
 const isRefused = (outcome: KvOutcome, reason: string) => 'ok' in outcome && !outcome.ok && outcome.reason === reason;
 
-const lookOf = (outcome: KvOutcome) => ('ok' in outcome && outcome.ok ? (outcome.value as EntryView | null) : null);
+const entryOf = (outcome: KvOutcome) => ('ok' in outcome && outcome.ok ? (outcome.value as EntryView | null) : null);

@@ -1,11 +1,14 @@
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Tick } from '../../node/clocks/vector-clock.ts';
-import { tickOf } from '../../node/trace/timeline.ts';
+import { tickOf } from '../../node/trace/node-history.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { AnyLab, AnyLabTypes, Group, PlayerView } from './lab.ts';
-import { REPORT_NOTE, reportIn } from './report.ts';
+import { REPORT_KIND, parseReport } from './report.ts';
 
-/** A round of a lab, as the teacher's page and the server know it. */
+/**
+ * One round of a lab: who plays with whom, and with which settings. This file forms the groups, and collects what their
+ * nodes report.
+ */
 export interface Round {
   /** Rises with every round of the room. */
   readonly number: number;
@@ -13,6 +16,7 @@ export interface Round {
   readonly groups: readonly (readonly NodeId[])[];
   /** Nodes that have left the round for good. */
   readonly gone: readonly NodeId[];
+  /** What the lab tells each node alone, such as that it's a traitor. */
   readonly secrets: { readonly [id: NodeId]: Json };
 }
 
@@ -34,47 +38,47 @@ export function teamSize(classSize: number): number {
 }
 
 /** Whether groups of these two sizes get the same question, with the same right answer. */
-export const isSameQuestion = (lab: AnyLab, settings: object, size: number, other: number): boolean =>
-  JSON.stringify(lab.question(settings, size)) === JSON.stringify(lab.question(settings, other));
+export const isSameQuestion = (lab: AnyLab, settings: object, size: number, otherSize: number): boolean =>
+  JSON.stringify(lab.question(settings, size)) === JSON.stringify(lab.question(settings, otherSize));
 
-/** The special roles need somebody to play with. */
-export const smallestGroup = (lab: AnyLab): number => Math.max(2, (lab.reservedRoles ?? 1) + 1);
+/** The fewest nodes that can play: the lab's special roles and one more, but at least two. */
+export const minGroupSize = (lab: AnyLab): number => Math.max(2, (lab.reservedRoles ?? 1) + 1);
 
 /**
  * The sizes of the groups for a class of this size. Leftover nodes watch.
- * @param size the group size that the lab's question was asked for. A lab without `groups` gets teams of about this
- * size
+ * @param size the group size that the lab's question was asked for. If the lab sets no sizes, teams are about this
+ * large
  */
 export function groupSizes(lab: AnyLab, settings: object, classSize: number, size: number): readonly number[] {
-  const fixed = lab.groups?.(settings);
-  if (fixed === undefined) {
+  const fixedSizes = lab.groups?.(settings);
+  if (fixedSizes === undefined) {
     const count = Math.max(1, Math.round(classSize / size));
     const teams = Array.from({ length: count }, (_, i) => Math.floor((classSize + i) / count));
     // Uneven teams let everybody play, but only work if the question is the same for each of their sizes.
-    if (teams.every((of) => isSameQuestion(lab, settings, of, size))) return teams;
+    if (teams.every((eachSize) => isSameQuestion(lab, settings, eachSize, size))) return teams;
   }
-  const sizes = fixed ?? [size];
-  const all: number[] = [];
-  for (let left = classSize; left > 0; left -= all.at(-1)!) {
-    const size = sizes[all.length % sizes.length]!;
-    if (size > left) break;
-    all.push(size);
+  const sizes = fixedSizes ?? [size];
+  const result: number[] = [];
+  for (let unassignedCount = classSize; unassignedCount > 0; unassignedCount -= result.at(-1)!) {
+    const size = sizes[result.length % sizes.length]!;
+    if (size > unassignedCount) break;
+    result.push(size);
   }
-  return all;
+  return result;
 }
 
 /**
  * Divides nodes into groups. If possible, a node stays in its previous group, since its links to that group are open.
  */
-export function groupsOf(
+export function divideIntoGroups(
   sizes: readonly number[],
   ids: readonly NodeId[],
-  before: Round['groups'] = [],
+  previousGroups: Round['groups'] = [],
 ): Round['groups'] {
-  const groups = sizes.map((size, i) => (before[i] ?? []).filter((id) => ids.includes(id)).slice(0, size));
-  const kept = new Set(groups.flat());
-  const free = ids.filter((id) => !kept.has(id));
-  return groups.map((group, i) => [...group, ...free.splice(0, sizes[i]! - group.length)]);
+  const groups = sizes.map((size, i) => (previousGroups[i] ?? []).filter((id) => ids.includes(id)).slice(0, size));
+  const stayingIds = new Set(groups.flat());
+  const freeIds = ids.filter((id) => !stayingIds.has(id));
+  return groups.map((group, i) => [...group, ...freeIds.splice(0, sizes[i]! - group.length)]);
 }
 
 export function newRound(
@@ -85,8 +89,8 @@ export function newRound(
   random: () => number,
 ): Round {
   const secrets = groups.flatMap((group) => {
-    const each = lab.secrets?.(group, random, settings) ?? [];
-    return each.map((secret, place) => [group[place]!, secret as Json]);
+    const groupSecrets = lab.secrets?.(group, random, settings) ?? [];
+    return groupSecrets.map((secret, place) => [group[place]!, secret as Json]);
   });
   return { number, settings, groups, gone: [], secrets: Object.fromEntries(secrets) };
 }
@@ -98,10 +102,10 @@ export function assignmentOf(round: Round, id: NodeId): Assignment {
 }
 
 /**
- * The latest value of something that a node has recorded. `tick` is the node's own clock entry, which orders its
- * events.
+ * The latest value of something that a node has recorded. `tick` is the node's own entry in its vector clock, which
+ * orders its events.
  */
-interface Newest {
+interface LatestValue {
   readonly tick: number;
   readonly at: Milliseconds;
   readonly value: unknown;
@@ -109,13 +113,16 @@ interface Newest {
 
 /** Everything known about one node. */
 class NodeRecord {
-  readonly reported = new Map<string, Newest>();
-  /** For each question, whether it's still open. */
-  readonly asked = new Map<string, Newest>();
-  /** The node's other facts, under the keys 'down', 'up', 'answer' and 'own code'. */
-  readonly other = new Map<string, Newest>();
-  /** When the node joined this round. Earlier crashes don't count. */
-  beganAt: Tick = Infinity;
+  readonly reported = new Map<string, LatestValue>();
+  /** For each choice that the protocol has asked its student to make, whether it's still open. */
+  readonly isOpenByQuestion = new Map<string, LatestValue>();
+  /**
+   * The node's last crash or pause ('down'), its last return ('up'), its student's prediction ('answer'), and its
+   * student's version of the protocol ('own code').
+   */
+  readonly facts = new Map<string, LatestValue>();
+  /** The node's tick when it joined this round. Earlier crashes don't count. */
+  startTick: Tick = Infinity;
   /** The node has restarted in this round. If its page was reloaded, nobody may have seen it go down. */
   hasReturned = false;
   /** Cached, because it's read far more often than it changes. */
@@ -123,7 +130,7 @@ class NodeRecord {
 }
 
 /** A `RoundState` for those who only read it. */
-export type RoundReports = Pick<RoundState, 'answers' | 'open' | 'of' | 'gone' | 'areReady' | 'groups'>;
+export type RoundReports = Pick<RoundState, 'answers' | 'openChoices' | 'playerView' | 'gone' | 'areReady' | 'groups'>;
 
 /**
  * What is known about a round: the newest value of everything that its nodes have reported. Events may arrive
@@ -150,62 +157,63 @@ export class RoundState {
     this.changeCount += 1;
     const { node, type } = event;
     const record = this.recordOf(node);
-    const keep = (all: Map<string, Newest>, about: string, value: unknown) => {
+    const keepLatest = (latestValues: Map<string, LatestValue>, key: string, value: unknown) => {
       const tick = tickOf(event);
-      if ((all.get(about)?.tick ?? -1) >= tick) return;
-      all.set(about, { tick, at: event.at, value });
+      if ((latestValues.get(key)?.tick ?? -1) >= tick) return;
+      latestValues.set(key, { tick, at: event.at, value });
       record.cachedView = null;
     };
     // A pause that was only noticed when it was over has a length. By then, the node is up again.
-    const sleeps = type === 'pause' && event.lengthMs === null;
-    if (type === 'crash' || sleeps) keep(record.other, 'down', true);
-    if (type === 'start' || type === 'resume') keep(record.other, 'up', true);
-    if (type !== 'note' || event.protocol !== this.lab.name) return;
+    const beginsPause = type === 'pause' && event.lengthMs === null;
+    if (type === 'crash' || beginsPause) keepLatest(record.facts, 'down', true);
+    if (type === 'start' || type === 'resume') keepLatest(record.facts, 'up', true);
+    if (type !== 'annotation' || event.protocol !== this.lab.name) return;
     const { detail } = event;
     if (detail['round'] !== this.round.number) return;
+    // `lab-node.ts` records these annotations: `ready` when a node joins the round, and `out` when it leaves for good.
     if (event.kind === 'ready') {
-      record.beganAt = Math.min(tickOf(event), record.beganAt);
+      record.startTick = Math.min(tickOf(event), record.startTick);
       record.hasReturned ||= Boolean(detail['isBack']);
       record.cachedView = null;
     }
     if (event.kind === 'out') this.goneNodes.add(node);
-    if (event.kind === 'own code') keep(record.other, 'own code', String(detail['code']));
-    if (event.kind === 'answered') keep(record.other, 'answer', detail['text']);
+    if (event.kind === 'own code') keepLatest(record.facts, 'own code', String(detail['code']));
+    if (event.kind === 'answered') keepLatest(record.facts, 'answer', detail['text']);
     const question = String(detail['question']);
     if (event.kind === 'asked' && Object.hasOwn(this.lab.choices ?? {}, question))
-      keep(record.asked, question, detail['isOpen']);
-    if (event.kind !== REPORT_NOTE) return;
-    const report = reportIn(detail, this.lab);
+      keepLatest(record.isOpenByQuestion, question, detail['isOpen']);
+    if (event.kind !== REPORT_KIND) return;
+    const report = parseReport(detail, this.lab);
     // Nobody waits for a node that reports nonsense, as if it had left.
     if (report === null) this.goneNodes.add(node);
-    else for (const [field, value] of Object.entries(report)) keep(record.reported, field, value);
+    else for (const [field, value] of Object.entries(report)) keepLatest(record.reported, field, value);
   }
 
-  /** Everyone's latest answer to the question of this round, if it's one of those on offer. */
+  /** Each student's latest prediction for this round, if it's one of the answers on offer. */
   answers(offered: readonly string[]): ReadonlyMap<NodeId, string> {
-    const answers = [...this.nodes].flatMap(([id, { other }]) => {
-      const answer = offered.find((text) => text === other.get('answer')?.value);
+    const answers = [...this.nodes].flatMap(([id, { facts }]) => {
+      const answer = offered.find((text) => text === facts.get('answer')?.value);
       return answer === undefined ? [] : [[id, answer] as const];
     });
     return new Map(answers);
   }
 
-  /** The questions that people haven't decided yet. */
-  get open(): readonly { readonly id: NodeId; readonly question: string }[] {
-    return [...this.nodes].flatMap(([id, { asked }]) =>
+  /** The choices that protocols have asked their students to make, and that are still open. */
+  get openChoices(): readonly { readonly id: NodeId; readonly question: string }[] {
+    return [...this.nodes].flatMap(([id, { isOpenByQuestion }]) =>
       this.goneNodes.has(id)
         ? []
-        : [...asked].flatMap(([question, { value }]) => (value === true ? { id, question } : [])),
+        : [...isOpenByQuestion].flatMap(([question, { value }]) => (value === true ? { id, question } : [])),
     );
   }
 
   /** Null for a node that only watches. */
-  of(id: NodeId): PlayerView<AnyLabTypes> | null {
+  playerView(id: NodeId): PlayerView<AnyLabTypes> | null {
     const group = this.round.groups.find((each) => each.includes(id));
     return group ? this.viewOf(id, group) : null;
   }
 
-  /** The room has given up on this node. */
+  /** The round goes on without this node. */
   leave(id: NodeId): void {
     if (this.goneNodes.has(id)) return;
     this.goneNodes.add(id);
@@ -224,16 +232,19 @@ export class RoundState {
 
   /** Whether everyone who is still here has started the round. */
   get areReady(): boolean {
-    return this.round.groups.flat().every((id) => this.goneNodes.has(id) || this.recordOf(id).beganAt < Infinity);
+    return this.round.groups.flat().every((id) => this.goneNodes.has(id) || this.recordOf(id).startTick < Infinity);
   }
 
   /** The groups that still have everyone they need. Without any, the round can't end. */
   groups(): readonly Group<AnyLabTypes>[] {
     const isHere = (id: NodeId) => !this.goneNodes.has(id);
-    return this.round.groups
-      .filter((group) => (this.lab.groups ? group : group.slice(0, this.lab.reservedRoles ?? 1)).every(isHere))
-      .map((group) => group.filter(isHere).map((id) => this.viewOf(id, group)))
-      .filter((group) => group.length >= smallestGroup(this.lab)) as unknown as Group<AnyLabTypes>[];
+    return (
+      this.round.groups
+        // A group of a fixed size needs all its members. Any other group only needs its special roles, which come first.
+        .filter((group) => (this.lab.groups ? group : group.slice(0, this.lab.reservedRoles ?? 1)).every(isHere))
+        .map((group) => group.filter(isHere).map((id) => this.viewOf(id, group)))
+        .filter((group) => group.length >= minGroupSize(this.lab)) as unknown as Group<AnyLabTypes>[]
+    );
   }
 
   private recordOf(id: NodeId): NodeRecord {
@@ -248,13 +259,13 @@ export class RoundState {
   }
 
   private buildView(
-    { reported, other, beganAt, hasReturned }: NodeRecord,
+    { reported, facts, startTick, hasReturned }: NodeRecord,
     id: NodeId,
     group: readonly NodeId[],
   ): PlayerView<AnyLabTypes> {
-    const [down, up] = [other.get('down'), other.get('up')];
+    const [down, up] = [facts.get('down'), facts.get('up')];
     const upAt = up?.at ?? null;
-    const isOfRound = down !== undefined && down.tick > beganAt;
+    const wentDownInRound = down !== undefined && down.tick > startTick;
     return {
       id,
       group,
@@ -262,9 +273,9 @@ export class RoundState {
       secret: this.round.secrets[id],
       reported: Object.fromEntries([...reported].map(([field, { value }]) => [field, value])),
       at: Object.fromEntries([...reported].map(([field, { at }]) => [field, at])),
-      ownCode: (other.get('own code')?.value as string | undefined) ?? null,
+      ownCode: (facts.get('own code')?.value as string | undefined) ?? null,
       isUp: down === undefined || (up !== undefined && up.tick > down.tick),
-      downAt: isOfRound ? down.at : hasReturned ? upAt : null,
+      downAt: wentDownInRound ? down.at : hasReturned ? upAt : null,
       upAt,
     };
   }

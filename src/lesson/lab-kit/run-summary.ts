@@ -1,34 +1,43 @@
-import { type Diagram, type HoldingsItem, WITH_VERDICT } from '../../room/lesson/diagram.ts';
-import type { StoryView } from '../../room/lesson/story.ts';
+import { type Diagram, type HoldingsItem, WITH_VERDICT } from '../../room/activity/diagram.ts';
+import type { Timeline } from '../../room/activity/timeline.ts';
 import { holdings, missing, plain, row, shownAt, wrong } from './holdings.ts';
 
-/** The result of a lab that uses the simulator: one run that went wrong, beside what all runs have shown. */
+/**
+ * The picture for a lab that runs an algorithm many times in the simulator. It has two tables (‘holdings’ diagrams)
+ * side by side: one run that went wrong, and the summary of all runs.
+ */
 
-/** The nodes that the moments are about, and one or two that only watch. */
+/** The rows of the run's table: the nodes that its decisive moments are about, and one or two bystanders. */
 const MAX_NODES = 4;
 
+/** The column headings for a run with one, two or three moments. */
 const COLUMNS = [['In the end'], ['At first', 'In the end'], ['At first', 'Then', 'In the end']];
 
-/** The run's story, with its own diagram, or one of what its nodes believed at each moment. The summary follows with the verdict. */
-export function withSummary(story: StoryView, summary: Diagram): StoryView {
-  if (summary.kind !== 'holdings') return { ...story, diagram: summary };
-  const { rows, moments, arrows } = story;
-  // A crash that no moment mentions would only raise questions.
-  const watchers = [...rows.keys()].filter((index) => rows[index]!.rests.length === 0);
-  const shown = [...new Set([...moments.map((moment) => moment.row), ...watchers])]
+/**
+ * Adds the summary to a run's timeline. Beside it stands the run's own table or, if it has none, one of what its nodes
+ * believed at each moment. The summary only appears after the last moment.
+ */
+export function withSummary(timeline: Timeline, summary: Diagram): Timeline {
+  if (summary.kind !== 'holdings') return { ...timeline, diagram: summary };
+  const { rows, moments, arrows } = timeline;
+  // Bystanders that were paused or down (`rests`) are left out: a crash that no moment mentions would raise questions.
+  const bystanders = [...rows.keys()].filter((index) => rows[index]!.rests.length === 0);
+  const shownRows = [...new Set([...moments.map((moment) => moment.row), ...bystanders])]
     .slice(0, MAX_NODES)
     .sort((a, b) => a - b);
   const cellOf = (index: number, at: number): HoldingsItem[] => {
     const { states, rests, part } = rows[index]!;
     if (rests.some(({ is, from, to }) => is === 'down' && from <= at && at <= to)) return [missing('crashed')];
     const state = states.findLast(({ from, to }) => from <= at && at <= to);
-    const harm = arrows.find(({ from, role, sentAt }) => from === index && role === 'wrong' && sentAt === at);
-    const sent = harm ? [wrong(`${part === 'lies' ? 'a lie' : 'a late message'} to ${rows[harm.to]!.name}`)] : [];
-    return [state ? plain(state.is.replace(/^leads: .*/, 'leads')) : missing('–'), ...sent];
+    const harmfulArrow = arrows.find(({ from, role, sentAt }) => from === index && role === 'wrong' && sentAt === at);
+    const sentItems = harmfulArrow
+      ? [wrong(`${part === 'lies' ? 'a lie' : 'a late message'} to ${rows[harmfulArrow.to]!.name}`)]
+      : [];
+    return [state ? plain(state.is.replace(/^leads: .*/, 'leads')) : missing('–'), ...sentItems];
   };
-  const beliefs = {
+  const beliefsPanel = {
     columns: COLUMNS[moments.length - 1]!,
-    rows: shown.map((index) =>
+    rows: shownRows.map((index) =>
       row(
         rows[index]!.name,
         ...moments.map(({ at }, moment) => cellOf(index, at).map((item) => shownAt(moment, item))),
@@ -36,7 +45,7 @@ export function withSummary(story: StoryView, summary: Diagram): StoryView {
     ),
     verdict: '',
   };
-  const own = story.diagram?.kind === 'holdings' ? story.diagram.panels[0] : undefined;
-  const run = { ...(own ?? beliefs), title: 'One of the simulated classes' };
-  return { ...story, diagram: holdings(run, ...summary.panels.map((panel) => shownAt(WITH_VERDICT, panel))) };
+  const ownPanel = timeline.diagram?.kind === 'holdings' ? timeline.diagram.panels[0] : undefined;
+  const runPanel = { ...(ownPanel ?? beliefsPanel), title: 'One of the simulated classes' };
+  return { ...timeline, diagram: holdings(runPanel, ...summary.panels.map((panel) => shownAt(WITH_VERDICT, panel))) };
 }

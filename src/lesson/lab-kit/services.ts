@@ -1,4 +1,4 @@
-import { type BoardEngineName, ENGINES } from '../../protocols/merge/engine.ts';
+import { type BoardEngineName, BOARD_ENGINES } from '../../protocols/merge/engine.ts';
 import type { Board } from '../../protocols/board/board.ts';
 import type { TreeClient } from '../../protocols/store/client.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
@@ -11,12 +11,12 @@ import { type LabTree, RoundTree } from './round-tree.ts';
 
 /** What a tab or the simulator provides. Each service is only needed by the labs that use it. */
 export interface NodeServices {
-  /** Names that all nodes share. They need a Raft leader, so the class elects one if it has none. */
+  /** A coordination service like ZooKeeper. It needs a Raft leader, so the class elects one if it has none. */
   readonly tree?: TreeClient;
-  /** The class's board. It's still there when the lab is closed. */
+  /** The shared board, a replicated document. It's still there when the lab is closed. */
   readonly board?: Board;
   /** Simulates a class under a system model in the background, so that the page stays responsive. */
-  readonly simulator?: (model: never, run: number, onEnd: (ending: object) => void) => void;
+  readonly simulator?: (model: never, runNumber: number, onEnd: (ending: object) => void) => void;
 }
 
 export interface WithTree {
@@ -28,16 +28,16 @@ export interface WithBoard {
   readonly board: Board;
 }
 
-/** The engines that a lab's board runs beside last write wins and our CRDTs. Null if the lab has no board. */
+/** The merge engines that a lab's board runs beside last write wins and our CRDTs. Null if the lab has no board. */
 export function boardEnginesOf(lab: {
   readonly uses?: { readonly board?: true };
   readonly moreEngines?: readonly BoardEngineName[];
 }): readonly BoardEngineName[] | null {
-  return lab.uses?.board ? (lab.moreEngines ?? ENGINES) : null;
+  return lab.uses?.board ? (lab.moreEngines ?? BOARD_ENGINES) : null;
 }
 
 export interface WithSimulator<Model, Ending> {
-  simulate(model: Model, run: number, onEnd: (ending: Ending) => void): void;
+  simulate(model: Model, runNumber: number, onEnd: (ending: Ending) => void): void;
 }
 
 /** For code that passes on the calls of any lab's protocol. */
@@ -46,7 +46,7 @@ export type AllServices = WithTree & WithBoard & WithSimulator<object, object>;
 export interface RoundServices {
   /** The protocol's host gets these members. */
   readonly forHost: Partial<AllServices>;
-  /** Call it before the round stores anything. Otherwise a restarted node could remember an edit that its board lacks. */
+  /** Call it before the round stores anything, or a restarted node could remember an edit that its board lacks. */
   beforeStoring(): void;
   /** After this, no service calls the protocol back. */
   end(): void;
@@ -57,9 +57,10 @@ export function openServices(services: NodeServices, roundName: string, group: r
   const { board, simulator } = services;
   const tree = services.tree && new RoundTree(services.tree, `/${roundName}`);
   let isOver = false;
+  // During the round, only this group's members may write to the board.
   if (board) board.team = group;
-  const simulate: AllServices['simulate'] = (model, run, onEnd) =>
-    simulator?.(model as never, run, (ending) => {
+  const simulate: AllServices['simulate'] = (model, runNumber, onEnd) =>
+    simulator?.(model as never, runNumber, (ending) => {
       if (!isOver) onEnd(ending);
     });
   return {

@@ -10,14 +10,14 @@ import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
  * signs a certificate for a key that only counts in this round of this lab, and the code signs with that.
  */
 
-/** Between the parts of a delegated signature. It isn't a character of base64. */
+/** Separates the certificate, the public key and the signature of a delegate. It isn't a character of base64. */
 const SEPARATOR = '.';
 
-const inRound = (round: number, text: string) => `round ${round} says ${text}`;
-const delegationTo = (round: number, publicKey: string) => `round ${round} delegates to ${publicKey}`;
+const roundTextOf = (round: number, text: string) => `round ${round} says ${text}`;
+const delegationTextOf = (round: number, publicKey: string) => `round ${round} delegates to ${publicKey}`;
 
 export function signInRound(node: Pick<Signer, 'sign'>, round: number, text: string): string {
-  return toBase64(node.sign(inRound(round, text)));
+  return toBase64(node.sign(roundTextOf(round, text)));
 }
 
 /** Never throws, whatever the signature is. */
@@ -28,12 +28,12 @@ export function hasSignedInRound(
   text: string,
   signature: string,
 ): boolean {
-  const [ofNode = '', publicKey, ofDelegate = ''] = signature.split(SEPARATOR);
+  const [nodeSignature = '', publicKey, delegateSignature = ''] = signature.split(SEPARATOR);
   const bytesOf = (part: string) => fromBase64(part) ?? new Uint8Array();
-  if (publicKey === undefined) return node.hasSigned(id, inRound(round, text), bytesOf(ofNode));
+  if (publicKey === undefined) return node.hasSigned(id, roundTextOf(round, text), bytesOf(nodeSignature));
   return (
-    node.hasSigned(id, delegationTo(round, publicKey), bytesOf(ofNode)) &&
-    isSignedWith(bytesOf(publicKey), inRound(round, text), bytesOf(ofDelegate))
+    node.hasSigned(id, delegationTextOf(round, publicKey), bytesOf(nodeSignature)) &&
+    isSignedWith(bytesOf(publicKey), roundTextOf(round, text), bytesOf(delegateSignature))
   );
 }
 
@@ -48,10 +48,10 @@ export interface Delegation {
 /** @param secretKey random bytes, drawn for this round */
 export function delegate(node: Pick<Signer, 'sign'>, round: number, secretKey: Uint8Array): Delegation {
   const publicKey = toBase64(new KeyPair(secretKey).publicKey);
-  return { round, secretKey, certificate: toBase64(node.sign(delegationTo(round, publicKey))) };
+  return { round, secretKey, certificate: toBase64(node.sign(delegationTextOf(round, publicKey))) };
 }
 
 export function signAsDelegate({ round, secretKey, certificate }: Delegation, text: string): string {
   const keys = new KeyPair(secretKey);
-  return [certificate, toBase64(keys.publicKey), toBase64(keys.sign(inRound(round, text)))].join(SEPARATOR);
+  return [certificate, toBase64(keys.publicKey), toBase64(keys.sign(roundTextOf(round, text)))].join(SEPARATOR);
 }

@@ -1,23 +1,25 @@
 import type { LinkRule } from '../../node/network/link-rule.ts';
-import { MAX_ARROWS, MAX_STATES, type StoryView } from '../../room/lesson/story.ts';
+import { MAX_ARROWS, MAX_INTERVALS, type Timeline } from '../../room/activity/timeline.ts';
 import type { Flight } from '../../node/trace/messages.ts';
-import type { NoteEvent, TraceIndex } from '../../node/trace/trace-index.ts';
+import type { Annotation, TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { AnyLab, AnyLabTypes, Group, Message, Past, Report, PlayerView, Story, Groups } from './lab.ts';
 import { CAUSE, causeOf } from './cause.ts';
-import { REPORT_NOTE, reportIn } from './report.ts';
+import { REPORT_KIND, parseReport } from './report.ts';
 import { BODY, labelOf, recordedBody } from './label.ts';
-import { type Diagram, WITH_VERDICT } from '../../room/lesson/diagram.ts';
+import { type Diagram, WITH_VERDICT } from '../../room/activity/diagram.ts';
 
 /**
- * Explains why a round ended as it did, with a picture: a row for each node that matters, the
- * messages between them, and up to three moments with a sentence each. It's made when the round
- * ends, and saved with its result.
+ * Turns a lab's `Story` into a `Timeline`: a space-time diagram that explains why a round ended as it did. It has a row
+ * for each node that matters, the messages between them, and up to three decisive moments with a sentence each. It's
+ * made from the nodes' traces when the round ends, and saved with its result.
+ *
+ * A flight is a message in the trace, with the times at which it was sent and received.
  */
 
 /** A time span, and what `is` the case during it, such as a node's state. */
-interface Interval<Is> {
-  readonly is: Is;
+interface Interval<Value> {
+  readonly is: Value;
   readonly from: Milliseconds;
   readonly to: Milliseconds;
 }
@@ -40,71 +42,84 @@ export interface TracedRound {
 }
 
 /** The story of the group with the most moments, or a sentence that says why this round has none. */
-export function storyOf(round: TracedRound, groups: readonly Group<AnyLabTypes>[]): StoryView | string | null {
+export function storyOf(round: TracedRound, groups: readonly Group<AnyLabTypes>[]): Timeline | string | null {
   const { lab, number, settings, trace } = round;
-  const notes = trace.notesOf(lab.name).filter(({ detail }) => detail['round'] === number);
-  const reported = groups.flatMap((group) => {
-    const past = pastOf(round, notes, group[0].group);
+  const annotations = trace.annotationsOf(lab.name).filter(({ detail }) => detail['round'] === number);
+  const stories = groups.flatMap((group) => {
+    const past = pastOf(round, annotations, group[0].group);
     const story = past && lab.story(group, past, settings);
     return past && story ? [{ group, past, story }] : [];
   });
-  const momentsOf = (story: Story<AnyLabTypes> | string) => (typeof story === 'string' ? 0 : story.moments.length);
-  const [best] = reported.sort((a, b) => momentsOf(b.story) - momentsOf(a.story));
+  const momentCountOf = (story: Story<AnyLabTypes> | string) => (typeof story === 'string' ? 0 : story.moments.length);
+  const [best] = stories.sort((a, b) => momentCountOf(b.story) - momentCountOf(a.story));
   if (best === undefined) return null;
   const { group, past, story } = best;
   if (typeof story === 'string') return story;
   // A time that nobody reported would stretch the picture back to 1970.
   if (!story.moments.every(([, at]) => Number.isFinite(at)))
     return 'Some reports got lost, so nobody knows why it ended like this.';
-  // The picture may show nodes that have left since.
-  const others = groups.flat().filter(({ id }) => !rowsOf(story).includes(id)).length;
-  const otherSize = lab.groups && reported.find((each) => each.group.length !== group.length)?.story;
-  const diagram = sideBySide(story.diagram, typeof otherSize === 'object' ? otherSize.diagram : undefined);
-  const shown = group.filter(({ id }) => rowsOf(story).includes(id));
-  const leavesOut = lab.leavesOut?.(groups as Groups<AnyLabTypes>, shown, settings);
-  return { ...drawStory(round, group, past, { ...story, diagram }), ...(leavesOut && { leavesOut }), others };
+  // The players are counted one by one, because the picture may also show nodes that have left since.
+  const otherCount = groups.flat().filter(({ id }) => !rowIdsOf(story).includes(id)).length;
+  const otherSizeStory = lab.groups && stories.find((each) => each.group.length !== group.length)?.story;
+  const diagram = sideBySide(story.diagram, typeof otherSizeStory === 'object' ? otherSizeStory.diagram : undefined);
+  const shownPlayers = group.filter(({ id }) => rowIdsOf(story).includes(id));
+  const leavesOut = lab.leavesOut?.(groups as Groups<AnyLabTypes>, shownPlayers, settings);
+  return {
+    ...drawTimeline(round, group, past, { ...story, diagram }),
+    ...(leavesOut && { leavesOut }),
+    others: otherCount,
+  };
 }
 
-/** A lab with groups of two sizes is about their difference, so its diagram shows one group of each. */
+/**
+ * A lab with groups of two sizes is about their difference, so its diagram has one table (‘holdings’) for each size.
+ */
 function sideBySide(first: Diagram | undefined, second: Diagram | undefined): Diagram | undefined {
   if (first?.kind !== 'holdings' || second?.kind !== 'holdings') return first;
-  // The moments are about the first group.
-  const others = second.panels.map((panel) => ({ ...panel, moment: WITH_VERDICT }));
-  return { kind: 'holdings', panels: [...first.panels, ...others] };
+  // The moments are about the first group, so the second group's table only appears after them.
+  const secondPanels = second.panels.map((panel) => ({ ...panel, moment: WITH_VERDICT }));
+  return { kind: 'holdings', panels: [...first.panels, ...secondPanels] };
 }
 
 /** A message can seem to have left this much later than the report that it led to. */
 const CLOCK_ERROR_MS: Milliseconds = 50;
 
-/** Null if nothing is known about this group in this round. */
+/**
+ * A group's messages and reports in this round, in order and with their causes. Null if the trace has nothing of it.
+ */
 function pastOf(
   { lab, trace, nameOf, simulated }: TracedRound,
-  notes: readonly NoteEvent[],
+  annotations: readonly Annotation[],
   group: readonly NodeId[],
 ): Past<AnyLabTypes> | null {
-  const events = notes.filter(({ node }) => group.includes(node));
+  const events = annotations.filter(({ node }) => group.includes(node));
   const [first] = events;
   if (first === undefined) return null;
   const flights = trace
-    // In a class, the next round may follow.
+    // In a real class, the trace may go on with the next round, whose messages mustn't be included.
     .flightsDuring(first.at, simulated ? Infinity : events.at(-1)!.at + CLOCK_ERROR_MS)
     .filter(({ protocol, from, to }) => protocol === lab.name && group.includes(from) && group.includes(to));
-  const lateBy = clockCorrectionsOf(flights);
+  const correctionMsOf = clockCorrectionsOf(flights);
   const timed = flights
     .map((flight) => {
       const { number, arrivesAt } = simulated?.(flight) ?? { arrivesAt: flight.arrivesAt };
-      const sentAt = flight.sentAt + lateBy(flight.from);
-      return { flight, number, sentAt, arrivesAt: arrivesAt && Math.max(arrivesAt + lateBy(flight.to), sentAt) };
+      const sentAt = flight.sentAt + correctionMsOf(flight.from);
+      return {
+        flight,
+        number,
+        sentAt,
+        arrivesAt: arrivesAt && Math.max(arrivesAt + correctionMsOf(flight.to), sentAt),
+      };
     })
     .sort((a, b) => a.sentAt - b.sentAt);
 
-  /** By receiver and cause. A sender's numbers begin again when it restarts, so several may share a key. */
+  /** By receiver, sender and sequence number. Those numbers begin again after a restart, so several may share a key. */
   const sentSoFar = new Map<string, Message<AnyLabTypes>[]>();
-  const messageBehind = (id: NodeId, cause: unknown, at: Milliseconds) =>
+  const findCause = (id: NodeId, cause: unknown, at: Milliseconds) =>
     sentSoFar.get(`${id} ${cause}`)?.findLast(({ sentAt }) => sentAt <= at + CLOCK_ERROR_MS) ?? null;
   // A message can only name an earlier one as its cause, so even lies make no cycle.
   const messages = timed.map(({ flight: { from, to, kind: type, send }, number, sentAt, arrivesAt }) => {
-    const cause = messageBehind(from, send.detail?.[CAUSE], sentAt);
+    const cause = findCause(from, send.detail?.[CAUSE], sentAt);
     const body = recordedBody(lab, type, send.detail?.[BODY]);
     const message = {
       from,
@@ -124,33 +139,33 @@ function pastOf(
   const reportedSoFar = new Map<NodeId, object>();
   const reports: Report<AnyLabTypes>[] = [];
   for (const { node: id, at: recordedAt, kind, detail } of events) {
-    const fields = kind === REPORT_NOTE ? reportIn(detail, lab) : null;
+    const fields = kind === REPORT_KIND ? parseReport(detail, lab) : null;
     if (fields === null) continue;
     const reported = { ...reportedSoFar.get(id), ...fields };
     reportedSoFar.set(id, reported);
-    const at = recordedAt + lateBy(id);
-    reports.push({ id, at, reported, cause: messageBehind(id, detail[CAUSE], at) });
+    const at = recordedAt + correctionMsOf(id);
+    reports.push({ id, at, reported, cause: findCause(id, detail[CAUSE], at) });
   }
   reports.sort((a, b) => a.at - b.at);
   return { messages, reports, nameOf };
 }
 
 /** Enough passes for a chain of messages through a class. */
-const PASSES = 4;
+const CORRECTION_PASSES = 4;
 
 /**
  * How much later each node's events must have happened than they seem to have. We only know the nodes' clocks
  * to a few milliseconds, so a message can seem to arrive before it was sent.
  */
 function clockCorrectionsOf(flights: readonly Flight[]): (id: NodeId) => Milliseconds {
-  const delays = new Map<NodeId, Milliseconds>();
-  const of = (id: NodeId) => delays.get(id) ?? 0;
-  for (let pass = 0; pass < PASSES; pass++)
+  const correctionsMs = new Map<NodeId, Milliseconds>();
+  const correctionOf = (id: NodeId) => correctionsMs.get(id) ?? 0;
+  for (let pass = 0; pass < CORRECTION_PASSES; pass++)
     for (const { from, to, sentAt, arrivesAt } of flights) {
-      const earlyBy = arrivesAt === null ? 0 : sentAt + of(from) - arrivesAt - of(to);
-      if (earlyBy > 0) delays.set(to, of(to) + earlyBy);
+      const earlyByMs = arrivesAt === null ? 0 : sentAt + correctionOf(from) - arrivesAt - correctionOf(to);
+      if (earlyByMs > 0) correctionsMs.set(to, correctionOf(to) + earlyByMs);
     }
-  return of;
+  return correctionOf;
 }
 
 /** How much is drawn before the first moment and after the last one, as a share of the time between them. */
@@ -158,13 +173,13 @@ const MARGIN_BEFORE = 0.2;
 const MARGIN_AFTER = 0.3;
 
 /** Events this close together count as simultaneous. */
-const AT_ONCE_MS: Milliseconds = 5;
+const SIMULTANEOUS_MS: Milliseconds = 5;
 
 /** The picture covers at least this long, even if its moments are closer together. */
 const MIN_LENGTH_MS: Milliseconds = 20;
 
-/** @param group what is known about its nodes, for the parts that a lab reveals */
-export function drawStory(
+/** @param group the players that are still here. If the lab reveals their secrets, those label their rows */
+export function drawTimeline(
   round: Pick<TracedRound, 'rules' | 'nameOf'> & {
     readonly lab: Pick<AnyLab, 'badge' | 'reveals' | 'labels'>;
     readonly trace: Pick<TraceIndex, 'runStatesDuring'>;
@@ -172,21 +187,24 @@ export function drawStory(
   group: readonly PlayerView<AnyLabTypes>[],
   past: Past<AnyLabTypes>,
   story: Story<AnyLabTypes>,
-): Omit<StoryView, 'others'> {
+): Omit<Timeline, 'others'> {
   const { lab, trace, nameOf } = round;
-  const who = rowsOf(story);
+  const rowIds = rowIdsOf(story);
   const { from, to } = spanOf(story);
-  const at = (time: Milliseconds) => Math.round(10 * (Math.min(to, Math.max(from, time)) - from)) / 10;
-  const within = <Is>(all: readonly Interval<Is>[]) =>
-    all
-      .map((one) => ({ is: one.is, from: at(one.from), to: at(one.to) }))
+  /** From the left edge of the picture, clamped to it, and rounded to a tenth of a millisecond. */
+  const toPictureTime = (time: Milliseconds) => Math.round(10 * (Math.min(to, Math.max(from, time)) - from)) / 10;
+  const clipToPicture = <Value>(intervals: readonly Interval<Value>[]) =>
+    intervals
+      .map((interval) => ({ is: interval.is, from: toPictureTime(interval.from), to: toPictureTime(interval.to) }))
       // Leave out states that are outside the picture, or too short to see.
-      .filter((one) => one.from < one.to);
-  const rows = who.map((id, row) => {
-    // Phones sleep all the time. Only a pause during one of its moments has to do with the story.
+      .filter((interval) => interval.from < interval.to);
+  const rows = rowIds.map((id, row) => {
+    // Phones sleep all the time, so a pause is only drawn if one of that node's moments falls into it.
     const belongsToStory = ({ is, from: since, to: until }: Interval<'paused' | 'down'>) =>
       is === 'down' ||
-      story.moments.some(([by, time]) => by === id && time >= since - AT_ONCE_MS && time <= until + AT_ONCE_MS);
+      story.moments.some(
+        ([by, time]) => by === id && time >= since - SIMULTANEOUS_MS && time <= until + SIMULTANEOUS_MS,
+      );
     const rests = trace
       .runStatesDuring(id, -Infinity, to)
       .flatMap(({ state, ...interval }) => {
@@ -195,24 +213,24 @@ export function drawStory(
       })
       .filter(belongsToStory);
     const shows = story.shows ?? ((_id, reported) => lab.badge?.(reported) ?? null);
-    const states = statesOf(shows, past, who, id, to).flatMap((state) => {
+    const states = statesOf(shows, past, rowIds, id, to).flatMap((state) => {
       const down = rests.find(({ is, from: since }) => is === 'down' && since >= state.from && since < state.to);
       if (down === undefined) return state;
       // A node that is down believes nothing, until it reports again.
-      const again = past.reports.find((report) => report.id === id && report.at >= down.to);
+      const nextReport = past.reports.find((report) => report.id === id && report.at >= down.to);
       const before = { ...state, to: down.from };
-      return again && again.at < state.to ? [before, { ...state, from: again.at }] : before;
+      return nextReport && nextReport.at < state.to ? [before, { ...state, from: nextReport.at }] : before;
     });
-    const given = story.who[row]!;
+    const storyRow = story.who[row]!;
     // The node isn't in `group` if it has left the class.
-    const seen = group.find((each) => each.id === id);
-    const part = typeof given === 'string' ? ((seen && lab.reveals?.(seen.secret)) ?? null) : given[1];
+    const player = group.find((each) => each.id === id);
+    const part = typeof storyRow === 'string' ? ((player && lab.reveals?.(player.secret)) ?? null) : storyRow[1];
     return {
       id,
       name: nameOf(id),
       part,
-      states: within(states).slice(0, MAX_STATES),
-      rests: within(rests).slice(0, MAX_STATES),
+      states: clipToPicture(states).slice(0, MAX_INTERVALS),
+      rests: clipToPicture(rests).slice(0, MAX_INTERVALS),
     };
   });
   const isDrawn = drawnIn(story);
@@ -221,39 +239,40 @@ export function drawStory(
     const { sentAt, arrivesAt } = message;
     // If a node lost several messages at the same time, one arrow is enough, except in a simulated round, where a
     // student may select each.
-    const isLostWithIt = ({ from: other, sentAt: then, arrivesAt: arrival }: Message<AnyLabTypes>) =>
-      arrival === null && other === message.from && Math.abs(then - sentAt) < AT_ONCE_MS;
-    if (arrivesAt === null && message.number === undefined && story.messages.find(isLostWithIt) !== message) return [];
+    const isLostAtSameTime = ({ from: other, sentAt: then, arrivesAt: arrival }: Message<AnyLabTypes>) =>
+      arrival === null && other === message.from && Math.abs(then - sentAt) < SIMULTANEOUS_MS;
+    if (arrivesAt === null && message.number === undefined && story.messages.find(isLostAtSameTime) !== message)
+      return [];
     const role = roleOf(story, message);
     return {
-      from: who.indexOf(message.from),
-      to: who.indexOf(message.to),
+      from: rowIds.indexOf(message.from),
+      to: rowIds.indexOf(message.to),
       says: labelOf(lab, message),
-      sentAt: at(sentAt),
-      arrivesAt: arrivesAt === null ? null : at(arrivesAt),
+      sentAt: toPictureTime(sentAt),
+      arrivesAt: arrivesAt === null ? null : toPictureTime(arrivesAt),
       ...(role && { role }),
       ...(message.number !== undefined && { number: message.number }),
     };
   });
   const cut = story.cut && {
     says: story.cut.says,
-    at: who.map((id) => {
-      const time = story.cut?.at.find(([looked]) => looked === id)?.[1];
-      return time === undefined ? null : at(time);
+    at: rowIds.map((id) => {
+      const time = story.cut?.at.find(([inspectedId]) => inspectedId === id)?.[1];
+      return time === undefined ? null : toPictureTime(time);
     }),
   };
   return {
     ...(cut && { cut }),
     ...(story.diagram && { diagram: story.diagram }),
-    lastsMs: at(to),
+    lastsMs: toPictureTime(to),
     rows,
     arrows: arrows.slice(0, MAX_ARROWS),
-    splits: within(splitsOf(round, past, who, to)),
+    splits: clipToPicture(splitsOf(round, past, rowIds, to)),
     moments: story.moments
       .toSorted(([, a], [, b]) => a - b)
       .map(([id, time, says]) => ({
-        row: who.indexOf(id),
-        at: at(time),
+        row: rowIds.indexOf(id),
+        at: toPictureTime(time),
         says,
       })),
   };
@@ -264,12 +283,12 @@ function roleOf(story: Story<AnyLabTypes>, message: Message<AnyLabTypes>): 'key'
   return story.keyMessages?.includes(message) ? 'key' : null;
 }
 
-const rowsOf = ({ who }: Story<AnyLabTypes>): readonly NodeId[] =>
-  who.map((one) => (typeof one === 'string' ? one : one[0]));
+const rowIdsOf = ({ who }: Story<AnyLabTypes>): readonly NodeId[] =>
+  who.map((entry) => (typeof entry === 'string' ? entry : entry[0]));
 
 /** @returns whether a story's picture has an arrow for a message */
 export function drawnIn(story: Story<AnyLabTypes>): (message: Message<AnyLabTypes>) => boolean {
-  const who = rowsOf(story);
+  const who = rowIdsOf(story);
   const { from, to } = spanOf(story);
   return (message) =>
     who.includes(message.from) &&
@@ -285,15 +304,15 @@ export function drawnIn(story: Story<AnyLabTypes>): (message: Message<AnyLabType
 function spanOf({ messages, moments, span }: Story<AnyLabTypes>) {
   if (span) return span;
   const inOrder = moments.toSorted(([, a], [, b]) => a - b);
-  const [[first, begins], [last, ends]] = [inOrder[0]!, inOrder.at(-1)!];
-  const length = Math.max(MIN_LENGTH_MS, ends - begins);
-  const cause = messages.findLast(({ to, arrivesAt }) => to === first && arrivesAt !== null && arrivesAt <= begins);
-  const effect = messages.find(({ from, sentAt }) => from === last && sentAt >= ends);
+  const [[firstId, firstAt], [lastId, lastAt]] = [inOrder[0]!, inOrder.at(-1)!];
+  const length = Math.max(MIN_LENGTH_MS, lastAt - firstAt);
+  const cause = messages.findLast(({ to, arrivesAt }) => to === firstId && arrivesAt !== null && arrivesAt <= firstAt);
+  const effect = messages.find(({ from, sentAt }) => from === lastId && sentAt >= lastAt);
   const marginFor = (messageMs: Milliseconds | undefined, share: number) =>
     share * length + (messageMs !== undefined && messageMs < length ? messageMs : 0);
   return {
-    from: begins - marginFor(cause && begins - cause.sentAt, MARGIN_BEFORE),
-    to: ends + marginFor(effect && (effect.arrivesAt ?? effect.sentAt) - ends, MARGIN_AFTER),
+    from: firstAt - marginFor(cause && firstAt - cause.sentAt, MARGIN_BEFORE),
+    to: lastAt + marginFor(effect && (effect.arrivesAt ?? effect.sentAt) - lastAt, MARGIN_AFTER),
   };
 }
 
@@ -306,14 +325,14 @@ function statesOf(
   end: Milliseconds,
 ): readonly Interval<string>[] {
   const states: { is: string; from: Milliseconds; to: Milliseconds }[] = [];
-  let last: string | null = null;
+  let previousState: string | null = null;
   for (const { id: by, at, reported } of reports) {
     if (by !== id || at > end) continue;
     const is = shows(id, reported, who);
-    if (is === last) continue;
-    if (last !== null) states.at(-1)!.to = at;
+    if (is === previousState) continue;
+    if (previousState !== null) states.at(-1)!.to = at;
     if (is !== null) states.push({ is, from: at, to: end });
-    last = is;
+    previousState = is;
   }
   return states;
 }
@@ -321,7 +340,7 @@ function statesOf(
 /** Nodes get new link rules from the server within this time, and so does the teacher’s page. */
 const RULES_ARRIVE_WITHIN_MS: Milliseconds = 600;
 
-/** When the lab's own rules let nothing through between two neighbouring rows. */
+/** When the lab's link rules let nothing through between a row (`is`) and the row below it. */
 function splitsOf(
   { rules }: Pick<TracedRound, 'rules'>,
   { messages }: Past<AnyLabTypes>,
@@ -335,21 +354,25 @@ function splitsOf(
       ({ from, to }) => who.includes(from) && who.includes(to) && who.indexOf(from) <= row !== who.indexOf(to) <= row,
     );
     const splits: Interval<number>[] = [];
-    rules.forEach((each, i) => {
-      if (!isCut(each) || (i > 0 && isCut(rules[i - 1]!))) return;
-      const healed = rules.slice(i).find((later) => !isCut(later))?.at ?? Infinity;
+    rules.forEach((applied, i) => {
+      if (!isCut(applied) || (i > 0 && isCut(rules[i - 1]!))) return;
+      const healedAt = rules.slice(i).find((later) => !isCut(later))?.at ?? Infinity;
       // Messages show more exactly when the split really began and ended.
-      const lost = crossing.find(
-        ({ sentAt, arrivesAt }) => arrivesAt === null && sentAt >= each.at - RULES_ARRIVE_WITHIN_MS,
+      const firstLost = crossing.find(
+        ({ sentAt, arrivesAt }) => arrivesAt === null && sentAt >= applied.at - RULES_ARRIVE_WITHIN_MS,
       );
-      const from = Math.min(lost?.sentAt ?? Infinity, each.at + RULES_ARRIVE_WITHIN_MS);
+      const from = Math.min(firstLost?.sentAt ?? Infinity, applied.at + RULES_ARRIVE_WITHIN_MS);
       // The nodes in the picture may not talk for a while after the split. Others already
       // do, which shows that it's over.
-      const through = messages.find(
+      const firstDelivered = messages.find(
         ({ from: a, to: b, sentAt, arrivesAt }) =>
-          arrivesAt !== null && sentAt > Math.max(from, healed) && isCut(each, a, b),
+          arrivesAt !== null && sentAt > Math.max(from, healedAt) && isCut(applied, a, b),
       );
-      splits.push({ is: row, from, to: Math.min(end, healed === Infinity ? end : (through?.sentAt ?? healed)) });
+      splits.push({
+        is: row,
+        from,
+        to: Math.min(end, healedAt === Infinity ? end : (firstDelivered?.sentAt ?? healedAt)),
+      });
     });
     return splits;
   });

@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import type { StoryView } from '../../room/lesson/story.ts';
+import type { Timeline } from '../../room/activity/timeline.ts';
 
 /** The algorithms of the course, and the system models in which they can run. */
 
@@ -28,19 +28,24 @@ export interface Assumptions {
   readonly failures: Failures;
 }
 
-const NO_LEADER = ['there is still no leader that all follow', 'never got a lasting leader'] as const;
-const NO_LOCK = ['some are still waiting for the lock', 'never passed the lock to everyone'] as const;
+const NO_LEADER_TEXTS = ['there is still no leader that all follow', 'never got a lasting leader'] as const;
+const NO_LOCK_TEXTS = ['some are still waiting for the lock', 'never passed the lock to everyone'] as const;
 
 /**
- * For each algorithm: what must never happen, what must happen in the end, and two texts for when that doesn't happen:
- * `never` for the end of a story, and `stuck` for the headline.
+ * Four texts for each algorithm: what must never happen, what must happen in the end, and two ways to say that the
+ * latter didn't: one for the last moment of a run's timeline, and one for the headline.
  */
-export const PROMISES: {
-  readonly [name in Assumptions['algorithm']]: readonly [bad: string, good: string, never: string, stuck: string];
+export const GUARANTEE_TEXTS: {
+  readonly [name in Assumptions['algorithm']]: readonly [
+    violation: string,
+    goal: string,
+    stuckMoment: string,
+    stuckHeadline: string,
+  ];
 } = {
-  'Naive election': ['two leaders at once', 'all follow one leader', ...NO_LEADER],
-  'Bully election': ['two leaders at once', 'all follow one leader', ...NO_LEADER],
-  Raft: ['two winners of one election, or two different logs', 'all follow one leader', ...NO_LEADER],
+  'Naive election': ['two leaders at once', 'all follow one leader', ...NO_LEADER_TEXTS],
+  'Bully election': ['two leaders at once', 'all follow one leader', ...NO_LEADER_TEXTS],
+  Raft: ['two winners of one election, or two different logs', 'all follow one leader', ...NO_LEADER_TEXTS],
   Paxos: [
     'two chosen values',
     'every proposer knows the chosen value',
@@ -53,21 +58,22 @@ export const PROMISES: {
     'some still don’t know the outcome',
     'never learnt the outcome',
   ],
-  'Lock without tokens': ['a stale write that is accepted', 'everyone gets the lock', ...NO_LOCK],
-  'Lock with tokens': ['a stale write that is accepted', 'everyone gets the lock', ...NO_LOCK],
+  'Lock without tokens': ['a stale write that is accepted', 'everyone gets the lock', ...NO_LOCK_TEXTS],
+  'Lock with tokens': ['a stale write that is accepted', 'everyone gets the lock', ...NO_LOCK_TEXTS],
 };
 
-/** Reads the assumptions from a page's address. Null if one is missing. */
-export function assumedIn(valueOf: (name: string) => string | null): Assumptions | null {
-  const one = <Value extends string>(name: string, of: readonly Value[]) => of.find((value) => value === valueOf(name));
-  const algorithm = one('algorithm', ALGORITHMS);
-  const delays = one('delays', DELAYS);
-  const failures = one('failures', FAILURES);
+/** Reads the assumptions from the parameters of a page's address. Null if one is missing or unknown. */
+export function parseAssumptions(valueOf: (name: string) => string | null): Assumptions | null {
+  const pick = <Value extends string>(name: string, allowed: readonly Value[]) =>
+    allowed.find((value) => value === valueOf(name));
+  const algorithm = pick('algorithm', ALGORITHMS);
+  const delays = pick('delays', DELAYS);
+  const failures = pick('failures', FAILURES);
   return algorithm && delays && failures ? { algorithm, delays, failures } : null;
 }
 
 /** How one run of the simulator ended. */
-export interface Ending {
+export interface RunEnding {
   /** When safety was violated, because something happened that never may. Null if it wasn't. */
   readonly unsafeAt: Milliseconds | null;
   /** Since when the algorithm has reached its goal. Null if it hasn't. */
@@ -104,6 +110,6 @@ export function isLive({ algorithm, delays, failures }: Assumptions): boolean {
 
 /** Runs an algorithm under a system model. The assumptions and the run's number determine all that happens. */
 export interface SystemModels {
-  readonly endingOf: (assumed: Assumptions, number: number) => Ending;
-  readonly storyOfRun: (assumed: Assumptions, number: number) => StoryView;
+  readonly endingOf: (assumptions: Assumptions, runNumber: number) => RunEnding;
+  readonly timelineOfRun: (assumptions: Assumptions, runNumber: number) => Timeline;
 }

@@ -1,54 +1,68 @@
 import { type AnyLab, sumOf } from '../lab-kit/lab.ts';
-import { groupsOf, groupSizes, isSameQuestion, smallestGroup } from '../lab-kit/round.ts';
-import type { Lesson } from '../../room/lesson/lesson.ts';
+import { divideIntoGroups, groupSizes, isSameQuestion, minGroupSize } from '../lab-kit/round.ts';
+import type { Activity } from '../../room/activity/activity.ts';
 import type { Random } from '../../node/runtime/random.ts';
 import { type Attendee, isAsleep, type Presence, readyNodes } from './presence.ts';
 
-/** Who plays the next round, and with whom. Only nodes that are ready get a role. */
+/**
+ * Who plays the next round of a lab, and with whom. Only nodes that are ready get a role. If students are missing, or
+ * their phones are asleep, simulated students take their places.
+ */
 
 /**
- * Simulated students fill a class up to this size: groups of three and four, and a majority even if a few nodes fail.
+ * Simulated students fill a class up to this size. Seven can form a group of three and one of four, and keep a majority
+ * even if a few nodes fail.
  */
 export const MIN_NODES = 7;
 
-/** The groups that this many nodes form. If the question names a number, each group has exactly that size. */
-function sizesFor(lab: AnyLab, { settings, size, teams }: Lesson, nodes: number): readonly number[] {
-  if (nodes < smallestGroup(lab)) return [];
-  const isOneGroup = teams.length === 0 && isSameQuestion(lab, settings, nodes, size);
-  return groupSizes(lab, settings, nodes, isOneGroup ? nodes : size);
+/**
+ * The sizes of the groups that this many nodes form. If the lab's question names a size, each group has exactly that.
+ */
+function sizesFor(lab: AnyLab, { settings, size, teams }: Activity, nodeCount: number): readonly number[] {
+  if (nodeCount < minGroupSize(lab)) return [];
+  const isOneGroup = teams.length === 0 && isSameQuestion(lab, settings, nodeCount, size);
+  return groupSizes(lab, settings, nodeCount, isOneGroup ? nodeCount : size);
 }
 
 /**
- * How many simulated students should join in the place of those who are missing. It's the fewest with which the
- * question stays true, and nobody who is awake has to watch because others sleep.
+ * How many simulated students should join in the place of missing ones. It's the fewest with which groups have the size
+ * that the question names, and no student who is awake has to watch because others sleep.
  *
- * @param isNewStart the last round lost a node that it needed, so simulated students are to get the special roles
+ * @param isStartOver the last round lost a node that it needed, so simulated students are to get the special roles
  */
-export function standInsFor(lab: AnyLab, lesson: Lesson, presence: Presence, isNewStart: boolean): number {
+export function simulatedNeededFor(lab: AnyLab, activity: Activity, presence: Presence, isStartOver: boolean): number {
   const ready = readyNodes(presence);
-  const people = ready.filter(({ isSimulated }) => !isSimulated).length;
-  const sleepers = presence.nodes.filter(isAsleep).length;
-  const fewest = isNewStart ? Math.max(0, (lab.reservedRoles ?? 1) - (ready.length - people)) : 0;
-  const most = Math.max(fewest, sleepers, lesson.size - ready.length);
-  const rolesWith = (standIns: number) => sumOf(sizesFor(lab, lesson, ready.length + standIns));
-  const possible = Array.from({ length: most - fewest + 1 }, (_, i) => fewest + i).filter((n) => rolesWith(n) > 0);
-  const minNodes = Math.min(MIN_NODES, ready.length + sleepers);
-  return possible.find((n) => rolesWith(n) >= people && ready.length + n >= minNodes) ?? possible[0] ?? 0;
+  const realCount = ready.filter(({ isSimulated }) => !isSimulated).length;
+  const sleeperCount = presence.nodes.filter(isAsleep).length;
+  const minCount = isStartOver ? Math.max(0, (lab.reservedRoles ?? 1) - (ready.length - realCount)) : 0;
+  const maxCount = Math.max(minCount, sleeperCount, activity.size - ready.length);
+  const playerCountWith = (simulatedCount: number) => sumOf(sizesFor(lab, activity, ready.length + simulatedCount));
+  const playableCounts = Array.from({ length: maxCount - minCount + 1 }, (_, i) => minCount + i).filter(
+    (n) => playerCountWith(n) > 0,
+  );
+  const minNodes = Math.min(MIN_NODES, ready.length + sleeperCount);
+  return (
+    playableCounts.find((n) => playerCountWith(n) >= realCount && ready.length + n >= minNodes) ??
+    playableCounts[0] ??
+    0
+  );
 }
 
 /**
  * Divides the ready nodes into groups. If not everybody fits, simulated students watch rather than real ones. Nodes
  * keep their teams, whose links are open, so casting the same nodes again changes nothing.
  */
-export function castOf(lab: AnyLab, lesson: Lesson, presence: Presence, random: Random): Lesson['groups'] {
+export function castGroups(lab: AnyLab, activity: Activity, presence: Presence, random: Random): Activity['groups'] {
   const ready = readyNodes(presence);
-  const sizes = sizesFor(lab, lesson, ready.length);
-  const inTeams = new Set(lesson.teams.flat());
+  const sizes = sizesFor(lab, activity, ready.length);
+  const teamMembers = new Set(activity.teams.flat());
   const lots = new Map(ready.map(({ id }) => [id, random.fork(id).next()]));
   const byLot = (a: Attendee, b: Attendee) => lots.get(a.id)! - lots.get(b.id)!;
   const players = ready
-    .toSorted((a, b) => +a.isSimulated - +b.isSimulated || +inTeams.has(b.id) - +inTeams.has(a.id) || byLot(a, b))
+    .toSorted(
+      (a, b) => +a.isSimulated - +b.isSimulated || +teamMembers.has(b.id) - +teamMembers.has(a.id) || byLot(a, b),
+    )
     .slice(0, sumOf(sizes));
   const ids = players.toSorted(byLot).map(({ id }) => id);
-  return groupsOf(sizes, ids, lesson.teams);
+  return divideIntoGroups(sizes, ids, activity.teams);
 }

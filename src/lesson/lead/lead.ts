@@ -1,97 +1,114 @@
-import type { RoomChoices } from '../../room/choices.ts';
-import { NO_LESSON } from '../../room/lesson/lesson.ts';
+import type { ProtocolOptions } from '../../room/protocol-options.ts';
+import { NO_ACTIVITY } from '../../room/activity/activity.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
-import { carryOut, dismissSimulated, reply } from './commands.ts';
-import { continuePlaying, followRound, orderAnswered, sendOrders, withStepInDoubt, withStepOrders } from './playing.ts';
+import { runCommand, dismissSimulated, reply } from './commands.ts';
+import {
+  continuePlaying,
+  followRound,
+  withOrderAnswer,
+  sendOrders,
+  withStepInDoubt,
+  withStepOrders,
+} from './playing.ts';
 import { withPresence } from './presence.ts';
-import { continueStarting, withStart } from './starting.ts';
+import { continueStarting, withStartingTask } from './starting.ts';
 import { addSimulated, andThen, finishTask, type FollowUp, isAt, type LeadEvent, type LeadState } from './state.ts';
-import { only, type OpenLab, positionOf, type Transition, write, type Write } from './state.ts';
+import { transition, type OpenLab, positionOf, type Transition, writeActivity, type PendingWrite } from './state.ts';
 
 /**
- * Leads a class through a lab. An event only changes what the lead knows. What to do is then decided from the whole
- * state, so it doesn't matter in which order things were heard, or what a reloaded page has missed. LEAD-2 to 8 are in
- * README.md.
+ * The lead is the pure state machine in the teacher's page that takes a class through a lab: from its question, through
+ * a round, to its result. `state.ts` has its state, its events and its effects.
+ *
+ * An event only changes what the lead knows. What to do is then decided from the whole state, so it doesn't matter in
+ * which order events arrive, or which of them a reloaded page has missed.
  */
-export function step(state: LeadState, event: LeadEvent): Transition {
-  const { lesson, attendance, task, playing, now } = state;
+export function update(state: LeadState, event: LeadEvent): Transition {
+  const { activity, attendance, task, playing, now } = state;
   switch (event.type) {
     case 'presence':
-      return only({ ...state, attendance: withPresence(attendance, event.presence, lesson.groups.flat(), now) });
+      return transition({
+        ...state,
+        attendance: withPresence(attendance, event.presence, activity.groups.flat(), now),
+      });
     case 'room':
-      return only(withRoom(state, event.choices, event.open));
+      return transition(withRoom(state, event.choices, event.openLab));
     case 'disturbed':
-      return only({ ...state, playing: playing && { ...playing, isDisturbed: true } });
+      return transition({ ...state, playing: playing && { ...playing, isDisturbed: true } });
     case 'ordered':
-      return only(orderAnswered(state, event.key, event.refusal));
+      return transition(withOrderAnswer(state, event.key, event.refusal));
     case 'time':
       return andThen(andThen(decide({ ...state, now: event.now }), runScript), sendOrders);
     case 'command': {
       const { request, command } = event;
-      return decide({ ...state, commands: [...state.commands, { request, command, at: positionOf(lesson) }] });
+      return decide({ ...state, commands: [...state.commands, { request, command, position: positionOf(activity) }] });
     }
     case 'written':
-      if (state.write === null) return only(state);
-      // After a refusal, the next try waits for the next `time`.
-      if (event.refusal !== null) return refused({ ...state, write: null }, state.write, event.refusal);
-      return andThen(accepted({ ...state, write: null }, state.write), decide);
+      if (state.pendingWrite === null) return transition(state);
+      // After a refusal, nothing is retried until the next `time` event.
+      if (event.refusal !== null)
+        return onWriteRefused({ ...state, pendingWrite: null }, state.pendingWrite, event.refusal);
+      return andThen(onWriteAccepted({ ...state, pendingWrite: null }, state.pendingWrite), decide);
     case 'concluded':
-      if (task?.kind !== 'ending' || task.at.number !== event.round) return only(state);
+      if (task?.kind !== 'ending' || task.position.number !== event.round) return transition(state);
       if (event.outcome === null) return finishTask(state, null);
       return decide({ ...state, task: { ...task, outcome: event.outcome } });
   }
 }
 
-function withRoom(state: LeadState, choices: RoomChoices, open: OpenLab | null): LeadState {
-  const lesson = choices.lesson ?? NO_LESSON;
-  const hasStartedOver = lesson.phase === 'answers' && lesson.gone.length > 0;
-  const kept = lesson.phase === 'ask' || lesson.phase === 'result' ? null : state.setback;
-  const setback = hasStartedOver ? { lost: lesson.gone, newStarts: kept?.newStarts ?? 0 } : kept;
-  return followRound({ ...state, choices, lesson, open, setback });
+function withRoom(state: LeadState, choices: ProtocolOptions, openLab: OpenLab | null): LeadState {
+  const activity = choices.lesson ?? NO_ACTIVITY;
+  // A round that lost players it needed goes back to the answers, and keeps those players in `gone`.
+  const hasStartedOver = activity.phase === 'answers' && activity.gone.length > 0;
+  const previous = activity.phase === 'ask' || activity.phase === 'result' ? null : state.startOvers;
+  const startOvers = hasStartedOver ? { lostPlayers: activity.gone, count: previous?.count ?? 0 } : previous;
+  return followRound({ ...state, choices, activity, openLab, startOvers });
 }
 
-/** The teacher's commands come first, and then the task. */
+/** Decides what to do next. The teacher's commands come first, and then the task of starting or ending a round. */
 function decide(state: LeadState): Transition {
-  const { lesson, open, task } = state;
-  if (state.write !== null) return only(state);
-  if (task !== null && !isAt(lesson, task.at)) return andThen(finishTask(state, null), decide);
+  const { activity, openLab, task } = state;
+  if (state.pendingWrite !== null) return transition(state);
+  if (task !== null && !isAt(activity, task.position)) return andThen(finishTask(state, null), decide);
 
   const [first, ...commands] = state.commands;
-  if (first) return andThen(carryOut({ ...state, commands }, first.request, first.command, first.at), decide);
+  if (first) return andThen(runCommand({ ...state, commands }, first.request, first.command, first.position), decide);
 
-  if (open === null) return only(state);
-  if (task?.kind === 'starting') return continueStarting(state, task, open.lab);
+  if (openLab === null) return transition(state);
+  if (task?.kind === 'starting') return continueStarting(state, task, openLab.lab);
   if (task?.kind === 'ending') {
-    if (task.outcome === null) return only(state);
-    const followUp = { do: 'announce', round: lesson.number } as const;
-    return write(state, { ...task.outcome, phase: 'result', links: [] }, { by: 'task', followUp });
+    if (task.outcome === null) return transition(state);
+    const followUp = { do: 'announce', round: activity.number } as const;
+    return writeActivity(state, { ...task.outcome, phase: 'result', links: [] }, { requester: 'task', followUp });
   }
-  return only(state);
+  return transition(state);
 }
 
-/** Only time moves the script on. So whatever nodes report, the lead never changes the lesson more often than it ticks. */
+/**
+ * Only `time` events advance the lab's script. So however much nodes report, that causes at most one write for each.
+ */
 function runScript(state: LeadState): Transition {
-  const { open, playing } = state;
-  const isIdle = state.write === null && state.task === null;
-  return isIdle && playing && open ? continuePlaying(state, playing, open) : only(state);
+  const { openLab, playing } = state;
+  const isIdle = state.pendingWrite === null && state.task === null;
+  return isIdle && playing && openLab ? continuePlaying(state, playing, openLab) : transition(state);
 }
 
-function accepted(state: LeadState, { by, followUp }: Write): Transition {
-  const requests = typeof by === 'number' ? [by] : [];
-  // Whoever has asked for the start waits until the round has begun.
+function onWriteAccepted(state: LeadState, { requester, followUp }: PendingWrite): Transition {
+  // A requester that is a number is the id of a teacher's command.
+  const requests = typeof requester === 'number' ? [requester] : [];
+  // The command that asked for the start only gets its reply once the round has begun.
   if (followUp?.do === 'start') {
-    const { isNewStart } = followUp;
-    const { setback } = state;
-    const counted = setback && { ...setback, newStarts: setback.newStarts + Number(isNewStart) };
+    const { isStartOver } = followUp;
+    const { startOvers } = state;
+    const updated = startOvers && { ...startOvers, count: startOvers.count + Number(isStartOver) };
     return andThen(finishTask(state, null), (idle) =>
-      only(withStart({ ...idle, setback: counted }, requests, isNewStart)),
+      transition(withStartingTask({ ...idle, startOvers: updated }, requests, isStartOver)),
     );
   }
-  const followed = followUp ? carryOn(state, followUp) : only(state);
-  return typeof by === 'number' ? andThen(followed, (done) => reply(done, by)) : followed;
+  const followed = followUp ? runFollowUp(state, followUp) : transition(state);
+  return typeof requester === 'number' ? andThen(followed, (done) => reply(done, requester)) : followed;
 }
 
-function carryOn(state: LeadState, followUp: Exclude<FollowUp, { do: 'start' }>): Transition {
+function runFollowUp(state: LeadState, followUp: Exclude<FollowUp, { do: 'start' }>): Transition {
   switch (followUp.do) {
     case 'order':
       return sendOrders(withStepOrders(state, followUp.orders));
@@ -100,15 +117,21 @@ function carryOn(state: LeadState, followUp: Exclude<FollowUp, { do: 'start' }>)
     case 'dismiss simulated':
       return dismissSimulated(state, followUp.minNodes);
     case 'announce':
-      return only(state, { type: 'shown', round: followUp.round });
+      return transition(state, { type: 'shown', round: followUp.round });
   }
 }
 
-/** The teacher is told. What the lead does by itself is simply decided again, if it's still due. */
-function refused(state: LeadState, { by, followUp }: Write, { code, message }: Refusal): Transition {
+/**
+ * A teacher's command gets the refusal as its reply. What the lead does by itself is decided again, if it's still due.
+ */
+function onWriteRefused(
+  state: LeadState,
+  { requester, followUp }: PendingWrite,
+  { code, message }: Refusal,
+): Transition {
   const problem = `${code}: ${message}`;
-  if (typeof by === 'number') return reply(state, by, problem);
-  if (by === 'task' && state.task?.requests.length) return finishTask(state, problem);
-  // Without an answer, the step may have begun all the same.
-  return only(code === 'closing' && followUp?.do === 'order' ? withStepInDoubt(state, followUp.step) : state);
+  if (typeof requester === 'number') return reply(state, requester, problem);
+  if (requester === 'task' && state.task?.requests.length) return finishTask(state, problem);
+  // `closing` means that the server didn't answer, so it may have accepted the write, and the step may have begun.
+  return transition(code === 'closing' && followUp?.do === 'order' ? withStepInDoubt(state, followUp.step) : state);
 }

@@ -1,32 +1,49 @@
-import { canMakeItsPoint, finishedGroups, nextMove, ordersOf, type Progress, scriptOf } from '../lab-kit/director.ts';
+import {
+  canMakeItsPoint,
+  finishedGroups,
+  advanceScript,
+  ordersOf,
+  type RoundProgress,
+  scriptOf,
+} from '../lab-kit/director.ts';
 import { canonicalRules } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
-import { NOT_PLAYED } from '../../room/lesson/lesson.ts';
+import { NOT_PLAYED } from '../../room/activity/activity.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
 import { availabilityOf, isOverdue } from './presence.ts';
-import { type Effect, type LeadState, only, type OpenLab, type Playing, positionOf } from './state.ts';
-import { type RequestId, type Transition, write } from './state.ts';
+import { type LeadEffect, type LeadState, transition, type OpenLab, type PlayState, positionOf } from './state.ts';
+import { type RequestId, type Transition, writeActivity } from './state.ts';
 
-/** From the first step of a round to its end: the script, its orders, and players who aren't there. */
+/**
+ * What the teacher's page does from the first step of a lab's round to its end. It advances the script, sends each
+ * step's orders to nodes (such as ‘crash’ or ‘decide’), and goes on without players who have left or fallen asleep.
+ *
+ * The page that begins a step owes its orders, and sets the activity's `hasActed` once they're sent. If that page is
+ * reloaded or closed before then, another one takes over.
+ */
 
 /** An order is retried several times a second, for about ten seconds: its node may not know the round yet. */
-const MAX_TRIES = 50;
+const MAX_ORDER_TRIES = 50;
 
 /** A page that may owe a step's orders waits this long, in case another page is sending them. */
 const TAKE_OVER_MS: Milliseconds = 3_000;
 
-/** Any other page waits for longer than an order can take. By then, the page that began the step has been closed. */
+/**
+ * Any other page waits for longer than an order can take. By then, the page that began the step must have been closed.
+ */
 const LATE_TAKE_OVER_MS: Milliseconds = 40_000;
 
-/** After this many new starts in a row, a round goes on with those who are left. If it can't, the teacher decides. */
-export const MAX_NEW_STARTS = 3;
+/**
+ * After starting over this often in a row, a round goes on with those who are left. If it can't, the teacher decides.
+ */
+export const MAX_START_OVERS = 3;
 
-/** Follows the lesson into its next step, its next round, or out of it. */
+/** Keeps `playing` up to date with the room's activity, when that enters another step or round, or stops playing. */
 export function followRound(state: LeadState): LeadState {
-  const { lesson, playing, now } = state;
-  const { number, step } = lesson;
-  if (lesson.phase !== 'play') return { ...state, playing: null };
+  const { activity, playing, now } = state;
+  const { number, step } = activity;
+  if (activity.phase !== 'play') return { ...state, playing: null };
   if (playing?.number === number && playing.step === step) return state;
   const { orders, isDisturbed } = playing?.number === number ? playing : { orders: [], isDisturbed: false };
   const takeOverAt = now + (state.mayOweOrders ? TAKE_OVER_MS : LATE_TAKE_OVER_MS);
@@ -41,70 +58,79 @@ export function withStepInDoubt(state: LeadState, step: number): LeadState {
   return { ...state, playing: { ...playing, takeOverAt: now + TAKE_OVER_MS } };
 }
 
-export function continuePlaying(state: LeadState, playing: Playing, open: OpenLab): Transition {
-  const { lesson, now } = state;
-  const { lab, reports } = open;
-  if (playing.isDisturbed && !lesson.isDisturbed) return write(state, { isDisturbed: true }, { by: 'lead' });
+export function continuePlaying(state: LeadState, playing: PlayState, openLab: OpenLab): Transition {
+  const { activity, now } = state;
+  const { lab, reports } = openLab;
+  if (playing.isDisturbed && !activity.isDisturbed)
+    return writeActivity(state, { isDisturbed: true }, { requester: 'lead' });
 
-  const absent = playersToGiveUp(state, open);
-  if (absent.length > 0) return write(state, { gone: [...reports.gone, ...absent].sort() }, { by: 'lead' });
+  const absent = playersToGiveUp(state, openLab);
+  if (absent.length > 0)
+    return writeActivity(state, { gone: [...reports.gone, ...absent].sort() }, { requester: 'lead' });
   const groups = reports.groups();
-  if (!canMakeItsPoint(lab, lesson.groups, groups) && mayStartOver(state, open)) {
+  if (!canMakeItsPoint(lab, activity.groups, groups) && mayStartOver(state, openLab)) {
     // Going back to the answers comes first, so that only one of the teacher's pages starts the new round.
     const changes = { ...NOT_PLAYED, phase: 'answers', gone: reports.gone } as const;
-    return write(state, changes, { by: 'lead', followUp: { do: 'start', isNewStart: true } });
+    return writeActivity(state, changes, { requester: 'lead', followUp: { do: 'start', isStartOver: true } });
   }
-  if (groups.length === 0) return only(state);
+  if (groups.length === 0) return transition(state);
 
-  const { progress, orders, isOver } = nextMove(lab, lesson.settings, lesson, reports);
-  if (isOver) return end(state, [], false);
-  if (progress.step > lesson.step)
-    return write(
+  const { progress, orders, isOver } = advanceScript(lab, activity.settings, activity, reports);
+  if (isOver) return beginEnding(state, [], false);
+  if (progress.step > activity.step)
+    return writeActivity(
       state,
       { ...progress, hasActed: orders.length === 0 },
-      { by: 'lead', followUp: { do: 'order', step: progress.step, orders } },
+      { requester: 'lead', followUp: { do: 'order', step: progress.step, orders } },
     );
-  if (progress !== lesson && textOf(progress) !== textOf(lesson)) return write(state, progress, { by: 'lead' });
+  if (progress !== activity && progressKeyOf(progress) !== progressKeyOf(activity))
+    return writeActivity(state, progress, { requester: 'lead' });
 
-  if (!lesson.hasActed && playing.isOrdering && playing.orders.length === 0)
-    return write(state, { hasActed: true }, { by: 'lead' });
-  if (!lesson.hasActed && !playing.isOrdering && now >= playing.takeOverAt)
-    return only(withStepOrders(state, ordersOf(scriptOf(lab, lesson.settings)[lesson.step]!, groups)));
-  return only(withDefaultChoices(state, hiddenChoosers(state, open)));
+  if (!activity.hasActed && playing.isOrdering && playing.orders.length === 0)
+    return writeActivity(state, { hasActed: true }, { requester: 'lead' });
+  if (!activity.hasActed && !playing.isOrdering && now >= playing.takeOverAt)
+    return transition(withStepOrders(state, ordersOf(scriptOf(lab, activity.settings)[activity.step]!, groups)));
+  return transition(withDefaultChoices(state, abandonedChoices(state, openLab)));
 }
 
-/** The server sends rules back with their fields in its own order, which is no reason to write them again. */
-const textOf = ({ links, gone }: Progress): string => JSON.stringify([canonicalRules(links), gone]);
+/** For comparing progress. The server reorders the fields of link rules, which is no reason to write them again. */
+const progressKeyOf = ({ links, gone }: RoundProgress): string => JSON.stringify([canonicalRules(links), gone]);
 
-/** Those whose pages haven't run for too long. If their group has finished, they've done their part, and it counts. */
-function playersToGiveUp({ lesson, attendance, now }: LeadState, { lab, reports }: OpenLab): readonly NodeId[] {
-  const overdue = lesson.groups
+/** The players whose pages haven't run for too long. Those whose group has finished stay, so that its result counts. */
+function playersToGiveUp({ activity, attendance, now }: LeadState, { lab, reports }: OpenLab): readonly NodeId[] {
+  const overdue = activity.groups
     .flat()
     .filter((id) => isOverdue(attendance, id, now) && availabilityOf(attendance, id) !== 'hidden')
-    .filter((id) => !reports.gone.includes(id) && !lesson.gone.includes(id));
+    .filter((id) => !reports.gone.includes(id) && !activity.gone.includes(id));
   if (overdue.length === 0) return overdue;
-  const finished = finishedGroups(lab, lesson, reports);
+  const finished = finishedGroups(lab, activity, reports);
   return overdue.filter((id) => !finished.some(([{ group }]) => group.includes(id)));
 }
 
-/** A node that still runs plays on without its student. Choices that only the script or a timeout makes are left alone. */
-function hiddenChoosers({ attendance, now }: LeadState, { lab, reports }: OpenLab): OpenLab['reports']['open'] {
-  return reports.open.filter(
-    ({ id, question }) => isOverdue(attendance, id, now) && lab.choices?.[question]?.classmate !== undefined,
+/**
+ * The open choices of students who have been away from their pages for too long. Their nodes still run, and will choose
+ * as a simulated student would. Choices that only the script or a timeout makes are left alone.
+ */
+function abandonedChoices(
+  { attendance, now }: LeadState,
+  { lab, reports }: OpenLab,
+): OpenLab['reports']['openChoices'] {
+  return reports.openChoices.filter(
+    ({ id, question }) => isOverdue(attendance, id, now) && lab.choices?.[question]?.simulatedChoice !== undefined,
   );
 }
 
-/** A student's code that has failed would fail again. */
-function mayStartOver({ attendance, setback }: LeadState, { reports }: OpenLab): boolean {
-  const hasCodeFailed = reports.gone.some((id) => reports.of(id)?.ownCode && !attendance.absentSince.has(id));
-  return !hasCodeFailed && (setback?.newStarts ?? 0) < MAX_NEW_STARTS;
+/** Not if a student's own code has failed, because it would fail again, and not more than `MAX_START_OVERS` times. */
+function mayStartOver({ attendance, startOvers }: LeadState, { reports }: OpenLab): boolean {
+  const hasCodeFailed = reports.gone.some((id) => reports.playerView(id)?.ownCode && !attendance.absentSince.has(id));
+  return !hasCodeFailed && (startOvers?.count ?? 0) < MAX_START_OVERS;
 }
 
-export function end(state: LeadState, requests: readonly RequestId[], isEarly: boolean): Transition {
-  const { lesson } = state;
-  return only(
-    { ...state, task: { kind: 'ending', at: positionOf(lesson), requests, outcome: null } },
-    { type: 'conclude', round: lesson.number, isEarly },
+export function beginEnding(state: LeadState, requests: readonly RequestId[], isEarly: boolean): Transition {
+  const { activity } = state;
+  return transition(
+    { ...state, task: { kind: 'ending', position: positionOf(activity), requests, outcome: null } },
+    { type: 'conclude', round: activity.number, isEarly },
   );
 }
 
@@ -112,8 +138,11 @@ export function withStepOrders(state: LeadState, orders: readonly NodeOrder[]): 
   return state.playing ? withOrders({ ...state, playing: { ...state.playing, isOrdering: true } }, orders) : state;
 }
 
-/** These are tried once. A later try might answer the next question, for a student who is back by then. */
-export function withDefaultChoices(state: LeadState, questions: OpenLab['reports']['open']): LeadState {
+/**
+ * Orders nodes to choose for their students. Each order is tried only once: a retry might decide the next question, for
+ * a student who is back by then.
+ */
+export function withDefaultChoices(state: LeadState, questions: OpenLab['reports']['openChoices']): LeadState {
   const isPending = (id: NodeId, question: string) =>
     state.playing?.orders.some(({ order }) => order.do === 'decide' && order.id === id && order.question === question);
   const orders = questions.flatMap(({ id, question }): NodeOrder[] =>
@@ -122,7 +151,7 @@ export function withDefaultChoices(state: LeadState, questions: OpenLab['reports
   return withOrders(state, orders, 1);
 }
 
-function withOrders(state: LeadState, orders: readonly NodeOrder[], triesLeft = MAX_TRIES): LeadState {
+function withOrders(state: LeadState, orders: readonly NodeOrder[], triesLeft = MAX_ORDER_TRIES): LeadState {
   const { playing, lastOrderKey } = state;
   if (playing === null || orders.length === 0) return state;
   const pending = orders.map((order, i) => ({ key: lastOrderKey + 1 + i, order, triesLeft, isUnderWay: false }));
@@ -135,26 +164,27 @@ function withOrders(state: LeadState, orders: readonly NodeOrder[], triesLeft = 
 
 /** An order for a page that doesn't run waits until it does, or until the round has gone on without it. */
 export function sendOrders(state: LeadState): Transition {
-  const { playing, lesson, attendance } = state;
-  if (playing === null || playing.orders.length === 0) return only(state);
-  const effects: Effect[] = [];
+  const { playing, activity, attendance } = state;
+  if (playing === null || playing.orders.length === 0) return transition(state);
+  const effects: LeadEffect[] = [];
   const orders = playing.orders
-    .filter(({ order }) => !lesson.gone.includes(order.id))
+    .filter(({ order }) => !activity.gone.includes(order.id))
     .map((pending) => {
       const { key, order, triesLeft, isUnderWay } = pending;
       if (isUnderWay || !['ready', 'stopped', 'hidden'].includes(availabilityOf(attendance, order.id))) return pending;
       effects.push({ type: 'order', key, order });
       return { key, order, triesLeft: triesLeft - 1, isUnderWay: true };
     });
-  return only({ ...state, playing: { ...playing, orders } }, ...effects);
+  return transition({ ...state, playing: { ...playing, orders } }, ...effects);
 }
 
-export function orderAnswered(state: LeadState, key: number, refusal: Refusal | null): LeadState {
+export function withOrderAnswer(state: LeadState, key: number, refusal: Refusal | null): LeadState {
   const { playing } = state;
   if (playing === null) return state;
   const orders = playing.orders.flatMap((pending) => {
     if (pending.key !== key) return pending;
-    // Without an answer, it may have been carried out. Only a decision can be repeated: a node mustn't crash twice.
+    // `closing` means that no answer came, so the order may have been carried out. Only a decision is safe to repeat: a
+    // node mustn't crash twice.
     const isDone = refusal === null || (refusal.code === 'closing' && pending.order.do !== 'decide');
     return isDone || pending.triesLeft === 0 ? [] : { ...pending, isUnderWay: false };
   });

@@ -1,6 +1,9 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
-/** Who is there, as the teacher's page sees it from above. The nodes themselves never learn this. */
+/**
+ * Which nodes can take part in a lab. Only the teacher's page has this global view: the nodes have to rely on their own
+ * failure detectors. A sleeper is a node whose page is hidden or suspended.
+ */
 
 export type Availability =
   /** It can play. */
@@ -27,10 +30,10 @@ export interface Presence {
   /** The simulated students of this page. */
   readonly simulated: {
     readonly count: number;
-    /** How many of them are on their way, and not among `nodes` yet. */
-    readonly missing: number;
+    /** How many of them are still starting, and aren't among `nodes` yet. */
+    readonly pendingCount: number;
     /** How many more could join now. */
-    readonly spare: number;
+    readonly spareCount: number;
   };
   /** Whether all links within each of these teams are open. */
   readonly areLinked: (teams: readonly (readonly NodeId[])[]) => boolean;
@@ -40,40 +43,42 @@ export interface Presence {
 export interface Attendance extends Presence {
   /** For each node that is neither ready nor stopped, when it last was. */
   readonly absentSince: ReadonlyMap<NodeId, Milliseconds>;
-  /** When simulated students last set out to join. */
+  /** When more simulated students last began to join. */
   readonly simulatedSince: Milliseconds;
 }
 
-export const NOBODY: Attendance = {
+export const NO_ATTENDANCE: Attendance = {
   nodes: [],
-  simulated: { count: 0, missing: 0, spare: 0 },
+  simulated: { count: 0, pendingCount: 0, spareCount: 0 },
   areLinked: () => false,
   absentSince: new Map(),
   simulatedSince: 0,
 };
 
-/** How long a round waits for a sleeper or a closed page. With the time that going on takes, that's ten seconds. */
-export const PATIENCE_MS: Milliseconds = 9_000;
+/**
+ * How long a round waits for a sleeper or a closed page. It leaves a second to go on, so the class waits ten at most.
+ */
+export const MAX_ABSENCE_MS: Milliseconds = 9_000;
 
-/** A page that is back in the room gets longer: after a reload of the teacher's page, a lecture is slow to link. */
+/** A page that is linking gets longer: after a reload of the teacher's page, a large class is slow to link to it. */
 export const MAX_ARRIVING_MS: Milliseconds = 20_000;
 
 /** Simulated students are linked after a few seconds, but take much longer on a busy machine. */
 export const MAX_SIMULATED_ARRIVING_MS: Milliseconds = 30_000;
 
-/** @param players they're kept track of even after they've left the room */
+/** @param players the nodes of the current round. Their absence is timed even after they've left the room */
 export function withPresence(
   before: Attendance,
   presence: Presence,
   players: readonly NodeId[],
   now: Milliseconds,
 ): Attendance {
-  const here = new Set(presence.nodes.filter(isAttending).map(({ id }) => id));
-  const absent = [...presence.nodes.map(({ id }) => id), ...players].filter((id) => !here.has(id));
+  const attendingIds = new Set(presence.nodes.filter(isAttending).map(({ id }) => id));
+  const absent = [...presence.nodes.map(({ id }) => id), ...players].filter((id) => !attendingIds.has(id));
   return {
     ...presence,
     absentSince: new Map(absent.map((id) => [id, before.absentSince.get(id) ?? now])),
-    simulatedSince: simulatedOnTheirWay(presence) > simulatedOnTheirWay(before) ? now : before.simulatedSince,
+    simulatedSince: arrivingSimulatedCount(presence) > arrivingSimulatedCount(before) ? now : before.simulatedSince,
   };
 }
 
@@ -92,7 +97,7 @@ export const availabilityOf = ({ nodes }: Presence, id: NodeId): Availability =>
 export function isOverdue(attendance: Attendance, id: NodeId, now: Milliseconds): boolean {
   const since = attendance.absentSince.get(id);
   if (since === undefined) return false;
-  return now - since >= (availabilityOf(attendance, id) === 'arriving' ? MAX_ARRIVING_MS : PATIENCE_MS);
+  return now - since >= (availabilityOf(attendance, id) === 'arriving' ? MAX_ARRIVING_MS : MAX_ABSENCE_MS);
 }
 
 /** The nodes that count for the class's size. Sleepers do, because they may wake up at any moment. */
@@ -102,12 +107,12 @@ export function classMembers(attendance: Attendance, now: Milliseconds): readonl
   );
 }
 
-function simulatedOnTheirWay({ nodes, simulated }: Presence): number {
-  return simulated.missing + nodes.filter((node) => node.isSimulated && node.availability === 'arriving').length;
+function arrivingSimulatedCount({ nodes, simulated }: Presence): number {
+  return simulated.pendingCount + nodes.filter((node) => node.isSimulated && node.availability === 'arriving').length;
 }
 
 export const areSimulatedArriving = (attendance: Attendance, now: Milliseconds): boolean =>
-  simulatedOnTheirWay(attendance) > 0 && now - attendance.simulatedSince < MAX_SIMULATED_ARRIVING_MS;
+  arrivingSimulatedCount(attendance) > 0 && now - attendance.simulatedSince < MAX_SIMULATED_ARRIVING_MS;
 
-export const arePeopleArriving = (attendance: Attendance, now: Milliseconds): boolean =>
+export const areStudentsArriving = (attendance: Attendance, now: Milliseconds): boolean =>
   classMembers(attendance, now).some(({ isSimulated, availability }) => !isSimulated && availability === 'arriving');

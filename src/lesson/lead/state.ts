@@ -1,18 +1,22 @@
 import type { AnyLab } from '../lab-kit/lab.ts';
 import type { RoundReports } from '../lab-kit/round.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
-import type { QuestionStep } from '../plan/plan.ts';
-import { DEFAULT_CHOICES, type RoomChoices } from '../../room/choices.ts';
-import { type Lesson, NO_LESSON, type SharedCode } from '../../room/lesson/lesson.ts';
+import type { QuestionItem } from '../plan/plan.ts';
+import { DEFAULT_OPTIONS, type ProtocolOptions } from '../../room/protocol-options.ts';
+import { type Activity, NO_ACTIVITY, type SharedCode } from '../../room/activity/activity.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
-import { type Attendance, NOBODY, type Presence } from './presence.ts';
+import { type Attendance, NO_ATTENDANCE, type Presence } from './presence.ts';
 
-/** What the lead of a lesson knows, hears and asks for. `lead.ts` has the step from one state to the next. */
+/**
+ * The lead is the pure state machine in the teacher's page that takes a class through an activity: a lab or a question.
+ * This file has its state, its events and its effects, and `lead.ts` has its transitions. To write means to ask the
+ * server to change the activity in the room's state. An order tells one node to do something, such as to crash.
+ */
 
-export type Command =
-  | { readonly do: 'open'; readonly lab: AnyLab; readonly settings: Lesson['settings'] }
-  | { readonly do: 'ask'; readonly step: QuestionStep }
+export type LeadCommand =
+  | { readonly do: 'open'; readonly lab: AnyLab; readonly settings: Activity['settings'] }
+  | { readonly do: 'ask'; readonly item: QuestionItem }
   /** Simulated students stay or join until the class has `minNodes`. The next `close` sends them away. */
   | { readonly do: 'close'; readonly minNodes: number }
   | { readonly do: 'next' }
@@ -21,15 +25,15 @@ export type Command =
   | { readonly do: 'choose for them' }
   /** Plays again, with a student's code on every node. With null, it's the lab's own protocol. */
   | { readonly do: 'play code'; readonly code: SharedCode | null }
-  /** Adds what ‘What if?’ needs to the result of this round. */
+  /** Adds a recording to this round's result, so that students can repeat the round in the simulator (‘What if?’). */
   | { readonly do: 'offer'; readonly round: number; readonly recorded: Json };
 
-/** Chosen by whoever gives a command. Each gets exactly one `reply`. */
+/** Identifies a command. Its caller chooses the id, and gets exactly one `reply` effect with it. */
 export type RequestId = number;
 
 /** What the room's state gets when a round has ended. Every page shows the round from these fields. */
 export type RoundOutcome = Pick<
-  Lesson,
+  Activity,
   'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed' | 'story' | 'endings'
 >;
 
@@ -44,41 +48,44 @@ export type LeadEvent =
   | { readonly type: 'time'; readonly now: Milliseconds }
   | { readonly type: 'presence'; readonly presence: Presence }
   /** The room's state. `open` is null if no lab is open, or if it's still loading. */
-  | { readonly type: 'room'; readonly choices: RoomChoices; readonly open: OpenLab | null }
-  | { readonly type: 'command'; readonly request: RequestId; readonly command: Command }
+  | { readonly type: 'room'; readonly choices: ProtocolOptions; readonly openLab: OpenLab | null }
+  | { readonly type: 'command'; readonly request: RequestId; readonly command: LeadCommand }
   /** The teacher has cut a link, paused a node or the like. */
   | { readonly type: 'disturbed' }
-  /** The answer to `write`. A `room` event with the new lesson must come first. */
+  /** The answer to `write`. A `room` event with the new activity must come first. */
   | { readonly type: 'written'; readonly refusal: Refusal | null }
   /** The answer to `order`. */
   | { readonly type: 'ordered'; readonly key: number; readonly refusal: Refusal | null }
   /** The answer to `conclude`. Null if the round has no result after all. */
   | { readonly type: 'concluded'; readonly round: number; readonly outcome: RoundOutcome | null };
 
-export type Effect =
-  /** Changes the room's state. The server refuses it if another page has changed the lesson first. */
-  | { readonly type: 'write'; readonly lesson: Lesson; readonly boardEdition?: number }
+export type LeadEffect =
+  /** Changes the room's state. The server refuses it if another page has changed the activity first. */
+  | { readonly type: 'write'; readonly activity: Activity; readonly boardEdition?: number }
   | { readonly type: 'order'; readonly key: number; readonly order: NodeOrder }
   /** Sets the number of this page's simulated students. */
   | { readonly type: 'simulate'; readonly count: number }
   /** Works out the round's result. Unless it's ended early, that waits for the nodes' last reports. */
   | { readonly type: 'conclude'; readonly round: number; readonly isEarly: boolean }
-  /** The result that this page worked out is now the class's. */
+  /** The server has accepted the result that this page worked out, so the class now sees it. */
   | { readonly type: 'shown'; readonly round: number }
   | { readonly type: 'reply'; readonly request: RequestId; readonly problem: string | null };
 
 /** A phase of a round. It doesn't change with the steps of a script. */
-export type Position = Pick<Lesson, 'lab' | 'number' | 'phase'>;
+export type ActivityPosition = Pick<Activity, 'lab' | 'number' | 'phase'>;
 
-/** Something that takes time. It belongs to one position, and is dropped as soon as the lesson has left it. */
-export type Task = { readonly at: Position; readonly requests: readonly RequestId[] } & (
+/**
+ * Starting or ending a round, which takes time. It's dropped as soon as the activity has left its `position`.
+ * `requests` are the commands that get their reply when it's over.
+ */
+export type LeadTask = { readonly position: ActivityPosition; readonly requests: readonly RequestId[] } & (
   | {
       readonly kind: 'starting';
-      readonly since: Milliseconds;
+      readonly startedAt: Milliseconds;
       /** The round before has lost a node that it needed. */
-      readonly isNewStart: boolean;
-      /** How often stand-ins were called for. */
-      readonly calls: number;
+      readonly isStartOver: boolean;
+      /** How often simulated students were added to replace absent ones. */
+      readonly addAttempts: number;
       /** In a large class: since when the teams are being linked. */
       readonly linkingSince: Milliseconds | null;
     }
@@ -94,7 +101,7 @@ export interface PendingOrder {
 }
 
 /** What this page does for the round that is being played. */
-export interface Playing {
+export interface PlayState {
   readonly number: number;
   readonly step: number;
   /** Whether this page sends the orders of this step. */
@@ -105,78 +112,91 @@ export interface Playing {
   readonly isDisturbed: boolean;
 }
 
-/** A change of the lesson that is on its way to the server. */
-export interface Write {
-  /** Who waits for it. If the task does, a refusal ends the task. */
-  readonly by: RequestId | 'task' | 'lead';
+/** A change of the activity that is on its way to the server. */
+export interface PendingWrite {
+  /**
+   * Who wants it: a teacher's command, the current task, or the lead by itself. A refusal ends a task that commands
+   * wait for.
+   */
+  readonly requester: RequestId | 'task' | 'lead';
   /** What happens once the server has accepted it. */
   readonly followUp?: FollowUp;
 }
 
 export type FollowUp =
   | { readonly do: 'order'; readonly step: number; readonly orders: readonly NodeOrder[] }
-  | { readonly do: 'start'; readonly isNewStart: boolean }
+  | { readonly do: 'start'; readonly isStartOver: boolean }
   | { readonly do: 'add simulated'; readonly count: number }
   | { readonly do: 'dismiss simulated'; readonly minNodes: number }
   | { readonly do: 'announce'; readonly round: number };
 
 /**
- * The lesson itself is in the room's state. All else only says what this page is in the middle of, so a page that
- * starts with `newLead` can continue any lesson.
+ * The activity itself is in the room's state. All else only says what this page is in the middle of, so a page that
+ * starts with `newLead` can continue any activity.
  */
 export interface LeadState {
   /** Decides groups and secrets, so nobody must be able to guess it. */
   readonly seed: string;
   readonly now: Milliseconds;
-  readonly choices: RoomChoices;
-  readonly lesson: Lesson;
-  readonly open: OpenLab | null;
+  readonly choices: ProtocolOptions;
+  readonly activity: Activity;
+  readonly openLab: OpenLab | null;
   readonly attendance: Attendance;
-  /** There's one at most, and nothing is decided until it's answered. So each builds on the latest turn. */
-  readonly write: Write | null;
-  readonly commands: readonly { readonly request: RequestId; readonly command: Command; readonly at: Position }[];
-  readonly task: Task | null;
+  /** There's one write at most, and nothing is decided until it's answered. So each builds on the latest activity. */
+  readonly pendingWrite: PendingWrite | null;
+  /** The commands that wait their turn, each with the activity's position when it was given. */
+  readonly commands: readonly {
+    readonly request: RequestId;
+    readonly command: LeadCommand;
+    readonly position: ActivityPosition;
+  }[];
+  readonly task: LeadTask | null;
   /** Null unless a round is being played. */
-  readonly playing: Playing | null;
+  readonly playing: PlayState | null;
   readonly lastOrderKey: number;
-  /** This page, or the one before its reload, may have begun a step without hearing so. */
+  /**
+   * This page, or the one before its reload, may have begun a step without hearing so. Its orders would then be unsent.
+   */
   readonly mayOweOrders: boolean;
   /** The players whose loss stopped an earlier round of this question, and how often this page has started over. */
-  readonly setback: { readonly lost: readonly NodeId[]; readonly newStarts: number } | null;
-  /** Null unless labs have added simulated students. Closing the lab restores the number from `before`. */
-  readonly added: { readonly before: number; readonly standIns: number } | null;
+  readonly startOvers: { readonly lostPlayers: readonly NodeId[]; readonly count: number } | null;
+  /**
+   * Null unless labs have added simulated students. Closing the lab brings their number back to `originalCount`.
+   * `simulatedForAbsent` counts those that replace absent students.
+   */
+  readonly addedSimulated: { readonly originalCount: number; readonly simulatedForAbsent: number } | null;
 }
 
 export interface Transition {
   readonly state: LeadState;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly LeadEffect[];
 }
 
 export function newLead(seed: string, now: Milliseconds): LeadState {
   return {
     seed,
     now,
-    choices: DEFAULT_CHOICES,
-    lesson: NO_LESSON,
-    open: null,
-    attendance: NOBODY,
-    write: null,
+    choices: DEFAULT_OPTIONS,
+    activity: NO_ACTIVITY,
+    openLab: null,
+    attendance: NO_ATTENDANCE,
+    pendingWrite: null,
     commands: [],
     task: null,
     playing: null,
     lastOrderKey: 0,
     mayOweOrders: true,
-    setback: null,
-    added: null,
+    startOvers: null,
+    addedSimulated: null,
   };
 }
 
-export const positionOf = ({ lab, number, phase }: Lesson): Position => ({ lab, number, phase });
+export const positionOf = ({ lab, number, phase }: Activity): ActivityPosition => ({ lab, number, phase });
 
-export const isAt = (lesson: Lesson, { lab, number, phase }: Position): boolean =>
-  lesson.lab === lab && lesson.number === number && lesson.phase === phase;
+export const isAt = (activity: Activity, { lab, number, phase }: ActivityPosition): boolean =>
+  activity.lab === lab && activity.number === number && activity.phase === phase;
 
-export const only = (state: LeadState, ...effects: readonly Effect[]): Transition => ({ state, effects });
+export const transition = (state: LeadState, ...effects: readonly LeadEffect[]): Transition => ({ state, effects });
 
 /** Continues from one transition with another, and keeps the effects of both. */
 export function andThen({ state, effects }: Transition, next: (state: LeadState) => Transition): Transition {
@@ -184,29 +204,41 @@ export function andThen({ state, effects }: Transition, next: (state: LeadState)
   return { state: second.state, effects: [...effects, ...second.effects] };
 }
 
-export function write(state: LeadState, changes: Partial<Lesson>, how: Write, boardEdition?: number): Transition {
-  const lesson = { ...state.lesson, ...changes, turn: state.lesson.turn + 1 };
-  return only({ ...state, write: how }, { type: 'write', lesson, ...(boardEdition !== undefined && { boardEdition }) });
+export function writeActivity(
+  state: LeadState,
+  changes: Partial<Activity>,
+  pending: PendingWrite,
+  boardEdition?: number,
+): Transition {
+  const activity = { ...state.activity, ...changes, turn: state.activity.turn + 1 };
+  return transition(
+    { ...state, pendingWrite: pending },
+    { type: 'write', activity, ...(boardEdition !== undefined && { boardEdition }) },
+  );
 }
 
 /** Ends the task, and replies to all who wait for it. */
 export function finishTask(state: LeadState, problem: string | null): Transition {
-  const replies = (state.task?.requests ?? []).map((request): Effect => ({ type: 'reply', request, problem }));
-  return only({ ...state, task: null }, ...replies);
+  const replies = (state.task?.requests ?? []).map((request): LeadEffect => ({ type: 'reply', request, problem }));
+  return transition({ ...state, task: null }, ...replies);
 }
 
-/** As many of them as can join now. */
-export function addSimulated(state: LeadState, wanted: number, areStandIns: boolean): Transition {
+/** Adds simulated students: as many of the wanted number as can join now. */
+export function addSimulated(state: LeadState, wantedCount: number, areForAbsent: boolean): Transition {
   const { attendance, now } = state;
-  const { count, missing, spare } = attendance.simulated;
-  const more = Math.min(wanted, spare);
-  if (more <= 0) return only(state);
-  const { before, standIns } = state.added ?? { before: count, standIns: 0 };
-  const simulated = { count: count + more, missing: missing + more, spare: spare - more };
-  return only(
+  const { count, pendingCount, spareCount } = attendance.simulated;
+  const addedCount = Math.min(wantedCount, spareCount);
+  if (addedCount <= 0) return transition(state);
+  const { originalCount, simulatedForAbsent } = state.addedSimulated ?? { originalCount: count, simulatedForAbsent: 0 };
+  const simulated = {
+    count: count + addedCount,
+    pendingCount: pendingCount + addedCount,
+    spareCount: spareCount - addedCount,
+  };
+  return transition(
     {
       ...state,
-      added: { before, standIns: standIns + (areStandIns ? more : 0) },
+      addedSimulated: { originalCount, simulatedForAbsent: simulatedForAbsent + (areForAbsent ? addedCount : 0) },
       attendance: { ...attendance, simulated, simulatedSince: now },
     },
     { type: 'simulate', count: simulated.count },

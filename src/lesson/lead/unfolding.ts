@@ -1,8 +1,10 @@
-import type { Diagram } from '../../room/lesson/diagram.ts';
-import type { Ending } from '../../room/lesson/lesson.ts';
+import type { Diagram } from '../../room/activity/diagram.ts';
+import type { TeamEnding } from '../../room/activity/activity.ts';
 
 /**
- * How the projector tells a result: one step for each press of ‘Next’, and one sentence in each step.
+ * How the projector unfolds a lab's result: one step for each press of ‘Next’, and one sentence in each step. A moment
+ * is a decisive event in the round's time diagram, a verdict names the cause, `idea` gives the concept's name, and
+ * `whole` shows everything together.
  *
  *     headline ─► (another round) ─► moment … ─► verdict ─► idea ─► whole
  *
@@ -14,27 +16,27 @@ export type ResultStep =
   | { readonly kind: 'moment' | 'verdict'; readonly index: number };
 
 /** The round that the steps after the headline are about. */
-export interface ToldRound extends Pick<Ending, 'result' | 'story'> {
+export interface ExplainedRound extends Pick<TeamEnding, 'result' | 'story'> {
   readonly source: 'own' | 'another team' | 'simulator';
-  /** Its place among the groups, if it's one team's. */
+  /** The team's index among the round's groups. Null if the class didn't play in teams. */
   readonly team: number | null;
 }
 
-/** The part of a result that decides how it's told. */
-export interface Result extends Pick<Ending, 'result' | 'story' | 'outcome'> {
+/** The fields of a result that decide its steps. `outcome` is the answer that the round has shown. */
+export interface ClassResult extends Pick<TeamEnding, 'result' | 'story' | 'outcome'> {
   readonly answers: readonly { readonly text: string; readonly isRight: boolean }[];
-  readonly endings: readonly Ending[];
+  readonly endings: readonly TeamEnding[];
   /** False if the teacher stepped in, or a student's own code ran. Then theory doesn't say what should happen. */
   readonly isCounted: boolean;
 }
 
 /** The answer that theory expects, if this round has shown another one. Otherwise null. */
-export function missedAnswerOf({ outcome, answers, isCounted }: Result): string | null {
+export function missedAnswerOf({ outcome, answers, isCounted }: ClassResult): string | null {
   const right = answers.filter(({ isRight }) => isRight).map(({ text }) => text);
   return !outcome || !isCounted || right.includes(outcome) ? null : (right[0] ?? null);
 }
 
-export const ownRoundOf = ({ result, story, endings }: Result): ToldRound => ({
+export const ownRoundOf = ({ result, story, endings }: ClassResult): ExplainedRound => ({
   source: 'own',
   team: endings[0]?.team ?? null,
   result,
@@ -42,32 +44,36 @@ export const ownRoundOf = ({ result, story, endings }: Result): ToldRound => ({
 });
 
 /** A round of this class that shows the expected answer. Null if it takes the simulator to find one. */
-export function realRoundToTell(played: Result): ToldRound | null {
-  const missed = missedAnswerOf(played);
-  if (missed === null) return ownRoundOf(played);
-  const other = played.endings.find(({ outcome, story }) => outcome === missed && story && typeof story !== 'string');
-  return other ? { source: 'another team', team: other.team, result: other.result, story: other.story } : null;
+export function realRoundToExplain(played: ClassResult): ExplainedRound | null {
+  const missedAnswer = missedAnswerOf(played);
+  if (missedAnswer === null) return ownRoundOf(played);
+  const otherEnding = played.endings.find(
+    ({ outcome, story }) => outcome === missedAnswer && story && typeof story !== 'string',
+  );
+  return otherEnding
+    ? { source: 'another team', team: otherEnding.team, result: otherEnding.result, story: otherEnding.story }
+    : null;
 }
 
 /** The sentences in which a diagram names the cause. */
 export const verdictsOf = (diagram: Diagram): readonly string[] =>
   (diagram.kind === 'holdings' ? diagram.panels : [diagram]).map(({ verdict }) => verdict).filter(Boolean);
 
-export function stepsOf({ source, story }: ToldRound): readonly ResultStep[] {
-  const picture = typeof story === 'string' ? null : story;
-  const verdicts = picture?.diagram ? verdictsOf(picture.diagram) : [];
+export function stepsOf({ source, story }: ExplainedRound): readonly ResultStep[] {
+  const timeline = typeof story === 'string' ? null : story;
+  const verdicts = timeline?.diagram ? verdictsOf(timeline.diagram) : [];
   return [
     { kind: 'headline' },
     ...(source === 'own' ? [] : [{ kind: 'another round' } as const]),
-    ...(picture?.moments ?? []).map((_moment, index) => ({ kind: 'moment', index }) as const),
+    ...(timeline?.moments ?? []).map((_moment, index) => ({ kind: 'moment', index }) as const),
     ...verdicts.map((_verdict, index) => ({ kind: 'verdict', index }) as const),
     { kind: 'idea' },
     { kind: 'whole' },
   ];
 }
 
-/** What ‘Next’ says before a step. The class can read it, so it gives nothing away. */
-export function announcementOf(step: ResultStep): string {
+/** The label of the ‘Next’ button that leads to this step. The class can read it, so it gives nothing away. */
+export function nextLabelOf(step: ResultStep): string {
   switch (step.kind) {
     case 'headline':
       return 'The result';

@@ -1,6 +1,6 @@
 import type { Verdict } from '../../protocols/membership/peer.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
-import type { Report } from '../../node/wire/link-messages.ts';
+import type { LinkReport } from '../../node/wire/link-messages.ts';
 import { memoized } from './memoized.ts';
 import type { ObservedNode } from './observed.ts';
 
@@ -8,13 +8,16 @@ import type { ObservedNode } from './observed.ts';
 export type ClassBeliefs = ReadonlyMap<NodeId, ReadonlyMap<NodeId, Verdict>>;
 
 const verdictsById = memoized(
-  (beliefs: Report['beliefs']) => new Map(beliefs.map(({ id, verdict }) => [id, verdict] as const)),
+  (beliefs: LinkReport['beliefs']) => new Map(beliefs.map(({ id, verdict }) => [id, verdict] as const)),
 );
 
-/** Each node's failure detector's verdicts on the others. Crashed, sleeping and unreachable nodes are left out. */
+/**
+ * Collects the verdicts that nodes have reported to the teacher's page. Nodes that have crashed, are asleep, or have no
+ * link to that page (`watched`) are left out.
+ */
 export function beliefsOf(
   nodes: readonly ObservedNode[],
-  reports: ReadonlyMap<NodeId, Pick<Report, 'beliefs'>>,
+  reports: ReadonlyMap<NodeId, Pick<LinkReport, 'beliefs'>>,
 ): ClassBeliefs {
   return new Map(
     nodes.flatMap(({ id, watched, state }) => {
@@ -26,9 +29,10 @@ export function beliefsOf(
 
 export interface MajorityVerdict {
   readonly id: NodeId;
-  /** Null without a majority among the nodes that report one. */
+  /** Null unless more than half of the nodes that have a verdict on this node agree. */
   readonly verdict: Verdict | null;
   readonly votes: { readonly [V in Verdict]: readonly NodeId[] };
+  /** Whether any two nodes disagree about it. */
   readonly disputed: boolean;
 }
 

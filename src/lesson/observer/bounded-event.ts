@@ -3,24 +3,24 @@ import type { TraceEvent } from '../../node/trace/event.ts';
 import { MAX_EVENT_BYTES } from '../../node/wire/event-batch.ts';
 import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
 
-/** Texts in a note's detail are cut to this length. A page that had to draw 30,000 letters would freeze. */
+/** Texts in an annotation's detail are cut to this length. A page that had to draw 30,000 letters would freeze. */
 const MAX_DETAIL_LENGTH = 1_000;
 
 /**
- * Notes that aren't cut so short, because their readers check them and need them whole: a lab's report, a student's
- * code, a vector clock, an edit of the board, and which edits a node has.
+ * The kinds of annotations whose readers check them, and need them whole. In this order, they hold a lab's report, a
+ * student's code, a note with its vector clock, an edit of the board, and which edits a node has.
  */
-const LONG_NOTE_KINDS = ['told', 'own code', 'wrote', 'edit', 'has'];
+const LONG_ANNOTATION_KINDS = ['told', 'own code', 'wrote', 'edit', 'has'];
 
 /** The most entries in a list or an object. The longest honest one has two rules for each link of a node. */
 const MAX_ENTRIES = 2 * MAX_CAPACITY;
 
 /** Trims an event from a node or a file, so that it can't overload a page or make a recording unreadable. */
 export function boundedEvent(event: TraceEvent): TraceEvent {
-  const isLong = event.type === 'note' && LONG_NOTE_KINDS.includes(event.kind);
+  const isLong = event.type === 'annotation' && LONG_ANNOTATION_KINDS.includes(event.kind);
   const cut = (text: string) => text.slice(0, isLong ? MAX_EVENT_BYTES : MAX_DETAIL_LENGTH);
-  // A detail is data, such as an edit of the board, so it's only cut, with all its characters. Other texts are only
-  // there to be shown.
+  // An event's `detail` is data, such as an edit of the board, so it's only cut to length. Other texts are only there
+  // to be shown, so `shortened` may change them further.
   const fields = Object.entries(event).map(([field, value]: [string, unknown]) => [
     field,
     field === 'vector' ? value : trimmed(value, field === 'detail' ? cut : shortened),

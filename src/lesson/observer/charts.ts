@@ -1,15 +1,16 @@
 import type { Dot } from '../lab-kit/lab.ts';
-import type { Lesson, Measurement } from '../../room/lesson/lesson.ts';
+import type { Activity, Measurement } from '../../room/activity/activity.ts';
 
 /** A lab's measurements as plain data, for the three ways to draw them. */
 
-/** All settings of a lab, with the results of those that this class has played. */
-export interface Table {
+/** A cell for each combination of three settings of a lab, with the results of those that this class has played. */
+export interface SettingsTable {
   /** The names of the values in each cell, in order. */
-  readonly figures: readonly string[];
+  readonly measureLabels: readonly string[];
   /** Two settings. Under each value of the first are all values of the second. */
   readonly columns: readonly [Axis, Axis];
-  readonly rows: readonly { readonly says: string; readonly cells: readonly Cell[] }[];
+  /** One row for each value of the third setting. */
+  readonly rows: readonly { readonly label: string; readonly cells: readonly TableCell[] }[];
 }
 
 interface Axis {
@@ -17,35 +18,40 @@ interface Axis {
   readonly values: readonly string[];
 }
 
-export interface Cell {
-  readonly settings: Lesson['settings'];
+export interface TableCell {
+  readonly settings: Activity['settings'];
   /** Null if the class hasn't played it. */
   readonly measures: readonly Measurement[] | null;
   /** Whether these are the settings of the current round. */
-  readonly isNow: boolean;
+  readonly isCurrent: boolean;
 }
 
 /** The measurements for each value of a setting, next to theory. */
 export interface Plot {
+  /** Whether the measures are fractions from 0 to 1. */
   readonly isShare: boolean;
+  /** The label of the setting on the x-axis. */
   readonly axis: string;
+  /** That setting's values, in words. */
   readonly values: readonly string[];
+  /** One for each measure. */
   readonly lines: readonly {
     readonly label: string;
-    /** One for each value. */
+    /** What theory predicts for each of `values`. */
     readonly theory: readonly (number | null)[];
+    /** One for each round that the class has played. */
     readonly dots: readonly {
       /** An index into `values`. */
-      readonly at: number;
+      readonly valueIndex: number;
       readonly value: number;
-      readonly isNow: boolean;
+      readonly isCurrent: boolean;
     }[];
   }[];
 }
 
 /** A scatter plot. `x` and `y` are the labels of its axes. */
-export interface Dots {
+export interface ScatterPlot {
   readonly x: string;
   readonly y: string;
-  readonly all: readonly Dot[];
+  readonly points: readonly Dot[];
 }

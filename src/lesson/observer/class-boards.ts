@@ -1,20 +1,27 @@
 import type { LiveClass } from '../board-scene/picture.ts';
-import { knows } from '../../protocols/merge/edit.ts';
+import { hasSeenEdit } from '../../protocols/merge/edit.ts';
 import { WatchedBoards } from '../../protocols/board/watched.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { memoized } from './memoized.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
 
-/** The boards of a trace. From the first call on, they follow the index, so they keep edits that the index evicts. */
+/**
+ * What the teacher's page, or a replay, knows of the shared board. Each node records its edits in its trace, so the
+ * boards can be rebuilt from the index of all traces. Wiping the board begins a new edition.
+ */
+
+/**
+ * All editions of the board in a trace. From the first call on, they follow the index, and keep edits that it evicts.
+ */
 export const boardsOf = memoized((traceIndex: TraceIndex): WatchedBoards => {
   const boards = new WatchedBoards();
-  for (const note of traceIndex.notesOf('board')) boards.add(note);
-  traceIndex.follow((event) => void (event.type === 'note' && boards.add(event)));
+  for (const annotation of traceIndex.annotationsOf('board')) boards.add(annotation);
+  traceIndex.follow((event) => void (event.type === 'annotation' && boards.add(event)));
   return boards;
 });
 
-/** What an observer knows of one board, as its scene reads it. */
+/** One edition of the board, in the form that the guided exercise on it (`../board-scene/`) reads. */
 export function liveClassOf(
   traceIndex: TraceIndex,
   edition: number,
@@ -22,13 +29,13 @@ export function liveClassOf(
   now: Milliseconds,
 ): LiveClass {
   const board = boardsOf(traceIndex).edition(edition);
-  const plugged = nodes.flatMap(({ id, plugged: isIn }) => (isIn ? id : []));
-  let arrived;
+  const pluggedIds = nodes.flatMap(({ id, plugged: isPlugged }) => (isPlugged ? id : []));
+  let seenByPlugged;
   return {
     edits: board.edits(now),
     awake: nodes.filter(isRunning).map(({ id }) => id),
     madeAt: (edit) => board.madeAt(edit),
     wasUnplugged: (edit) => traceIndex.faultsAt(edit.author.node, board.madeAt(edit)).node['unplugged'] === true,
-    hasArrived: (edit) => knows((arrived ??= board.seenBy(plugged, now)), edit),
+    hasArrived: (edit) => hasSeenEdit((seenByPlugged ??= board.seenBy(pluggedIds, now)), edit),
   };
 }

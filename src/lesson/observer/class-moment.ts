@@ -1,9 +1,15 @@
 import * as v from 'valibot';
-import { type LinkRule, LinkRules, partition, type Rule, type VersionedRules } from '../../node/network/link-rule.ts';
+import {
+  type LinkRule,
+  LinkRules,
+  partition,
+  type LinkFaults,
+  type VersionedRules,
+} from '../../node/network/link-rule.ts';
 import { shownScene } from '../../room/shown-scene.ts';
 import type { RoomState } from '../../room/room-state.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
-import { isFullMesh, type RoomChoices } from '../../room/choices.ts';
+import { isFullMesh, type ProtocolOptions } from '../../room/protocol-options.ts';
 import { type RaftRole, ROLES } from '../../protocols/raft/roles.ts';
 import type { ActiveFaults, AppliedFaults } from '../../node/trace/event.ts';
 import type { RunState } from '../../node/trace/milestones.ts';
@@ -15,32 +21,33 @@ import { byName } from '../../room/identity/by-name.ts';
 import { memoized } from './memoized.ts';
 import { isRunning, type ObservedLink, type ObservedNode } from './observed.ts';
 
-/** What a view of the mesh draws for one moment, live or replayed. */
-export interface Scene {
-  /** True milliseconds since 1970. */
+/**
+ * The whole class at one moment, as a view of the mesh draws it. `liveMoment` makes it from what the nodes report now,
+ * and `replayMoment` from a recorded trace.
+ */
+export interface ClassMoment {
+  /** In milliseconds since 1970, by the real time and not by any node's clock, which may be wrong. */
   readonly at: Milliseconds;
   /** Sorted by name. */
-  readonly nodes: readonly SceneNode[];
+  readonly nodes: readonly MomentNode[];
   /** One for every pair of nodes. */
-  readonly links: readonly SceneLink[];
+  readonly links: readonly MomentLink[];
   /** True if nodes keep only a few neighbours. Then a pair without a link isn't a fault. */
-  readonly partial: boolean;
-  /** The teacher's latest change to the network. Null before the first. */
-  readonly order: { readonly title: string; readonly version: number } | null;
+  readonly isPartialMesh: boolean;
+  /** The teacher's latest change to the room's state. Null before the first. */
+  readonly latestChange: { readonly title: string; readonly version: number } | null;
 }
 
-export interface SceneNode extends ObservedNode {
+export interface MomentNode extends ObservedNode {
   /** Null if it isn't in an election, has crashed, or doesn't report. */
   readonly electionState: NodeElectionState | null;
-  /**
-   * The node's faults, as in a NodeCondition. While a classmate holds its plug, `unpluggedBy` has that classmate's
-   * name.
-   */
+  /** The node's faults, as in a `NodeCondition`. If a classmate has disconnected it, `unpluggedBy` has their name. */
   readonly condition: AppliedFaults;
 }
 
 /** A node's own view of the election. Other nodes may disagree. */
 export interface NodeElectionState {
+  /** The name of the Raft configuration that it belongs to. */
   readonly configuration: string;
   readonly role: RaftRole;
   readonly leader: string | null;
@@ -49,94 +56,98 @@ export interface NodeElectionState {
   readonly timeoutShareLeft: number | null;
 }
 
-export interface SceneLink extends ObservedLink {
+export interface MomentLink extends ObservedLink {
   /** All rules for one direction, combined. */
-  readonly aToB: Rule;
-  readonly bToA: Rule;
+  readonly aToB: LinkFaults;
+  readonly bToA: LinkFaults;
 }
 
-export interface Observed {
+export interface ObservedMesh {
   readonly nodes: readonly ObservedNode[];
   readonly links: readonly ObservedLink[];
 }
 
-export function liveScene(
-  { nodes, links }: Observed,
-  network: RoomState,
+export function liveMoment(
+  { nodes, links }: ObservedMesh,
+  roomState: RoomState,
   traceIndex: TraceIndex,
   now: Milliseconds,
-): Scene {
-  const { title, version } = network;
-  const rules = rulesInLesson(network);
+): ClassMoment {
+  const { title, version } = roomState;
+  const rules = rulesInActivity(roomState);
   return {
     at: now,
     nodes: nodes.map((node) => ({
       ...node,
       // A killed or sleeping tab can't report that it no longer leads.
       electionState: isRunning(node) ? electionStateAt(traceIndex, node.id, now) : null,
-      condition: liveCondition(node, network),
+      condition: liveCondition(node, roomState),
     })),
     links: links.map((link) => ({
       ...link,
       aToB: rules.rule(link.a, link.b) ?? {},
       bToA: rules.rule(link.b, link.a) ?? {},
     })),
-    partial: !isFullMesh(nodes.length, network.choices),
-    order: version === 0 ? null : { title, version },
+    isPartialMesh: !isFullMesh(nodes.length, roomState.choices),
+    latestChange: version === 0 ? null : { title, version },
   };
 }
 
 function liveCondition(node: ObservedNode, { conditions, pulls, choices }: RoomState): AppliedFaults {
   const condition = faultsOf(conditions.find(({ id }) => id === node.id));
-  // If the server has died, the pull stays in the state after the plug has gone back in.
+  // A pull is a student's unplugging of a classmate. If the server has died, it stays in the state after it has ended.
   const pull = node.plugged ? undefined : pulls.find(({ id }) => id === node.id);
   return pull ? { ...condition, unpluggedBy: shownName(choices.hidden, pull.by, pull.byName) } : condition;
 }
 
 /** The teacher's link rules, without those of the open lab. */
-export const rulesOf = memoized((network: VersionedRules) => new LinkRules(network));
+export const rulesOf = memoized((roomState: VersionedRules) => new LinkRules(roomState));
 
-const rulesInLesson = memoized((network: RoomState) => {
-  const ofLesson = cutByLesson(network.choices);
-  return ofLesson.length === 0
-    ? rulesOf(network)
-    : new LinkRules({ ...network, rules: [...network.rules, ...ofLesson] });
+const rulesInActivity = memoized((roomState: RoomState) => {
+  const activityCuts = activityCutsOf(roomState.choices);
+  return activityCuts.length === 0
+    ? rulesOf(roomState)
+    : new LinkRules({ ...roomState, rules: [...roomState.rules, ...activityCuts] });
 });
 
-/** The wall of the board's scene, if it's up. */
-export const cutByScene = memoized((choices: RoomChoices): readonly LinkRule[] => {
+/** The cuts between the two sides of the board's scene, a guided exercise. Empty unless it has split the class. */
+export const sceneCutsOf = memoized((choices: ProtocolOptions): readonly LinkRule[] => {
   const scene = shownScene(choices);
   return scene?.wall ? partition(Object.values(scene.sides), 'cut') : [];
 });
 
-/** The walls that a lab or the board's scene builds. A lab's other rules would clutter the picture. */
-function cutByLesson(choices: RoomChoices): readonly LinkRule[] {
-  const { lesson } = choices;
-  if (lesson?.phase !== 'play') return cutByScene(choices);
-  return lesson.links.filter(({ cut, blackhole }) => cut === true || blackhole === true);
+/** The rules with which a lab or the board's scene splits the class. A lab's other rules would clutter the picture. */
+function activityCutsOf(choices: ProtocolOptions): readonly LinkRule[] {
+  const { lesson: activity } = choices;
+  if (activity?.phase !== 'play') return sceneCutsOf(choices);
+  return activity.links.filter(({ cut, blackhole }) => cut === true || blackhole === true);
 }
 
-export function replayScene(traceIndex: TraceIndex, names: ReadonlyMap<NodeId, string>, at: Milliseconds): Scene {
+export function replayMoment(
+  traceIndex: TraceIndex,
+  names: ReadonlyMap<NodeId, string>,
+  at: Milliseconds,
+): ClassMoment {
   const activeFaults = new Map(traceIndex.nodes().map((id) => [id, traceIndex.faultsAt(id, at)]));
   const ids = [...activeFaults.keys()].sort();
-  const linked = new Set<NodeId>();
+  const linkedIds = new Set<NodeId>();
   const links = ids.flatMap((a, index) =>
-    ids.slice(index + 1).map((b): SceneLink => {
+    ids.slice(index + 1).map((b): MomentLink => {
       const link = replayedLink(traceIndex, activeFaults, a, b, at);
-      if (link.fromA === 'open') linked.add(a);
-      if (link.fromB === 'open') linked.add(b);
+      if (link.fromA === 'open') linkedIds.add(a);
+      if (link.fromB === 'open') linkedIds.add(b);
       return link;
     }),
   );
-  const nodes = ids.map((id): SceneNode => {
+  const nodes = ids.map((id): MomentNode => {
     const runState = traceIndex.stateAt(id, at);
     const condition = activeFaults.get(id)!.node;
     return {
       id,
       name: names.get(id) ?? id,
       incarnation: traceIndex.incarnationAt(id, at),
-      isClassmate: false,
-      state: stateOf(runState, condition, linked.has(id)),
+      isSimulated: false,
+      state: stateOf(runState, condition, linkedIds.has(id)),
       plugged: condition['unplugged'] !== true,
       present: true,
       watched: runState !== 'never-seen',
@@ -148,8 +159,8 @@ export function replayScene(traceIndex: TraceIndex, names: ReadonlyMap<NodeId, s
     at,
     nodes: nodes.sort(byName),
     links,
-    partial: links.some((link) => areUnlinkedByChoice(link, linked, traceIndex, at)),
-    order: newestOrder(traceIndex, at),
+    isPartialMesh: links.some((link) => areUnlinkedOnPurpose(link, linkedIds, traceIndex, at)),
+    latestChange: latestChangeAt(traceIndex, at),
   };
 }
 
@@ -157,13 +168,13 @@ export function replayScene(traceIndex: TraceIndex, names: ReadonlyMap<NodeId, s
  * Whether two nodes have no link because the partial mesh doesn't need one. No event records that, so both must be in
  * the mesh, and either never had a link or closed it on purpose.
  */
-function areUnlinkedByChoice(
-  { a, b, fromA, fromB }: SceneLink,
-  linked: ReadonlySet<NodeId>,
+function areUnlinkedOnPurpose(
+  { a, b, fromA, fromB }: MomentLink,
+  linkedIds: ReadonlySet<NodeId>,
   traceIndex: TraceIndex,
   at: Milliseconds,
 ): boolean {
-  if (fromA !== 'closed' || fromB !== 'closed' || !linked.has(a) || !linked.has(b)) return false;
+  if (fromA !== 'closed' || fromB !== 'closed' || !linkedIds.has(a) || !linkedIds.has(b)) return false;
   const reasons = [traceIndex.linkCloseReason(a, b, at), traceIndex.linkCloseReason(b, a, at)];
   return reasons.includes('unwanted') || reasons.every((reason) => reason === null);
 }
@@ -174,10 +185,10 @@ function replayedLink(
   a: NodeId,
   b: NodeId,
   at: Milliseconds,
-): SceneLink {
+): MomentLink {
   const aToB = ruleOf(activeFaults.get(a)!, b);
   const bToA = ruleOf(activeFaults.get(b)!, a);
-  const end = (node: NodeId, peer: NodeId): LinkState | null => {
+  const stateAtEnd = (node: NodeId, peer: NodeId): LinkState | null => {
     if (traceIndex.stateAt(node, at) === 'never-seen') return null;
     if ((node === a ? aToB : bToA).cut === true) return 'cut';
     return traceIndex.linkOpenAt(node, peer, at) ? 'open' : 'closed';
@@ -185,8 +196,8 @@ function replayedLink(
   return {
     a,
     b,
-    fromA: end(a, b),
-    fromB: end(b, a),
+    fromA: stateAtEnd(a, b),
+    fromB: stateAtEnd(b, a),
     path: traceIndex.linkRelayedAt(a, b, at) || traceIndex.linkRelayedAt(b, a, at) ? 'relay' : null,
     rttMs: null,
     aToB,
@@ -194,7 +205,7 @@ function replayedLink(
   };
 }
 
-function stateOf(runState: RunState, condition: AppliedFaults, linked: boolean): NodeState | null {
+function stateOf(runState: RunState, condition: AppliedFaults, isLinked: boolean): NodeState | null {
   switch (runState) {
     case 'never-seen':
       return null;
@@ -206,16 +217,16 @@ function stateOf(runState: RunState, condition: AppliedFaults, linked: boolean):
       return null;
     case 'up':
       if (condition['unplugged'] === true) return 'unplugged';
-      return linked ? 'joined' : 'isolated';
+      return isLinked ? 'joined' : 'isolated';
   }
 }
 
 /** A trace stores rules as in a room's state. A student's cut comes on top of the teacher's rule. */
-function ruleOf({ links }: ActiveFaults, to: NodeId): Rule {
-  return Object.assign({}, ...links.filter((link) => link.to === to).map(({ rule }) => rule)) as Rule;
+function ruleOf({ links }: ActiveFaults, to: NodeId): LinkFaults {
+  return Object.assign({}, ...links.filter((link) => link.to === to).map(({ rule }) => rule)) as LinkFaults;
 }
 
-function newestOrder(traceIndex: TraceIndex, at: Milliseconds): Scene['order'] {
+function latestChangeAt(traceIndex: TraceIndex, at: Milliseconds): ClassMoment['latestChange'] {
   for (const order of traceIndex.orders().reverse()) {
     if (order.at <= at && order.version !== null) {
       return order.version === 0 ? null : { title: order.title, version: order.version };
@@ -225,8 +236,8 @@ function newestOrder(traceIndex: TraceIndex, at: Milliseconds): Scene['order'] {
 }
 
 function electionStateAt(traceIndex: TraceIndex, id: NodeId, at: Milliseconds): NodeElectionState | null {
-  const [note] = traceIndex.elections.roles.at(id, at);
-  const parsed = v.safeParse(electionStateSchema, note);
+  const [annotation] = traceIndex.elections.roles.at(id, at);
+  const parsed = v.safeParse(electionStateSchema, annotation);
   if (!parsed.success) return null;
   const isWaiting = parsed.output.role !== 'leader' && traceIndex.stateAt(id, at) !== 'paused';
   return { ...parsed.output, timeoutShareLeft: isWaiting ? timeoutShareLeftAt(traceIndex, id, at) : null };
@@ -235,9 +246,10 @@ function electionStateAt(traceIndex: TraceIndex, id: NodeId, at: Milliseconds): 
 function timeoutShareLeftAt(traceIndex: TraceIndex, id: NodeId, at: Milliseconds): number | null {
   const [wait] = traceIndex.elections.waits.datedAt(id, at);
   if (wait === undefined) return null;
+  // The node recorded how much of its election timeout was left (`leftMs`), and the whole timeout (`ofMs`).
   const [leftMs, ofMs] = [Number(wait.value['leftMs']), Number(wait.value['ofMs'])];
-  const left = (leftMs - (at - wait.at)) / ofMs;
-  return left > 0 ? Math.min(1, left) : null;
+  const shareLeft = (leftMs - (at - wait.at)) / ofMs;
+  return shareLeft > 0 ? Math.min(1, shareLeft) : null;
 }
 
 /** Events come from other tabs, which may report anything. */

@@ -11,262 +11,285 @@ import { finishedGroups, scriptOf } from '../lab-kit/director.ts';
 import { brokenProperties } from '../lab-kit/property.ts';
 import { measured } from '../lab-kit/measure.ts';
 import type { RoundState } from '../lab-kit/round.ts';
-import { answersOf, countsOf, type Settings, valueText, variantOf } from '../lead/question.ts';
-import type { Lesson, Measurement } from '../../room/lesson/lesson.ts';
-import { MAX_LESSON_TEXT } from '../../room/lesson/lesson-schema.ts';
+import { answersOf, answerCountsOf, type SettingsByName, settingValueText, variantOf } from '../lead/question.ts';
+import type { Activity, Measurement } from '../../room/activity/activity.ts';
+import { MAX_ACTIVITY_TEXT_LENGTH } from '../../room/activity/activity-schema.ts';
 import { shortened } from '../../node/trace/shortened.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { Cell, Dots, Plot, Table } from './charts.ts';
-import type { Fact, TeacherLessonView } from './lesson-view.ts';
+import type { TableCell, ScatterPlot, Plot, SettingsTable } from './charts.ts';
+import type { LatestReport, TeacherActivityView } from './activity-view.ts';
 import type { ObservedNode } from './observed.ts';
 import { teamNameOf } from '../lab-kit/team-name.ts';
 import { type PlayedRound, ROUND_FIELDS, type RoundResult } from './played-round.ts';
 
-export interface LessonNow {
+/**
+ * Works out what the teacher's page shows of the activity (the open lab or question), and a round's result and charts.
+ * `activity-view.ts` explains each field of the view.
+ */
+
+export interface LeadViewInput {
   readonly lab: AnyLab;
-  readonly lesson: Lesson;
-  readonly notes: RoundState;
-  readonly nodes: readonly (Pick<ObservedNode, 'id' | 'name' | 'isClassmate'> & Partial<Pick<ObservedNode, 'state'>>)[];
+  readonly activity: Activity;
+  readonly roundState: RoundState;
+  readonly nodes: readonly (Pick<ObservedNode, 'id' | 'name' | 'isSimulated'> & Partial<Pick<ObservedNode, 'state'>>)[];
+  /** The name of a node that has left the room. */
   readonly formerNameOf?: (id: NodeId) => string | undefined;
   /** The players without whom an earlier round of this question couldn't go on. */
-  readonly lost?: readonly NodeId[];
+  readonly lostPlayers?: readonly NodeId[];
   /** Whether the class waits for the answers of simulated students, too. */
-  readonly doClassmatesAnswer?: boolean;
+  readonly doSimulatedStudentsAnswer?: boolean;
+  /** The rounds that this class has finished, for the charts. */
   readonly rounds: readonly PlayedRound[];
 }
 
-/** Works out the teacher's view of the open lab, from the lesson's state and what the nodes have reported. */
+/** Works out the teacher's view of the open lab, from the activity's state and what the nodes have reported. */
 export function leadView({
   lab,
-  lesson,
-  notes,
+  activity,
+  roundState,
   nodes,
   formerNameOf,
-  lost = [],
-  doClassmatesAnswer = false,
+  lostPlayers = [],
+  doSimulatedStudentsAnswer = false,
   rounds,
-}: LessonNow): TeacherLessonView {
-  const given = answersOf(notes, lesson);
-  const students = nodes.filter(({ isClassmate }) => doClassmatesAnswer || !isClassmate);
+}: LeadViewInput): TeacherActivityView {
+  const answersById = answersOf(roundState, activity);
+  const students = nodes.filter(({ isSimulated }) => doSimulatedStudentsAnswer || !isSimulated);
   // Nobody waits for the answer of a page that is asleep, or that isn't linked.
-  const people = students.filter(
-    ({ id, state }) => given.has(id) || (state !== 'asleep' && state !== 'joining' && state !== null),
+  const expectedStudents = students.filter(
+    ({ id, state }) => answersById.has(id) || (state !== 'asleep' && state !== 'joining' && state !== null),
   );
-  const counts = lesson.answers ?? countsOf(notes, lesson);
-  const { before = '', ask = '' } = lesson.question ?? {};
+  const counts = activity.answers ?? answerCountsOf(roundState, activity);
+  const { before = '', ask = '' } = activity.question ?? {};
   const nodeOf = (id: NodeId) => nodes.find((node) => node.id === id);
   const nameOf = (id: NodeId) => nodeOf(id)?.name ?? '';
-  const groups = notes.groups();
-  const isOver = lesson.phase === 'result';
+  const groups = roundState.groups();
+  const isOver = activity.phase === 'result';
   const isAsleep = (id: NodeId) => nodeOf(id)?.state === 'asleep';
   const namesOf = (ids: readonly NodeId[]) => ids.map((id) => nodeOf(id)?.name ?? formerNameOf?.(id) ?? 'Somebody');
-  const isPlaying = lesson.phase === 'play';
-  const finished = isPlaying && lesson.question !== null ? finishedGroups(lab, lesson, notes).flat() : [];
-  const done = new Set(finished.map(({ id }) => id));
-  const players = isPlaying ? groups.flat().flatMap(({ id }) => (done.has(id) ? [] : id)) : [];
-  const cast = new Set(lesson.groups.flat());
-  const choosers = lesson.phase === 'play' ? notes.open.filter(({ id }) => !isAsleep(id)) : [];
-  const open = lesson.phase === 'ask' ? people.filter(({ id }) => !given.has(id)) : [];
+  const isPlaying = activity.phase === 'play';
+  const finished = isPlaying && activity.question !== null ? finishedGroups(lab, activity, roundState).flat() : [];
+  const finishedIds = new Set(finished.map(({ id }) => id));
+  const unfinishedIds = isPlaying ? groups.flat().flatMap(({ id }) => (finishedIds.has(id) ? [] : id)) : [];
+  const playerIds = new Set(activity.groups.flat());
+  const openChoices = activity.phase === 'play' ? roundState.openChoices.filter(({ id }) => !isAsleep(id)) : [];
+  const unanswered = activity.phase === 'ask' ? expectedStudents.filter(({ id }) => !answersById.has(id)) : [];
   const authors = groups.flat().filter(({ ownCode }) => ownCode !== null);
-  const measures = isOver ? (lesson.measures ?? measurementsOf(lab, lesson, groups)) : [];
-  const isCounted = !lesson.isDisturbed && authors.length === 0;
-  const played = { ...lesson, isCounted };
-  // A run in the simulator has no question and no script.
-  const script = lesson.question ? scriptOf(lab, lesson.settings) : [];
+  const measures = isOver ? (activity.measures ?? measurementsOf(lab, activity, groups)) : [];
+  const isCounted = !activity.isDisturbed && authors.length === 0;
+  const played = { ...activity, isCounted };
+  // A replayed run of the simulator has no question and no script.
+  const script = activity.question ? scriptOf(lab, activity.settings) : [];
   const isSecret = (question: string) => lab.choices?.[question]?.isSecret === true;
-  const choosersAmong = (ids: readonly NodeId[]) => {
-    const asked = choosers.filter(({ id }) => ids.includes(id));
-    const named = new Set(asked.flatMap(({ id, question }) => (isSecret(question) ? [] : id)));
-    return [...namesOf([...named]), ...(asked.some(({ question }) => isSecret(question)) ? ['somebody'] : [])];
+  const chooserNamesAmong = (ids: readonly NodeId[]) => {
+    const theirChoices = openChoices.filter(({ id }) => ids.includes(id));
+    const namedIds = new Set(theirChoices.flatMap(({ id, question }) => (isSecret(question) ? [] : id)));
+    return [
+      ...namesOf([...namedIds]),
+      ...(theirChoices.some(({ question }) => isSecret(question)) ? ['somebody'] : []),
+    ];
   };
-  const awaitedAmong = (ids: readonly NodeId[]) => [
-    ...namesOf(ids.filter((id) => isAsleep(id) && players.includes(id))),
-    ...choosersAmong(ids),
+  const awaitedNamesAmong = (ids: readonly NodeId[]) => [
+    ...namesOf(ids.filter((id) => isAsleep(id) && unfinishedIds.includes(id))),
+    ...chooserNamesAmong(ids),
   ];
   const cardOf = (group: Group<AnyLabTypes>) => ({
-    name: teamNameOf(lesson.groups, group[0].id, lab.groups !== undefined),
-    live: lab.live?.(group, lesson.settings) ?? null,
-    waitingFor: awaitedAmong(group.map(({ id }) => id)),
-    isDone: lesson.step > 0 && (script[lesson.step]?.until(group) ?? false),
+    name: teamNameOf(activity.groups, group[0].id, lab.groups !== undefined),
+    live: lab.live?.(group, activity.settings) ?? null,
+    awaitedNames: awaitedNamesAmong(group.map(({ id }) => id)),
+    isDone: activity.step > 0 && (script[activity.step]?.until(group) ?? false),
   });
   return {
     name: lab.name,
     title: lab.title,
-    shares: lab.uses?.board === true,
-    focus: lab.focus?.(lesson.settings) ?? null,
-    players: lesson.groups,
-    variant: variantOf(lab, lesson.settings),
-    phase: lesson.phase,
-    round: lesson.number,
+    usesBoard: lab.uses?.board === true,
+    focus: lab.focus?.(activity.settings) ?? null,
+    players: activity.groups,
+    variant: variantOf(lab, activity.settings),
+    phase: activity.phase,
+    round: activity.number,
     before,
     ask,
-    settings: lesson.settings,
-    size: lesson.size,
-    teams: lab.groups ? 0 : lesson.teams.length,
-    answers: lab.question(lesson.settings, lesson.size).answers.map((answer) => {
+    settings: activity.settings,
+    size: activity.size,
+    teamCount: lab.groups ? 0 : activity.teams.length,
+    answers: lab.question(activity.settings, activity.size).answers.map((answer) => {
       const text = textOf(answer);
       return { text, count: counts[text] ?? 0, isRight: typeof answer !== 'string' };
     }),
-    answered: Object.values(counts).reduce((sum, count) => sum + count, 0),
-    of: people.length,
-    simulated: nodes.length - students.length,
-    away: students.length - people.length,
-    missing: open.map(({ name }) => name),
-    choosers: choosers.map(({ id }) => id),
-    waitingFor: choosersAmong([...cast]),
-    sleepers: namesOf(players.filter(isAsleep)),
-    otherSleepers: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !cast.has(id) ? name : [])),
-    dropouts: namesOf(lesson.gone),
-    startedOverWithout: namesOf(lost),
-    steps: script.map(({ label: says, howFar }, index) => ({
-      says,
+    answeredCount: Object.values(counts).reduce((sum, count) => sum + count, 0),
+    expectedCount: expectedStudents.length,
+    quietSimulatedCount: nodes.length - students.length,
+    awayCount: students.length - expectedStudents.length,
+    unansweredNames: unanswered.map(({ name }) => name),
+    chooserIds: openChoices.map(({ id }) => id),
+    awaitedNames: chooserNamesAmong([...playerIds]),
+    sleeperNames: namesOf(unfinishedIds.filter(isAsleep)),
+    otherSleeperNames: nodes.flatMap(({ id, name, state }) => (state === 'asleep' && !playerIds.has(id) ? name : [])),
+    dropoutNames: namesOf(activity.gone),
+    startedOverWithout: namesOf(lostPlayers),
+    steps: script.map(({ label, howFar }, index) => ({
+      label,
       progress: howFar && groups[0] ? howFar(groups[0]) : null,
-      isDone: isOver || index < lesson.step,
+      isDone: isOver || index < activity.step,
     })),
     groups: groups.map((group) =>
-      group.map((seen) => ({
-        id: seen.id,
-        name: nameOf(seen.id),
-        isClassmate: nodeOf(seen.id)?.isClassmate ?? false,
-        badge: shortened(lab.badge?.(seen.reported) ?? '') || null,
-        part: shortened(lab.role(seen, lesson.settings, nameOf).title),
-        revealed: isOver ? (lab.reveals?.(seen.secret) ?? null) : null,
-        fact: factOf(seen),
+      group.map((player) => ({
+        id: player.id,
+        name: nameOf(player.id),
+        isSimulated: nodeOf(player.id)?.isSimulated ?? false,
+        badge: shortened(lab.badge?.(player.reported) ?? '') || null,
+        roleTitle: shortened(lab.role(player, activity.settings, nameOf).title),
+        revealedSecret: isOver ? (lab.reveals?.(player.secret) ?? null) : null,
+        latestReport: latestReportOf(player),
       })),
     ),
-    cards: lesson.phase === 'play' ? groups.map(cardOf) : [],
-    pairs: groups.flatMap((group) =>
-      (lab.links?.(group, lesson.settings) ?? []).map(({ from, to }) => [from, to] as const),
+    cards: activity.phase === 'play' ? groups.map(cardOf) : [],
+    affectedLinks: groups.flatMap((group) =>
+      (lab.links?.(group, activity.settings) ?? []).map(({ from, to }) => [from, to] as const),
     ),
-    isDisturbed: lesson.isDisturbed,
-    sharedBy: lesson.code?.by ?? null,
-    authors: lesson.code ? [] : authors.map(({ id }) => ({ id, name: nameOf(id) })),
+    isDisturbed: activity.isDisturbed,
+    sharedBy: activity.code?.by ?? null,
+    authors: activity.code ? [] : authors.map(({ id }) => ({ id, name: nameOf(id) })),
     isCounted,
-    canEnd: lesson.phase !== 'play' || groups.length > 0,
-    result: lesson.result,
-    story: lesson.story,
+    canEnd: activity.phase !== 'play' || groups.length > 0,
+    result: activity.result,
+    story: activity.story,
     unfolding: null,
-    recorded: lesson.recorded,
-    endings: lesson.endings.map((ending) => ({ ...ending, names: lesson.groups[ending.team]!.map(nameOf) })),
-    outcome: lesson.outcome,
-    broken: lesson.broken,
-    concept: isOver ? (lab.concept?.(lesson.settings) ?? null) : null,
+    recorded: activity.recorded,
+    endings: activity.endings.map((ending) => ({ ...ending, names: activity.groups[ending.team]!.map(nameOf) })),
+    outcome: activity.outcome,
+    broken: activity.broken,
+    concept: isOver ? (lab.concept?.(activity.settings) ?? null) : null,
     why: lab.explanation,
-    again: Object.entries(lab.variants).map(([says, settings]) => ({ says, settings })),
+    variants: Object.entries(lab.variants).map(([label, settings]) => ({ label, settings })),
     measures,
     plot: isOver && lab.chart?.kind !== 'table' ? plotOf(lab, played, groups, measures, rounds) : null,
-    dots: isOver ? dotsOf(lab, groups) : null,
+    dots: isOver ? scatterPlotOf(lab, groups) : null,
     table: isOver ? tableOf(lab, played, measures, rounds) : null,
-    run: isOver ? runOf(lab, lesson, groups) : null,
+    simulatedRun: isOver ? simulatedRunOf(lab, activity, groups) : null,
   };
 }
 
-export function playedRound(view: TeacherLessonView, lab: AnyLab, at: Milliseconds): PlayedRound {
-  const kept = Object.fromEntries(ROUND_FIELDS.map((field) => [field, view[field]])) as unknown as RoundResult;
-  const about = Object.entries(lab.settings as Settings).map(
-    ([setting, { label, of }]) => [label, valueText(view.settings[setting]!, of)] as const,
+/** What is stored of a round that has ended. */
+export function playedRound(view: TeacherActivityView, lab: AnyLab, at: Milliseconds): PlayedRound {
+  const storedFields = Object.fromEntries(ROUND_FIELDS.map((field) => [field, view[field]])) as unknown as RoundResult;
+  const settingTexts = Object.entries(lab.settings as SettingsByName).map(
+    ([setting, { label, of: allowed }]) => [label, settingValueText(view.settings[setting]!, allowed)] as const,
   );
-  return { ...kept, at, about };
+  return { ...storedFields, at, settingTexts };
 }
 
 /** The newest report: everything that was reported at the same time. */
-function factOf({ reported, at }: PlayerView<AnyLabTypes>): Fact | null {
+function latestReportOf({ reported, at }: PlayerView<AnyLabTypes>): LatestReport | null {
   const times = at as { readonly [field: string]: Milliseconds };
-  const newest = Math.max(...Object.values(times));
-  const fields = Object.keys(reported).filter((field) => times[field] === newest);
+  const newestAt = Math.max(...Object.values(times));
+  const fields = Object.keys(reported).filter((field) => times[field] === newestAt);
   return fields.length === 0 ? null : Object.fromEntries(fields.map((field) => [field, reported[field]]));
 }
 
 /**
- * A round's result. If `isEarly`, the teacher didn't wait for the last step, so the round confirms no answer, and isn't
- * in the plots.
+ * A round's result. If `isEarly`, the teacher didn't wait for the last step. The round then confirms no answer, and
+ * counts as disturbed, which keeps it out of the charts. `own` has each student's personal result.
  */
 export function resultOf(
   lab: AnyLab,
-  lesson: Pick<Lesson, 'settings' | 'question' | 'isDisturbed'>,
+  activity: Pick<Activity, 'settings' | 'question' | 'isDisturbed'>,
   groups: Groups<AnyLabTypes>,
   isEarly: boolean,
-): Pick<Lesson, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
-  const { settings, question } = lesson;
+): Pick<Activity, 'result' | 'outcome' | 'broken' | 'measures' | 'own' | 'isDisturbed'> {
+  const { settings, question } = activity;
   const result = lab.result(groups, settings);
   const own = groups.flatMap((group) =>
-    group.flatMap((seen) => {
-      const text = lab.personalResult?.(seen, group) ?? null;
-      return text === null ? [] : [[seen.id, shortened(text, MAX_LESSON_TEXT)] as const];
+    group.flatMap((player) => {
+      const text = lab.personalResult?.(player, group) ?? null;
+      return text === null ? [] : [[player.id, shortened(text, MAX_ACTIVITY_TEXT_LENGTH)] as const];
     }),
   );
-  const shown = lab.outcome(groups, settings);
+  const outcome = lab.outcome(groups, settings);
   return {
     // The room's state rejects long texts, and a node's report could make this one long.
-    result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_LESSON_TEXT),
+    result: shortened(isEarly ? `Ended early. ${result}` : result, MAX_ACTIVITY_TEXT_LENGTH),
     // If somebody has left, the outcome may not be one of the answers.
-    outcome: !isEarly && question?.answers.includes(shown) ? shown : null,
+    outcome: !isEarly && question?.answers.includes(outcome) ? outcome : null,
     // A round that ended early can only have broken an ‘always’ property.
     broken: brokenProperties(lab, settings, groups).flatMap(({ kind, name }) =>
       isEarly && kind !== 'always' ? [] : name,
     ),
-    isDisturbed: isEarly || lesson.isDisturbed,
-    measures: measurementsOf(lab, lesson, groups),
+    isDisturbed: isEarly || activity.isDisturbed,
+    measures: measurementsOf(lab, activity, groups),
     own: Object.fromEntries(own),
   };
 }
 
 function measurementsOf(
   lab: AnyLab,
-  { settings }: Pick<Lesson, 'settings'>,
+  { settings }: Pick<Activity, 'settings'>,
   groups: readonly Group<AnyLabTypes>[],
 ): readonly Measurement[] {
   return Object.entries(lab.measures).flatMap(([name, measure]) => {
-    const found = measured(measure, settings, groups);
-    if (found === null || !Number.isFinite(found.value)) return [];
-    const { value, theory } = found;
+    const measurement = measured(measure, settings, groups);
+    if (measurement === null || !Number.isFinite(measurement.value)) return [];
+    const { value, theory } = measurement;
     return { name, label: measure.label, isShare: 'share' in measure, value, theory };
   });
 }
 
-function dotsOf({ chart }: AnyLab, groups: readonly Group<AnyLabTypes>[]): Dots | null {
+function scatterPlotOf({ chart }: AnyLab, groups: readonly Group<AnyLabTypes>[]): ScatterPlot | null {
   if (chart?.kind !== 'dots') return null;
-  const { x, y, of } = chart;
-  return { x, y, all: groups.flatMap((group) => group.flatMap((self) => of(self, group) ?? [])) };
+  const { x, y, of: dotOf } = chart;
+  return { x, y, points: groups.flatMap((group) => group.flatMap((self) => dotOf(self, group) ?? [])) };
 }
 
 /** Each cell shows the newest round with its settings. */
 function tableOf(
-  { name, settings: all, measures: measured, chart: table }: AnyLab,
-  { settings, number, isCounted: isNowCounted }: Lesson & Pick<TeacherLessonView, 'isCounted'>,
+  { name, settings: allSettings, measures: labMeasures, chart: table }: AnyLab,
+  { settings, number, isCounted: isCurrentCounted }: Activity & Pick<TeacherActivityView, 'isCounted'>,
   measures: readonly Measurement[],
   rounds: readonly PlayedRound[],
-): Table | null {
+): SettingsTable | null {
   if (table?.kind !== 'table') return null;
   const axisOf = (setting: PropertyKey) => {
-    const { label, of } = (all as Settings)[String(setting)]!;
-    return { setting: String(setting), label, of, values: of.map((value) => valueText(value, of)) };
+    const { label, of: allowed } = (allSettings as SettingsByName)[String(setting)]!;
+    return {
+      setting: String(setting),
+      label,
+      allowed,
+      values: allowed.map((value) => settingValueText(value, allowed)),
+    };
   };
   const [row, outer, inner] = [axisOf(table.rows), axisOf(table.columns[0]), axisOf(table.columns[1])];
-  const before = rounds.filter((round) => round.name === name && round.round !== number && round.isCounted !== false);
-  const played = isNowCounted ? [...before, { settings, measures }] : before;
-  const cell = (at: Cell['settings']): Cell => {
-    const isHere = (some: Cell['settings']) => Object.entries(at).every(([setting, value]) => some[setting] === value);
-    const found = played.findLast((round) => isHere(round.settings));
-    return { settings: at, measures: found?.measures ?? null, isNow: isHere(settings) };
+  const earlierRounds = rounds.filter(
+    (round) => round.name === name && round.round !== number && round.isCounted !== false,
+  );
+  const played = isCurrentCounted ? [...earlierRounds, { settings, measures }] : earlierRounds;
+  const cell = (cellSettings: TableCell['settings']): TableCell => {
+    const matchesCell = (roundSettings: TableCell['settings']) =>
+      Object.entries(cellSettings).every(([setting, value]) => roundSettings[setting] === value);
+    const found = played.findLast((round) => matchesCell(round.settings));
+    return { settings: cellSettings, measures: found?.measures ?? null, isCurrent: matchesCell(settings) };
   };
   return {
-    figures: Object.values(measured).map(({ label }) => label),
+    measureLabels: Object.values(labMeasures).map(({ label }) => label),
     columns: [outer, inner],
-    rows: row.of.map((value, i) => ({
-      says: row.values[i]!,
-      cells: outer.of.flatMap((first) =>
-        inner.of.map((second) => cell({ [row.setting]: value, [outer.setting]: first, [inner.setting]: second })),
+    rows: row.allowed.map((value, i) => ({
+      label: row.values[i]!,
+      cells: outer.allowed.flatMap((first) =>
+        inner.allowed.map((second) => cell({ [row.setting]: value, [outer.setting]: first, [inner.setting]: second })),
       ),
     })),
   };
 }
 
 /** A simulated run to replay, with everything that determines it. */
-function runOf(lab: AnyLab, { settings }: Lesson, [all]: readonly Group<AnyLabTypes>[]): TeacherLessonView['run'] {
-  const run = all ? (lab.uses?.simulator?.runToShow(all) ?? null) : null;
+function simulatedRunOf(
+  lab: AnyLab,
+  { settings }: Activity,
+  [firstGroup]: readonly Group<AnyLabTypes>[],
+): TeacherActivityView['simulatedRun'] {
+  const run = firstGroup ? (lab.uses?.simulator?.runToShow(firstGroup) ?? null) : null;
   if (run === null) return null;
-  return { says: run.label, query: { ...settings, run: String(run.number) } };
+  return { label: run.label, query: { ...settings, run: String(run.number) } };
 }
 
 /**
@@ -275,56 +298,62 @@ function runOf(lab: AnyLab, { settings }: Lesson, [all]: readonly Group<AnyLabTy
  */
 function plotOf(
   lab: AnyLab,
-  { settings, number, isCounted: isNowCounted }: Lesson & Pick<TeacherLessonView, 'isCounted'>,
+  { settings, number, isCounted: isCurrentCounted }: Activity & Pick<TeacherActivityView, 'isCounted'>,
   groups: readonly Group<AnyLabTypes>[],
   measures: readonly Measurement[],
   rounds: readonly PlayedRound[],
 ): Plot | null {
   if (lab.chart?.kind === 'bars') return barsOf(lab.chart, measures);
-  const all = lab.settings as Settings;
-  const before = rounds.filter(
+  const allSettings = lab.settings as SettingsByName;
+  const earlierRounds = rounds.filter(
     ({ name, round, isCounted }) => name === lab.name && round !== number && isCounted !== false,
   );
-  const differs = (round: PlayedRound) => Object.keys(all).filter((name) => round.settings[name] !== settings[name]);
-  const last = before.findLast((round) => differs(round).length === 1);
-  const axis = last ? differs(last)[0] : Object.keys(all)[0];
+  const changedSettingsOf = (round: PlayedRound) =>
+    Object.keys(allSettings).filter((name) => round.settings[name] !== settings[name]);
+  const comparableRound = earlierRounds.findLast((round) => changedSettingsOf(round).length === 1);
+  const axis = comparableRound ? changedSettingsOf(comparableRound)[0] : Object.keys(allSettings)[0];
   if (axis === undefined) return null;
-  const { label, of } = all[axis]!;
+  const { label, of: axisValues } = allSettings[axis]!;
   const played = [
-    ...before.filter((round) => differs(round).every((name) => name === axis)),
-    ...(isNowCounted ? [{ round: number, settings, measures }] : []),
+    ...earlierRounds.filter((round) => changedSettingsOf(round).every((name) => name === axis)),
+    ...(isCurrentCounted ? [{ round: number, settings, measures }] : []),
   ];
-  const known = Object.entries(lab.measures).filter(([, { theory }]) => theory !== undefined);
-  const isShare = known[0] !== undefined && 'share' in known[0][1];
-  const lines = known.flatMap(([name, measure]) => {
+  const measuresWithTheory = Object.entries(lab.measures).filter(([, { theory }]) => theory !== undefined);
+  const isShare = measuresWithTheory[0] !== undefined && 'share' in measuresWithTheory[0][1];
+  const lines = measuresWithTheory.flatMap(([name, measure]) => {
     if ('share' in measure !== isShare) return [];
-    const theory = of.map((value) => {
-      const each = groups.flatMap(({ length }) => measure.theory!({ ...settings, [axis]: value }, length) ?? []);
-      return each.length === 0 ? null : each.reduce((sum, one) => sum + one, 0) / each.length;
+    const theory = axisValues.map((value) => {
+      const predictions = groups.flatMap(({ length }) => measure.theory!({ ...settings, [axis]: value }, length) ?? []);
+      return predictions.length === 0 ? null : predictions.reduce((sum, one) => sum + one, 0) / predictions.length;
     });
     // A line needs two points.
     if (theory.filter((value) => value !== null).length < 2) return [];
     const dots = played.flatMap((round) => {
       const found = round.measures.find((each) => each.name === name);
       if (found === undefined) return [];
-      const at = of.indexOf(round.settings[axis]!);
-      return { at, value: found.value, isNow: round.round === number };
+      const valueIndex = axisValues.indexOf(round.settings[axis]!);
+      return { valueIndex, value: found.value, isCurrent: round.round === number };
     });
     return { label: measure.label, theory, dots };
   });
-  const values = of.map((value) => valueText(value, of));
-  // What doesn't depend on the setting needs no plot.
+  const values = axisValues.map((value) => settingValueText(value, axisValues));
+  // If theory predicts the same for every value of the setting, a plot would show nothing.
   const isFlat = lines.every(({ theory }) => new Set(theory).size === 1);
   return isFlat ? null : { isShare, axis: label, values, lines };
 }
 
 function barsOf(
-  { label, of }: Extract<Chart<AnyLabTypes>, { kind: 'bars' }>,
+  { label, of: shortNames }: Extract<Chart<AnyLabTypes>, { kind: 'bars' }>,
   measures: readonly Measurement[],
 ): Plot | null {
-  const found = measures.filter(({ name }) => name in of);
-  if (found.length === 0) return null;
-  const dots = found.map(({ value }, at) => ({ at, value, isNow: true }));
-  const line = { label, theory: found.map(({ theory }) => theory), dots };
-  return { isShare: found[0]!.isShare, axis: '', values: found.map(({ name }) => of[name]!), lines: [line] };
+  const shownMeasures = measures.filter(({ name }) => name in shortNames);
+  if (shownMeasures.length === 0) return null;
+  const dots = shownMeasures.map(({ value }, valueIndex) => ({ valueIndex, value, isCurrent: true }));
+  const line = { label, theory: shownMeasures.map(({ theory }) => theory), dots };
+  return {
+    isShare: shownMeasures[0]!.isShare,
+    axis: '',
+    values: shownMeasures.map(({ name }) => shortNames[name]!),
+    lines: [line],
+  };
 }

@@ -1,44 +1,49 @@
 import type { AnyLab, AnyLabTypes, Group, Past, Story } from '../lab-kit/lab.ts';
 import { drawnIn, storyOf, type TracedRound } from '../lab-kit/story.ts';
-import { MAX_ROWS, type StoryView } from '../../room/lesson/story.ts';
+import { MAX_ROWS, type Timeline } from '../../room/activity/timeline.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 
 /**
- * The story of a round for somebody who learns alone: that of their own group, with a row for their own node. If their
- * group has no picture, it's the one that a class would see.
+ * The time diagram that explains a lab's round to somebody who learns alone, among simulated students. It's about the
+ * learner's own group, and has a row for their node. If that group has no picture, it's the one that a class would see.
  */
 export function learnerStoryOf(
   round: TracedRound,
   groups: readonly Group<AnyLabTypes>[],
   learner: NodeId,
-): StoryView | string | null {
+): Timeline | string | null {
   const story: AnyLab['story'] = (group, past, settings) => {
-    const told = round.lab.story(group, past, settings);
-    if (typeof told === 'string') return told;
-    // The group with the most moments is chosen. The others may still lend a panel to its diagram.
-    return group.some(({ id }) => id === learner) ? withRowOf(learner, told, past) : { ...told, moments: [] };
+    const labStory = round.lab.story(group, past, settings);
+    if (typeof labStory === 'string') return labStory;
+    // `storyOf` chooses the group whose story has the most moments, so the other groups get none. They may still add a
+    // table to its diagram.
+    return group.some(({ id }) => id === learner) ? withRowOf(learner, labStory, past) : { ...labStory, moments: [] };
   };
-  const hasPicture = (told: StoryView | string | null) => typeof told === 'object' && told !== null;
+  const hasPicture = (timeline: Timeline | string | null) => typeof timeline === 'object' && timeline !== null;
   const forLearner = { ...round, lab: { ...round.lab, story } };
-  const own = groups.filter((group) => group.some(({ id }) => id === learner));
-  return storyOf(hasPicture(storyOf(forLearner, own)) ? forLearner : round, groups);
+  const ownGroups = groups.filter((group) => group.some(({ id }) => id === learner));
+  return storyOf(hasPicture(storyOf(forLearner, ownGroups)) ? forLearner : round, groups);
 }
 
-/** More arrows than this, and than the story had, would bury its point. */
+/**
+ * The learner's messages are left out if there are more than this, and more than the story had: they'd bury its point.
+ */
 const MAX_ADDED_ARROWS = 6;
 
-/** Adds a node at the bottom. If they're few, it adds its messages of those types that the story is about. */
+/**
+ * Adds a row for this node at the bottom, and its messages of the types that the story already shows, if they're few.
+ */
 function withRowOf(id: NodeId, story: Story<AnyLabTypes>, past: Past<AnyLabTypes>): Story<AnyLabTypes> {
   const rows = story.who.map((row) => (typeof row === 'string' ? row : row[0]));
   if (rows.includes(id) || rows.length >= MAX_ROWS) return story;
   const drawn = story.messages.filter(drawnIn(story));
   const withRow = { ...story, who: [...story.who, id] };
-  const own = past.messages
+  const ownMessages = past.messages
     .filter(drawnIn(withRow))
     .filter(({ from, to, type }) => [from, to].includes(id) && drawn.some((message) => message.type === type));
-  const areFew = own.length <= Math.max(MAX_ADDED_ARROWS, drawn.length);
+  const areFew = ownMessages.length <= Math.max(MAX_ADDED_ARROWS, drawn.length);
   return {
     ...withRow,
-    messages: [...story.messages.filter(({ from, to }) => from !== id && to !== id), ...(areFew ? own : [])],
+    messages: [...story.messages.filter(({ from, to }) => from !== id && to !== id), ...(areFew ? ownMessages : [])],
   };
 }

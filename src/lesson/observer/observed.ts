@@ -1,9 +1,12 @@
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { LinkState, NodeState, Path } from '../../node/wire/link-messages.ts';
+import type { LinkState, NodeState, LinkPath } from '../../node/wire/link-messages.ts';
 
-/** The class's nodes and links as an observer knows them, live or from a recording. */
+/**
+ * The class's nodes and links as an observer knows them. An observer is a page that sees the whole class, such as the
+ * teacher's, live or from a recording.
+ */
 
-/** A node can't know that it's `asleep`. An observer can, from the management plane. */
+/** A node can't know that its phone is `asleep`. An observer can, because simulated faults don't touch its links. */
 export type ObservedState = NodeState | 'asleep';
 
 export interface ObservedNode {
@@ -11,8 +14,10 @@ export interface ObservedNode {
   readonly name: string;
   readonly incarnation: Incarnation;
   /** A simulated student, in this page. */
-  readonly isClassmate: boolean;
+  readonly isSimulated: boolean;
+  /** Only a simulated student can have one. */
   readonly habit?: Habit;
+  /** False while the node is unplugged: a simulated fault that closes all its links to other nodes. */
   readonly plugged: boolean;
   /** Whether the node is connected to the server. Always true in a replay, which can't know. */
   readonly present: boolean;
@@ -26,16 +31,21 @@ export interface ObservedNode {
 export const isRunning = ({ state }: Pick<ObservedNode, 'state'>): boolean =>
   state !== null && state !== 'crashed' && state !== 'asleep';
 
-/** `a` is the lower id. Null: that end hasn't reported. */
+/**
+ * The link between two nodes, of which `a` has the lower id. `fromA` and `fromB` are its state as each end has reported
+ * it, or null if that end hasn't.
+ */
 export interface ObservedLink {
   readonly a: NodeId;
   readonly b: NodeId;
   readonly fromA: LinkState | null;
   readonly fromB: LinkState | null;
-  readonly path: Path | null;
+  /** How it's connected, such as directly or through a relay. */
+  readonly path: LinkPath | null;
   readonly rttMs: Milliseconds | null;
 }
 
+/** How many bytes wait to be sent in one direction of a link. */
 export interface LinkQueue {
   readonly from: NodeId;
   readonly to: NodeId;

@@ -1,14 +1,14 @@
-import type { Lesson } from '../../room/lesson/lesson.ts';
+import type { Activity } from '../../room/activity/activity.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { TeacherLessonView } from './lesson-view.ts';
+import type { TeacherActivityView } from './activity-view.ts';
 
-/** A round that has ended, as recordings and saved lessons keep it. */
+/** A round of a lab that has ended, as recordings and saved lessons keep it. */
 
-/** What is stored of a finished round. */
+/** The fields of the teacher's view that are stored: first the round's setup, and then its result. */
 export const ROUND_FIELDS = [
   ...([
     'name',
-    'shares',
+    'usesBoard',
     'focus',
     'players',
     'title',
@@ -19,7 +19,7 @@ export const ROUND_FIELDS = [
     'before',
     'ask',
     'answers',
-    'answered',
+    'answeredCount',
   ] as const),
   ...([
     'result',
@@ -35,16 +35,20 @@ export const ROUND_FIELDS = [
     'isCounted',
   ] as const),
 ];
-export type RoundResult = Pick<TeacherLessonView, (typeof ROUND_FIELDS)[number]>;
+export type RoundResult = Pick<TeacherActivityView, (typeof ROUND_FIELDS)[number]>;
 
 export interface PlayedRound extends RoundResult {
+  /** When it ended. */
   readonly at: Milliseconds;
   /** The settings in words. */
-  readonly about: readonly (readonly [label: string, value: string])[];
+  readonly settingTexts: readonly (readonly [label: string, value: string])[];
 }
 
-/** The note that the teacher's page writes whenever the lesson advances. */
-export interface LessonNote {
-  readonly lesson: Lesson;
-  readonly classmates: readonly NodeId[];
+/**
+ * The annotation that the teacher's page adds to its recording whenever the activity (the open lab or question)
+ * changes.
+ */
+export interface ActivityAnnotation {
+  readonly activity: Activity;
+  readonly simulatedIds: readonly NodeId[];
 }

@@ -3,34 +3,40 @@ import { hasFinished, scriptOf } from '../lab-kit/director.ts';
 import type { AnyLabTypes, Group, Groups } from '../lab-kit/lab.ts';
 import { type TracedRound, storyOf } from '../lab-kit/story.ts';
 import type { RoundOutcome } from '../lead/state.ts';
-import { lessonStorySchema } from '../../room/lesson/lesson-schema.ts';
-import type { Ending, Lesson } from '../../room/lesson/lesson.ts';
-import type { StoryView } from '../../room/lesson/story.ts';
+import { activityStorySchema } from '../../room/activity/activity-schema.ts';
+import type { TeamEnding, Activity } from '../../room/activity/activity.ts';
+import type { Timeline } from '../../room/activity/timeline.ts';
 import { examplesFirst, teamsOf } from '../lab-kit/endings.ts';
 import { withSummary } from '../lab-kit/run-summary.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { learnerStoryOf } from './learner-story.ts';
 import { resultOf } from './lead-view.ts';
 
+/**
+ * Works out how a round of a lab has ended: its result, and its story, which is the time diagram that explains the
+ * result. If the class played in teams, each team gets an ending of its own, and the class sees the most typical one.
+ */
+
 /** What the teacher's page knows about a round at the moment when it ends. */
 export interface EndedRound extends Pick<TracedRound, 'lab' | 'trace' | 'rules' | 'nameOf'> {
-  readonly lesson: Lesson;
+  readonly activity: Activity;
   readonly groups: Groups<AnyLabTypes>;
-  /** The node of somebody who learns alone. The story is then about it. */
+  /** The node of somebody who learns alone, among simulated students. The story is then about that node. */
   readonly learner?: NodeId | undefined;
   /** For labs whose story is about a run of the simulator. */
-  readonly storyOfRun: (run: number) => Promise<StoryView>;
+  readonly timelineOfRun: (runNumber: number) => Promise<Timeline>;
   /** Gets what a lab's story has thrown. */
   readonly onError: (error: unknown) => void;
 }
 
 export interface RoundEnd {
-  readonly shown: RoundOutcome;
+  /** What goes into the room's state, for every page to show. */
+  readonly outcome: RoundOutcome;
   /** The groups whose ending the class sees. Empty if the round has no result. */
-  readonly typical: readonly Group<AnyLabTypes>[];
+  readonly typicalGroups: readonly Group<AnyLabTypes>[];
 }
 
-const NO_RESULT = 'Ended early, before there was a result.';
+const NO_RESULT_TEXT = 'Ended early, before there was a result.';
 
 export const hasGroups = (groups: readonly Group<AnyLabTypes>[]): groups is Groups<AnyLabTypes> => groups.length > 0;
 
@@ -39,52 +45,56 @@ export const hasGroups = (groups: readonly Group<AnyLabTypes>[]): groups is Grou
  * got far enough. So a group only counts if it has finished the script, or the lab says that it has a result.
  */
 export async function endRound(round: EndedRound): Promise<RoundEnd> {
-  const { lab, lesson, groups } = round;
-  const currentStep = scriptOf(lab, lesson.settings)[lesson.step];
-  const isFinished = (group: Group<AnyLabTypes>) => hasFinished(lab, lesson.settings, lesson.step, group);
+  const { lab, activity, groups } = round;
+  const currentStep = scriptOf(lab, activity.settings)[activity.step];
+  const isFinished = (group: Group<AnyLabTypes>) => hasFinished(lab, activity.settings, activity.step, group);
   const isEarly = !groups.every(isFinished);
-  const counted = groups.filter((group) => isFinished(group) || lab.hasResult?.(group, lesson.settings));
-  const teamOf = ([{ id }]: Group<AnyLabTypes>) => lesson.groups.findIndex((ids) => ids.includes(id));
+  const groupsWithResult = groups.filter((group) => isFinished(group) || lab.hasResult?.(group, activity.settings));
+  const teamIndexOf = ([{ id }]: Group<AnyLabTypes>) => activity.groups.findIndex((ids) => ids.includes(id));
   const unfinished = {
-    result: NO_RESULT,
+    result: NO_RESULT_TEXT,
     outcome: null,
     broken: [],
     story: `The step ‘${currentStep?.label}’ wasn’t over yet. Play it again to see how the round ends.`,
   };
-  if (!hasGroups(counted))
-    return { shown: { ...unfinished, endings: [], measures: [], own: {}, isDisturbed: true }, typical: [] };
+  if (!hasGroups(groupsWithResult))
+    return { outcome: { ...unfinished, endings: [], measures: [], own: {}, isDisturbed: true }, typicalGroups: [] };
 
-  const teams = teamsOf(lab, counted);
-  const teamEndings: Ending[] = [];
+  const teams = teamsOf(lab, groupsWithResult);
+  const teamEndings: TeamEnding[] = [];
   for (const team of teams) {
-    const { outcome, result, broken } = resultOf(lab, lesson, team, isEarly);
-    teamEndings.push({ team: teamOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
+    const { outcome, result, broken } = resultOf(lab, activity, team, isEarly);
+    teamEndings.push({ team: teamIndexOf(team[0]), outcome, result, broken, story: await storyOrNothing(round, team) });
   }
-  const others = lab.groups ? [] : groups.filter((group) => !counted.includes(group));
-  const groupsOf = ({ team }: Ending) => teams.find(([first]) => teamOf(first) === team)!;
+  const groupsWithoutResult = lab.groups ? [] : groups.filter((group) => !groupsWithResult.includes(group));
+  const groupsOf = ({ team }: TeamEnding) => teams.find(([first]) => teamIndexOf(first) === team)!;
   const endings = [
-    ...examplesFirst(lab, lesson.groups, teamEndings, groupsOf),
-    ...others.map((group) => ({ team: teamOf(group), ...unfinished })),
+    ...examplesFirst(lab, activity.groups, teamEndings, groupsOf),
+    ...groupsWithoutResult.map((group) => ({ team: teamIndexOf(group), ...unfinished })),
   ];
-  const { team: typical, ...ending } = endings[0]!;
+  const { team: typicalTeam, ...ending } = endings[0]!;
   return {
-    shown: { ...resultOf(lab, lesson, counted, isEarly), ...ending, endings: endings.length > 1 ? endings : [] },
-    typical: teams.find(([first]) => teamOf(first) === typical)!,
+    outcome: {
+      ...resultOf(lab, activity, groupsWithResult, isEarly),
+      ...ending,
+      endings: endings.length > 1 ? endings : [],
+    },
+    typicalGroups: teams.find(([first]) => teamIndexOf(first) === typicalTeam)!,
   };
 }
 
 /** A hostile tab can report what no story expects. Then the round still gets its result. */
-async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): Promise<Lesson['story']> {
-  const { number, settings } = round.lesson;
+async function storyOrNothing(round: EndedRound, groups: Groups<AnyLabTypes>): Promise<Activity['story']> {
+  const { number, settings } = round.activity;
   try {
     const simulator = round.lab.uses?.simulator;
     const run = simulator?.runToShow(groups[0]);
     const story = run
-      ? withSummary(await round.storyOfRun(run.number), simulator!.summary(groups[0], settings))
+      ? withSummary(await round.timelineOfRun(run.number), simulator!.summary(groups[0], settings))
       : round.learner
         ? learnerStoryOf({ ...round, number, settings }, groups, round.learner)
         : storyOf({ ...round, number, settings }, groups);
-    return v.parse(lessonStorySchema, story);
+    return v.parse(activityStorySchema, story);
   } catch (error) {
     round.onError(error);
     return null;

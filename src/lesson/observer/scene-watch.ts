@@ -1,7 +1,7 @@
 import { bagOf, hasWrittenIn, offersFor } from '../board-scene/edits.ts';
 import { judgeDispute, judgeList } from '../board-scene/judge.ts';
-import { type Act, type Cast, sideOf, STEPS } from '../board-scene/steps.ts';
-import { type BoardAction, knows, sizeOf } from '../../protocols/merge/edit.ts';
+import { type SceneAct, type SceneClass, sideOf, STEPS } from '../board-scene/steps.ts';
+import { type BoardAction, hasSeenEdit, seenEditCount } from '../../protocols/merge/edit.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
 import { type BoardScene, SCENE_CRDTS, type SceneCrdt } from '../../room/board-scene.ts';
 import { type Hidden, isHidden } from '../../room/hidden.ts';
@@ -10,8 +10,8 @@ import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import { boardsOf, liveClassOf } from './class-boards.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
 
-/** The sides count as met once this share of the awake nodes has everything, so one slow phone holds nobody up. */
-const MET_SHARE = 0.9;
+/** The sides count as merged once this share of the awake nodes has every edit, so one slow phone holds nobody up. */
+const MERGED_SHARE = 0.9;
 
 /** What the teacher's page supplies: what it observes, its clock, and what only a browser can do. */
 export interface SceneEnvironment {
@@ -28,7 +28,10 @@ export interface SceneEnvironment {
   runInSlices<Result>(steps: Generator<void, Result>): Promise<Result>;
 }
 
-/** What the scene's lead needs to know of the board. It's loaded with the first scene, because it brings the engines. */
+/**
+ * Reads the shared board for the teacher's page, while that leads the board's scene: a guided exercise in which two
+ * sides write apart, and are merged. It's only loaded when a scene opens, because it needs the merge engines.
+ */
 export class SceneWatch {
   readonly #page: SceneEnvironment;
 
@@ -36,47 +39,50 @@ export class SceneWatch {
     this.#page = page;
   }
 
-  /** Resolves when the libraries have arrived, or failed to. A result goes without those that are missing. */
+  /** Resolves when the CRDT libraries have loaded, or failed to. A result goes without those that are missing. */
   loadLibraries(): Promise<unknown> {
     return Promise.all(SCENE_CRDTS.map((name) => this.#page.engines.load(name)));
   }
 
-  cast(scene: BoardScene): Cast {
+  /** What `forward` in `../board-scene/steps.ts` needs to know of the class. */
+  sceneClassOf(scene: BoardScene): SceneClass {
     const hidden = this.#page.hidden();
-    const bag = bagOf(this.#live(scene).edits);
+    const bag = bagOf(this.#liveClassOf(scene).edits);
     return {
       nodes: this.#page.nodes().map(({ id }) => id),
       disputable: bag.find(({ by, text }) => !isHidden(hidden, by, text)) ?? bag[0] ?? null,
     };
   }
 
+  /** Whether anybody has written in the furthest act, which is one split and its merge. */
   hasWritten(scene: BoardScene): boolean {
-    return hasWrittenIn(scene, STEPS[scene.reached]!.act, this.#live(scene).edits);
+    return hasWrittenIn(scene, STEPS[scene.reached]!.act, this.#liveClassOf(scene).edits);
   }
 
-  /** Whether the nodes have got each other's edits. What only a sleeper has isn't waited for. */
-  haveMet(scene: BoardScene): boolean {
-    const { edits, awake } = this.#live(scene);
+  /** Whether the nodes have got each other's edits. Edits that only a sleeping phone has aren't waited for. */
+  haveMerged(scene: BoardScene): boolean {
+    const { edits, awake } = this.#liveClassOf(scene);
     const [board, now] = [this.#boardOf(scene), this.#page.trueTime()];
     const seenByAny = board.seenBy(awake, now);
-    const due = edits.filter((edit) => knows(seenByAny, edit));
+    const dueEdits = edits.filter((edit) => hasSeenEdit(seenByAny, edit));
     const hasAll = (id: NodeId) => {
       const seen = board.seenBy([id], now);
-      return due.every((edit) => knows(seen, edit));
+      return dueEdits.every((edit) => hasSeenEdit(seen, edit));
     };
-    return awake.filter(hasAll).length >= MET_SHARE * awake.length;
+    return awake.filter(hasAll).length >= MERGED_SHARE * awake.length;
   }
 
   /** Whether this page has been told of every edit that the awake nodes have. */
-  isInformed(scene: BoardScene): boolean {
-    const { edits, awake } = this.#live(scene);
+  hasAllEdits(scene: BoardScene): boolean {
+    const { edits, awake } = this.#liveClassOf(scene);
     const board = this.#boardOf(scene);
-    const theirs = sizeOf(board.seenBy(awake, this.#page.trueTime()));
-    return awake.some((id) => board.hasHeardFrom(id)) && edits.length >= theirs;
+    const theirEditCount = seenEditCount(board.seenBy(awake, this.#page.trueTime()));
+    return awake.some((id) => board.hasHeardFrom(id)) && edits.length >= theirEditCount;
   }
 
-  async judge(scene: BoardScene, act: Exclude<Act, 'together'>): Promise<BoardScene['outcomes']> {
-    const live = this.#live(scene);
+  /** Merges an act's edits in each engine, and returns what each has kept. */
+  async judge(scene: BoardScene, act: Exclude<SceneAct, 'together'>): Promise<BoardScene['outcomes']> {
+    const live = this.#liveClassOf(scene);
     // The observer's list of edits goes on growing while the engines work.
     const evidence = { ...live, edits: [...live.edits] };
     await this.loadLibraries();
@@ -98,18 +104,18 @@ export class SceneWatch {
     if (!board.hasHeardFrom(id) || !nodes.some((node) => node.id === id && isRunning(node))) return [];
     if (scene.wall !== null && sideOf(scene, id) === null) return [];
     const seen = board.seenBy([id], this.#page.trueTime());
-    const edits = this.#live(scene).edits.filter((edit) => knows(seen, edit));
-    const { add, disagree, lead } = offersFor(scene, { id, edits, isPlugged: true, classSize: nodes.length });
-    // A real student's turn is never taken: if one is on this side, being captain is left to them.
-    const hasPeople = nodes.some((node) => !node.isClassmate && sideOf(scene, node.id) === sideOf(scene, id));
-    return [add?.(thing), disagree, hasPeople ? null : lead].flatMap((actions) => actions ?? []);
+    const edits = this.#liveClassOf(scene).edits.filter((edit) => hasSeenEdit(seen, edit));
+    const { add, disagree, becomeCaptain } = offersFor(scene, { id, edits, isPlugged: true, classSize: nodes.length });
+    // A simulated student only names itself captain if its side has no real student who could do that.
+    const hasRealStudents = nodes.some((node) => !node.isSimulated && sideOf(scene, node.id) === sideOf(scene, id));
+    return [add?.(thing), disagree, hasRealStudents ? null : becomeCaptain].flatMap((actions) => actions ?? []);
   }
 
   #boardOf({ edition }: BoardScene) {
     return boardsOf(this.#page.traceIndex()).edition(edition);
   }
 
-  #live({ edition }: BoardScene) {
+  #liveClassOf({ edition }: BoardScene) {
     return liveClassOf(this.#page.traceIndex(), edition, this.#page.nodes(), this.#page.trueTime());
   }
 }

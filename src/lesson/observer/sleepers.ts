@@ -23,7 +23,7 @@ export interface Sleep {
   readonly wasAnnounced: boolean;
 }
 
-interface Page {
+interface PageState {
   readonly incarnation: Incarnation;
   isHidden: boolean;
   silentChecks: number;
@@ -38,16 +38,19 @@ export interface SleepersOptions {
     readonly incarnation: Incarnation;
     readonly isLinked: boolean;
   }[];
-  readonly changed: () => void;
+  readonly onChange: () => void;
 }
 
-/** Knows which pages are asleep, from the management plane alone. SLEEP-1 to 4 are in `../README.md`. */
+/**
+ * A failure detector with which the teacher's page tells which students' pages are asleep, such as on a locked phone.
+ * It only uses their messages to this page, which no simulated fault touches.
+ */
 export class Sleepers {
   /** Oldest first. */
-  ended: readonly Sleep[] = [];
+  endedSleeps: readonly Sleep[] = [];
   readonly #options: SleepersOptions;
-  /** Only pages that have been heard from. */
-  readonly #pages = new Map<NodeId, Page>();
+  /** Has an entry only for pages that have sent something. */
+  readonly #pages = new Map<NodeId, PageState>();
 
   constructor(options: SleepersOptions) {
     this.#options = options;
@@ -61,7 +64,7 @@ export class Sleepers {
     });
   }
 
-  get ids(): NodeId[] {
+  get sleepingIds(): NodeId[] {
     return [...this.#pages].flatMap(([id, { asleepSince }]) => (asleepSince === null ? [] : id));
   }
 
@@ -73,13 +76,16 @@ export class Sleepers {
   }
 
   /**
-   * Any message shows that a page runs, because a heartbeat may wait behind many events.
-   * @param isHidden only a heartbeat says this
+   * Call this for every message from a page. Any of them shows that it runs, and a heartbeat may queue behind many
+   * others.
+   * @param isHidden undefined unless the message is a heartbeat
    */
-  heard(id: NodeId, incarnation: Incarnation, isHidden?: boolean): void {
-    const known = this.#pages.get(id);
+  onMessage(id: NodeId, incarnation: Incarnation, isHidden?: boolean): void {
+    const previous = this.#pages.get(id);
     const page =
-      known?.incarnation === incarnation ? known : { incarnation, isHidden: false, silentChecks: 0, asleepSince: null };
+      previous?.incarnation === incarnation
+        ? previous
+        : { incarnation, isHidden: false, silentChecks: 0, asleepSince: null };
     this.#pages.set(id, page);
     const [wasAnnounced, wasAsleep] = [page.isHidden, page.asleepSince !== null];
     const now = this.#options.timers.now();
@@ -87,13 +93,15 @@ export class Sleepers {
     page.isHidden = isHidden ?? page.isHidden;
     if (page.isHidden === wasAsleep) return;
     if (page.asleepSince !== null)
-      this.ended = [...this.ended, { id, lengthMs: now - page.asleepSince, wasAnnounced }].slice(-MAX_SLEEPS_KEPT);
+      this.endedSleeps = [...this.endedSleeps, { id, lengthMs: now - page.asleepSince, wasAnnounced }].slice(
+        -MAX_SLEEPS_KEPT,
+      );
     page.asleepSince = page.isHidden ? now : null;
-    this.#options.changed();
+    this.#options.onChange();
   }
 
   /** The server has lost this page. Unless it had said that it was hidden, it may have been closed or killed. */
-  disconnected(id: NodeId): void {
+  onDisconnected(id: NodeId): void {
     if (this.#pages.get(id)?.isHidden === false) this.#forget(id);
   }
 
@@ -105,7 +113,7 @@ export class Sleepers {
       if (node?.incarnation !== page.incarnation || (!node.isLinked && !page.isHidden)) this.#forget(id);
       else if (++page.silentChecks === SILENT_AFTER_CHECKS) {
         page.asleepSince ??= this.#options.timers.now() - SILENT_AFTER_CHECKS * CHECK_EVERY_MS;
-        this.#options.changed();
+        this.#options.onChange();
       }
     }
   }
@@ -113,6 +121,6 @@ export class Sleepers {
   #forget(id: NodeId): void {
     const wasAsleep = this.depthOf(id) !== null;
     this.#pages.delete(id);
-    if (wasAsleep) this.#options.changed();
+    if (wasAsleep) this.#options.onChange();
   }
 }

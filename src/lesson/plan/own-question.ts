@@ -1,9 +1,10 @@
 import { type Lab, right } from '../lab-kit/lab.ts';
-import { OWN_QUESTION, type Solution } from '../../room/lesson/lesson.ts';
+import { OWN_QUESTION, type Solution } from '../../room/activity/activity.ts';
 
 /**
- * A question of the teacher's own is a lab without a round. So it's asked, answered, counted, recorded and saved by the
- * same code as any prediction. Everybody gets a lab's settings, so the solution only joins them once it's shown.
+ * A question that the teacher has written is run as a lab without a round. So it's asked, answered, counted, recorded
+ * and saved by the same code as a lab's prediction. Every student gets a lab's settings, so the solution is only added
+ * to them once it's shown.
  */
 
 export interface QuestionSettings extends Partial<Solution> {
@@ -40,11 +41,11 @@ export const ownQuestion: Lab<Types> = {
 };
 
 /** The sentence that ends a question. A poll has no right answer, so it says what most people chose. */
-export function verdictOf({ right: rightAnswers }: Solution, counts: { readonly [answer: string]: number }): string {
+export function resultTextOf({ right: rightAnswers }: Solution, counts: { readonly [answer: string]: number }): string {
   if (rightAnswers.length === 1) return `The answer is ‘${rightAnswers[0]}’.`;
   if (rightAnswers.length > 1) return `${rightAnswers.length} of the answers are right.`;
-  const most = Math.max(0, ...Object.values(counts));
-  const favourites = Object.keys(counts).filter((answer) => counts[answer] === most);
-  if (most === 0) return 'Nobody answered.';
+  const maxCount = Math.max(0, ...Object.values(counts));
+  const favourites = Object.keys(counts).filter((answer) => counts[answer] === maxCount);
+  if (maxCount === 0) return 'Nobody answered.';
   return favourites.length === 1 ? `‘${favourites[0]}’ got the most votes.` : 'The vote is tied.';
 }

@@ -1,27 +1,27 @@
 import { Document, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import { checkedPlan, type PlanPath, PlanProblem } from './check.ts';
 import type { Catalogue, Plan } from './plan.ts';
-import { type Flaw, flawInStructure, flawOf } from './yaml-limits.ts';
+import { type YamlFlaw, flawInStructure, flawOf } from './yaml-limits.ts';
 
-/** A plan as a YAML file, which people can read, edit and keep under version control. */
+/** A lesson plan as a YAML file, which people can read, edit and keep under version control. */
 
-/** In characters. Even a hundred steps with the longest notes take less. */
+/** In characters. Even a hundred items with the longest notes take less. */
 export const MAX_FILE_LENGTH = 1_000_000;
 
 export type OpenedPlan = { readonly plan: Plan } | { readonly problem: string };
 
-export function fileOf(plan: Plan): string {
+export function yamlOf(plan: Plan): string {
   const document = new Document(plan, { aliasDuplicateObjects: false });
   document.commentBefore = ' A lesson plan for Netsplit. Open it under ‘Plans’ on the teacher’s page.';
   const steps = document.get('steps');
-  if (isSeq(steps)) for (const step of steps.items.slice(1)) if (isNode(step)) step.spaceBefore = true;
+  if (isSeq(steps)) for (const item of steps.items.slice(1)) if (isNode(item)) item.spaceBefore = true;
   return document.toString({ lineWidth: 100 });
 }
 
 /** Parses and checks a plan's file. A problem names its line, and quotes it. */
 export async function planInFile(text: string, catalogue: Catalogue): Promise<OpenedPlan> {
   if (text.length > MAX_FILE_LENGTH) return { problem: 'This file is too large to be a plan.' };
-  const problemOf = ({ offset, message }: Flaw) => {
+  const problemOf = ({ offset, message }: YamlFlaw) => {
     const line = text.slice(0, offset).split('\n').length;
     return { problem: `Line ${line}${quoted(text.split('\n')[line - 1] ?? '')}: ${message}` };
   };
@@ -31,10 +31,11 @@ export async function planInFile(text: string, catalogue: Catalogue): Promise<Op
   const [error] = document.errors;
   if (error) return problemOf(flawOf(error));
 
-  let aliasAt: number | undefined;
-  visit(document, { Alias: (_key, alias) => void (aliasAt ??= alias.range?.[0] ?? 0) });
-  if (aliasAt !== undefined)
-    return problemOf({ offset: aliasAt, message: 'Put a text that begins with ‘*’ in quotation marks.' });
+  // YAML reads a text that begins with `*` as an alias. Plans have no use for those, and they can blow a file up.
+  let aliasOffset: number | undefined;
+  visit(document, { Alias: (_key, alias) => void (aliasOffset ??= alias.range?.[0] ?? 0) });
+  if (aliasOffset !== undefined)
+    return problemOf({ offset: aliasOffset, message: 'Put a text that begins with ‘*’ in quotation marks.' });
 
   visit(document, {
     Pair: (_key, { key }) => (isScalar(key) && key.value === 'settings' ? visit.SKIP : undefined),
@@ -61,13 +62,15 @@ function quoted(line: string): string {
   return ` (${text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text})`;
 }
 
-/** Where the value at this path begins, with its key. If it's missing, where the nearest one around it does. */
+/**
+ * The offset in the file of the value at this path, or of its key. For a missing value, that of its nearest ancestor.
+ */
 function offsetOf(document: Document, path: PlanPath): number {
   if (path.length === 0) return document.contents?.range?.[0] ?? 0;
-  const around = path.slice(0, -1);
-  const parent = document.getIn(around, true);
+  const parentPath = path.slice(0, -1);
+  const parent = document.getIn(parentPath, true);
   const node = isMap(parent)
     ? parent.items.find(({ key }) => isScalar(key) && key.value === path.at(-1))?.key
     : document.getIn(path, true);
-  return (isNode(node) ? node.range?.[0] : undefined) ?? offsetOf(document, around);
+  return (isNode(node) ? node.range?.[0] : undefined) ?? offsetOf(document, parentPath);
 }

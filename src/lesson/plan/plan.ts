@@ -1,9 +1,11 @@
 import { EXAMPLES } from '../../protocols/merge/comparison/examples.ts';
-import { type Watch, WATCH_TITLES } from '../../room/choices.ts';
-import type { Lesson } from '../../room/lesson/lesson.ts';
+import { type Service, SERVICE_TITLES } from '../../room/protocol-options.ts';
+import type { Activity } from '../../room/activity/activity.ts';
 import type { AnyLab } from '../lab-kit/lab.ts';
 
-/** The labs and puzzles that a plan may name. The lesson doesn't know the course, so callers pass `CATALOGUE`. */
+/**
+ * The labs and puzzles that a plan may name. This folder mustn't import the course, so callers pass its `CATALOGUE`.
+ */
 export interface Catalogue {
   readonly labs: readonly { readonly name: string; readonly title: string }[];
   /** By name. */
@@ -14,35 +16,39 @@ export interface Catalogue {
 /** A lesson that somebody has prepared: a short list of what the teacher would otherwise pick by hand. */
 export interface Plan {
   readonly title: string;
-  readonly steps: readonly PlanStep[];
+  /** A plan's file and the pages call its items steps. */
+  readonly steps: readonly Item[];
 }
 
-export type PlanStep = (LabStep | WatchStep | ExampleStep | PuzzleStep | QuestionStep) & {
-  /** For the teacher. They're never sent to the room. */
+export type Item = (LabItem | FreePlayItem | ExampleItem | PuzzleItem | QuestionItem) & {
+  /** The speaker's notes. They're never sent to the room. */
   readonly notes?: string;
 };
 
-export interface LabStep {
+export interface LabItem {
   readonly lab: string;
   /** The settings that differ from the lab's defaults. */
-  readonly settings?: Lesson['settings'];
+  readonly settings?: Activity['settings'];
 }
 
-export interface WatchStep {
-  readonly watch: Watch;
-  /** Only for the board: what the class is asked to add, instead of the usual task. */
+/** The class plays freely with one service, such as gossip, while the projector shows what happens. */
+export interface FreePlayItem {
+  readonly watch: Service;
+  /** Only for the shared board: what the class is asked to add to its list, instead of the default task. */
   readonly task?: string;
 }
 
-export interface ExampleStep {
+/** A prepared case of conflicting edits, which students merge in several engines. */
+export interface ExampleItem {
   readonly example: string;
 }
 
-export interface PuzzleStep {
+/** A puzzle, in which each student tries to break a protocol by losing or delaying its messages. */
+export interface PuzzleItem {
   readonly puzzle: string;
 }
 
-export interface QuestionStep {
+export interface QuestionItem {
   readonly question: string;
   readonly answers: readonly string[];
   /** The answers that are right. Without any, it's a poll. */
@@ -51,11 +57,11 @@ export interface QuestionStep {
   readonly why?: string;
 }
 
-/** A step has exactly one of these fields. */
-export const STEP_KINDS = ['lab', 'watch', 'example', 'puzzle', 'question'] as const;
-export type StepKind = (typeof STEP_KINDS)[number];
+/** An item has exactly one of these fields. */
+export const ITEM_KINDS = ['lab', 'watch', 'example', 'puzzle', 'question'] as const;
+export type ItemKind = (typeof ITEM_KINDS)[number];
 
-export const KIND_TITLES: { readonly [Kind in StepKind]: string } = {
+export const KIND_TITLES: { readonly [Kind in ItemKind]: string } = {
   lab: 'Lab',
   watch: 'Free play',
   example: 'Example',
@@ -63,29 +69,29 @@ export const KIND_TITLES: { readonly [Kind in StepKind]: string } = {
   question: 'Question',
 };
 
-export const kindOf = (step: PlanStep): StepKind => STEP_KINDS.find((kind) => kind in step)!;
+export const kindOf = (item: Item): ItemKind => ITEM_KINDS.find((kind) => kind in item)!;
 
-export function titleOf(step: PlanStep, { labs, puzzles }: Catalogue): string {
-  if ('question' in step) return step.question;
-  if ('watch' in step) return WATCH_TITLES[step.watch];
-  if ('puzzle' in step) return puzzles.get(step.puzzle)?.title ?? step.puzzle;
-  if ('example' in step) return EXAMPLES.find(({ name }) => name === step.example)?.title ?? step.example;
-  return labs.find(({ name }) => name === step.lab)?.title ?? step.lab;
+export function titleOf(item: Item, { labs, puzzles }: Catalogue): string {
+  if ('question' in item) return item.question;
+  if ('watch' in item) return SERVICE_TITLES[item.watch];
+  if ('puzzle' in item) return puzzles.get(item.puzzle)?.title ?? item.puzzle;
+  if ('example' in item) return EXAMPLES.find(({ name }) => name === item.example)?.title ?? item.example;
+  return labs.find(({ name }) => name === item.lab)?.title ?? item.lab;
 }
 
 /**
- * Roughly how many minutes each kind of step takes, with time to talk. A lab that is repeated straight away needs no
+ * Roughly how many minutes each kind of item takes, with time to talk. A lab that is repeated straight away needs no
  * introduction, so it's shorter.
  */
 const MINUTES = { lab: 7, 'lab again': 4, watch: 7, example: 3, puzzle: 4, question: 2 };
 
 export function minutesOf({ steps }: Plan): number {
-  const labs = steps.map((step) => ('lab' in step ? step.lab : null));
-  const isAgain = (index: number) => labs[index] !== null && labs[index] === labs[index - 1];
-  return steps.reduce((sum, step, index) => sum + MINUTES[isAgain(index) ? 'lab again' : kindOf(step)], 0);
+  const labs = steps.map((item) => ('lab' in item ? item.lab : null));
+  const isRepeatedLab = (index: number) => labs[index] !== null && labs[index] === labs[index - 1];
+  return steps.reduce((sum, item, index) => sum + MINUTES[isRepeatedLab(index) ? 'lab again' : kindOf(item)], 0);
 }
 
 /** The plan as students may have it. */
-export function withoutNotes({ title, steps }: Plan): Plan {
-  return { title, steps: steps.map(({ notes: _notes, ...step }) => step) };
+export function withoutSpeakerNotes({ title, steps }: Plan): Plan {
+  return { title, steps: steps.map(({ notes: _notes, ...item }) => item) };
 }

@@ -1,52 +1,54 @@
 import { CST, Lexer, Parser, YAMLParseError } from 'yaml';
 import { shortened } from '../../node/trace/shortened.ts';
-import { MAX_STEPS } from './check.ts';
+import { MAX_ITEMS } from './check.ts';
 
 /**
- * Bounds a file's structure before a document is built from it. Building compares every key of a map with every other,
- * recurses into every level, and describes every mistake, so a short file can keep a page busy for minutes.
+ * Bounds the structure of a lesson plan's YAML file before a document is built from it. Building compares every key of
+ * a map with every other, recurses into every level, and describes every mistake, so even a short file can keep a page
+ * busy for minutes.
  */
 
 /**
- * Tokens are values, punctuation, spaces, line breaks and comments. The longest step needs less than half of its 300.
+ * Tokens are values, punctuation, spaces, line breaks and comments. The longest item of a plan takes fewer than 150.
  */
-const MAX_TOKENS = 300 * MAX_STEPS;
+const MAX_TOKENS = 300 * MAX_ITEMS;
 
 /**
- * The most entries in one list or map. It's above `MAX_STEPS`, so that a plan with a few steps too many gets the
+ * The most entries in one list or map. It's above `MAX_ITEMS`, so that a plan with a few items too many gets the
  * clearer error of `checkedPlan`.
  */
-const MAX_ENTRIES = 2 * MAX_STEPS;
+const MAX_ENTRIES = 2 * MAX_ITEMS;
 
-/** A plan has six levels: the document, the plan, its steps, one step, its answers, and one answer. */
+/** Twice the six levels of a plan: the document, the plan, its items, one item, its answers, and one answer. */
 const MAX_DEPTH = 12;
 
 /** What is wrong with a file, and where. */
-export interface Flaw {
+export interface YamlFlaw {
   readonly offset: number;
   readonly message: string;
 }
 
 /** Reads the text once, and stops at the first limit that it exceeds. Null if a document may be built from it. */
-export function flawInStructure(text: string): Flaw | null {
+export function flawInStructure(text: string): YamlFlaw | null {
   const parser = new Parser();
-  const excess = (message: string) => ({ offset: parser.offset - 1, message });
-  const finished: CST.Token[] = [];
-  let tokens = 0;
+  const flawHere = (message: string) => ({ offset: parser.offset - 1, message });
+  const parsedTokens: CST.Token[] = [];
+  let tokenCount = 0;
   for (const lexeme of new Lexer().lex(text)) {
-    finished.push(...parser.next(lexeme));
-    tokens += 1;
-    if (tokens > MAX_TOKENS) return excess('This file has more in it than a plan can have. Shorten it, or split it.');
+    parsedTokens.push(...parser.next(lexeme));
+    tokenCount += 1;
+    if (tokenCount > MAX_TOKENS)
+      return flawHere('This file has more in it than a plan can have. Shorten it, or split it.');
     if (parser.stack.length > MAX_DEPTH)
-      return excess('This is nested more deeply than anything in a plan. Check the indentation and the brackets.');
+      return flawHere('This is nested more deeply than anything in a plan. Check the indentation and the brackets.');
     if (parser.stack.some((token) => CST.isCollection(token) && token.items.length > MAX_ENTRIES))
-      return excess(`This list is too long. A plan has ${MAX_STEPS} steps at most, and each has a few fields.`);
+      return flawHere(`This list is too long. A plan has ${MAX_ITEMS} steps at most, and each has a few fields.`);
   }
-  return flawInValues([...finished, ...parser.end()]);
+  return flawInValues([...parsedTokens, ...parser.end()]);
 }
 
 /** One value can have a mistake in every other character, so this stops at the first. */
-function flawInValues(tokens: readonly CST.Token[]): Flaw | null {
+function flawInValues(tokens: readonly CST.Token[]): YamlFlaw | null {
   try {
     for (const document of tokens.filter((token) => token.type === 'document'))
       CST.visit(document, ({ key, value }) => {
@@ -59,7 +61,7 @@ function flawInValues(tokens: readonly CST.Token[]): Flaw | null {
   }
 }
 
-export const flawOf = ({ pos, message }: YAMLParseError): Flaw => ({
+export const flawOf = ({ pos, message }: YAMLParseError): YamlFlaw => ({
   offset: pos[0],
   message: `${shortened(message)}. Check the indentation, and put a text that has a colon in quotation marks.`,
 });

@@ -1,21 +1,27 @@
 import type { Milliseconds } from '../vocabulary.ts';
 
 /**
- * Four timestamps: when a request and its reply were sent and received. `asked` and `heard` are by the asker's clock,
- * the others by the answerer's.
+ * Estimates the offset and the drift of another node's clock from timestamped requests and replies, as NTP does. The
+ * client sends the request, and the server replies. Any node can be either.
  */
-export interface Exchange {
+
+/** The four timestamps of a request and its reply. */
+export interface TimeExchange {
+  /** T1: the client sends the request, by the client's clock. */
   readonly asked: Milliseconds;
+  /** T2: the server receives the request, by the server's clock. */
   readonly received: Milliseconds;
+  /** T3: the server sends the reply, by the server's clock. */
   readonly answered: Milliseconds;
+  /** T4: the client receives the reply, by the client's clock. */
   readonly heard: Milliseconds;
 }
 
-/** One measurement of the answerer's clock. */
-export interface Sample {
-  /** By the asker's clock. */
+/** One measurement of the server's clock. */
+export interface OffsetSample {
+  /** When the reply arrived, by the client's clock. */
   readonly at: Milliseconds;
-  /** How far the answerer's clock is ahead of the asker's. */
+  /** How far the server's clock is ahead of the client's. */
   readonly offset: Milliseconds;
   /** The time that the request and the reply spent in the network, added up. */
   readonly delay: Milliseconds;
@@ -26,9 +32,9 @@ export interface Sample {
 /**
  * The measurement of Cristian's algorithm and NTP (RFC 5905, section 8).
  *
- *     answerer   ----- received ... answered -----
- *                     /                     \
- *     asker      -- asked ---------------- heard --
+ *     server   ----- received ... answered -----
+ *                   /                     \
+ *     client   -- asked ---------------- heard --
  *
  * The request took some time, so the offset is at most `received - asked`. The reply took some too,
  * so it's at least `answered - heard`. The middle is the best guess, and the error is half the
@@ -36,20 +42,21 @@ export interface Sample {
  *
  * Null if no two clocks within `assumedDriftPpm` can have shown these times.
  */
-export function measure(exchange: Exchange, assumedDriftPpm: number): Sample | null {
+export function measureOffset(exchange: TimeExchange, assumedDriftPpm: number): OffsetSample | null {
   const { asked, received, answered, heard } = exchange;
-  const atMost = received - asked;
-  const atLeast = answered - heard;
-  const delay = atMost - atLeast;
+  const maxOffset = received - asked;
+  const minOffset = answered - heard;
+  const delay = maxOffset - minOffset;
   const error = delay / 2 + 2 * driftBound(heard - asked, assumedDriftPpm);
   if (heard < asked || answered < received || error < 0) return null;
-  return { at: heard, offset: (atMost + atLeast) / 2, delay, error };
+  return { at: heard, offset: (maxOffset + minOffset) / 2, delay, error };
 }
 
 /** How many recent samples the filter keeps, as in NTP's clock filter (RFC 5905, section 10). */
 export const WINDOW_SAMPLES = 8;
 
-export interface Estimate {
+/** The best sample's offset and delay. `error` includes the drift that is possible since it was taken. */
+export interface OffsetEstimate {
   readonly offset: Milliseconds;
   readonly error: Milliseconds;
   readonly delay: Milliseconds;
@@ -62,7 +69,7 @@ export interface Estimate {
  */
 export class SyncFilter {
   private readonly assumedDriftPpm: number;
-  private samples: Sample[] = [];
+  private samples: OffsetSample[] = [];
 
   constructor(assumedDriftPpm: number) {
     this.assumedDriftPpm = assumedDriftPpm;
@@ -72,11 +79,11 @@ export class SyncFilter {
     return this.samples.length;
   }
 
-  get newest(): Sample | undefined {
+  get newest(): OffsetSample | undefined {
     return this.samples.at(-1);
   }
 
-  add(sample: Sample): void {
+  add(sample: OffsetSample): void {
     if (this.samples.length === WINDOW_SAMPLES) this.samples.shift();
     this.samples.push(sample);
   }
@@ -85,12 +92,12 @@ export class SyncFilter {
     this.samples = [];
   }
 
-  /** Null before the first sample. `now` is by the asker's clock. */
-  best(now: Milliseconds): Estimate | null {
-    let best: Estimate | null = null;
+  /** Null before the first sample. `now` is by the client's clock. */
+  best(now: Milliseconds): OffsetEstimate | null {
+    let best: OffsetEstimate | null = null;
     for (const { at, offset, delay, error } of this.samples) {
-      const aged = error + 2 * driftBound(now - at, this.assumedDriftPpm);
-      if (best === null || aged < best.error) best = { offset, error: aged, delay };
+      const errorNow = error + 2 * driftBound(now - at, this.assumedDriftPpm);
+      if (best === null || errorNow < best.error) best = { offset, error: errorNow, delay };
     }
     return best;
   }
@@ -113,41 +120,49 @@ function driftBound(elapsed: Milliseconds, ppm: number): Milliseconds {
   return (elapsed * rate) / (1 - rate);
 }
 
-/** Enough that the first and the last third have about 10 samples each, however long it's measured. */
+/**
+ * The most samples that a `DriftMeter` keeps. Its first and last third then have about 10 samples each to choose
+ * from, however long it has measured.
+ */
 export const MAX_DRIFT_SAMPLES = 64;
 
-/** One sample per slot. Slots double when there are too many samples. */
+/**
+ * A `DriftMeter` cuts time into slots, and keeps the best sample of each. Slots begin with this length, and double
+ * whenever there are too many samples.
+ */
 const FIRST_SLOT_MS: Milliseconds = 1_000;
 
 /** The shortest time over which drift is measured. Over this time, a millisecond of jitter looks like 100 ppm. */
 export const MIN_DRIFT_SPAN_MS: Milliseconds = 10_000;
 
+/** How many milliseconds a clock gains in a day for each ppm of drift. */
 export const MS_A_DAY_PER_PPM = 86_400_000 * PARTS_PER_MILLION;
 
 export interface Drift {
   /** How much faster the other clock runs. */
   readonly ppm: number;
   readonly errorPpm: number;
+  /** The time between the two samples that were compared. */
   readonly spanMs: Milliseconds;
 }
 
 /**
- * Another clock's drift is the change of its offset between two good samples, divided by the time between them. A
- * minute gives it to tens of ppm, an hour to less than one.
+ * Measures another clock's drift: the change of its offset between an early and a late sample, divided by the time
+ * between them. After a minute the error is tens of ppm, and after an hour less than one.
  */
 export class DriftMeter {
-  private readonly samples: Sample[] = [];
+  private readonly samples: OffsetSample[] = [];
   private slotMs: Milliseconds = FIRST_SLOT_MS;
 
   get size(): number {
     return this.samples.length;
   }
 
-  add(sample: Sample): void {
-    this.put(sample);
+  add(sample: OffsetSample): void {
+    this.putInSlot(sample);
     while (this.samples.length > MAX_DRIFT_SAMPLES) {
       this.slotMs *= 2;
-      for (const each of this.samples.splice(0)) this.put(each);
+      for (const each of this.samples.splice(0)) this.putInSlot(each);
     }
   }
 
@@ -171,17 +186,17 @@ export class DriftMeter {
     };
   }
 
-  private put(sample: Sample): void {
+  private putInSlot(sample: OffsetSample): void {
     const last = this.samples.at(-1);
     if (last === undefined || this.slotOf(last) !== this.slotOf(sample)) this.samples.push(sample);
     else this.samples[this.samples.length - 1] = moreAccurate(last, sample);
   }
 
-  private slotOf({ at }: Sample): number {
+  private slotOf({ at }: OffsetSample): number {
     return Math.floor(at / this.slotMs);
   }
 }
 
-function moreAccurate(a: Sample, b: Sample): Sample {
+function moreAccurate(a: OffsetSample, b: OffsetSample): OffsetSample {
   return b.error < a.error ? b : a;
 }

@@ -1,20 +1,20 @@
 import type { Milliseconds } from '../vocabulary.ts';
 
 /**
- * A hybrid logical clock (Kulkarni, Demirbas, Madappa, Avva and Leone, 2014) is a Lamport clock that stays close to the
- * time of day. README.md has HLC-1 to HLC-6.
+ * A timestamp of a hybrid logical clock (Kulkarni, Demirbas, Madappa, Avva and Leone, 2014), which is a Lamport clock
+ * that stays close to the wall clock.
  */
 export interface HybridTime {
-  /** The latest millisecond of any wall clock known at this time. */
+  /** The highest wall clock reading that the node knew of, its own or another node's. */
   readonly physical: Milliseconds;
   /** Orders events with the same `physical` time. */
   readonly logical: number;
 }
 
-/** Two bytes. No node handles 65,536 messages within a millisecond. */
+/** The counter fits into two bytes. No node handles 65,536 messages within a millisecond. */
 export const MAX_LOGICAL = 0xffff;
 
-/** Six bytes of milliseconds: the year 10889. */
+/** The physical part fits into six bytes, which last until the year 10889. */
 export const MAX_PHYSICAL: Milliseconds = 2 ** 48 - 1;
 
 /**
@@ -27,10 +27,10 @@ export class HybridClock {
   private readonly wallClock: () => Milliseconds;
   private time: HybridTime;
 
-  /** @param from this node's last time, if it remembers one from an earlier incarnation */
-  constructor(wallClock: () => Milliseconds, from: HybridTime = { physical: 0, logical: 0 }) {
+  /** @param initial this node's last time before a restart, if it remembers one */
+  constructor(wallClock: () => Milliseconds, initial: HybridTime = { physical: 0, logical: 0 }) {
     this.wallClock = wallClock;
-    this.time = from;
+    this.time = initial;
   }
 
   get now(): HybridTime {
@@ -38,37 +38,37 @@ export class HybridClock {
   }
 
   tick(): HybridTime {
-    return this.advance(this.time, this.wallTime());
+    return this.advance(this.time, this.physicalTime());
   }
 
-  /** For a message that was sent at `sentAt`. If that's too far ahead, the event counts as local. */
+  /** Ticks for the receipt of a message. A `sentAt` that is over `MAX_AHEAD_MS` ahead of the wall clock is ignored. */
   receive(sentAt: HybridTime): HybridTime {
-    const wall = this.wallTime();
-    const isFollowed = sentAt.physical - wall <= MAX_AHEAD_MS;
+    const wallClockMs = this.physicalTime();
+    const isPlausible = sentAt.physical - wallClockMs <= MAX_AHEAD_MS;
     const isLater = compareHybrid(sentAt, this.time) > 0;
-    return this.advance(isFollowed && isLater ? sentAt : this.time, wall);
+    return this.advance(isPlausible && isLater ? sentAt : this.time, wallClockMs);
   }
 
   /** The first time after `past` that isn't behind the wall clock. */
-  private advance(past: HybridTime, wall: Milliseconds): HybridTime {
-    if (wall > past.physical) this.time = { physical: wall, logical: 0 };
+  private advance(past: HybridTime, wallClockMs: Milliseconds): HybridTime {
+    if (wallClockMs > past.physical) this.time = { physical: wallClockMs, logical: 0 };
     else if (past.logical < MAX_LOGICAL) this.time = { ...past, logical: past.logical + 1 };
     // The counter is full. Being a millisecond ahead is better than losing the order.
     else this.time = { physical: past.physical + 1, logical: 0 };
     return this.time;
   }
 
-  private wallTime(): Milliseconds {
+  private physicalTime(): Milliseconds {
     return hybridTimeOf(this.wallClock()).physical;
   }
 }
 
-/** What a hybrid clock reads at this time of day, if it knows of no later one. */
-export function hybridTimeOf(wall: Milliseconds): HybridTime {
-  return { physical: Math.max(0, Math.min(Math.floor(wall), MAX_PHYSICAL)), logical: 0 };
+/** What a hybrid clock reads at this wall clock time, if it knows of no later time. */
+export function hybridTimeOf(wallClockMs: Milliseconds): HybridTime {
+  return { physical: Math.max(0, Math.min(Math.floor(wallClockMs), MAX_PHYSICAL)), logical: 0 };
 }
 
-/** Negative if `a` is earlier. Equal times come from different nodes: compare their ids. */
+/** Negative if `a` is earlier. Only different nodes can make equal times, so callers break ties by node id. */
 export function compareHybrid(a: HybridTime, b: HybridTime): number {
   return a.physical - b.physical || a.logical - b.logical;
 }

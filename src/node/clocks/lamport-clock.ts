@@ -1,20 +1,17 @@
-/**
- * The clock jumps to any received time up to this one. A class with a thousand events a second needs 35 years to reach
- * this value.
- */
-export const MAX_LEAP = 2 ** 40;
+/** Any received time up to this one is believed. A class with a thousand events a second needs 35 years to reach it. */
+export const MAX_TRUSTED_TIME = 2 ** 40;
 
 /**
- * A received time above `MAX_LEAP` is ignored if it's more than this ahead of the clock. So a hostile node needs days
- * to use up all whole numbers.
+ * Above `MAX_TRUSTED_TIME`, a received time may move the clock by this much at most. So a hostile node needs days to
+ * push the clock to 2^53, where it could no longer count.
  */
-const MAX_STEP = 10_000_000;
+const MAX_JUMP = 10_000_000;
 
 /**
- * A number that rises with every event, and jumps ahead to that of any message from further ahead. If one event
- * happened before another, its number is lower. The reverse isn't true.
+ * A Lamport clock (1978): a counter that rises with every event, and catches up with the time in each received message.
+ * If one event happened before another, its time is lower. The reverse isn't true.
  */
-export class Lamport {
+export class LamportClock {
   now = 0;
 
   tick(): number {
@@ -23,7 +20,7 @@ export class Lamport {
 
   /** A `sentAt` that is too high to be true is ignored. The receipt then isn't ordered after the send. */
   receive(sentAt: number): number {
-    if (sentAt <= Math.max(MAX_LEAP, this.now + MAX_STEP)) this.now = Math.max(this.now, sentAt);
+    if (sentAt <= Math.max(MAX_TRUSTED_TIME, this.now + MAX_JUMP)) this.now = Math.max(this.now, sentAt);
     return this.tick();
   }
 }

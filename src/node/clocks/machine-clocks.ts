@@ -1,18 +1,22 @@
 import type { Milliseconds } from '../vocabulary.ts';
 import { PARTS_PER_MILLION } from './clock-sync.ts';
 
-/** The time of day as a node believes. Like a real wall clock, it guarantees nothing (CLOCK-9). */
+/**
+ * A node's two physical clocks, with the errors that a teacher or the simulator gives them. Both are computed from
+ * `trueTime`, which is free of these errors.
+ */
+
+/** The time of day as a node believes it. Offset, drift and jumps add up, and it may go backwards. */
 export class WallClock {
   private readonly trueTime: () => Milliseconds;
-  private readonly gain: Gain;
-  /** The error that `setOffset` has set. `jumped` is the sum of all jumps. */
+  private readonly drift: DriftError;
   private offset: Milliseconds = 0;
-  private jumped: Milliseconds = 0;
+  private jumpSum: Milliseconds = 0;
 
   /** @param trueTime since 1970 */
   constructor(trueTime: () => Milliseconds) {
     this.trueTime = trueTime;
-    this.gain = new Gain(trueTime());
+    this.drift = new DriftError(trueTime());
   }
 
   readonly now = (): Milliseconds => {
@@ -26,7 +30,7 @@ export class WallClock {
   }
 
   get driftPpm(): number {
-    return this.gain.ppm;
+    return this.drift.ppm;
   }
 
   /** Replaces the offset. The error from drift and from jumps stays. */
@@ -36,39 +40,39 @@ export class WallClock {
 
   /** Changes the rate from now on. The error from earlier drift stays. */
   setDriftPpm(ppm: number): void {
-    this.gain.setPpm(this.trueTime(), ppm);
+    this.drift.setPpm(this.trueTime(), ppm);
   }
 
-  jump(by: Milliseconds): void {
-    this.jumped += by;
+  jump(byMs: Milliseconds): void {
+    this.jumpSum += byMs;
   }
 
   private errorAt(trueTime: Milliseconds): Milliseconds {
-    return this.offset + this.jumped + this.gain.at(trueTime);
+    return this.offset + this.jumpSum + this.drift.at(trueTime);
   }
 }
 
-/** A clock that can run fast or slow, and change its rate, but never goes back and never leaps (CLOCK-7, CLOCK-8). */
+/** A clock that starts at 0. It can run fast or slow, and change its rate, but never goes back and never leaps. */
 export class MonotonicClock {
   private readonly trueTime: () => Milliseconds;
   private readonly start: Milliseconds;
-  private readonly gain: Gain;
-  private latest: Milliseconds = 0;
+  private readonly drift: DriftError;
+  private lastRead: Milliseconds = 0;
 
   constructor(trueTime: () => Milliseconds) {
     this.trueTime = trueTime;
     this.start = trueTime();
-    this.gain = new Gain(this.start);
+    this.drift = new DriftError(this.start);
   }
 
   readonly now = (): Milliseconds => {
     // After sleep, some machines set even their monotonic clock back.
-    this.latest = Math.max(this.latest, this.at(this.trueTime()));
-    return this.latest;
+    this.lastRead = Math.max(this.lastRead, this.readingAt(this.trueTime()));
+    return this.lastRead;
   };
 
   setRatePpm(ppm: number): void {
-    this.gain.setPpm(this.trueTime(), ppm);
+    this.drift.setPpm(this.trueTime(), ppm);
   }
 
   /**
@@ -77,29 +81,30 @@ export class MonotonicClock {
    */
   trueTimeOf(reading: Milliseconds): Milliseconds {
     const now = this.trueTime();
-    const rate = 1 + this.gain.ppm * PARTS_PER_MILLION;
-    let moment = now + Math.max(0, reading - this.at(now)) / rate;
-    for (let step = Number.EPSILON * Math.max(1, moment); this.at(moment) < reading; step *= 2) {
+    const rate = 1 + this.drift.ppm * PARTS_PER_MILLION;
+    let moment = now + Math.max(0, reading - this.readingAt(now)) / rate;
+    // Rounding may have made the moment a little too early.
+    for (let step = Number.EPSILON * Math.max(1, moment); this.readingAt(moment) < reading; step *= 2) {
       moment += step;
     }
     return moment;
   }
 
-  private at(trueTime: Milliseconds): Milliseconds {
-    return trueTime - this.start + this.gain.at(trueTime);
+  private readingAt(trueTime: Milliseconds): Milliseconds {
+    return trueTime - this.start + this.drift.at(trueTime);
   }
 }
 
-/** This rate is 5,000 times worse than a bad quartz, but the clock still runs forward. */
+/** The largest drift: 5,000 times that of a bad quartz, but the clock still runs forward. */
 export const MAX_RATE_PPM = 500_000;
 
 /**
- * The time that a clock has gained through wrong rates. Each rate is a straight line from when it was set, so reading
- * often doesn't add up rounding errors.
+ * The time that a clock has gained or lost by drifting. It's computed from the last change of rate, not from the last
+ * reading, so frequent readings don't add up rounding errors.
  */
-class Gain {
+class DriftError {
   /** The time gained up to `since`, which is the true time at which the rate last changed. */
-  private settled: Milliseconds = 0;
+  private base: Milliseconds = 0;
   private since: Milliseconds;
   ppm = 0;
 
@@ -108,14 +113,14 @@ class Gain {
   }
 
   at(trueTime: Milliseconds): Milliseconds {
-    return this.settled + (trueTime - this.since) * this.ppm * PARTS_PER_MILLION;
+    return this.base + (trueTime - this.since) * this.ppm * PARTS_PER_MILLION;
   }
 
   setPpm(trueTime: Milliseconds, ppm: number): void {
     if (!(Math.abs(ppm) <= MAX_RATE_PPM)) {
       throw new RangeError(`a clock cannot gain ${ppm} ppm: ${MAX_RATE_PPM} is the limit`);
     }
-    this.settled = this.at(trueTime);
+    this.base = this.at(trueTime);
     this.since = trueTime;
     this.ppm = ppm;
   }

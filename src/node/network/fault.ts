@@ -2,8 +2,8 @@ import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { LinkRule } from './link-rule.ts';
 
 /**
- * What can go wrong, in a class and in every simulator. Other types add where and when it happens: the README of this
- * folder lists them.
+ * The faults that a teacher or a simulator can inject. The field `do` names the fault. Other types add where and when
+ * it happens, and the README of this folder lists them.
  */
 export type Fault = NodeFault | NetworkFault | MessageFault;
 
@@ -19,16 +19,19 @@ export type NodeFault =
   /** The node's clocks run fast, or slow if `ppm` is negative. */
   | { readonly do: 'drift'; readonly ppm: number; readonly forMs: Milliseconds };
 
-/** `Node` is how nodes are named: by id, or by index in a simulated class that doesn't exist yet. */
+/** `Node` is the type that names a node: its id, or its index in a simulation whose nodes have no ids yet. */
 export type NetworkFault<Node = NodeId> =
   /** Each rule applies to one direction of a link. */
   | { readonly do: 'links'; readonly rules: readonly (Omit<LinkRule, 'from' | 'to'> & { from: Node; to: Node })[] }
-  /** Separates the named nodes that share no group. */
+  /** Separates the listed nodes that share no group. `cut` closes their links, and `blackhole` silently drops all. */
   | { readonly do: 'partition'; readonly groups: readonly (readonly Node[])[]; readonly style: 'cut' | 'blackhole' };
 
-/** What can happen to a message in transit. `deliver` undoes its loss. The stream lane loses and repeats nothing. */
-export const ON_THE_WAY = ['lose', 'deliver', 'delay', 'repeat'] as const;
+/**
+ * The faults of one message in transit. `deliver` lets a message arrive that would have been lost. Messages on the
+ * reliable stream can't be lost or repeated in this way.
+ */
+export const MESSAGE_FAULTS = ['lose', 'deliver', 'delay', 'repeat'] as const;
 
 export interface MessageFault {
-  readonly do: (typeof ON_THE_WAY)[number];
+  readonly do: (typeof MESSAGE_FAULTS)[number];
 }

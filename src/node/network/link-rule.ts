@@ -4,27 +4,32 @@ import { MAX_FRAME_BYTES } from '../wire/lane.ts';
 import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 
-/** Schemas for the fields of a teacher's faults. All are optional, and an error names its field. */
+/**
+ * Link rules: the faults that a teacher injects into one direction of a link, such as latency, loss or a bandwidth
+ * limit. This file validates, normalises and combines them. `shaper.ts` applies them to frames (encoded messages).
+ */
 
-export const flag = (field: string) => v.optional(v.boolean(`${field} must be true or false`));
+// Builders of schemas for a fault's fields. `field` is the name that the error message shows.
 
-export const within = (text: string, min: number, max: number) =>
-  v.pipe(v.number(text), v.minValue(min, text), v.maxValue(max, text));
+export const flagField = (field: string) => v.optional(v.boolean(`${field} must be true or false`));
+
+export const numberInRange = (errorText: string, min: number, max: number) =>
+  v.pipe(v.number(errorText), v.minValue(min, errorText), v.maxValue(max, errorText));
 
 export const numberField = (field: string, min: number, max: number) =>
-  v.optional(within(`${field} must be a number from ${min} to ${max}`, min, max));
+  v.optional(numberInRange(`${field} must be a number from ${min} to ${max}`, min, max));
 
-export const probability = (field: string) => numberField(field, 0, 1);
+export const probabilityField = (field: string) => numberField(field, 0, 1);
 
-export function whole(field: string, min: number, max: number) {
-  const text = `${field} must be a whole number from ${min} to ${max}`;
-  return v.pipe(v.number(text), v.integer(text), v.minValue(min, text), v.maxValue(max, text));
+export function integerInRange(field: string, min: number, max: number) {
+  const errorText = `${field} must be a whole number from ${min} to ${max}`;
+  return v.pipe(v.number(errorText), v.integer(errorText), v.minValue(min, errorText), v.maxValue(max, errorText));
 }
 
-/** Nobody in a class waits longer for a frame. A teacher who wants more should use a blackhole. */
+/** The longest latency. Nobody in a class would wait longer for a frame, so a blackhole serves for anything more. */
 export const MAX_LATENCY_MS: Milliseconds = 60_000;
 
-/** How far frames may stray from the mean latency, as a share of it. */
+/** For each latency distribution, the largest `jitterMs` as a multiple of `latencyMs`. */
 const MAX_JITTER = {
   /** With more, frames would arrive before they were sent. */
   uniform: 1,
@@ -50,35 +55,45 @@ export const MAX_LOSS_BURST = 1_000;
 const fieldsSchema = v.strictObject({
   from: nodeIdSchema,
   to: nodeIdSchema,
-  cut: flag('cut'),
-  blackhole: flag('blackhole'),
+  /** Nothing gets through, and the sender knows it. */
+  cut: flagField('cut'),
+  /** The link stays open, but everything vanishes. */
+  blackhole: flagField('blackhole'),
+  /** The mean delay. `jitterMs` is its spread, and `latencyShape` its distribution. */
   latencyMs: numberField('latencyMs', 0, MAX_LATENCY_MS),
   jitterMs: numberField('jitterMs', 0, MAX_LATENCY_MS * MAX_JITTER['long-tailed']),
   latencyShape: v.optional(v.picklist(['uniform', 'normal', 'long-tailed'])),
-  loss: probability('loss'),
+  loss: probabilityField('loss'),
+  /** The mean number of frames that are lost in a row. Without it, losses are independent. */
   lossBurst: numberField('lossBurst', 1, MAX_LOSS_BURST),
-  duplicate: probability('duplicate'),
-  reorder: probability('reorder'),
+  duplicate: probabilityField('duplicate'),
+  /** The share of frames that are held back for `reorderMs`, so that later ones overtake them. */
+  reorder: probabilityField('reorder'),
   reorderMs: numberField('reorderMs', 1, MAX_LATENCY_MS),
-  corrupt: probability('corrupt'),
+  /** The share of frames that arrive with flipped bits. */
+  corrupt: probabilityField('corrupt'),
+  /** A bandwidth limit: a token bucket of `burstBytes`, behind a queue of `queueBytes`. */
   bytesPerSecond: numberField('bytesPerSecond', MIN_BYTES_PER_SECOND, MAX_BYTES_PER_SECOND),
   queueBytes: numberField('queueBytes', 0, MAX_QUEUE_BYTES),
   burstBytes: numberField('burstBytes', 0, MAX_QUEUE_BYTES),
 });
 
-/** Faults of one direction of a link. README.md explains the fields. */
-export type Rule = Omit<v.InferOutput<typeof fieldsSchema>, 'from' | 'to'>;
+/** The faults of a `LinkRule`, without the nodes that it applies to. */
+export type LinkFaults = Omit<v.InferOutput<typeof fieldsSchema>, 'from' | 'to'>;
 
-function longestJitterMs({ latencyMs = 0, latencyShape = 'uniform' }: Rule): Milliseconds {
+function maxJitterMs({ latencyMs = 0, latencyShape = 'uniform' }: LinkFaults): Milliseconds {
   return latencyMs * MAX_JITTER[latencyShape];
 }
 
-/** The mean gap between bursts is at least one frame, so a high loss needs long bursts. */
-function burstFits({ loss = 0, lossBurst }: Rule): boolean {
+/**
+ * Whether `lossBurst` is possible with this `loss`. Bursts are at least one frame apart, so a high loss needs long
+ * bursts.
+ */
+function burstFits({ loss = 0, lossBurst }: LinkFaults): boolean {
   return lossBurst === undefined || (loss < 1 && loss / (1 - loss) <= lossBurst);
 }
 
-function queueEmptiesInTime({ bytesPerSecond, queueBytes = 0, burstBytes = 0 }: Rule): boolean {
+function queueEmptiesInTime({ bytesPerSecond, queueBytes = 0, burstBytes = 0 }: LinkFaults): boolean {
   if (bytesPerSecond === undefined) return true;
   return Math.max(queueBytes, burstBytes) * 1000 <= bytesPerSecond * MAX_QUEUE_MS;
 }
@@ -87,7 +102,7 @@ export const linkRuleSchema = v.pipe(
   fieldsSchema,
   v.check(({ from, to }) => from !== to, 'a link leads from one node to another'),
   v.check(
-    (rule) => (rule.jitterMs ?? 0) <= longestJitterMs(rule),
+    (rule) => (rule.jitterMs ?? 0) <= maxJitterMs(rule),
     'jitterMs may be latencyMs at most, a third of it for normal, three times it for long-tailed',
   ),
   v.check((rule) => burstFits(rule), 'lossBurst needs loss / (1 - loss) or more, and a loss below 1'),
@@ -104,23 +119,23 @@ export const linkRuleSchema = v.pipe(
 export type LinkRule = v.InferOutput<typeof linkRuleSchema>;
 
 /**
- * Two nodes keep their link if they share a group. A node in two groups is a bridge. A node in none keeps all its
- * links.
+ * The rules that partition the network. Two nodes keep their link if they share a group. A node in two groups is a
+ * bridge, and a node in none keeps all its links.
  *
  * @param style `cut` closes connections, and both ends notice; `blackhole` silently drops everything
  */
 export function partition(groups: readonly (readonly NodeId[])[], style: 'cut' | 'blackhole'): readonly LinkRule[] {
   const ids = [...new Set(groups.flat())];
   return ids.flatMap((from) => {
-    const together = new Set<NodeId>();
-    for (const group of groups) if (group.includes(from)) for (const id of group) together.add(id);
-    return ids.filter((to) => !together.has(to)).map((to) => ({ from, to, [style]: true }));
+    const groupMates = new Set<NodeId>();
+    for (const group of groups) if (group.includes(from)) for (const id of group) groupMates.add(id);
+    return ids.filter((to) => !groupMates.has(to)).map((to) => ({ from, to, [style]: true }));
   });
 }
 
 /**
- * Two rules for every direction in a full room: a partition, and a slow link. `MAX_ROOM_STATE_CHARACTERS` limits their
- * size, too.
+ * Enough for two rules, such as a partition and a slow link, on every direction of every link in a full room.
+ * `MAX_ROOM_STATE_CHARACTERS` limits their total size, too.
  */
 export const MAX_RULES = 2 * MAX_CAPACITY * (MAX_CAPACITY - 1);
 
@@ -135,47 +150,47 @@ export interface VersionedRules {
 }
 
 /**
- * Equal sets of rules are equal as JSON in this form: sorted by sender and receiver, fields in alphabetical order,
- * without those that change nothing.
+ * The canonical form, in which equal sets of rules give equal JSON: sorted by sender and receiver, with fields in
+ * alphabetical order, and without fields or rules that have no effect.
  */
 export function canonicalRules(rules: readonly LinkRule[]): readonly LinkRule[] {
   return rules
     .map(effectiveRule)
-    .filter((rule) => Object.keys(rule).length > 2)
+    .filter((rule) => Object.keys(rule).length > 2) // More than `from` and `to`.
     .map((rule) => ({ rule, key: `${rule.from}${rule.to}${JSON.stringify(rule)}` }))
     .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
     .map(({ rule }) => rule);
 }
 
 /** The rule without the fields that change nothing. */
-export function effectiveRule<Fields extends Rule>(rule: Fields): Fields {
+export function effectiveRule<Fields extends LinkFaults>(rule: Fields): Fields {
   return effectiveFields(rule, (field) => {
-    const cause = DETAIL_OF[field as keyof Rule];
-    if (cause !== undefined && (rule[cause] ?? 0) === 0) return true;
-    // An empty queue does have an effect: nothing may wait.
-    return isNothing(rule[field]) && !(field === 'queueBytes' && rule.queueBytes === 0);
+    const mainField = DEPENDS_ON[field as keyof LinkFaults];
+    if (mainField !== undefined && (rule[mainField] ?? 0) === 0) return true;
+    // `queueBytes: 0` does have an effect: nothing may wait.
+    return isOff(rule[field]) && !(field === 'queueBytes' && rule.queueBytes === 0);
   });
 }
 
-/** Fields that only matter if another one is set. */
-const DETAIL_OF: { readonly [field in keyof Rule]?: keyof Rule } = {
+/** Each field on the left only has an effect if the one on the right is set. */
+const DEPENDS_ON: { readonly [field in keyof LinkFaults]?: keyof LinkFaults } = {
   latencyShape: 'jitterMs',
   lossBurst: 'loss',
   reorderMs: 'reorder',
 };
 
-const isNothing = (value: unknown) => value === undefined || value === false || value === 0;
+const isOff = (value: unknown) => value === undefined || value === false || value === 0;
 
 /** Only the fields that have an effect, in alphabetical order. */
 export function effectiveFields<Fields extends object>(
   settings: Fields,
-  hasNoEffect: (field: keyof Fields) => boolean = (field) => isNothing(settings[field]),
+  hasNoEffect: (field: keyof Fields) => boolean = (field) => isOff(settings[field]),
 ): Fields {
-  const all = Object.keys(settings) as (keyof Fields & string)[];
-  const isCanonical = all.every((field, i) => !hasNoEffect(field) && (i === 0 || all[i - 1]! < field));
-  // Avoid copying: splitting a lecture takes ten thousand rules, and the server already sends them in canonical form.
+  const fieldNames = Object.keys(settings) as (keyof Fields & string)[];
+  const isCanonical = fieldNames.every((field, i) => !hasNoEffect(field) && (i === 0 || fieldNames[i - 1]! < field));
+  // Avoid copying: partitioning the largest room takes ten thousand rules, and the server sends them in canonical form.
   if (isCanonical) return settings;
-  const fields = all.filter((field) => !hasNoEffect(field));
+  const fields = fieldNames.filter((field) => !hasNoEffect(field));
   return Object.fromEntries(fields.sort().map((field) => [field, settings[field]])) as Fields;
 }
 
@@ -186,27 +201,27 @@ export function effectiveFields<Fields extends object>(
 export const DEFAULT_REORDER_MS: Milliseconds = 100;
 
 /** The rule that has the effect of both rules on one direction. */
-export function compose(a: Rule, b: Rule): Rule {
+export function compose(a: LinkFaults, b: LinkFaults): LinkFaults {
   const slower = (a.bytesPerSecond ?? Infinity) <= (b.bytesPerSecond ?? Infinity) ? a : b;
-  const wider = (a.jitterMs ?? 0) >= (b.jitterMs ?? 0) ? a : b;
+  const moreJittery = (a.jitterMs ?? 0) >= (b.jitterMs ?? 0) ? a : b;
   const latencyMs = (a.latencyMs ?? 0) + (b.latencyMs ?? 0);
   const jitterMs = (a.jitterMs ?? 0) + (b.jitterMs ?? 0);
-  const { latencyShape } = wider;
-  const loss = either(a.loss, b.loss);
+  const { latencyShape } = moreJittery;
+  const loss = probabilityOfEither(a.loss, b.loss);
   const lossBurst = a.lossBurst ?? b.lossBurst;
-  const heldMs = ({ reorder, reorderMs = DEFAULT_REORDER_MS }: Rule) => (reorder ? reorderMs : 0);
-  return effectiveRule<Rule>({
+  const reorderDelayMs = ({ reorder, reorderMs = DEFAULT_REORDER_MS }: LinkFaults) => (reorder ? reorderMs : 0);
+  return effectiveRule<LinkFaults>({
     cut: a.cut || b.cut,
     blackhole: a.blackhole || b.blackhole,
     latencyMs,
-    jitterMs: Math.min(jitterMs, longestJitterMs({ latencyMs, latencyShape })),
+    jitterMs: Math.min(jitterMs, maxJitterMs({ latencyMs, latencyShape })),
     latencyShape,
     loss,
     lossBurst: burstFits({ loss, lossBurst }) ? lossBurst : undefined,
-    duplicate: either(a.duplicate, b.duplicate),
-    reorder: either(a.reorder, b.reorder),
-    reorderMs: Math.max(heldMs(a), heldMs(b)),
-    corrupt: either(a.corrupt, b.corrupt),
+    duplicate: probabilityOfEither(a.duplicate, b.duplicate),
+    reorder: probabilityOfEither(a.reorder, b.reorder),
+    reorderMs: Math.max(reorderDelayMs(a), reorderDelayMs(b)),
+    corrupt: probabilityOfEither(a.corrupt, b.corrupt),
     bytesPerSecond: slower.bytesPerSecond,
     queueBytes: slower.queueBytes,
     burstBytes: slower.burstBytes,
@@ -214,13 +229,14 @@ export function compose(a: Rule, b: Rule): Rule {
 }
 
 /** The probability that at least one of two independent things happens. */
-function either(p = 0, q = 0): number {
+function probabilityOfEither(p = 0, q = 0): number {
   return p + q - p * q;
 }
 
+/** One version of a room's link rules, indexed by direction. Several rules for the same direction are composed. */
 export class LinkRules {
   readonly version: number;
-  private readonly bySender = new Map<NodeId, Map<NodeId, Rule>>();
+  private readonly bySender = new Map<NodeId, Map<NodeId, LinkFaults>>();
 
   constructor({ version, rules }: VersionedRules = { version: 0, rules: [] }) {
     this.version = version;
@@ -232,7 +248,7 @@ export class LinkRules {
     }
   }
 
-  rule(from: NodeId, to: NodeId): Rule | undefined {
+  rule(from: NodeId, to: NodeId): LinkFaults | undefined {
     return this.bySender.get(from)?.get(to);
   }
 

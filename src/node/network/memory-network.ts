@@ -1,16 +1,23 @@
 import type { Transport, TransportListener } from '../runtime/environment.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { type Lane, MAX_CARRIED_BYTES, type SendOutcome } from '../wire/lane.ts';
-import { MAX_QUEUE_BYTES, type Rule, type VersionedRules } from './link-rule.ts';
+import { MAX_QUEUE_BYTES, type LinkFaults, type VersionedRules } from './link-rule.ts';
 import { type RandomSource, type Shaper, Shapers } from './shaper.ts';
 
-/** Callbacks for the same time run in the order they were requested. */
+/**
+ * A network in memory, for the simulator and for tests. It carries frames (encoded messages) in virtual time. Link
+ * rules, which are injected faults such as latency and loss, act on it as they do on real links.
+ */
+
+/** Virtual time. Callbacks for the same time run in the order they were requested. */
 export interface Scheduler {
   now(): Milliseconds;
   at(time: Milliseconds, callback: () => void): void;
 }
 
-/** How long a frame takes without rules. Datagrams can overtake each other, and `Infinity` loses one. */
+/**
+ * The network's own latency for a frame, before any rule. Datagrams can overtake each other, and `Infinity` loses one.
+ */
 export type Delay = (from: NodeId, to: NodeId, lane: Lane, bytes: number) => Milliseconds;
 
 /** A frame that leaves now, and what the rules do to it. */
@@ -20,40 +27,41 @@ export interface Departure {
   readonly lane: Lane;
   readonly frame: Uint8Array;
   readonly sentAt: Milliseconds;
-  /** One time for each copy. None if the rules lose it. */
+  /** When each copy would arrive under the rules: none if they lose the frame, and two if they duplicate it. */
   readonly arrivals: readonly Milliseconds[];
   /** When the frame would arrive if no rule lost it. */
-  readonly unlostAt: Milliseconds;
+  readonly intactArrival: Milliseconds;
   readonly isBlackholed: boolean;
 }
 
-/** Decides when the copies of a frame arrive, whatever the rules say. Null if they should decide. */
+/**
+ * Lets a simulation override the rules for one frame. Returns the arrival time of each copy, or null to follow the
+ * rules.
+ */
 export type Steer = (departure: Departure) => readonly Milliseconds[] | null;
 
+/** One direction of a link. */
 interface Direction {
   readonly from: MemoryTransport;
   readonly to: MemoryTransport;
   /** Undefined while this direction has no rule. */
-  rule: Rule | undefined;
-  /** Null until this direction has had a rule. */
+  rule: LinkFaults | undefined;
+  /** Applies the rule to each frame. Null until this direction has had a rule. */
   shaper: Shaper | null;
   inFlightBytes: number;
   /** When the last stream frame arrives: the next one can't be earlier. */
-  streamArrival: Milliseconds;
+  lastStreamArrival: Milliseconds;
   open: boolean;
 }
 
-/**
- * The simulator's network. It carries frames between `MemoryTransport`s in virtual time, under the same link rules as
- * real links.
- */
+/** Connects `MemoryTransport`s, and delivers their frames. */
 export class MemoryNetwork {
   private readonly scheduler: Scheduler;
   private readonly delay: Delay;
   private readonly steer: Steer;
   private readonly shapers: Shapers;
   private readonly directions = new Set<Direction>();
-  /** Pairs without a link because of a cut. */
+  /** The pairs whose link a rule has cut, by `pairKey`. They're connected again when the rule is gone. */
   private readonly cutPairs = new Map<string, readonly [MemoryTransport, MemoryTransport]>();
 
   constructor(scheduler: Scheduler, delay: Delay = () => 1, random: RandomSource, steer: Steer = () => null) {
@@ -67,7 +75,7 @@ export class MemoryNetwork {
     return new MemoryTransport(self, this);
   }
 
-  /** Returns false if a rule cuts the link, which then opens when the cut heals. */
+  /** Opens a link. Returns false if a rule cuts it: then it opens as soon as that rule is gone. */
   connect(a: MemoryTransport, b: MemoryTransport): boolean {
     if (a.hasLink(b.self)) return true;
     for (const { self, started } of [a, b]) {
@@ -82,14 +90,14 @@ export class MemoryNetwork {
     return true;
   }
 
-  /** Loses the link's frames in flight. */
+  /** Closes a link, and loses its frames in flight. */
   disconnect(a: MemoryTransport, b: MemoryTransport, reason: string): void {
     this.cutPairs.delete(pairKey(a, b));
     this.closeDirection(a, b, reason);
     this.closeDirection(b, a, reason);
   }
 
-  /** Also forgets links that would reopen when a cut heals. */
+  /** Closes all links of a transport, and forgets those that would reopen when a cut ends. */
   disconnectAll(transport: MemoryTransport, reason: string): void {
     for (const [key, pair] of this.cutPairs) if (pair.includes(transport)) this.cutPairs.delete(key);
     for (const { from, to } of this.directions) {
@@ -97,10 +105,10 @@ export class MemoryNetwork {
     }
   }
 
-  /** Returns false, without any effect, if the rules aren't newer than the current ones. */
-  setRules(roomState: VersionedRules): boolean {
+  /** Replaces the link rules. Returns false, without any effect, if they aren't newer than the current ones. */
+  setRules(newRules: VersionedRules): boolean {
     const now = this.scheduler.now();
-    if (!this.shapers.adopt(roomState, now)) return false;
+    if (!this.shapers.adopt(newRules, now)) return false;
     const { rules } = this.shapers;
     for (const direction of this.directions) {
       const { from, to } = direction;
@@ -127,6 +135,7 @@ export class MemoryNetwork {
     this.scheduler.at(this.scheduler.now(), callback);
   }
 
+  /** Schedules the delivery of a frame, after the network's delay and the rule's faults. */
   carry(direction: Direction, frame: Uint8Array, lane: Lane): SendOutcome {
     if (direction.inFlightBytes + frame.length > MAX_QUEUE_BYTES) return 'overflow';
     const delay = this.delay(direction.from.self, direction.to.self, lane, frame.length);
@@ -141,30 +150,30 @@ export class MemoryNetwork {
     };
     if (dropped === 'overflow') return 'overflow';
     // This runs for every frame. In Node 20, an object that begins with a spread takes a hundred times as long.
-    const steered = this.steer({
+    const steeredArrivals = this.steer({
       from: direction.from.self,
       to: direction.to.self,
       lane,
       frame,
       sentAt: now,
       arrivals: copies.map(({ at }) => at + delay),
-      unlostAt: now + delay + (direction.rule?.latencyMs ?? 0),
+      intactArrival: now + delay + (direction.rule?.latencyMs ?? 0),
       isBlackholed: dropped === 'blackhole',
     });
-    if (steered) for (const at of steered) this.deliverAt(at, direction, frame.slice(), lane, true);
+    if (steeredArrivals) for (const at of steeredArrivals) this.deliverAt(at, direction, frame.slice(), lane, true);
     else for (const { at, bytes } of copies) this.deliverAt(at + delay, direction, bytes, lane, false);
     return 'sent';
   }
 
   private deliverAt(time: Milliseconds, direction: Direction, frame: Uint8Array, lane: Lane, isSteered: boolean): void {
     if (time === Infinity) return;
-    if (lane === 'stream') direction.streamArrival = Math.max(time, direction.streamArrival);
+    if (lane === 'stream') direction.lastStreamArrival = Math.max(time, direction.lastStreamArrival);
     direction.inFlightBytes += frame.length;
-    this.scheduler.at(lane === 'stream' ? direction.streamArrival : time, () => {
+    this.scheduler.at(lane === 'stream' ? direction.lastStreamArrival : time, () => {
       direction.inFlightBytes -= frame.length;
       // Rules may have changed while it was in flight.
-      const isSwallowed = !isSteered && (direction.rule?.cut || direction.rule?.blackhole);
-      if (direction.open && !isSwallowed) direction.to.deliver(direction.from.self, frame, lane);
+      const isBlocked = !isSteered && (direction.rule?.cut || direction.rule?.blackhole);
+      if (direction.open && !isBlocked) direction.to.deliver(direction.from.self, frame, lane);
     });
   }
 
@@ -173,7 +182,7 @@ export class MemoryNetwork {
     const rule = this.shapers.rules.rule(from.self, to.self);
     const shaper = this.shapers.get(from.self, to.self, now);
     shaper?.reopen(now);
-    const direction = { from, to, rule, shaper, inFlightBytes: 0, streamArrival: now, open: true };
+    const direction = { from, to, rule, shaper, inFlightBytes: 0, lastStreamArrival: now, open: true };
     this.directions.add(direction);
     from.attach(direction);
   }
@@ -188,12 +197,13 @@ function pairKey(a: MemoryTransport, b: MemoryTransport): string {
   return [a.self, b.self].sort().join(' ');
 }
 
+/** One node's end of a `MemoryNetwork`. */
 export class MemoryTransport implements Transport {
   readonly self: NodeId;
   private readonly network: MemoryNetwork;
   private listener: TransportListener | null = null;
-  /** The outgoing direction (`way`) of each link, and whether the listener has been told that it's `up`. */
-  private readonly links = new Map<NodeId, { readonly way: Direction; up: boolean }>();
+  /** By neighbour. `up` says whether the listener has been told that the link is open. */
+  private readonly links = new Map<NodeId, { readonly outgoing: Direction; up: boolean }>();
 
   /** The result of `neighbours`, which is called far more often than links change. */
   private cachedNeighbours: readonly NodeId[] | null = null;
@@ -213,9 +223,7 @@ export class MemoryTransport implements Transport {
   }
 
   neighbours(): readonly NodeId[] {
-    this.cachedNeighbours ??= [...this.links.values()]
-      .filter(({ up }) => up)
-      .map(({ way: direction }) => direction.to.self);
+    this.cachedNeighbours ??= [...this.links.values()].filter(({ up }) => up).map(({ outgoing }) => outgoing.to.self);
     return this.cachedNeighbours;
   }
 
@@ -223,7 +231,7 @@ export class MemoryTransport implements Transport {
     const link = this.links.get(to);
     if (link?.up !== true) return 'no-link';
     if (frame.length > MAX_CARRIED_BYTES[lane]) return 'too-large';
-    return this.network.carry(link.way, frame, lane);
+    return this.network.carry(link.outgoing, frame, lane);
   }
 
   hasLink(to: NodeId): boolean {
@@ -237,7 +245,7 @@ export class MemoryTransport implements Transport {
   // For `MemoryNetwork` only.
 
   attach(direction: Direction): void {
-    const link = { way: direction, up: false };
+    const link = { outgoing: direction, up: false };
     this.links.set(direction.to.self, link);
     this.network.soon(() => {
       if (!direction.open) return;
@@ -247,14 +255,14 @@ export class MemoryTransport implements Transport {
     });
   }
 
-  detach(from: NodeId, reason: string): Direction | undefined {
-    const link = this.links.get(from);
+  detach(peer: NodeId, reason: string): Direction | undefined {
+    const link = this.links.get(peer);
     if (link === undefined) return undefined;
-    this.links.delete(from);
+    this.links.delete(peer);
     this.cachedNeighbours = null;
-    link.way.open = false;
-    if (link.up) this.network.soon(() => this.listener?.down(from, reason));
-    return link.way;
+    link.outgoing.open = false;
+    if (link.up) this.network.soon(() => this.listener?.down(peer, reason));
+    return link.outgoing;
   }
 
   deliver(from: NodeId, frame: Uint8Array, lane: Lane): void {

@@ -3,77 +3,88 @@ import type { Milliseconds } from '../vocabulary.ts';
 import { MAX_PAUSE_MS } from '../wire/signaling-limits.ts';
 import { nodeIdSchema } from '../wire/signaling-messages.ts';
 import type { FaultNamed } from './fault.ts';
-import { numberField, flag, probability, within } from './link-rule.ts';
+import { numberField, flagField, probabilityField, numberInRange } from './link-rule.ts';
 
-/** A day: a larger error would show nothing new. */
-export const MAX_WALL_OFFSET_MS: Milliseconds = 86_400_000;
+/**
+ * What a teacher can do to a single node. A condition is a fault that lasts until it's changed, such as a wrong clock.
+ * An order is carried out once, such as a crash.
+ */
 
-/** A tenth, a hundred times worse than any quartz: a class sees it within a minute. */
+/** The largest error of a wall clock is a day. A larger one would teach nothing new. */
+export const MAX_CLOCK_OFFSET_MS: Milliseconds = 86_400_000;
+
+/** The largest drift is 10%, far worse than any quartz, so that a class can see it within a minute. */
 export const MAX_DRIFT_PPM = 100_000;
 
-/** At ten frames a second, a slower node would never catch up. */
+/** The longest time that a slow node may take for one message. Even at this limit, it falls hopelessly behind. */
 export const MAX_SLOW_MS: Milliseconds = 5_000;
 
 export const nodeConditionSchema = v.strictObject({
   id: nodeIdSchema,
-  /** Unplugged by the teacher, whatever its student does with the plug. */
-  unplugged: flag('unplugged'),
-  wallOffsetMs: numberField('wallOffsetMs', -MAX_WALL_OFFSET_MS, MAX_WALL_OFFSET_MS),
+  /** The teacher has disconnected the node from all others, and its student can't plug it back in. */
+  unplugged: flagField('unplugged'),
+  /** How far the node's wall clock is set ahead. */
+  wallOffsetMs: numberField('wallOffsetMs', -MAX_CLOCK_OFFSET_MS, MAX_CLOCK_OFFSET_MS),
   driftPpm: numberField('driftPpm', -MAX_DRIFT_PPM, MAX_DRIFT_PPM),
-  /** The share of frames that it silently fails to send, or to receive. */
-  sendOmission: probability('sendOmission'),
-  receiveOmission: probability('receiveOmission'),
-  /** How long it takes to handle each frame. */
+  /** The shares of messages that the node silently fails to send, and to receive. */
+  sendOmission: probabilityField('sendOmission'),
+  receiveOmission: probabilityField('receiveOmission'),
+  /** How long the node takes to handle each message. */
   slowMs: numberField('slowMs', 0, MAX_SLOW_MS),
 });
 export type NodeCondition = v.InferOutput<typeof nodeConditionSchema>;
 
-const to = { id: nodeIdSchema };
+/** The node that an order is for. */
+const target = { id: nodeIdSchema };
 
-const JUMP_ERROR = `wallJumpMs must be a number from ${-MAX_WALL_OFFSET_MS} to ${MAX_WALL_OFFSET_MS}`;
-/** The most edits in one order: enough for a few sentences. Longer texts take several orders. */
+const JUMP_ERROR = `wallJumpMs must be a number from ${-MAX_CLOCK_OFFSET_MS} to ${MAX_CLOCK_OFFSET_MS}`;
+/** The most edits of the shared board in one order: enough for a few sentences. Longer texts take several orders. */
 export const MAX_ORDERED_ACTIONS = 64;
 
 const ACTIONS_ERROR = `actions must be a list of ${MAX_ORDERED_ACTIONS} edits at most`;
 
-const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(280, 'text is too long'));
+/** The longest text of a rumour or a note, in characters. */
+const MAX_TEXT_LENGTH = 280;
+
+const textSchema = v.pipe(v.string('text must be a text'), v.maxLength(MAX_TEXT_LENGTH, 'text is too long'));
 
 const PAUSE_ERROR = `pauseMs must be a number from 1 to ${MAX_PAUSE_MS}`;
 
-/** An order that one node carries out once, such as a fault. It isn't part of the room's state. */
+/** An order that one node carries out once. The field `do` says which. It isn't kept in the room state. */
 export const nodeOrderSchema = v.variant('do', [
   v.object({
-    ...to,
+    ...target,
     do: v.literal('jump'),
-    byMs: within(JUMP_ERROR, -MAX_WALL_OFFSET_MS, MAX_WALL_OFFSET_MS),
+    byMs: numberInRange(JUMP_ERROR, -MAX_CLOCK_OFFSET_MS, MAX_CLOCK_OFFSET_MS),
   }) satisfies v.GenericSchema<unknown, FaultNamed<'jump'>>,
   v.object({
-    ...to,
+    ...target,
     do: v.literal('pause'),
-    ms: within(PAUSE_ERROR, 1, MAX_PAUSE_MS),
+    ms: numberInRange(PAUSE_ERROR, 1, MAX_PAUSE_MS),
   }) satisfies v.GenericSchema<unknown, FaultNamed<'pause'>>,
   v.object({
-    ...to,
+    ...target,
     do: v.literal('crash'),
-    forMs: v.optional(within(PAUSE_ERROR, 0, MAX_PAUSE_MS)),
+    /** The node restarts after this time. Without it, the node stays down. */
+    forMs: v.optional(numberInRange(PAUSE_ERROR, 0, MAX_PAUSE_MS)),
     keepDisk: v.optional(v.boolean('keepDisk must be true or false')),
-    /** Only crash once it has sent a message of this kind. */
+    /** Delays the crash until the node has sent a message of this type. */
     onceSent: v.optional(v.string()),
   }) satisfies v.GenericSchema<unknown, FaultNamed<'crash'>>,
-  /** Decides in a lab for its student. The lab checks the choice. */
-  v.object({ ...to, do: v.literal('decide'), question: v.string(), choice: v.unknown() }),
-  /** Edits the shared board for its student. The board checks the edits. */
+  /** Makes a choice in a lab (a class experiment) on behalf of the node's student. The lab validates it. */
+  v.object({ ...target, do: v.literal('decide'), question: v.string(), choice: v.unknown() }),
+  /** Edits the shared board on behalf of the node's student. The board validates the edits. */
   v.object({
-    ...to,
+    ...target,
     do: v.literal('edit'),
     actions: v.pipe(v.array(v.unknown(), ACTIONS_ERROR), v.maxLength(MAX_ORDERED_ACTIONS, ACTIONS_ERROR)),
   }),
-  /** Starts a rumour, or writes a note to another node, for its student. */
-  v.object({ ...to, do: v.literal('rumour'), text: textSchema }),
-  v.object({ ...to, do: v.literal('note'), text: textSchema, to: nodeIdSchema }),
+  /** Starts a rumour, or writes a note to the node `to`, on behalf of the node's student. */
+  v.object({ ...target, do: v.literal('rumour'), text: textSchema }),
+  v.object({ ...target, do: v.literal('note'), text: textSchema, to: nodeIdSchema }),
   /** Restarts a node. If it's running, it crashes first. */
   v.object({
-    ...to,
+    ...target,
     do: v.literal('restart'),
     keepDisk: v.boolean('keepDisk must be true or false'),
   }),

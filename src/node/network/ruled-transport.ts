@@ -4,34 +4,39 @@ import { type Timer, TimerQueue } from '../runtime/timer-queue.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { LABEL_BYTES, type Lane, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES, type SendOutcome } from '../wire/lane.ts';
 import { MAX_CAPACITY } from '../wire/signaling-limits.ts';
-import { type LinkRules, MAX_QUEUE_BYTES, MAX_QUEUE_MS, type Rule, type VersionedRules } from './link-rule.ts';
+import { type LinkRules, MAX_QUEUE_BYTES, MAX_QUEUE_MS, type LinkFaults, type VersionedRules } from './link-rule.ts';
 import type { NodeCondition } from './node-condition.ts';
 import { happens, type RandomSource, type Shaper, Shapers, BandwidthLimit } from './shaper.ts';
 
-/** The part of a room's state that acts on frames. */
-interface NetworkInForce extends VersionedRules {
+/** The part of the room state that acts on frames: the link rules, and each node's own faults (conditions). */
+interface RoomFaults extends VersionedRules {
   readonly conditions: readonly NodeCondition[];
 }
 
-/** `after` never calls back immediately. */
+/** A clock and its timers. `after` never calls back synchronously. */
 interface Timing {
   now(): Milliseconds;
   after(delayMs: Milliseconds, callback: () => void): Cancel;
 }
 
 /**
- * Applies a teacher's rules to any transport. The sender obeys them, and the receiver checks that it did. README.md has
- * RULED-1 to RULED-10.
+ * Injects a teacher's faults into any transport. Link rules delay, lose, duplicate, damage or throttle the frames
+ * (encoded messages) of one direction, and a node's condition makes it omit frames or read them slowly.
+ *
+ * The sender applies the rules, and labels each frame with their version. The receiver enforces what it can, so that a
+ * manipulated tab can't get past a cut, a blackhole or a bandwidth limit.
  */
 export class RuledTransport implements Transport {
   private readonly inner: Transport;
   private readonly timing: Timing;
-  /** Frames to send or read later. Keeps their order even if timers are coarse. */
-  private readonly due: TimerQueue;
+  /**
+   * The timers of all frames that are sent or read later. One queue keeps their order even if real timers are coarse.
+   */
+  private readonly timers: TimerQueue;
   private readonly shapers: Shapers;
   private readonly sendOmissions: RandomSource;
   private readonly receiveOmissions: RandomSource;
-  private readonly known = new Map<NodeId, Neighbour>();
+  private readonly peers = new Map<NodeId, Neighbour>();
   private readonly reader: SlowReader;
   private condition: Partial<NodeCondition> = {};
   private listener: TransportListener | null = null;
@@ -43,13 +48,13 @@ export class RuledTransport implements Transport {
     this.sendOmissions = random.fork('send omission');
     this.receiveOmissions = random.fork('receive omission');
     let cancel: Cancel = () => {};
-    this.due = new TimerQueue((moment) => {
+    this.timers = new TimerQueue((moment) => {
       cancel();
       if (moment === null) return;
       const delayMs = Math.max(0, moment - timing.now());
-      cancel = timing.after(delayMs, () => this.due.wake(timing.now()));
+      cancel = timing.after(delayMs, () => this.timers.wake(timing.now()));
     });
-    this.reader = new SlowReader(this.due, timing, (...all) => this.listener?.receive(...all));
+    this.reader = new SlowReader(this.timers, timing, (...arrival) => this.listener?.receive(...arrival));
   }
 
   get self(): NodeId {
@@ -64,7 +69,7 @@ export class RuledTransport implements Transport {
     return this.shapers.rules;
   }
 
-  /** When a node restarts, frames meant for the earlier incarnation are dropped. */
+  /** Also drops the frames that still wait, because they're from before the node restarted. */
   start(listener: TransportListener): void {
     this.clear();
     this.listener = listener;
@@ -75,7 +80,7 @@ export class RuledTransport implements Transport {
         this.listener?.up(neighbour);
       },
       down: (neighbour, reason) => {
-        this.neighbour(neighbour).departures = null;
+        this.neighbour(neighbour).sender = null;
         this.reader.forget(neighbour);
         this.listener?.down(neighbour, reason);
       },
@@ -94,40 +99,42 @@ export class RuledTransport implements Transport {
   }
 
   /**
-   * Applies the room's rules. Returns false, without any effect, if they aren't newer. It closes no links: the mesh
-   * closes those that are cut.
+   * Applies the room's rules. Returns false, without any effect, if they aren't newer. It closes no links: the
+   * transport beneath closes those that are cut.
    */
-  take(roomState: NetworkInForce): boolean {
+  apply(roomState: RoomFaults): boolean {
     const now = this.timing.now();
     if (!this.shapers.adopt(roomState, now)) return false;
+    // A sender with a rule gets its record now, so that its grace period starts now, too.
     for (const { from, to } of roomState.rules) if (to === this.self) this.neighbour(from);
-    for (const [id, neighbour] of this.known) this.applyRules(id, neighbour);
+    for (const [id, neighbour] of this.peers) this.applyRules(id, neighbour);
     this.condition = roomState.conditions.find(({ id }) => id === this.self) ?? {};
-    this.reader.pace(this.condition.slowMs ?? 0);
+    this.reader.setDelay(this.condition.slowMs ?? 0);
     return true;
   }
 
   send(to: NodeId, frame: Uint8Array, lane: Lane): SendOutcome {
     if (frame.length > (lane === 'stream' ? MAX_FRAME_BYTES : MAX_DATAGRAM_BYTES)) return 'too-large';
-    const neighbour = this.known.get(to);
-    if (!neighbour?.departures || neighbour.out?.cut) return 'no-link';
-    const { counts, departures, shaper } = neighbour;
+    const neighbour = this.peers.get(to);
+    if (!neighbour?.sender || neighbour.outRule?.cut) return 'no-link';
+    const { counts, sender, shaper } = neighbour;
     if (happens(this.condition.sendOmission, this.sendOmissions)) {
       counts.unsent++;
       return 'sent';
     }
-    const outcome = shaper === null ? departures.leave(frame, lane) : departures.shape(shaper, frame, lane);
+    const outcome = shaper === null ? sender.sendNow(frame, lane) : sender.shape(shaper, frame, lane);
     if (outcome === 'overflow') counts.overflowed++;
     return outcome;
   }
 
+  /** How many bytes for this neighbour wait behind a bandwidth limit. */
   queuedBytes(to: NodeId): number {
-    const { departures, shaper } = this.known.get(to) ?? {};
-    return departures && shaper ? shaper.queuedBytes(this.timing.now()) : 0;
+    const { sender, shaper } = this.peers.get(to) ?? {};
+    return sender && shaper ? shaper.queuedBytes(this.timing.now()) : 0;
   }
 
   counts(neighbour: NodeId): LinkCounts {
-    return this.known.get(neighbour)?.counts ?? noCounts();
+    return this.peers.get(neighbour)?.counts ?? emptyCounts();
   }
 
   private arrived(from: NodeId, bytes: Uint8Array, lane: Lane): void {
@@ -136,17 +143,18 @@ export class RuledTransport implements Transport {
     const refusal = this.refusalOf(neighbour, bytes);
     if (refusal !== null) counts.refused[refusal]++;
     else if (happens(this.condition.receiveOmission, this.receiveOmissions)) counts.unheard++;
-    else if (!this.reader.arrive(from, bytes.subarray(LABEL_BYTES), lane)) counts.unread++;
+    else if (!this.reader.offer(from, bytes.subarray(LABEL_BYTES), lane)) counts.unread++;
   }
 
-  private refusalOf({ in: rule, since, takenAt, rateLimit }: Neighbour, bytes: Uint8Array) {
+  /** Why an arriving frame breaks this node's rules, or null if it doesn't. */
+  private refusalOf({ inRule: rule, inVersion, inSince, rateLimit }: Neighbour, bytes: Uint8Array) {
     const label = readLabel(bytes);
     if (label === null || label > this.version + MAX_VERSIONS_AHEAD) return 'unlabelled';
     if (rule === undefined) return null;
     if (rule.cut) return 'cut';
     if (rule.blackhole) return 'blackhole';
     const now = this.timing.now();
-    if (label < since && now - takenAt > GRACE_MS) return 'outdated';
+    if (label < inVersion && now - inSince > GRACE_MS) return 'outdated';
     return rateLimit?.take(now, bytes.length - LABEL_BYTES) === null ? 'too-fast' : null;
   }
 
@@ -154,78 +162,80 @@ export class RuledTransport implements Transport {
     const neighbour = this.neighbour(id);
     this.applyRules(id, neighbour);
     neighbour.shaper?.reopen(this.timing.now());
-    neighbour.departures = new Departures(neighbour, this.due, this.timing, (frame, lane) =>
+    neighbour.sender = new LinkSender(neighbour, this.timers, this.timing, (frame, lane) =>
       this.inner.send(id, labelled(frame, this.version), lane),
     );
   }
 
   private clear(): void {
-    for (const neighbour of this.known.values()) neighbour.departures = null;
+    for (const neighbour of this.peers.values()) neighbour.sender = null;
     this.reader.forget(null);
-    this.due.clear();
+    this.timers.clear();
   }
 
   private applyRules(id: NodeId, neighbour: Neighbour): void {
     const now = this.timing.now();
-    neighbour.out = this.rules.rule(this.self, id);
+    neighbour.outRule = this.rules.rule(this.self, id);
     neighbour.shaper = this.shapers.get(this.self, id, now);
     const rule = this.rules.rule(id, this.self);
-    if (JSON.stringify(rule) === JSON.stringify(neighbour.in)) return;
+    if (JSON.stringify(rule) === JSON.stringify(neighbour.inRule)) return;
     const rateLimit = rule === undefined ? null : rateLimitOf(rule, now);
-    Object.assign(neighbour, { in: rule, since: this.version, takenAt: now, rateLimit });
+    Object.assign(neighbour, { inRule: rule, inVersion: this.version, inSince: now, rateLimit });
   }
 
+  /** Gets or creates the record of a neighbour. */
   private neighbour(id: NodeId): Neighbour {
-    let neighbour = this.known.get(id);
+    let neighbour = this.peers.get(id);
     if (neighbour !== undefined) return neighbour;
-    if (this.known.size >= MAX_KNOWN) {
-      const [closed] = [...this.known].find(([, { departures }]) => departures === null) ?? [];
-      if (closed !== undefined) this.known.delete(closed);
+    if (this.peers.size >= MAX_REMEMBERED_PEERS) {
+      const [closedId] = [...this.peers].find(([, { sender }]) => sender === null) ?? [];
+      if (closedId !== undefined) this.peers.delete(closedId);
     }
     neighbour = {
-      counts: noCounts(),
-      departures: null,
-      out: undefined,
+      counts: emptyCounts(),
+      sender: null,
+      outRule: undefined,
       shaper: null,
-      in: undefined,
-      since: 0,
-      takenAt: 0,
+      inRule: undefined,
+      inVersion: 0,
+      inSince: 0,
       rateLimit: null,
     };
-    this.known.set(id, neighbour);
+    this.peers.set(id, neighbour);
     return neighbour;
   }
 }
 
 interface Neighbour {
   readonly counts: LinkCounts;
-  /** Null while the link is closed. */
-  departures: Departures | null;
+  /** Sends this node's frames to the neighbour. Null while the link is closed. */
+  sender: LinkSender | null;
   /** The rule for frames to this neighbour. */
-  out: Rule | undefined;
-  /** Null if there was never a rule. */
+  outRule: LinkFaults | undefined;
+  /** Applies `outRule` to each frame. Null if there was never a rule. */
   shaper: Shaper | null;
   /** The rule for frames from this neighbour. */
-  in: Rule | undefined;
-  /** The version that last changed `in`, and when this node applied it. */
-  since: number;
-  takenAt: Milliseconds;
+  inRule: LinkFaults | undefined;
+  /** The version of the rules that last changed `inRule`, and when this node applied it. */
+  inVersion: number;
+  inSince: Milliseconds;
   /** Enforces the sender's bandwidth limit. */
   rateLimit: BandwidthLimit | null;
 }
 
-/** How many neighbours are remembered after their links close: two full rooms. */
-const MAX_KNOWN = 2 * MAX_CAPACITY;
+/** How many neighbours are remembered, also after their links close: as many as two full rooms hold. */
+const MAX_REMEMBERED_PEERS = 2 * MAX_CAPACITY;
 
-export type LinkCounts = ReturnType<typeof noCounts>;
+export type LinkCounts = ReturnType<typeof emptyCounts>;
 
-/** Frames to and from one neighbour, counted by their fate. */
-export const noCounts = () => ({
+/** Fresh counters for the frames to and from one neighbour. The console shows them under these names. */
+export const emptyCounts = () => ({
   /** Outgoing: dropped by random loss (`lost`), or by a blackhole (`swallowed`). The sending protocol isn't told. */
   lost: 0,
   swallowed: 0,
   /** Outgoing: dropped by this node's send omissions. */
   unsent: 0,
+  /** Outgoing: sent twice, sent with flipped bits, or dropped by a full queue. */
   duplicated: 0,
   corrupted: 0,
   overflowed: 0,
@@ -244,36 +254,37 @@ export const noCounts = () => ({
 const RETRY_MS: Milliseconds = 10;
 
 /** Sends frames over one open link, each when its shaper says so. */
-class Departures {
-  private readonly to: Neighbour;
-  private readonly due: TimerQueue;
+class LinkSender {
+  private readonly peer: Neighbour;
+  private readonly timers: TimerQueue;
   private readonly timing: Timing;
   private readonly send: (frame: Uint8Array, lane: Lane) => SendOutcome;
   private waitingBytes = 0;
-  /** Frames that are due, in order, while the transport beneath is full. */
-  private readonly stream: Uint8Array[] = [];
+  /** Stream frames that are due, but wait because the transport beneath is full. */
+  private readonly backlog: Uint8Array[] = [];
 
-  constructor(to: Neighbour, due: TimerQueue, timing: Timing, send: Departures['send']) {
-    this.to = to;
-    this.due = due;
+  constructor(peer: Neighbour, timers: TimerQueue, timing: Timing, send: LinkSender['send']) {
+    this.peer = peer;
+    this.timers = timers;
     this.timing = timing;
     this.send = send;
   }
 
+  /** Lets the shaper decide what happens to a frame, and schedules each copy that survives. */
   shape(shaper: Shaper, frame: Uint8Array, lane: Lane): SendOutcome {
     if (this.waitingBytes + frame.length > MAX_QUEUE_BYTES) return 'overflow';
     const now = this.timing.now();
     const { copies, dropped } = shaper.offer(now, frame, lane);
-    const { counts } = this.to;
+    const { counts } = this.peer;
     if (dropped === 'lost') counts.lost++;
     if (dropped === 'blackhole') counts.swallowed++;
     if (copies.length > 1) counts.duplicated++;
     for (const { at, bytes, damaged } of copies) {
       if (damaged) counts.corrupted++;
       this.waitingBytes += bytes.length;
-      this.due.add(at, () => this.depart(bytes, lane));
+      this.timers.add(at, () => this.onDue(bytes, lane));
     }
-    this.due.runDue(now);
+    this.timers.runDue(now);
     return dropped === 'overflow' ? 'overflow' : 'sent';
   }
 
@@ -281,39 +292,40 @@ class Departures {
    * Sends a frame now. It checks for a blackhole again, because a new one also swallows frames that were already
    * waiting.
    */
-  leave(frame: Uint8Array, lane: Lane): SendOutcome {
-    if (!this.to.out?.blackhole) return this.send(frame, lane);
-    this.to.counts.swallowed++;
+  sendNow(frame: Uint8Array, lane: Lane): SendOutcome {
+    if (!this.peer.outRule?.blackhole) return this.send(frame, lane);
+    this.peer.counts.swallowed++;
     return 'sent';
   }
 
   private get isOpen(): boolean {
-    return this.to.departures === this;
+    return this.peer.sender === this;
   }
 
-  private depart(frame: Uint8Array, lane: Lane): void {
+  private onDue(frame: Uint8Array, lane: Lane): void {
     if (lane === 'stream') {
-      this.stream.push(frame);
-      if (this.stream.length === 1) this.drain();
+      this.backlog.push(frame);
+      if (this.backlog.length === 1) this.drain();
     } else if (this.isOpen) {
       this.waitingBytes -= frame.length;
-      if (this.leave(frame, lane) === 'overflow') this.to.counts.overflowed++;
+      if (this.sendNow(frame, lane) === 'overflow') this.peer.counts.overflowed++;
     }
   }
 
   private drain(): void {
-    while (this.isOpen && this.stream.length > 0) {
-      if (this.leave(this.stream[0]!, 'stream') === 'overflow') {
-        this.due.add(this.timing.now() + RETRY_MS, () => this.drain());
+    while (this.isOpen && this.backlog.length > 0) {
+      if (this.sendNow(this.backlog[0]!, 'stream') === 'overflow') {
+        this.timers.add(this.timing.now() + RETRY_MS, () => this.drain());
         return;
       }
-      this.waitingBytes -= this.stream.shift()!.length;
+      this.waitingBytes -= this.backlog.shift()!.length;
     }
   }
 }
 
 /**
- * The queue of a slow node: about a thousand typical frames, which take minutes at 100 ms each. Any single frame fits.
+ * The size of a slow node's queue: about a thousand typical frames, which take minutes at 100 ms each. Any single frame
+ * fits.
  */
 export const MAX_UNREAD_BYTES = MAX_FRAME_BYTES;
 
@@ -321,22 +333,22 @@ type Arrival = Parameters<TransportListener['receive']>;
 
 /** Lets a slow node read frames one by one, in the order they came. */
 class SlowReader {
-  private readonly due: TimerQueue;
+  private readonly timers: TimerQueue;
   private readonly timing: Timing;
   private readonly read: (...arrival: Arrival) => void;
   private slowMs: Milliseconds = 0;
   private unread: Arrival[] = [];
   private unreadBytes = 0;
-  private next: Timer | null = null;
+  private timer: Timer | null = null;
 
-  constructor(due: TimerQueue, timing: Timing, read: SlowReader['read']) {
-    this.due = due;
+  constructor(timers: TimerQueue, timing: Timing, read: SlowReader['read']) {
+    this.timers = timers;
     this.timing = timing;
     this.read = read;
   }
 
   /** Returns false if the queue is full. */
-  arrive(...arrival: Arrival): boolean {
+  offer(...arrival: Arrival): boolean {
     if (this.slowMs === 0 && this.unread.length === 0) {
       this.read(...arrival);
       return true;
@@ -345,15 +357,15 @@ class SlowReader {
     if (this.unreadBytes + length > MAX_UNREAD_BYTES) return false;
     this.unread.push(arrival);
     this.unreadBytes += length;
-    if (this.next === null) this.begin();
+    if (this.timer === null) this.readNext();
     return true;
   }
 
   /** Sets how long each frame takes. The frame that is being read starts again with the new time. */
-  pace(slowMs: Milliseconds): void {
+  setDelay(slowMs: Milliseconds): void {
     if (slowMs === this.slowMs) return;
     this.slowMs = slowMs;
-    if (this.next !== null) this.begin();
+    if (this.timer !== null) this.readNext();
   }
 
   /** Drops the frames of a neighbour whose link closed. Null means all. */
@@ -364,20 +376,20 @@ class SlowReader {
   }
 
   private stopWaiting(): void {
-    if (this.next !== null) this.due.cancel(this.next);
-    this.next = null;
+    if (this.timer !== null) this.timers.cancel(this.timer);
+    this.timer = null;
   }
 
-  private begin(): void {
+  private readNext(): void {
     this.stopWaiting();
-    this.next = this.due.add(this.timing.now() + this.slowMs, () => {
-      this.next = null;
+    this.timer = this.timers.add(this.timing.now() + this.slowMs, () => {
+      this.timer = null;
       for (let arrival = this.unread.shift(); arrival !== undefined; arrival = this.unread.shift()) {
         this.unreadBytes -= arrival[1].length;
         this.read(...arrival);
         if (this.slowMs > 0) break;
       }
-      if (this.unread.length > 0 && this.next === null) this.begin();
+      if (this.unread.length > 0 && this.timer === null) this.readNext();
     });
   }
 }
@@ -388,7 +400,7 @@ class SlowReader {
  */
 export const GRACE_MS: Milliseconds = 3_000;
 
-/** No sender's rules are this many versions ahead of this node's. Bytes that claim more aren't a label. */
+/** No sender's rules are this many versions ahead of this node's, so a frame that claims more counts as unlabelled. */
 const MAX_VERSIONS_AHEAD = 1_000_000;
 
 /**
@@ -400,7 +412,7 @@ const RATE_SLACK = 1.1;
  * The receiver's check that a sender keeps to its bandwidth. A stricter limit would also hit honest senders: frames
  * that they had accepted earlier can arrive all at once, as can everything sent while this node was frozen.
  */
-function rateLimitOf(rule: Rule, now: Milliseconds): BandwidthLimit | null {
+function rateLimitOf(rule: LinkFaults, now: Milliseconds): BandwidthLimit | null {
   if (rule.bytesPerSecond === undefined) return null;
   // Duplicated frames can double the traffic.
   const copies = rule.duplicate ? 2 : 1;
@@ -409,12 +421,12 @@ function rateLimitOf(rule: Rule, now: Milliseconds): BandwidthLimit | null {
   return new BandwidthLimit({ bytesPerSecond, queueBytes: 0, burstBytes }, now);
 }
 
-const HIGHEST_LABEL = 2 ** 32 - 1;
+const MAX_LABEL = 2 ** 32 - 1;
 
-/** A copy of the frame, with the version of its sender's rules in front. */
+/** A copy of the frame with its label in front: the version of the rules that its sender follows. */
 export function labelled(frame: Uint8Array, version: number): Uint8Array {
   const bytes = new Uint8Array(LABEL_BYTES + frame.length);
-  new DataView(bytes.buffer).setUint32(0, Math.min(version, HIGHEST_LABEL));
+  new DataView(bytes.buffer).setUint32(0, Math.min(version, MAX_LABEL));
   bytes.set(frame, LABEL_BYTES);
   return bytes;
 }

@@ -6,13 +6,19 @@ import {
   LinkRules,
   MAX_QUEUE_BYTES,
   MAX_QUEUE_MS,
-  type Rule,
+  type LinkFaults,
   type VersionedRules,
 } from './link-rule.ts';
 import { type Rate, TokenBucket } from './token-bucket.ts';
 
 /**
- * `fork` makes a generator that only depends on the seed and the label, so draws for one fault don't affect another's.
+ * Traffic shaping, like Linux's netem: it decides for each frame (an encoded message) whether a link rule loses,
+ * delays, duplicates or damages it. All randomness is seeded, so a simulation can be repeated.
+ */
+
+/**
+ * A seeded generator. `fork` makes one that only depends on the seed and the label, so draws for one fault don't affect
+ * another's.
  */
 export interface RandomSource {
   /** Uniform in [0, 1). */
@@ -25,8 +31,12 @@ export function happens(probability: number | undefined, random: RandomSource): 
   return probability !== undefined && probability > 0 && random.next() < probability;
 }
 
+/** What a rule does to one frame. */
 export interface FrameFate {
-  /** None if it was dropped, otherwise one or two. They share no memory. */
+  /**
+   * The copies to deliver, each at its time `at`: none if the frame was dropped, and two if it was duplicated. They
+   * share no memory.
+   */
   readonly copies: readonly {
     readonly at: Milliseconds;
     readonly bytes: Uint8Array;
@@ -38,31 +48,32 @@ export interface FrameFate {
 
 /**
  * Applies a rule to one direction of a link. It decides about each frame when it's offered, and has no timers: the
- * caller delivers the copies when they're due. README.md has SHAPER-1 to SHAPER-9.
+ * caller delivers the copies when they're due.
  */
 export class Shaper {
-  private rule: Rule = {};
+  private rule: LinkFaults = {};
   private readonly losses: RandomSource;
   private readonly duplicates: RandomSource;
-  private readonly journeys: Journeys;
-  private readonly secondJourneys: Journeys;
+  private readonly transits: TransitSampler;
+  /** Draws for the second copy of a duplicated frame. */
+  private readonly copyTransits: TransitSampler;
   private isInBurst = false;
   private limit: BandwidthLimit | null = null;
-  /** When the last stream frame arrives: the next one must not be earlier. */
-  private streamArrival: Milliseconds = -Infinity;
+  /** When the last frame on the ordered stream is due. The next one must not be earlier. */
+  private streamDueAt: Milliseconds = -Infinity;
 
-  constructor(rule: Rule, random: RandomSource, now: Milliseconds) {
+  constructor(rule: LinkFaults, random: RandomSource, now: Milliseconds) {
     // The labels seed the generators. Some end in a number only so that old seeds, which once found a bug, give the
     // same runs.
     this.losses = random.fork('loss 0');
     this.duplicates = random.fork('duplicate');
-    this.journeys = new Journeys(random);
-    this.secondJourneys = new Journeys(random.fork('second'));
+    this.transits = new TransitSampler(random);
+    this.copyTransits = new TransitSampler(random.fork('second'));
     this.change(rule, now);
   }
 
-  /** Frames already accepted keep their times, and random draws continue where they were. */
-  change(rule: Rule, now: Milliseconds): void {
+  /** Replaces the rule. Frames already accepted keep their times, and random draws continue where they were. */
+  change(rule: LinkFaults, now: Milliseconds): void {
     this.rule = rule;
     const bandwidth = bandwidthOf(rule);
     if (bandwidth === null || this.limit === null) this.limit = bandwidth && new BandwidthLimit(bandwidth, now);
@@ -73,35 +84,36 @@ export class Shaper {
   reopen(now: Milliseconds): void {
     this.limit = null;
     this.change(this.rule, now);
-    this.streamArrival = -Infinity;
+    this.streamDueAt = -Infinity;
   }
 
   queuedBytes(now: Milliseconds): number {
     return this.limit?.queuedBytes(now) ?? 0;
   }
 
-  /** @param now never earlier than at the call before */
+  /** Decides what happens to a frame that is sent now. `now` must never be earlier than in the call before. */
   offer(now: Milliseconds, frame: Uint8Array, lane: Lane): FrameFate {
     const { rule } = this;
     // Every fault draws for every frame, even a lost one, so removing one doesn't change what the others do later.
-    const lost = this.isNextLost();
-    const doubled = happens(rule.duplicate, this.duplicates);
-    const first = this.journeys.draw(rule, frame.length);
-    const second = doubled ? this.secondJourneys.draw(rule, frame.length) : null;
+    const isLost = this.isNextLost();
+    const isDuplicated = happens(rule.duplicate, this.duplicates);
+    const first = this.transits.draw(rule, frame.length);
+    const second = isDuplicated ? this.copyTransits.draw(rule, frame.length) : null;
 
     if (rule.cut) return { copies: [], dropped: 'cut' };
     if (rule.blackhole) return { copies: [], dropped: 'blackhole' };
+    // Queueing comes before loss, because on a real line lost frames use bandwidth, too.
     const leavesAt = this.limit === null ? now : this.limit.take(now, frame.length);
     if (leavesAt === null) return { copies: [], dropped: 'overflow' };
 
-    let at = leavesAt + first.takesMs;
+    let at = leavesAt + first.delayMs;
     // A lost frame still delays those behind it.
-    if (lane === 'stream') at = this.streamArrival = Math.max(at, this.streamArrival);
-    if (lost) return { copies: [], dropped: 'lost' };
+    if (lane === 'stream') at = this.streamDueAt = Math.max(at, this.streamDueAt);
+    if (isLost) return { copies: [], dropped: 'lost' };
     const copies = [{ at, ...damage(frame, first) }];
     if (second !== null) {
       // On the stream, the second copy follows immediately and delays nothing.
-      if (lane === 'datagram') at = leavesAt + second.takesMs;
+      if (lane === 'datagram') at = leavesAt + second.delayMs;
       copies.push({ at, ...damage(frame, second) });
     }
     return { copies, dropped: null };
@@ -130,10 +142,10 @@ export class Shapers {
     this.random = random;
   }
 
-  /** @returns false, without any effect, if the state isn't newer */
-  adopt(roomState: VersionedRules, now: Milliseconds): boolean {
-    if (roomState.version <= this.rules.version) return false;
-    this.rules = new LinkRules(roomState);
+  /** Replaces all rules. Returns false, without any effect, if they aren't newer. */
+  adopt(newRules: VersionedRules, now: Milliseconds): boolean {
+    if (newRules.version <= this.rules.version) return false;
+    this.rules = new LinkRules(newRules);
     for (const [key, shaper] of this.byDirection) {
       const [from, to] = key.split(' ') as [NodeId, NodeId];
       shaper.change(this.rules.rule(from, to) ?? {}, now);
@@ -141,10 +153,11 @@ export class Shapers {
     return true;
   }
 
+  /** Null if this direction has never had a rule. */
   get(from: NodeId, to: NodeId, now: Milliseconds): Shaper | null {
     const key = `${from} ${to}`;
-    const known = this.byDirection.get(key);
-    if (known !== undefined) return known;
+    const existing = this.byDirection.get(key);
+    if (existing !== undefined) return existing;
     const rule = this.rules.rule(from, to);
     if (rule === undefined) return null;
     const shaper = new Shaper(rule, this.random.fork(key), now);
@@ -154,14 +167,14 @@ export class Shapers {
 }
 
 /** The random draws for one copy of a frame: its latency, and its damage. */
-interface Journey {
-  readonly takesMs: Milliseconds;
-  /** The bits that arrive flipped. */
+interface Transit {
+  readonly delayMs: Milliseconds;
+  /** The positions of the bits that arrive flipped. */
   readonly flips: readonly number[];
 }
 
-/** Draws a `Journey` for each frame. Each kind of fault has its own generator. */
-class Journeys {
+/** Draws a `Transit` for each frame. Each kind of fault has its own generator. */
+class TransitSampler {
   private readonly latency: RandomSource;
   private readonly reorder: RandomSource;
   private readonly corrupt: RandomSource;
@@ -174,11 +187,11 @@ class Journeys {
     this.flips = random.fork('flips');
   }
 
-  draw(rule: Rule, bytes: number): Journey {
-    let takesMs = drawLatency(rule, this.latency.next);
-    if (happens(rule.reorder, this.reorder)) takesMs += rule.reorderMs ?? DEFAULT_REORDER_MS;
+  draw(rule: LinkFaults, byteCount: number): Transit {
+    let delayMs = drawLatency(rule, this.latency.next);
+    if (happens(rule.reorder, this.reorder)) delayMs += rule.reorderMs ?? DEFAULT_REORDER_MS;
     const damaged = happens(rule.corrupt, this.corrupt);
-    return { takesMs, flips: damaged ? drawFlips(bytes, this.flips.next) : [] };
+    return { delayMs, flips: damaged ? drawFlips(byteCount, this.flips.next) : [] };
   }
 }
 
@@ -186,15 +199,15 @@ class Journeys {
 export const MAX_FLIPPED_BITS = 8;
 
 /** The positions of the bits to flip. They're all different, so that no flip undoes another. */
-function drawFlips(bytes: number, random: () => number): readonly number[] {
-  const bits = bytes * 8;
+function drawFlips(byteCount: number, random: () => number): readonly number[] {
+  const bits = byteCount * 8;
   const count = Math.min(bits, 1 + Math.floor(random() * MAX_FLIPPED_BITS));
   const flips = new Set<number>();
   while (flips.size < count) flips.add(Math.floor(random() * bits));
   return [...flips];
 }
 
-function damage(frame: Uint8Array, { flips }: Journey) {
+function damage(frame: Uint8Array, { flips }: Transit) {
   const bytes = frame.slice();
   for (const bit of flips) bytes[bit >> 3]! ^= 1 << (bit & 7);
   return { bytes, damaged: flips.length > 0 };
@@ -211,10 +224,10 @@ export interface Bandwidth {
 /** By default, the queue holds as many bytes as the line carries in this time, as in a typical router. */
 const DEFAULT_QUEUE_MS: Milliseconds = 1_000;
 
-function bandwidthOf({ bytesPerSecond, queueBytes, burstBytes = 0 }: Rule): Bandwidth | null {
+function bandwidthOf({ bytesPerSecond, queueBytes, burstBytes = 0 }: LinkFaults): Bandwidth | null {
   if (bytesPerSecond === undefined) return null;
-  const usualBytes = Math.min(MAX_QUEUE_BYTES, (bytesPerSecond * DEFAULT_QUEUE_MS) / 1000);
-  return { bytesPerSecond, queueBytes: queueBytes ?? usualBytes, burstBytes };
+  const defaultQueueBytes = Math.min(MAX_QUEUE_BYTES, (bytesPerSecond * DEFAULT_QUEUE_MS) / 1000);
+  return { bytesPerSecond, queueBytes: queueBytes ?? defaultQueueBytes, burstBytes };
 }
 
 /** A debt of tokens below this is a rounding error, and counts as an empty queue. */
@@ -222,7 +235,7 @@ const ROUNDING_BYTES = 1e-6;
 
 /**
  * A token bucket with a bounded queue, without timers. Each byte costs a token, and a debt of tokens is the queue. In
- * any window of t seconds, no more than rate × t + the burst leaves, plus the frame that was being sent when it opened.
+ * any t seconds, at most rate × t + burst bytes leave, plus the frame that was already being sent.
  */
 export class BandwidthLimit {
   private bandwidth: Bandwidth;
@@ -239,7 +252,7 @@ export class BandwidthLimit {
     this.bucket.rate = rateOf(bandwidth);
   }
 
-  /** Including the unsent rest of the current frame. */
+  /** How many bytes wait, including the unsent rest of the current frame. */
   queuedBytes(now: Milliseconds): number {
     const debt = -this.bucket.refill(now);
     return debt > ROUNDING_BYTES ? debt : 0;
@@ -252,9 +265,9 @@ export class BandwidthLimit {
   take(now: Milliseconds, bytes: number): Milliseconds | null {
     const queued = this.queuedBytes(now);
     const { bytesPerSecond, queueBytes } = this.bandwidth;
-    const longestBytes = (bytesPerSecond * MAX_QUEUE_MS) / 1000;
-    const roomBytes = queued === 0 ? Math.max(queueBytes, longestBytes) : queueBytes - queued;
-    if (bytes > roomBytes) return null;
+    const idleLimitBytes = (bytesPerSecond * MAX_QUEUE_MS) / 1000;
+    const freeBytes = queued === 0 ? Math.max(queueBytes, idleLimitBytes) : queueBytes - queued;
+    if (bytes > freeBytes) return null;
     const debt = -this.bucket.spend(bytes);
     return now + (Math.max(0, debt) * 1000) / bytesPerSecond;
   }

@@ -1,53 +1,55 @@
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Cancel } from './host.ts';
 
-/**
- * The time between retries. It's longer than any round trip in a classroom, and a class doesn’t notice half a second.
- */
+/** Request and reply (RPC) on top of messages that may be lost: retries, deduplication, and waiting for a quorum. */
+
+/** The time between retries. It's longer than any round trip in a classroom, but too short for people to notice. */
 export const RETRY_MS: Milliseconds = 500;
 
 /**
- * How many replies are remembered for deduplication. Nobody sends this many new requests while an old one is still
+ * How many replies are remembered for deduplication. Far fewer new requests arrive while an old one is still being
  * retried.
  */
-export const MAX_REMEMBERED = 1_024;
+export const MAX_REMEMBERED_REPLIES = 1_024;
 
 /**
  * The requests that wait for their reply. A reply counts once, and only if it comes from the node that was asked and
  * answers that type of request: ids are easy to guess, so anybody could send a reply with the right one.
  */
 export class OpenRequests<Id, Reply> {
-  private readonly open = new Map<Id, { to: NodeId; type: string; onReply: (reply: Reply) => void }>();
+  private readonly byId = new Map<Id, { to: NodeId; type: string; onReply: (reply: Reply) => void }>();
 
   get size(): number {
-    return this.open.size;
+    return this.byId.size;
   }
 
   add(id: Id, to: NodeId, type: string, onReply: (reply: Reply) => void): void {
-    this.open.set(id, { to, type, onReply });
+    this.byId.set(id, { to, type, onReply });
   }
 
   forget(id: Id): void {
-    this.open.delete(id);
+    this.byId.delete(id);
   }
 
+  /** Whether the request with this id is still open, and was sent to `from`. */
   awaits(from: NodeId, id: Id): boolean {
-    return this.open.get(id)?.to === from;
+    return this.byId.get(id)?.to === from;
   }
 
   /** @param type the type of the request that this reply claims to answer */
   receiveReply(from: NodeId, id: Id, type: string, reply: Reply): void {
-    const request = this.open.get(id);
+    const request = this.byId.get(id);
     if (request?.to !== from || request.type !== type) return;
-    this.open.delete(id);
+    this.byId.delete(id);
     request.onReply(reply);
   }
 }
 
+/** What `Asking` needs from the node that it runs on. */
 export interface AskingHost<Message> {
   readonly incarnation: Incarnation;
   after(delay: Milliseconds, callback: () => void): Cancel;
-  /** `id` identifies the request, or the one that this is a reply to. */
+  /** For a request, `id` is its own id. For a reply, it is the id of the request that it answers. */
   send(to: NodeId, id: string, message: Message): void;
 }
 
@@ -62,10 +64,10 @@ export interface AskingHost<Message> {
  *     | ---- request 1.1 ----------> |  remembers its reply
  *     | <---------------- reply ---- |
  */
-export class Asking<Message extends { readonly type: string }, Answer = Message> {
+export class Asking<Message extends { readonly type: string }, Reply = Message> {
   private readonly host: AskingHost<Message>;
   private requestCount = 0;
-  private readonly open = new OpenRequests<string, Answer>();
+  private readonly openRequests = new OpenRequests<string, Reply>();
   /** By sender and request id. Null while the request is still being handled. */
   private readonly rememberedReplies = new Map<string, Message | null>();
   /** For each running `askUntil`, the function that checks whether it has enough replies. */
@@ -75,80 +77,84 @@ export class Asking<Message extends { readonly type: string }, Answer = Message>
     this.host = host;
   }
 
-  askOne(to: NodeId, question: Message, onAnswer: (answer: Answer) => void): Cancel {
-    const { host, open } = this;
+  /** Sends a request, and repeats it every `RETRY_MS` until it's answered or cancelled. */
+  askOne(to: NodeId, request: Message, onReply: (reply: Reply) => void): Cancel {
+    const { host, openRequests } = this;
     this.requestCount += 1;
-    // Request ids differ between incarnations.
+    // The incarnation counts the node's starts, so a restarted node never reuses an id.
     const id = `${host.incarnation}.${this.requestCount}`;
     let cancelRetry: Cancel = () => {};
     const stop = () => {
-      open.forget(id);
+      openRequests.forget(id);
       cancelRetry();
     };
     const attempt = () => {
-      host.send(to, id, question);
+      host.send(to, id, request);
       cancelRetry = host.after(RETRY_MS, attempt);
     };
-    open.add(id, to, question.type, (answer) => {
+    openRequests.add(id, to, request.type, (reply) => {
       cancelRetry();
-      onAnswer(answer);
+      onReply(reply);
     });
     attempt();
     return stop;
   }
 
-  /** Asks all of them, until there are enough replies. That may never happen. */
+  /** Sends the request to all `nodes`, and calls `onEnd` once `isEnough` accepts the replies. That may never happen. */
   askUntil(
-    isEnough: (answers: ReadonlyMap<NodeId, Answer>) => boolean,
-    to: readonly NodeId[],
-    question: Message,
-    onEnd: (answers: ReadonlyMap<NodeId, Answer>) => void,
+    isEnough: (replies: ReadonlyMap<NodeId, Reply>) => boolean,
+    nodes: readonly NodeId[],
+    request: Message,
+    onEnd: (replies: ReadonlyMap<NodeId, Reply>) => void,
   ): Cancel {
-    const answers = new Map<NodeId, Answer>();
-    const review = () => {
-      if (!this.quorumChecks.has(review) || !isEnough(answers)) return;
+    const replies = new Map<NodeId, Reply>();
+    const checkQuorum = () => {
+      if (!this.quorumChecks.has(checkQuorum) || !isEnough(replies)) return;
       cancel();
-      onEnd(answers);
+      onEnd(replies);
     };
-    this.quorumChecks.add(review);
-    const stops = to.map((id) =>
-      this.askOne(id, question, (answer) => {
-        answers.set(id, answer);
-        review();
+    this.quorumChecks.add(checkQuorum);
+    const cancels = nodes.map((id) =>
+      this.askOne(id, request, (reply) => {
+        replies.set(id, reply);
+        checkQuorum();
       }),
     );
     const cancel = () => {
-      this.quorumChecks.delete(review);
-      for (const stop of stops) stop();
+      this.quorumChecks.delete(checkQuorum);
+      for (const cancelOne of cancels) cancelOne();
     };
-    // There may be nobody to ask.
-    this.host.after(0, review);
+    // If `nodes` is empty, no reply will ever trigger the check.
+    this.host.after(0, checkQuorum);
     return cancel;
   }
 
-  /** Checks again whether there are enough replies, because something else has changed, such as who is present. */
-  review(): void {
-    for (const review of [...this.quorumChecks]) review();
+  /** Makes every running `askUntil` check its quorum again. Call it when the quorum changes, as when a node leaves. */
+  recheck(): void {
+    for (const checkQuorum of [...this.quorumChecks]) checkQuorum();
   }
 
-  /** Handles a request. `act` is only called for a new one, and may reply later. */
-  asked(from: NodeId, id: string, act: (answer: (message: Message) => void) => void): void {
+  /**
+   * Handles a request. `handle` is only called for a new one, and may reply later. A duplicate gets the earlier reply.
+   */
+  onRequest(from: NodeId, id: string, handle: (sendReply: (message: Message) => void) => void): void {
     const { host, rememberedReplies } = this;
     const key = `${from} ${id}`;
-    const before = rememberedReplies.get(key);
-    if (before) host.send(from, id, before);
-    if (before !== undefined) return;
+    const earlierReply = rememberedReplies.get(key);
+    if (earlierReply) host.send(from, id, earlierReply);
+    if (earlierReply !== undefined) return;
     rememberedReplies.set(key, null);
-    if (rememberedReplies.size > MAX_REMEMBERED) rememberedReplies.delete(rememberedReplies.keys().next().value!);
-    act((answer) => {
+    if (rememberedReplies.size > MAX_REMEMBERED_REPLIES)
+      rememberedReplies.delete(rememberedReplies.keys().next().value!);
+    handle((reply) => {
       if (rememberedReplies.get(key) !== null) return;
-      rememberedReplies.set(key, answer);
-      host.send(from, id, answer);
+      rememberedReplies.set(key, reply);
+      host.send(from, id, reply);
     });
   }
 
   /** @param type the type of the request that this reply claims to answer */
-  answered(from: NodeId, id: string, type: string, answer: Answer): void {
-    this.open.receiveReply(from, id, type, answer);
+  receiveReply(from: NodeId, id: string, type: string, reply: Reply): void {
+    this.openRequests.receiveReply(from, id, type, reply);
   }
 }

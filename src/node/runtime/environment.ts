@@ -4,16 +4,22 @@ import type { Lane, SendOutcome } from '../wire/lane.ts';
 import type { Host } from './host.ts';
 
 /**
- * Carries whole frames between neighbours. Every transport passes one compliance suite:
+ * The interfaces between a node and the world around it: the network, the disk, signatures and time. A browser tab and
+ * the simulator each implement them.
+ */
+
+/**
+ * Carries frames (encoded messages) between neighbours, on one of two lanes: a reliable `stream`, or as a `datagram`.
+ * Every transport passes one compliance suite:
  *
  * - TRANSPORT-1 A stream frame arrives once, whole and in order, while the link stays open.
  * - TRANSPORT-2 A datagram arrives whole, once or not at all.
  * - TRANSPORT-3 Received bytes share no memory with sent ones.
  * - TRANSPORT-4 `up` comes before a neighbour's first frame, `down` after its last.
- * - TRANSPORT-5 Sending without a link is an outcome, never an exception.
+ * - TRANSPORT-5 Sending without a link returns 'no-link', and never throws.
  * - TRANSPORT-6 After `stop` the listener is never called, and neighbours hear `down`.
  *
- * A teacher's link rules can weaken this, but only as they say.
+ * The faults that a teacher injects (link rules), such as loss or duplicates, are the only exceptions.
  */
 export interface Transport {
   readonly self: NodeId;
@@ -24,20 +30,23 @@ export interface Transport {
 }
 
 /**
- * Gets a transport's frames and link changes. `Node` implements it. Calls come one at a time, and never from within a
- * call of the node.
+ * Gets a transport's frames and link changes. `Node` implements it. Calls come one at a time, and never while the node
+ * is calling the transport.
  */
 export interface TransportListener {
-  /** The bytes belong to the listener. */
+  /** The listener may keep or change `frame`: the transport won't touch it again. */
   receive(from: NodeId, frame: Uint8Array, lane: Lane): void;
   up(neighbour: NodeId): void;
   down(neighbour: NodeId, reason: string): void;
 }
 
-/** Signs in this node's name. A signature proves a message's author, whoever forwards it. Checks never throw. */
+/** Makes this node's signatures and MACs, and verifies those of others. Verifying never throws. */
 export type Signer = Pick<Host<never>, 'sign' | 'hasSigned' | 'authenticate' | 'hasAuthenticated'>;
 
-/** What a node really signs for a protocol. A signature means nothing to another protocol, or in another room. */
+/**
+ * The text that is signed when a protocol signs `text`. The prefix keeps a signature from being replayed in another
+ * protocol or room.
+ */
 export const signedText = (room: RoomCode, protocol: string, text: string): string => `${room}/${protocol} ${text}`;
 
 /** Everything a `Node` needs from its surroundings: a browser tab, or the simulator. */
@@ -47,10 +56,15 @@ export interface Environment extends Pick<Host<never>, 'incarnation' | 'monotoni
   readonly room: RoomCode;
   readonly signer: Signer;
 
-  /** True time since 1970, or since a simulation began. Only the trace sees it. */
+  /**
+   * The real time, free of the clock faults that a teacher injects: since 1970, or since a simulation began. It only
+   * stamps trace events, and protocols can't read it.
+   */
   trueTime(): Milliseconds;
 
-  /** Requests one `node.wake()` at or soon after this moment, in place of the previous request. */
+  /**
+   * Requests one `node.wake()` at or soon after this monotonic time, in place of the previous request. Null cancels it.
+   */
   wakeAt(monotonic: Milliseconds | null): void;
 
   /** Survives a crash. Without a disk, a crash loses everything. */
@@ -62,23 +76,23 @@ export interface Environment extends Pick<Host<never>, 'incarnation' | 'monotoni
    */
   readonly onMissingProtocol?: ((protocol: string) => void) | undefined;
 
-  /** Gets every event of the node. Null if nobody watches, so that events cost nothing. */
+  /** Gets every trace event of the node. Null turns tracing off, so that no events have to be built. */
   readonly trace: ((event: TraceEvent) => void) | null;
 }
 
-/** One entry of a batch. An undefined value deletes the entry. */
+/** A change to one key of the disk. An undefined value deletes the key. */
 export interface DiskWrite {
   readonly key: string;
   readonly value: Json | undefined;
 }
 
 export interface Disk {
-  /** Everything that was durable when this incarnation began. */
+  /** Everything that was durable when the node last started. */
   load(): Iterable<readonly [key: string, value: Json]>;
 
   /**
-   * Writes a batch atomically, and batches in order. Calls `done` once it would survive a crash, immediately or
-   * later. A crash before that may keep it, or lose it along with all later batches.
+   * Writes all `changes` atomically, after those of earlier calls. Calls `done` once they would survive a crash,
+   * immediately or later. A crash before that may keep the write, or lose it along with all later ones.
    */
-  write(batch: readonly DiskWrite[], done: () => void): void;
+  write(changes: readonly DiskWrite[], done: () => void): void;
 }

@@ -1,6 +1,6 @@
 import type { Incarnation, Json, Milliseconds, NodeId } from '../vocabulary.ts';
 
-/** Undoes what returned it. Calling it again does nothing. */
+/** Cancels the timer, request or subscription that returned this function. Calling it again does nothing. */
 export type Cancel = () => void;
 
 /**
@@ -10,7 +10,7 @@ export type Cancel = () => void;
 export interface Host<Message> {
   readonly self: NodeId;
 
-  /** Rises with every restart, even with amnesia. */
+  /** Counts this node's starts, from 1. It rises with every restart, even if the disk was lost. */
   readonly incarnation: Incarnation;
 
   /** The nodes with an open link to this one, in a stable order. */
@@ -25,25 +25,25 @@ export interface Host<Message> {
   /** Uniform in [0, 1). */
   random(): number;
 
-  /** Proves to everybody that this node has said this. */
+  /** A signature of `text` by this node, which every node can verify with `hasSigned`. */
   sign(text: string): Uint8Array;
 
-  /** Whether that node has signed this, for the same protocol in this room. */
+  /** Whether `proof` is the signature of `text` by the node `id`, made for the same protocol in this room (class). */
   hasSigned(id: NodeId, text: string, proof: Uint8Array): boolean;
 
   /**
-   * A message authentication code (MAC): like a signature that only `to` can check. It takes a hundredth of the time, so
-   * it's for frequent messages.
+   * A message authentication code (MAC): like a signature that only `to` can verify. It's a hundred times faster than
+   * `sign`, so it suits frequent messages.
    */
   authenticate(to: NodeId, text: string): Uint8Array;
 
-  /** Whether that node has made this MAC of this text, for this node. */
+  /** Whether `proof` is a MAC of `text` that the node `id` has made for this node. */
   hasAuthenticated(id: NodeId, text: string, proof: Uint8Array): boolean;
 
   /**
    * Best effort: the message can be lost, late, duplicated or out of order, and is lost without an open link.
    *
-   * @param detail is recorded with the `send` event, and isn't sent
+   * @param detail is added to the `send` event in the trace, and isn't sent
    */
   send(to: NodeId, message: Message, detail?: Detail): void;
 
@@ -53,16 +53,19 @@ export interface Host<Message> {
   /** Stable storage for this protocol only. */
   readonly disk: ProtocolDisk;
 
-  /** Records an event. Views, checkers and exports only see what was recorded. */
+  /**
+   * Adds an annotation to this node's trace, the log of its events. Diagrams and checkers see nothing but the trace.
+   */
   record(kind: string, detail: Detail): void;
 }
 
 /**
- * Survives a crash. Everything that a step stores becomes durable together, and its messages only leave after
- * that. So nobody hears of anything that this node might forget.
+ * A key-value store that survives a crash. A step is one call into the node, such as for a message or a timer.
+ * Everything that a step stores becomes durable together, and its messages only leave after that. So nobody hears of
+ * anything that this node might forget.
  */
 export interface ProtocolDisk {
-  /** A copy of the latest value, from this incarnation or an earlier one. */
+  /** A copy of the latest value, whether it was put before or after the last restart. */
   get(key: string): Json | undefined;
 
   put(key: string, value: Json): void;
@@ -79,4 +82,5 @@ export interface ProtocolDisk {
   whenDurable(callback: () => void): boolean;
 }
 
+/** The named values that a protocol attaches to an event in the trace. */
 export type Detail = { readonly [key: string]: string | number | boolean | null };

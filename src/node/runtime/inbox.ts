@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { DropReason } from '../trace/event.ts';
-import { Counters } from '../trace/metrics.ts';
+import { TrafficCounters } from '../trace/metrics.ts';
 import type { Incarnation, Milliseconds, NodeId, RoomCode } from '../vocabulary.ts';
 import {
   decodeBody,
@@ -12,6 +12,11 @@ import {
 } from '../wire/frame.ts';
 import type { Lane } from '../wire/lane.ts';
 import type { Protocol, ProtocolDefinition } from './protocol.ts';
+
+/**
+ * The receiving side of a node: `Inbox` validates each frame (an encoded message), and `Quarantine` ignores peers that
+ * keep sending invalid ones.
+ */
 
 /** How many senders' newest incarnations are remembered. The one that restarted longest ago is forgotten first. */
 const MAX_KNOWN_INCARNATIONS = 1024;
@@ -27,6 +32,7 @@ export type InboxResult =
 
 export interface InboxRefusal {
   readonly ok: false;
+  /** The protocol that the frame was for. Null if it was refused before that was known. */
   readonly hosted: HostedProtocol | null;
   readonly reason: DropReason;
   /** The name of a protocol that this node doesn't run. */
@@ -34,12 +40,13 @@ export interface InboxRefusal {
 }
 
 /**
- * Every check between the wire and a protocol, cheap ones first: INBOX-1 to INBOX-5 in README.md. Messages that
- * pass are trusted from here on.
+ * Validates a frame before its protocol sees it, cheap checks first: format and checksum, room, sender, the sender's
+ * incarnation (its count of starts), protocol and version, and schema. Messages that pass are trusted from here on.
  */
 export class Inbox {
   private readonly room: RoomCode;
   private readonly protocols: ReadonlyMap<string, HostedProtocol>;
+  /** The newest incarnation seen from each sender. Frames of earlier ones are stale. */
   private readonly incarnations = new Map<NodeId, Incarnation>();
 
   constructor(room: RoomCode, protocols: ReadonlyMap<string, HostedProtocol>) {
@@ -50,26 +57,27 @@ export class Inbox {
   /** Never throws, whatever the bytes. */
   check(from: NodeId, bytes: Uint8Array): InboxResult {
     const decoded = decodeFrame(bytes, this.room);
-    if (!decoded.ok) return refused(decoded.reason);
+    if (!decoded.ok) return refusal(decoded.reason);
     const { frame } = decoded;
-    const hosted = this.addressee(from, frame);
+    const hosted = this.protocolFor(from, frame);
     if ('reason' in hosted) return hosted;
     const body = decodeBody(frame.body);
-    if (!body.ok) return refused('malformed', hosted);
+    if (!body.ok) return refusal('malformed', hosted);
     const parsed = v.safeParse(hosted.schema, body.value, { abortEarly: true });
-    if (!parsed.success) return refused('schema', hosted);
+    if (!parsed.success) return refusal('schema', hosted);
     return { ok: true, frame, hosted, message: parsed.output };
   }
 
-  private addressee(from: NodeId, header: FrameHeader): HostedProtocol | InboxRefusal {
-    if (header.sender !== from) return refused('impostor');
+  /** The protocol that a frame is for, or the reason why the frame's header is refused. */
+  private protocolFor(from: NodeId, header: FrameHeader): HostedProtocol | InboxRefusal {
+    if (header.sender !== from) return refusal('impostor');
     const newest = this.incarnations.get(from) ?? 0;
-    if (header.incarnation < newest) return refused('stale-incarnation');
+    if (header.incarnation < newest) return refusal('stale-incarnation');
     if (header.incarnation > newest) this.remember(from, header.incarnation);
 
     const hosted = this.protocols.get(header.protocol);
-    if (hosted === undefined) return { ...refused('unknown-protocol'), unknownProtocol: header.protocol };
-    if (hosted.version !== header.protocolVersion) return refused('version', hosted);
+    if (hosted === undefined) return { ...refusal('unknown-protocol'), unknownProtocol: header.protocol };
+    if (hosted.version !== header.protocolVersion) return refusal('version', hosted);
     return hosted;
   }
 
@@ -81,7 +89,7 @@ export class Inbox {
   }
 }
 
-function refused(reason: DropReason, hosted: HostedProtocol | null = null): InboxRefusal {
+function refusal(reason: DropReason, hosted: HostedProtocol | null = null): InboxRefusal {
   return { ok: false, hosted, reason };
 }
 
@@ -92,14 +100,14 @@ export interface HostedProtocol {
   readonly lane: Lane;
   readonly schema: v.GenericSchema;
   readonly protocol: Protocol<unknown>;
-  readonly counters: Counters;
+  readonly counters: TrafficCounters;
 }
 
 /**
  * Wraps a protocol for its node. The inbox only passes what fits the protocol's own schema, so `unknown` is safe.
- * Throws if the definition doesn't fit into a frame.
+ * Throws if the protocol's name or version isn't allowed in a frame's header.
  */
-export function hostedOf<Message, P extends Protocol<Message>>(
+export function toHostedProtocol<Message, P extends Protocol<Message>>(
   { name, version, lane, schema }: ProtocolDefinition<Message, P>,
   protocol: P,
 ): HostedProtocol {
@@ -107,25 +115,25 @@ export function hostedOf<Message, P extends Protocol<Message>>(
     throw new Error(`'${name}' is no protocol name: it must match ${PROTOCOL_NAME_PATTERN}`);
   if (!Number.isInteger(version) || version < 1 || version > MAX_PROTOCOL_VERSION)
     throw new Error(`${name}: version ${version} is not 1 to ${MAX_PROTOCOL_VERSION}`);
-  const counters = new Counters();
+  const counters = new TrafficCounters();
   return { name, version, lane, schema, protocol: protocol as Protocol<unknown>, counters };
 }
 
 /**
- * A peer is quarantined after this many invalid frames. A link that damages one frame in twenty stays below the limit,
- * but a broken or hostile program doesn't.
+ * A peer is quarantined if it sends more invalid frames (garbage) than this within `GARBAGE_WINDOW_MS`. A link that
+ * damages one frame in twenty stays below the limit, but a broken or hostile program doesn't.
  */
-export const GARBAGE_LIMIT = 50;
+export const MAX_GARBAGE_FRAMES = 50;
 export const GARBAGE_WINDOW_MS = 10_000;
 
 /** How long a quarantine lasts: long enough to be noticed in class, short enough that a reloaded tab is soon back. */
 export const QUARANTINE_MS = 30_000;
 
 /** For how many peers invalid frames are counted: far more than a node has links. The oldest is forgotten first. */
-const MAX_WATCHED = 256;
+const MAX_TRACKED_PEERS = 256;
 
 /** The drop reasons that count towards a quarantine. A correct peer of this version never causes them. */
-const GARBAGE: ReadonlySet<DropReason> = new Set([
+const GARBAGE_REASONS: ReadonlySet<DropReason> = new Set([
   'too-large',
   'malformed',
   'checksum',
@@ -136,40 +144,39 @@ const GARBAGE: ReadonlySet<DropReason> = new Set([
 
 interface GarbageCount {
   windowStart: Milliseconds;
-  garbage: number;
-  /** The peer is ignored until this time. */
-  until: Milliseconds;
+  count: number;
+  ignoreUntil: Milliseconds;
 }
 
 /** Ignores a peer for a while after it has sent too many invalid frames. */
 export class Quarantine {
-  private readonly watched = new Map<NodeId, GarbageCount>();
+  private readonly byPeer = new Map<NodeId, GarbageCount>();
 
   isIgnoring(peer: NodeId, now: Milliseconds): boolean {
-    return now < (this.watched.get(peer)?.until ?? -Infinity);
+    return now < (this.byPeer.get(peer)?.ignoreUntil ?? -Infinity);
   }
 
-  /** Counts an invalid frame. If it was one too many, returns until when the peer is ignored. */
+  /** Counts an invalid frame against a peer. If that starts a quarantine, returns the time at which it ends. */
   blame(peer: NodeId, reason: DropReason, now: Milliseconds): Milliseconds | null {
-    if (!GARBAGE.has(reason)) return null;
-    const watch = this.watched.get(peer) ?? this.watch(peer, now);
-    if (now - watch.windowStart > GARBAGE_WINDOW_MS) {
-      watch.windowStart = now;
-      watch.garbage = 0;
+    if (!GARBAGE_REASONS.has(reason)) return null;
+    const tally = this.byPeer.get(peer) ?? this.track(peer, now);
+    if (now - tally.windowStart > GARBAGE_WINDOW_MS) {
+      tally.windowStart = now;
+      tally.count = 0;
     }
-    watch.garbage += 1;
-    if (watch.garbage <= GARBAGE_LIMIT) return null;
-    watch.garbage = 0;
-    watch.until = now + QUARANTINE_MS;
-    return watch.until;
+    tally.count += 1;
+    if (tally.count <= MAX_GARBAGE_FRAMES) return null;
+    tally.count = 0;
+    tally.ignoreUntil = now + QUARANTINE_MS;
+    return tally.ignoreUntil;
   }
 
-  private watch(peer: NodeId, now: Milliseconds): GarbageCount {
-    if (this.watched.size === MAX_WATCHED) {
-      this.watched.delete(this.watched.keys().next().value!);
+  private track(peer: NodeId, now: Milliseconds): GarbageCount {
+    if (this.byPeer.size === MAX_TRACKED_PEERS) {
+      this.byPeer.delete(this.byPeer.keys().next().value!);
     }
-    const watch = { windowStart: now, garbage: 0, until: -Infinity };
-    this.watched.set(peer, watch);
-    return watch;
+    const tally = { windowStart: now, count: 0, ignoreUntil: -Infinity };
+    this.byPeer.set(peer, tally);
+    return tally;
   }
 }

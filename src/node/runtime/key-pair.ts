@@ -3,6 +3,8 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { makeNodeId, type NodeId } from '../vocabulary.ts';
 
+/** Ed25519 keys and signatures. Every node has a key pair, and its id is derived from the public key. */
+
 hashes.sha512 = sha512;
 
 export const SECRET_KEY_BYTES = 32;
@@ -17,15 +19,16 @@ export interface Ed25519 {
 }
 
 /**
- * Ed25519 in plain JavaScript, because browsers have no `crypto.subtle` on plain http. Its `verify` decides which
- * signatures are valid at every node: it follows ZIP 215, which leaves no odd case open. A page may put something faster
- * in front of it (`client/platform/wasm/fast-signatures.ts`).
+ * Ed25519 in plain JavaScript, because browsers have no `crypto.subtle` on plain http. Its `verify` has the last word
+ * on which signatures are valid: it follows ZIP 215, which defines every edge case, so all nodes agree. A page may try
+ * a faster implementation first (`client/platform/wasm/fast-signatures.ts`).
  */
-export const portableEd25519: Ed25519 = { getPublicKey: (secretKey) => expanded(secretKey).pointBytes, sign, verify };
+export const portableEd25519: Ed25519 = { getPublicKey: (secretKey) => expandKey(secretKey).pointBytes, sign, verify };
 
 const expandedKeys = new WeakMap<Uint8Array, ReturnType<typeof utils.getExtendedPublicKey>>();
 
-function expanded(secretKey: Uint8Array) {
+/** The signing scalar, the nonce prefix and the public key that follow from a secret key. The result is cached. */
+function expandKey(secretKey: Uint8Array) {
   const key = expandedKeys.get(secretKey) ?? utils.getExtendedPublicKey(secretKey);
   expandedKeys.set(secretKey, key);
   return key;
@@ -33,12 +36,13 @@ function expanded(secretKey: Uint8Array) {
 
 /** RFC 8032, section 5.1.6. The library's own `sign` derives the public key each time, which doubles its cost. */
 function sign(message: Uint8Array, secretKey: Uint8Array): Uint8Array {
-  const { prefix, scalar, pointBytes } = expanded(secretKey);
+  const { prefix, scalar, pointBytes } = expandKey(secretKey);
   const order = Point.CURVE().n;
-  const hashOf = (...parts: Uint8Array[]) => BigInt(`0x${bytesToHex(sha512(concatBytes(...parts)).reverse())}`) % order;
-  const nonce = hashOf(prefix, message);
+  const hashToScalar = (...parts: Uint8Array[]) =>
+    BigInt(`0x${bytesToHex(sha512(concatBytes(...parts)).reverse())}`) % order;
+  const nonce = hashToScalar(prefix, message);
   const commitment = Point.BASE.multiply(nonce).toBytes();
-  const response = (nonce + hashOf(commitment, pointBytes, message) * scalar) % order;
+  const response = (nonce + hashToScalar(commitment, pointBytes, message) * scalar) % order;
   return concatBytes(commitment, hexToBytes(response.toString(16).padStart(64, '0')).reverse());
 }
 
@@ -74,7 +78,8 @@ export function isSignedWith(
 }
 
 /**
- * An id has only 50 bits, so a second key for it can be found. `room/identity/tickets.ts` says why an attacker gains nothing.
+ * A node's id is a hash of its public key. It has only 50 bits, so a second key with the same id can be found.
+ * `room/identity/tickets.ts` says why an attacker gains nothing from that.
  */
 export function idOfKey(publicKey: Uint8Array): NodeId {
   return makeNodeId(sha512(publicKey));

@@ -1,38 +1,41 @@
-import type { Happening } from '../trace/event.ts';
-import { Counters, type TrafficMetrics, UNATTRIBUTED } from '../trace/metrics.ts';
+import type { EventBody } from '../trace/event.ts';
+import { TrafficCounters, type TrafficMetrics, UNATTRIBUTED } from '../trace/metrics.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { type Environment, type TransportListener, signedText } from './environment.ts';
 import type { Cancel, Host } from './host.ts';
-import { type HostedProtocol, hostedOf, Inbox, Quarantine, type InboxRefusal } from './inbox.ts';
-import { BYTES_BESIDE_A_MESSAGE, Outbox } from './outbox.ts';
+import { type HostedProtocol, toHostedProtocol, Inbox, Quarantine, type InboxRefusal } from './inbox.ts';
+import { MESSAGE_OVERHEAD_BYTES, Outbox } from './outbox.ts';
 import type { Protocol, ProtocolDefinition } from './protocol.ts';
 import { type ClockReadings, Stamper } from './stamper.ts';
 import { TimerQueue } from './timer-queue.ts';
 
-/** A protocol needs a few timers for each neighbour. This stops one that leaks them. */
+/** A protocol needs a few timers for each neighbour. The limit only catches a protocol that leaks them. */
 export const MAX_TIMERS = 10_000;
 
 /**
  * How many bytes a paused node buffers: a few seconds of a busy link. Further frames are lost, as in a real network
  * stack.
  */
-export const MAX_FROZEN_BYTES = 16 * 1024 * 1024;
+export const MAX_BACKLOG_BYTES = 16 * 1024 * 1024;
 
 /**
- * One incarnation of a node: many protocols over one environment, with one set of clocks. README.md has the guarantees
- * NODE-1 to NODE-13 and STORE-1 to STORE-8.
+ * Runs a node's protocols, which share its links, its disk and its logical clocks. A `Node` is one incarnation: it
+ * lasts from a start to a stop or crash, and a restart makes a new one.
+ *
+ * All work happens in steps. A step handles one input, such as a message, a link change or due timers, and runs to its
+ * end. What it stores is written atomically, and its messages wait for that write (`outbox.ts`).
  */
 export class Node implements TransportListener {
   private readonly environment: Environment;
   private readonly protocols = new Map<string, HostedProtocol>();
   /** Counts the frames that were dropped before their protocol was known. */
-  private readonly unattributed = new Counters();
+  private readonly unattributed = new TrafficCounters();
   private readonly stamper: Stamper;
   private readonly inbox: Inbox;
   private readonly outbox: Outbox;
   private readonly quarantine = new Quarantine();
   private readonly timers: TimerQueue;
-  private readonly gaps = new GapWatch();
+  private readonly freezes = new FreezeDetector();
   /** Everything that arrived while the node was paused, in order. */
   private backlog: (() => void)[] = [];
   private backlogBytes = 0;
@@ -41,8 +44,8 @@ export class Node implements TransportListener {
   private pausedAt: Milliseconds = 0;
   private phase: 'new' | 'running' | 'paused' | 'ended' = 'new';
   private readonly endListeners = new Set<() => void>();
-  /** The protocols that `extend` has added so far; null outside of it. */
-  private joining: HostedProtocol[] | null = null;
+  /** While `extend` runs, the protocols that it has added and not yet started. Otherwise null. */
+  private pending: HostedProtocol[] | null = null;
 
   constructor(environment: Environment) {
     this.environment = environment;
@@ -52,59 +55,59 @@ export class Node implements TransportListener {
     this.outbox = new Outbox(environment, this.stamper);
   }
 
-  /** The protocol starts with the node. On a running node, use it within `extend`. */
+  /** Creates a protocol, which starts when the node does. On a running node, call this within `extend`. */
   add<Message, P extends Protocol<Message>>(definition: ProtocolDefinition<Message, P>): P {
     const { name } = definition;
-    const { joining } = this;
+    const { pending } = this;
     if (this.phase === 'ended') throw new Error(`${name}: the node has ended`);
-    if (this.phase !== 'new' && joining === null)
+    if (this.phase !== 'new' && pending === null)
       throw new Error(`${name}: this node already runs, so add it within node.extend()`);
-    if (this.protocols.has(name) || joining?.some((other) => other.name === name))
+    if (this.protocols.has(name) || pending?.some((other) => other.name === name))
       throw new Error(`${name}: added twice`);
     // The host is only used after `start`, when `hosted` has been set.
     const protocol = definition.create(this.hostFor<Message>(() => hosted));
-    const hosted = hostedOf(definition, protocol);
-    if (joining === null) this.protocols.set(name, hosted);
-    else joining.push(hosted);
+    const hosted = toHostedProtocol(definition, protocol);
+    if (pending === null) this.protocols.set(name, hosted);
+    else pending.push(hosted);
     return protocol;
   }
 
   /**
-   * Adds protocols, even to a running node. They start together after `build` has returned, because a protocol can be
-   * called as soon as it starts, and its callbacks need the others.
+   * Lets `build` call `add`, even on a running node. The new protocols start together after `build` has returned,
+   * because one that has started may call back into code that needs the others.
    */
-  extend<Program>(build: () => Program): Program {
+  extend<Built>(build: () => Built): Built {
     if (this.phase === 'ended') throw new Error('this node has ended');
-    if (this.phase === 'new' || this.joining !== null) return build();
-    const joining: HostedProtocol[] = [];
-    this.joining = joining;
-    let program: Program;
+    if (this.phase === 'new' || this.pending !== null) return build();
+    const pending: HostedProtocol[] = [];
+    this.pending = pending;
+    let built: Built;
     try {
-      program = build();
+      built = build();
     } finally {
-      this.joining = null;
+      this.pending = null;
     }
     this.dispatch(() => {
       // Registered only now, so that they aren't notified of a pause from before they joined.
-      for (const hosted of joining) this.protocols.set(hosted.name, hosted);
-      for (const { protocol } of joining) protocol.start();
+      for (const hosted of pending) this.protocols.set(hosted.name, hosted);
+      for (const { protocol } of pending) protocol.start();
       for (const id of this.environment.transport.neighbours())
-        for (const { protocol } of joining) protocol.neighbourUp?.(id);
+        for (const { protocol } of pending) protocol.neighbourUp?.(id);
     });
-    return program;
+    return built;
   }
 
-  /** Links that are already open are reported through `up`, like later ones. */
+  /** Starts all protocols. The caller must report links that are already open through `up`, like later ones. */
   start(): void {
     if (this.phase !== 'new') throw new Error('a node lives once: make a new one to start again');
     this.phase = 'running';
     const { incarnation, disk, onMissingProtocol } = this.environment;
     const storedKeys = this.outbox.store.keys('');
     this.outbox.run(() => {
-      this.stamper.happened({ type: 'start' });
-      if (incarnation > 1 && disk) this.stamper.happened({ type: 'restart', entries: storedKeys.length });
+      this.stamper.record({ type: 'start' });
+      if (incarnation > 1 && disk) this.stamper.record({ type: 'restart', entries: storedKeys.length });
       for (const { protocol } of this.protocols.values()) protocol.start();
-      // An earlier incarnation may have stored data of a protocol that doesn't run now.
+      // An earlier incarnation may have stored data of a protocol that doesn't run now. Keys are `<protocol>/<key>`.
       for (const name of new Set(storedKeys.map((key) => key.slice(0, key.indexOf('/')))))
         if (name !== '' && !this.protocols.has(name)) onMissingProtocol?.(name);
     });
@@ -116,21 +119,23 @@ export class Node implements TransportListener {
     this.outbox.run(() => {
       for (const { protocol } of this.protocols.values()) protocol.stop?.();
     });
-    this.stamper.happened({ type: 'stop' });
+    this.stamper.record({ type: 'stop' });
     this.end();
   }
 
-  /** Loses everything that isn't durable, even in the middle of a step. */
+  /** Ends the node at once, even in the middle of a step. Everything that isn't durable is lost. */
   crash(): void {
     if (!this.alive) return;
-    this.stamper.happened({ type: 'crash' });
+    this.stamper.record({ type: 'crash' });
     this.end();
   }
 
-  /** Freezes the node: until `resume` it handles nothing, and doesn't notice. */
+  /**
+   * Freezes the node like a suspended process: until `resume`, its inputs wait in the backlog, and it sends nothing.
+   */
   pause(): void {
     if (this.phase !== 'running') return;
-    this.stamper.happened({ type: 'pause', lengthMs: null });
+    this.stamper.record({ type: 'pause', lengthMs: null });
     this.phase = 'paused';
     this.pausedAt = this.environment.monotonic();
     this.outbox.freeze();
@@ -144,59 +149,61 @@ export class Node implements TransportListener {
     this.backlogBytes = this.backlogLost = 0;
     this.phase = 'running';
     const now = this.environment.monotonic();
-    this.stamper.happened({ type: 'resume', pausedMs: now - this.pausedAt, lost });
-    this.notifyResumed(this.gaps.take(this.timers.requestedWakeAt, now));
+    this.stamper.record({ type: 'resume', pausedMs: now - this.pausedAt, lost });
+    this.notifyResumed(this.freezes.take(this.timers.requestedWakeAt, now));
     this.outbox.thaw();
     for (const handle of backlog) handle();
     this.wake();
   }
 
   /** Runs a call from outside, such as a user's action, as one step: what it stores is stored together. */
-  step<Result>(act: () => Result): Result {
+  step<Result>(action: () => Result): Result {
     let result!: Result;
-    this.outbox.run(() => (result = act()));
+    this.outbox.run(() => (result = action()));
     return result;
   }
 
-  /** Runs something that happened to this node as one step. A paused node does it when it resumes. */
-  dispatch(act: () => void): void {
-    if (this.phase === 'paused') this.backlog.push(() => this.dispatch(act));
+  /** Runs `action` as one step. A paused node defers it until it resumes, and a node that isn't running ignores it. */
+  dispatch(action: () => void): void {
+    if (this.phase === 'paused') this.backlog.push(() => this.dispatch(action));
     if (this.phase !== 'running') return;
-    this.noticeGap();
-    this.outbox.run(act);
+    this.checkFreeze();
+    this.outbox.run(action);
   }
 
-  /** The teacher changed this node's faults, or gave it an order. Only the trace sees it. */
-  recordOrder(order: Omit<Extract<Happening, { type: 'order' }>, 'type'>): void {
-    this.dispatch(() => this.stamper.happened({ type: 'order', ...order }));
+  /** Records in the trace that the teacher has changed this node's faults, or given it an order such as 'crash'. */
+  recordOrder(order: Omit<Extract<EventBody, { type: 'order' }>, 'type'>): void {
+    this.dispatch(() => this.stamper.record({ type: 'order', ...order }));
   }
 
   /** Fires the timers that are due. Waking too early or too often does no harm. */
   wake(): void {
     if (this.phase === 'paused') return;
-    this.noticeGap();
+    this.checkFreeze();
     this.outbox.run(() => this.timers.wake(this.environment.monotonic()));
   }
 
+  /** The link to a neighbour has opened. */
   up(id: NodeId): void {
     this.dispatch(() => {
-      this.stamper.happened({ type: 'up', peer: id });
+      this.stamper.record({ type: 'up', peer: id });
       for (const { protocol } of this.protocols.values()) protocol.neighbourUp?.(id);
     });
   }
 
+  /** The link to a neighbour has closed. */
   down(id: NodeId, reason: string): void {
     this.dispatch(() => {
-      this.stamper.happened({ type: 'down', peer: id, reason });
+      this.stamper.record({ type: 'down', peer: id, reason });
       for (const { protocol } of this.protocols.values()) protocol.neighbourDown?.(id, reason);
     });
   }
 
   /** A neighbour has sent a frame, or bytes that claim to be one. */
   receive(from: NodeId, frame: Uint8Array): void {
-    if (this.phase !== 'paused') return this.dispatch(() => this.arrived(from, frame));
-    const bytes = frame.length + BYTES_BESIDE_A_MESSAGE;
-    if (this.backlogBytes + bytes > MAX_FROZEN_BYTES) {
+    if (this.phase !== 'paused') return this.dispatch(() => this.onFrame(from, frame));
+    const bytes = frame.length + MESSAGE_OVERHEAD_BYTES;
+    if (this.backlogBytes + bytes > MAX_BACKLOG_BYTES) {
       this.backlogLost += 1;
       return;
     }
@@ -204,7 +211,7 @@ export class Node implements TransportListener {
     this.backlog.push(() => this.receive(from, frame));
   }
 
-  /** Lets callers outside the node give up: once it has ended, whatever they wait for will never come. */
+  /** Calls back when the node stops or crashes, so that callers can give up waiting for its results. */
   onEnd(listener: () => void): Cancel {
     this.endListeners.add(listener);
     return () => this.endListeners.delete(listener);
@@ -214,16 +221,17 @@ export class Node implements TransportListener {
     return this.stamper.readings();
   }
 
-  /** Counters by protocol. `?` has frames that were dropped before their protocol was known. */
+  /** Traffic counters by protocol. The key `?` counts frames that were dropped before their protocol was known. */
   metrics(): TrafficMetrics {
     const all = [...this.protocols.values(), { name: UNATTRIBUTED, counters: this.unattributed }];
     return Object.fromEntries(all.map(({ name, counters }) => [name, counters.snapshot()]));
   }
 
+  /** Builds a protocol's `Host`. `hosted` is a getter, because the protocol is only created with this host. */
   private hostFor<Message>(hosted: () => HostedProtocol): Host<Message> {
     const { environment } = this;
     const { transport, signer, room } = environment;
-    const inContext = (text: string) => signedText(room, hosted().name, text);
+    const scoped = (text: string) => signedText(room, hosted().name, text);
     return {
       self: transport.self,
       incarnation: environment.incarnation,
@@ -231,18 +239,18 @@ export class Node implements TransportListener {
       monotonic: () => environment.monotonic(),
       wallClock: () => environment.wallClock(),
       random: () => environment.random(),
-      sign: (text) => signer.sign(inContext(text)),
-      hasSigned: (id, text, proof) => signer.hasSigned(id, inContext(text), proof),
-      authenticate: (to, text) => signer.authenticate(to, inContext(text)),
-      hasAuthenticated: (id, text, proof) => signer.hasAuthenticated(id, inContext(text), proof),
+      sign: (text) => signer.sign(scoped(text)),
+      hasSigned: (id, text, proof) => signer.hasSigned(id, scoped(text), proof),
+      authenticate: (to, text) => signer.authenticate(to, scoped(text)),
+      hasAuthenticated: (id, text, proof) => signer.hasAuthenticated(id, scoped(text), proof),
       send: (to, message, detail) => {
         if (this.alive) this.outbox.send(hosted(), to, message, detail);
       },
       after: (delay, callback) => this.after(delay, callback),
-      disk: this.outbox.storeOf(hosted),
+      disk: this.outbox.diskFor(hosted),
       record: (kind, detail) => {
         if (!this.alive) return;
-        this.stamper.happened({ type: 'note', protocol: hosted().name, kind, detail });
+        this.stamper.record({ type: 'annotation', protocol: hosted().name, kind, detail });
       },
     };
   }
@@ -258,7 +266,7 @@ export class Node implements TransportListener {
     for (const listener of this.endListeners) listener();
   }
 
-  private arrived(from: NodeId, frame: Uint8Array): void {
+  private onFrame(from: NodeId, frame: Uint8Array): void {
     if (this.quarantine.isIgnoring(from, this.environment.monotonic())) {
       // Not recorded as events, which would let the peer fill the trace.
       this.unattributed.drop('quarantined');
@@ -268,7 +276,7 @@ export class Node implements TransportListener {
     if (!arrival.ok) return this.refuse(from, arrival);
 
     const {
-      frame: { lamport, vector, message: number },
+      frame: { lamport, vector, message: messageNumber },
       hosted,
       message,
     } = arrival;
@@ -276,23 +284,24 @@ export class Node implements TransportListener {
     hosted.counters.received(bytes);
     this.stamper.received(from, lamport, vector);
     if (this.stamper.isTraced)
-      this.stamper.emit({ type: 'receive', from, protocol: hosted.name, message: number, bytes });
-    for (const { protocol } of this.protocols.values()) protocol.heard?.(from);
-    hosted.protocol.receive(from, message, number);
+      this.stamper.emit({ type: 'receive', from, protocol: hosted.name, message: messageNumber, bytes });
+    for (const { protocol } of this.protocols.values()) protocol.heardFrom?.(from);
+    hosted.protocol.receive(from, message, messageNumber);
   }
 
-  private refuse(peer: NodeId, { hosted, reason, unknownProtocol: unknownProtocol }: InboxRefusal): void {
+  private refuse(peer: NodeId, { hosted, reason, unknownProtocol }: InboxRefusal): void {
     (hosted?.counters ?? this.unattributed).drop(reason);
-    this.stamper.happened({ type: 'drop', peer, protocol: hosted?.name ?? UNATTRIBUTED, reason });
+    this.stamper.record({ type: 'drop', peer, protocol: hosted?.name ?? UNATTRIBUTED, reason });
     if (unknownProtocol !== undefined) this.environment.onMissingProtocol?.(unknownProtocol);
     const until = this.quarantine.blame(peer, reason, this.environment.monotonic());
-    if (until !== null) this.stamper.happened({ type: 'quarantine', peer, untilMonotonic: until });
+    if (until !== null) this.stamper.record({ type: 'quarantine', peer, untilMonotonic: until });
   }
 
-  private noticeGap(): void {
-    const gapMs = this.gaps.take(this.timers.requestedWakeAt, this.environment.monotonic());
+  /** Detects that the browser didn't run this node for a while, as in a sleeping phone, and tells the protocols. */
+  private checkFreeze(): void {
+    const gapMs = this.freezes.take(this.timers.requestedWakeAt, this.environment.monotonic());
     if (gapMs === null) return;
-    this.stamper.happened({ type: 'pause', lengthMs: gapMs });
+    this.stamper.record({ type: 'pause', lengthMs: gapMs });
     this.notifyResumed(gapMs);
   }
 
@@ -313,14 +322,15 @@ export class Node implements TransportListener {
 }
 
 /**
- * A wake-up that is this late means that the node didn't run. Browsers delay the timers of hidden pages by up to a
- * second, and busy tabs by less. Three missed pings take three seconds.
+ * A wake-up that is this late means that the node was frozen. It's above the second by which browsers delay the timers
+ * of hidden pages, and below the three seconds in which the failure detector misses three pings.
  */
 export const PAUSE_THRESHOLD_MS: Milliseconds = 1_500;
 
-/** Notices that a node didn't run for a while, from how late it's woken. */
-export class GapWatch {
+/** Detects that a node was frozen, from how late it's woken. */
+export class FreezeDetector {
   private readonly thresholdMs: Milliseconds;
+  /** The end of the last gap that was reported. */
   private noticedUntil: Milliseconds = -Infinity;
 
   constructor(thresholdMs: Milliseconds = PAUSE_THRESHOLD_MS) {
@@ -328,13 +338,13 @@ export class GapWatch {
   }
 
   /**
-   * How long the node has certainly not run, or null. Reports each gap once.
+   * The time for which the node was certainly frozen, or null if that's below the threshold. Reports each gap once.
    *
-   * @param expected when it asked to be woken; null if it didn't
+   * @param expectedAt when the node asked to be woken; null if it didn't ask
    */
-  take(expected: Milliseconds | null, now: Milliseconds): Milliseconds | null {
-    if (expected === null) return null;
-    const gapMs = now - Math.max(expected, this.noticedUntil);
+  take(expectedAt: Milliseconds | null, now: Milliseconds): Milliseconds | null {
+    if (expectedAt === null) return null;
+    const gapMs = now - Math.max(expectedAt, this.noticedUntil);
     if (gapMs < this.thresholdMs) return null;
     this.noticedUntil = now;
     return gapMs;

@@ -8,17 +8,23 @@ import type { Detail, ProtocolDisk } from './host.ts';
 import type { HostedProtocol } from './inbox.ts';
 import type { Stamper } from './stamper.ts';
 
+/**
+ * The sending side of a node, and its stable storage. They're in one file because a message may only leave once the
+ * state that it reveals is on the disk (the output commit rule). A step is the handling of one input, such as a message
+ * or due timers, from start to end.
+ */
+
 /** How many bytes of messages may wait for the disk. If it hangs, further messages are dropped. */
 export const MAX_HELD_BYTES = 32 * 1024 * 1024;
 
-/** The memory that an empty message takes, roughly. */
-export const BYTES_BESIDE_A_MESSAGE = 256;
+/** The memory that a queued message takes besides its content, roughly. */
+export const MESSAGE_OVERHEAD_BYTES = 256;
 
 /** An output of a step that others will see: a message, or a call of `whenDurable`'s callback. */
 interface Output {
   readonly bytes: number;
   readonly release: () => void;
-  /** The write that must be durable first. Set when the step has ended. */
+  /** The number of the write that must be durable first. Set when the step has ended. */
   afterWrite: number;
 }
 
@@ -35,14 +41,15 @@ export class Outbox {
   /** The outputs of the step that is running. When it ends, they move to `waiting`. */
   private currentOutputs: Output[] = [];
   private readonly waiting: Output[] = [];
+  /** The size of all outputs that have not been released yet. */
   private heldBytes = 0;
   /** The numbers of the last write that was given to the disk, and of the last one that it has confirmed. */
-  private written = 0;
-  private durable = 0;
-  /** How far Lamport times are reserved (see `reserveLamportTimes`), and how far that is durable. */
+  private lastWrite = 0;
+  private lastDurable = 0;
+  /** The highest reserved Lamport time (see `reserveLamportTimes`), and the highest whose reservation is durable. */
   private lamportCeiling = 0;
   private durableLamportCeiling = Infinity;
-  private isRunning = false;
+  private isInStep = false;
   private isReleasing = false;
   private isFrozen = false;
   private hasEnded = false;
@@ -58,17 +65,17 @@ export class Outbox {
   }
 
   /**
-   * Runs `act` as one step: what it stores becomes one write, and its messages wait for that write. A nested step is
+   * Runs `action` as one step: what it stores becomes one write, and its messages wait for that write. A nested step is
    * part of the outer one.
    */
-  run(act: () => void): void {
-    if (this.isRunning) return act();
-    this.isRunning = true;
+  run(action: () => void): void {
+    if (this.isInStep) return action();
+    this.isInStep = true;
     try {
-      act();
+      action();
       this.flush();
     } finally {
-      this.isRunning = false;
+      this.isInStep = false;
     }
     this.release();
   }
@@ -78,12 +85,13 @@ export class Outbox {
    * event when it leaves: `send`, or `drop` with the transport's reason.
    */
   send(hosted: HostedProtocol, to: NodeId, message: unknown, detail?: Detail): void {
-    if (!this.isRunning) return this.run(() => this.send(hosted, to, message, detail));
+    if (!this.isInStep) return this.run(() => this.send(hosted, to, message, detail));
     const body = encodeBody(message);
     const kind = this.stamper.isTraced ? kindOf(message) : '';
     this.enqueue(hosted, to, body.length, () => this.transmit(hosted, to, body, kind, detail));
   }
 
+  /** While the node is paused, nothing is released, even if its write becomes durable. */
   freeze(): void {
     this.isFrozen = true;
   }
@@ -98,33 +106,34 @@ export class Outbox {
     this.waiting.length = 0;
   }
 
-  storeOf(hosted: () => HostedProtocol): ProtocolDisk {
+  /** A protocol's own part of the store: its keys are prefixed with its name. */
+  diskFor(hosted: () => HostedProtocol): ProtocolDisk {
     const { store } = this;
-    const path = (key: string) => `${hosted().name}/${key}`;
-    const change = (act: () => void) => {
-      if (!this.hasEnded) this.run(act);
+    const fullKey = (key: string) => `${hosted().name}/${key}`;
+    const mutate = (action: () => void) => {
+      if (!this.hasEnded) this.run(action);
     };
     return {
-      get: (key) => store.get(path(key)),
-      put: (key, value) => change(() => store.put(path(key), value)),
-      delete: (key) => change(() => store.delete(path(key))),
-      keys: () => store.keys(path('')).map((key) => key.slice(path('').length)),
+      get: (key) => store.get(fullKey(key)),
+      put: (key, value) => mutate(() => store.put(fullKey(key), value)),
+      delete: (key) => mutate(() => store.delete(fullKey(key))),
+      keys: () => store.keys(fullKey('')).map((key) => key.slice(fullKey('').length)),
       whenDurable: (callback) => {
         const { self } = this.environment.transport;
-        let waits = false;
+        let isQueued = false;
         // If the callback is dropped, the `drop` event names this node as the peer.
-        change(() => (waits = this.enqueue(hosted(), self, 0, () => this.run(callback))));
-        return waits;
+        mutate(() => (isQueued = this.enqueue(hosted(), self, 0, () => this.run(callback))));
+        return isQueued;
       },
     };
   }
 
-  /** Returns false if too much waits already. */
+  /** Holds an output back until the step's write is durable. Returns false, and drops it, if too much waits already. */
   private enqueue(hosted: HostedProtocol, to: NodeId, bytes: number, release: () => void): boolean {
-    const heldBytes = this.heldBytes + bytes + BYTES_BESIDE_A_MESSAGE;
+    const heldBytes = this.heldBytes + bytes + MESSAGE_OVERHEAD_BYTES;
     if (heldBytes > MAX_HELD_BYTES) {
       this.stamper.tick();
-      this.dropped(hosted, to, 'overflow');
+      this.recordDrop(hosted, to, 'overflow');
       return false;
     }
     this.heldBytes = heldBytes;
@@ -144,70 +153,76 @@ export class Outbox {
     const { lamport } = stamper;
     const header = { sender, incarnation, protocol, protocolVersion, message, lamport };
     const frame = encodeFrame(room, header, stamper.vector, body);
-    if (frame === undefined) return this.dropped(hosted, to, 'too-large');
+    if (frame === undefined) return this.recordDrop(hosted, to, 'too-large');
 
     const bytes = frame.length;
     const lane = bytes > MAX_DATAGRAM_BYTES ? 'stream' : hosted.lane;
     const outcome = transport.send(to, frame, lane);
-    if (outcome !== 'sent') return this.dropped(hosted, to, outcome);
+    if (outcome !== 'sent') return this.recordDrop(hosted, to, outcome);
     counters.sent(bytes);
     if (stamper.isTraced) stamper.emit({ type: 'send', to, protocol, kind, message, bytes, ...(detail && { detail }) });
   }
 
-  private dropped(hosted: HostedProtocol, to: NodeId, reason: DropReason): void {
+  private recordDrop(hosted: HostedProtocol, to: NodeId, reason: DropReason): void {
     hosted.counters.drop(reason);
     this.stamper.emit({ type: 'drop', peer: to, protocol: hosted.name, reason });
   }
 
+  /** Ends a step: gives its changes to the disk as one write, and queues its outputs behind that write. */
   private flush(): void {
     if (this.hasEnded) return;
     this.reserveLamportTimes();
-    const batch = this.store.takeBatch();
-    if (batch !== null) {
-      this.written += 1;
-      this.write(this.written, batch.writes);
-      const { writes, bytes } = batch;
-      this.stamper.happened({ type: 'store', write: this.written, entries: writes.length, bytes });
+    const changes = this.store.takeWrite();
+    if (changes !== null) {
+      this.lastWrite += 1;
+      this.write(this.lastWrite, changes.writes);
+      const { writes, bytes } = changes;
+      this.stamper.record({ type: 'store', write: this.lastWrite, entries: writes.length, bytes });
     }
     for (const output of this.currentOutputs) {
-      output.afterWrite = this.written;
+      output.afterWrite = this.lastWrite;
       this.waiting.push(output);
     }
     this.currentOutputs = [];
   }
 
-  private write(number: number, writes: readonly DiskWrite[]): void {
+  private write(writeNumber: number, writes: readonly DiskWrite[]): void {
     const { disk } = this.environment;
     const { lamportCeiling } = this;
     // Without a disk there's nothing to wait for.
-    if (disk === undefined) this.durable = number;
+    if (disk === undefined) this.lastDurable = writeNumber;
     disk?.write(writes, () => {
       if (this.hasEnded) return;
-      this.durable = number;
+      this.lastDurable = writeNumber;
       this.durableLamportCeiling = lamportCeiling;
       this.release();
     });
   }
 
+  /** Releases the waiting outputs in order, as far as their writes are durable. */
   private release(): void {
     const { waiting } = this;
-    if (waiting.length === 0 || this.isRunning || this.isReleasing || this.isFrozen) return;
+    if (waiting.length === 0 || this.isInStep || this.isReleasing || this.isFrozen) return;
     this.isReleasing = true;
-    let released = 0;
+    let releaseCount = 0;
     try {
-      while (released < waiting.length && waiting[released]!.afterWrite <= this.durable && this.mayStamp()) {
-        const output = waiting[released++]!;
-        this.heldBytes -= output.bytes + BYTES_BESIDE_A_MESSAGE;
+      while (
+        releaseCount < waiting.length &&
+        waiting[releaseCount]!.afterWrite <= this.lastDurable &&
+        this.isTimeReserved()
+      ) {
+        const output = waiting[releaseCount++]!;
+        this.heldBytes -= output.bytes + MESSAGE_OVERHEAD_BYTES;
         output.release();
       }
     } finally {
       this.isReleasing = false;
-      waiting.splice(0, released);
+      waiting.splice(0, releaseCount);
     }
   }
 
-  /** A message's Lamport time must not exceed what is durably reserved. */
-  private mayStamp(): boolean {
+  /** Whether the next message's Lamport time is within the durable reservation. If it isn't, the message must wait. */
+  private isTimeReserved(): boolean {
     if (this.stamper.lamport < this.durableLamportCeiling) return true;
     // Many messages left at once, and used up the reservation.
     if (this.stamper.lamport >= this.lamportCeiling) this.flush();
@@ -220,9 +235,9 @@ export class Outbox {
    */
   private reserveLamportTimes(): void {
     const { lamport } = this.stamper;
-    const ahead = Math.max(RESERVED_AT_ONCE, Math.floor(lamport * RESERVED_SHARE));
-    if (this.environment.disk === undefined || lamport + ahead / 2 < this.lamportCeiling) return;
-    this.lamportCeiling = lamport + ahead;
+    const headroom = Math.max(MIN_LAMPORT_RESERVATION, Math.floor(lamport * RESERVED_SHARE));
+    if (this.environment.disk === undefined || lamport + headroom / 2 < this.lamportCeiling) return;
+    this.lamportCeiling = lamport + headroom;
     this.store.put(LAMPORT_KEY, this.lamportCeiling);
   }
 }
@@ -234,36 +249,42 @@ export class Outbox {
 const LAMPORT_KEY = '/lamport';
 
 /** The fewest Lamport times that one write reserves. A busy node uses a thousand a second, out of 2^53. */
-export const RESERVED_AT_ONCE = 100_000;
+export const MIN_LAMPORT_RESERVATION = 100_000;
 
-/** A write reserves this share of the clock's value, if that's more. Otherwise a hostile node could outrun the disk. */
+/**
+ * A write reserves this share of the clock's value, if that's more than the minimum. Otherwise a hostile peer could
+ * push the clock forward faster than the disk can reserve times.
+ */
 const RESERVED_SHARE = 1 / 64;
 
-/** Protocols tell their messages apart by `type`. */
+/** A message's `type` field, for the trace. Empty if it has none. */
 function kindOf(message: unknown): string {
-  const named = typeof message === 'object' && message !== null && 'type' in message;
-  return named && typeof message.type === 'string' ? message.type : '';
+  const hasType = typeof message === 'object' && message !== null && 'type' in message;
+  return hasType && typeof message.type === 'string' ? message.type : '';
 }
 
 /** Enough for a key of a few words and node ids. */
 export const MAX_KEY_LENGTH = 200;
 
-/** The size of the largest message. */
+/** The largest entry of the store, key included. It equals the largest frame. */
 export const MAX_VALUE_BYTES = 1024 * 1024;
 
-/** Enough for a lesson's log and a full board, and far below what any browser allows a page. */
+/** The store's limits: enough for a lesson's Raft log and shared whiteboard, and far below any browser's quota. */
 export const MAX_ENTRIES = 10_000;
 export const MAX_STORED_BYTES = 64 * 1024 * 1024;
 
-interface Entry {
+interface StoredValue {
   readonly value: Json;
   readonly bytes: number;
 }
 
-/** Everything that a node has stored, in memory, and what hasn't been written yet. Values are copied in and out. */
+/**
+ * An in-memory copy of a node's disk, which tracks the changes that haven't been written yet. Values are copied in and
+ * out.
+ */
 export class StableStore {
-  private readonly entries = new Map<string, Entry>();
-  /** For each key changed since the last write, the size of that change. */
+  private readonly entries = new Map<string, StoredValue>();
+  /** For each key changed since the last write, the size of that change in bytes. */
   private changes = new Map<string, number>();
   private bytes = 0;
 
@@ -300,7 +321,8 @@ export class StableStore {
     this.changes.set(key, key.length);
   }
 
-  takeBatch(): { readonly writes: readonly DiskWrite[]; readonly bytes: number } | null {
+  /** Returns the changes since the last call, for the disk. Null if there are none. */
+  takeWrite(): { readonly writes: readonly DiskWrite[]; readonly bytes: number } | null {
     if (this.changes.size === 0) return null;
     const writes = Array.from(this.changes.keys(), (key) => ({
       key,
@@ -311,13 +333,14 @@ export class StableStore {
     return { writes, bytes };
   }
 
+  /** Returns the entry's size in bytes. */
   private set(key: string, value: Json, valueBytes: number): number {
-    const before = this.entries.get(key);
+    const previous = this.entries.get(key);
     const bytes = key.length + valueBytes;
-    const total = this.bytes + bytes - (before?.bytes ?? 0);
+    const total = this.bytes + bytes - (previous?.bytes ?? 0);
     if (bytes > MAX_VALUE_BYTES) throw new RangeError(`${key}: a value of ${bytes} bytes`);
     if (total > MAX_STORED_BYTES) throw new RangeError(`more than ${MAX_STORED_BYTES} bytes stored`);
-    if (before === undefined && this.entries.size === MAX_ENTRIES)
+    if (previous === undefined && this.entries.size === MAX_ENTRIES)
       throw new RangeError(`more than ${MAX_ENTRIES} entries stored`);
     this.entries.set(key, { value, bytes });
     this.bytes = total;

@@ -1,6 +1,7 @@
 /**
- * A seeded generator: Chris Doty-Humphrey's sfc32, small, fast and well tested. `fork` makes one that depends on the
- * seed and the label alone: so a kind of fault that is taken out of a run does not shift what the others draw.
+ * A seeded random number generator: Chris Doty-Humphrey's sfc32, which is small, fast and well tested. `fork` makes a
+ * generator that only depends on the seed and a label, so removing one kind of fault from a simulation doesn't change
+ * what the others draw.
  */
 export class Random {
   private readonly seed: string;
@@ -18,7 +19,7 @@ export class Random {
     return new Random(`${this.seed}/${label}`);
   }
 
-  /** Uniform in [0, 1). A function of its own, so it can be handed to a node. */
+  /** Uniform in [0, 1). It's an arrow function, so it can be passed on without `this`. */
   readonly next = (): number => this.uint32() / 2 ** 32;
 
   /** A whole number from 0 up to, and not including, `limit`. */
@@ -48,9 +49,9 @@ export class RandomByLabel {
   }
 
   next(label: string): number {
-    const known = this.forks.get(label) ?? this.random.fork(label);
-    this.forks.set(label, known);
-    return known.next();
+    const generator = this.forks.get(label) ?? this.random.fork(label);
+    this.forks.set(label, generator);
+    return generator.next();
   }
 }
 

@@ -1,11 +1,12 @@
-import { Lamport } from '../clocks/lamport-clock.ts';
+import { LamportClock } from '../clocks/lamport-clock.ts';
 import { type Tick, VectorClock, type VectorEntries } from '../clocks/vector-clock.ts';
-import type { Happening } from '../trace/event.ts';
+import type { EventBody } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Environment } from './environment.ts';
 
+/** All of a node's clocks at one moment. `vector` is by node id. */
 export interface ClockReadings {
-  readonly wall: Milliseconds;
+  readonly wallClockMs: Milliseconds;
   readonly monotonic: Milliseconds;
   readonly lamport: number;
   readonly vector: { readonly [node: string]: Tick };
@@ -14,8 +15,9 @@ export interface ClockReadings {
 /** Keeps a node's Lamport clock and vector clock, and stamps its trace events with them. */
 export class Stamper {
   private readonly environment: Environment;
-  private readonly lamportClock = new Lamport();
+  private readonly lamportClock = new LamportClock();
   private readonly vectorClock: VectorClock;
+  /** How many events the node has had since it started. */
   private sequence = 0;
 
   constructor(environment: Environment) {
@@ -23,7 +25,7 @@ export class Stamper {
     this.vectorClock = new VectorClock(environment.transport.self, environment.incarnation);
   }
 
-  /** False if nobody watches, so that events needn't be made. */
+  /** False if tracing is off, so that callers needn't build events. */
   get isTraced(): boolean {
     return this.environment.trace !== null;
   }
@@ -38,24 +40,25 @@ export class Stamper {
 
   readings(): ClockReadings {
     return {
-      wall: this.environment.wallClock(),
+      wallClockMs: this.environment.wallClock(),
       monotonic: this.environment.monotonic(),
       lamport: this.lamport,
       vector: this.vectorClock.toJson(),
     };
   }
 
-  /** Sets the Lamport clock after a restart, to the ceiling that the last incarnation had reserved. */
+  /** Sets the Lamport clock after a restart, to a time at least as high as any that the node has sent before. */
   startAt(lamport: number): void {
     this.lamportClock.now = lamport;
   }
 
-  happened(happening: Happening): void {
+  /** Ticks the clocks for a local event, and records it. */
+  record(body: EventBody): void {
     this.tick();
-    this.emit(happening);
+    this.emit(body);
   }
 
-  /** Advances the clocks for a message that has arrived. `emit` must follow. */
+  /** Merges the clocks of a message that has arrived, and ticks. The caller must then `emit` the event. */
   received(from: NodeId, lamport: number, vector: VectorEntries): void {
     this.lamportClock.receive(lamport);
     this.vectorClock.receive(from, vector);
@@ -63,18 +66,22 @@ export class Stamper {
     this.sequence += 1;
   }
 
-  /** Begins an event whose type isn't known yet. `emit` must follow. */
+  /**
+   * Ticks the clocks for an event that the caller will `emit` next. A send needs its timestamps before it's known
+   * whether the event is a `send` or a `drop`.
+   */
   tick(): void {
     this.lamportClock.tick();
     this.vectorClock.tick();
     this.sequence += 1;
   }
 
-  emit(happening: Happening): void {
+  /** Stamps an event with the current clocks, without ticking them, and passes it to the trace. */
+  emit(body: EventBody): void {
     const { trace, transport, incarnation } = this.environment;
     if (trace === null) return;
     const { sequence } = this;
     const at = this.environment.trueTime();
-    trace({ node: transport.self, incarnation, sequence, at, ...this.readings(), ...happening });
+    trace({ node: transport.self, incarnation, sequence, at, ...this.readings(), ...body });
   }
 }

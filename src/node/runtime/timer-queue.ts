@@ -9,14 +9,16 @@ export interface Timer {
 
 /** Timers in order of their deadlines. It has no clock: callers pass the time. */
 export class TimerQueue {
-  /** The wake-up it last requested, or null. */
+  /** The time that was last passed to `wakeAt`. Null if no wake-up is pending. */
   requestedWakeAt: Milliseconds | null = null;
   /** Sorted with the earliest deadline last, where removing it costs nothing. */
   private readonly timers: Timer[] = [];
   private readonly wakeAt: ((moment: Milliseconds | null) => void) | null;
   private timerCount = 0;
 
-  /** @param wakeAt requests one `wake` at that moment, in place of the previous request */
+  /**
+   * @param wakeAt must arrange one call of `wake` at that time, in place of the previous one. A null time cancels it.
+   */
   constructor(wakeAt: TimerQueue['wakeAt'] = null) {
     this.wakeAt = wakeAt;
   }
@@ -37,8 +39,8 @@ export class TimerQueue {
   }
 
   cancel(timer: Timer): void {
-    const place = this.indexOf(timer);
-    if (this.timers[place] === timer) this.timers.splice(place, 1);
+    const index = this.indexOf(timer);
+    if (this.timers[index] === timer) this.timers.splice(index, 1);
     this.askForWake();
   }
 
@@ -47,7 +49,7 @@ export class TimerQueue {
     return next !== undefined && next.deadline <= now ? this.timers.pop() : undefined;
   }
 
-  /** Runs the timers that are due. Calling it early or late does no harm. */
+  /** Runs the timers that are due, then requests the next wake-up. Calling it early or late does no harm. */
   wake(now: Milliseconds): void {
     this.requestedWakeAt = null;
     try {
@@ -58,11 +60,12 @@ export class TimerQueue {
   }
 
   /**
-   * Timers added during the run wait for the next one, so one that renews itself without delay can't block the caller.
+   * Runs the timers that are due. Those added meanwhile wait for the next call, so a timer that renews itself without
+   * delay can't block the caller.
    */
   runDue(now: Milliseconds): void {
-    const newest = this.timerCount;
-    while ((this.timers.at(-1)?.order ?? Infinity) <= newest) {
+    const lastOrder = this.timerCount;
+    while ((this.timers.at(-1)?.order ?? Infinity) <= lastOrder) {
       const timer = this.takeDue(now);
       if (timer === undefined) return;
       timer.callback();
@@ -81,17 +84,18 @@ export class TimerQueue {
     this.wakeAt(next);
   }
 
+  /** Binary search for the index at which this timer is, or belongs. */
   private indexOf({ deadline, order }: Timer): number {
     const { timers } = this;
-    let from = 0;
-    let to = timers.length;
-    while (from < to) {
-      const middle = (from + to) >> 1;
+    let low = 0;
+    let high = timers.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
       const other = timers[middle]!;
       const isLater = other.deadline > deadline || (other.deadline === deadline && other.order > order);
-      if (isLater) from = middle + 1;
-      else to = middle;
+      if (isLater) low = middle + 1;
+      else high = middle;
     }
-    return from;
+    return low;
   }
 }

@@ -1,21 +1,29 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ValueOverTime } from './by-time.ts';
 import type { TraceEvent } from './event.ts';
-import { MAX_COUNTED_NODES, type LeftOut } from './metrics.ts';
+import { MAX_COUNTED_NODES, type LeftOutCounts } from './metrics.ts';
+
+/**
+ * Sampling of trace events, and the bookkeeping of what it leaves out. Nodes send their events in batches to observers,
+ * such as the teacher's page. If there are too many, they only report a sample of their messages: at sampling level k,
+ * one in 2^k.
+ */
 
 /** A node's summary of one batch of its events. */
 export interface BatchSummary {
-  /** The batch covers the time since the previous batch. */
+  /** When the batch was sent. It covers the time since the previous batch. */
   readonly at: Milliseconds;
-  /** One in 2^level messages was reported. */
+  /** The sampling level. */
   readonly level: number;
+  /** How many events the batch has. */
   readonly events: number;
-  readonly leftOut: ReadonlyMap<string, LeftOut>;
-  /** Events that were dropped before they could be reported. */
+  /** By protocol, the messages that sampling left out. */
+  readonly leftOut: ReadonlyMap<string, LeftOutCounts>;
+  /** How many events the node had to discard before it could report them. */
   readonly lost: number;
 }
 
-/** How many of a node's events were reported, left out by sampling, or lost. */
+/** How many of a node's events were reported (`told`, as the console calls it), left out by sampling, or lost. */
 export interface EventAccount {
   readonly told: number;
   readonly leftOut: number;
@@ -24,27 +32,28 @@ export interface EventAccount {
   readonly level: number;
 }
 
-const NOTHING: EventAccount = { told: 0, leftOut: 0, lost: 0, level: 0 };
+const EMPTY_ACCOUNT: EventAccount = { told: 0, leftOut: 0, lost: 0, level: 0 };
 
+/** Adds up each node's summaries, and remembers which sampling level it used when. */
 export class EventAccounts {
   readonly accounts = new Map<NodeId, EventAccount>();
   private readonly levels = new Map<NodeId, ValueOverTime<number>>();
   private readonly reportedUntil = new Map<NodeId, Milliseconds>();
 
   add(node: NodeId, { at, level, events, leftOut, lost }: BatchSummary): void {
-    const known = this.accounts.get(node);
-    if (known === undefined && this.accounts.size >= MAX_COUNTED_NODES) return;
-    const before = known ?? NOTHING;
+    const account = this.accounts.get(node);
+    if (account === undefined && this.accounts.size >= MAX_COUNTED_NODES) return;
+    const totals = account ?? EMPTY_ACCOUNT;
     let leftOutCount = 0;
     for (const { sent, received } of leftOut.values()) leftOutCount += sent + received;
     this.accounts.set(node, {
-      told: before.told + events,
-      leftOut: before.leftOut + leftOutCount,
-      lost: before.lost + lost,
+      told: totals.told + events,
+      leftOut: totals.leftOut + leftOutCount,
+      lost: totals.lost + lost,
       level,
     });
-    if (known === undefined) this.levels.set(node, new ValueOverTime());
-    if (known?.level !== level) {
+    if (account === undefined) this.levels.set(node, new ValueOverTime());
+    if (account?.level !== level) {
       this.levels.get(node)!.set(this.reportedUntil.get(node) ?? at, 0, level);
     }
     this.reportedUntil.set(node, at);
@@ -60,31 +69,29 @@ export class EventAccounts {
   }
 }
 
-/**
- * Chooses which messages to report if there are too many. Both ends must choose the same ones, so a hash of sender and
- * number decides. Level k keeps one in 2^k, and each level includes all higher ones.
- */
-
-/** One in 65,536 is enough for any tab. */
+/** The highest sampling level. One message in 65,536 is few enough for any tab. */
 export const MAX_SAMPLING_LEVEL = 16;
 
 const FNV_START = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
-/** These protocols send all the time, whatever people do. */
+/** Whether a protocol sends all the time, whatever people do. Such messages are the first to be left out. */
 export const isRoutine = (protocol: string): boolean => ['membership', 'timesync', 'election'].includes(protocol);
 
 /**
- * For how many more sampling levels a protocol's messages are kept. A lab's messages are kept longest, because its
- * story shows them.
+ * For how many extra sampling levels a protocol's messages are kept. Most other protocols belong to labs (class
+ * experiments), whose messages are kept longest, because the diagram that explains the result shows them.
  */
-export function headStartOf(protocol: string): number {
+export function extraLevelsOf(protocol: string): number {
   if (isRoutine(protocol)) return 0;
   return protocol === 'gossip' || protocol === 'channels' ? 6 : 8;
 }
 
-/** The highest level that still keeps this message. */
-export function levelOf(sender: NodeId, message: number): number {
+/**
+ * The highest sampling level that still keeps a message. Sender and receiver must keep the same messages, so it's the
+ * number of trailing zeros in a hash of the sender and the message's number.
+ */
+export function samplingLevelOf(sender: NodeId, message: number): number {
   let hash = FNV_START;
   for (let i = 0; i < sender.length; i++) {
     hash = Math.imul(hash ^ sender.charCodeAt(i), FNV_PRIME);
@@ -93,8 +100,9 @@ export function levelOf(sender: NodeId, message: number): number {
   // The lowest bits of a product depend on few others, so mix them with the highest.
   hash = Math.imul(hash ^ (hash >>> 15), 0x85ebca6b);
   hash ^= hash >>> 13;
-  const zeros = Math.clz32(hash & -hash);
-  return Math.min(MAX_SAMPLING_LEVEL, hash === 0 ? MAX_SAMPLING_LEVEL : 31 - zeros);
+  // `hash & -hash` leaves only the lowest bit that is set.
+  const leadingZeros = Math.clz32(hash & -hash);
+  return Math.min(MAX_SAMPLING_LEVEL, hash === 0 ? MAX_SAMPLING_LEVEL : 31 - leadingZeros);
 }
 
 /** Only messages are sampled. Other events are rare, and views depend on each. */
@@ -103,7 +111,8 @@ export function isMessageEvent(event: TraceEvent): event is MessageEvent {
 }
 export type MessageEvent = Extract<TraceEvent, { type: 'send' | 'receive' }>;
 
-export function levelOfEvent(event: MessageEvent): number {
-  const level = levelOf(event.type === 'send' ? event.node : event.from, event.message);
-  return Math.min(MAX_SAMPLING_LEVEL, level + headStartOf(event.protocol));
+/** The highest sampling level that still keeps this event, with its protocol's extra levels. */
+export function samplingLevelOfEvent(event: MessageEvent): number {
+  const level = samplingLevelOf(event.type === 'send' ? event.node : event.from, event.message);
+  return Math.min(MAX_SAMPLING_LEVEL, level + extraLevelsOf(event.protocol));
 }

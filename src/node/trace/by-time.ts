@@ -1,15 +1,19 @@
 import type { Milliseconds } from '../vocabulary.ts';
 
-/** Half of a chunk's largest size. Moving this many entries in an array costs less than finding the chunk. */
-const CHUNK = 256;
+/** Two collections that are sorted by time but can be filled in any order, since trace events arrive out of order. */
 
 /**
- * Items sorted by time, added in any order. Adding, removing and finding take O(log n + a chunk). A single long array
- * would have to be moved whenever its oldest item goes.
+ * A chunk with over twice this many items is split. Moving so few items in an array costs less than finding the chunk.
+ */
+const HALF_CHUNK = 256;
+
+/**
+ * Items sorted by time, and stored in chunks. Adding, removing and finding take O(log n) plus the size of a chunk. A
+ * single long array would have to be moved whenever its oldest item is removed.
  */
 export class ByTime<T> {
   private readonly timeOf: (item: T) => Milliseconds;
-  /** Sorted, and never empty. */
+  /** In order of time. No chunk is empty. */
   private readonly chunks: T[][] = [];
   size = 0;
 
@@ -29,27 +33,27 @@ export class ByTime<T> {
   add(item: T): void {
     const time = this.timeOf(item);
     this.size += 1;
-    const index = this.chunkOf(time);
+    const index = this.chunkForInsert(time);
     const chunk = this.chunks[index];
     if (chunk === undefined) {
       this.chunks.push([item]);
       return;
     }
-    const at = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
-    if (at === chunk.length) chunk.push(item);
-    else chunk.splice(at, 0, item);
-    if (chunk.length > 2 * CHUNK) this.chunks.splice(index + 1, 0, chunk.splice(CHUNK));
+    const position = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
+    if (position === chunk.length) chunk.push(item);
+    else chunk.splice(position, 0, item);
+    if (chunk.length > 2 * HALF_CHUNK) this.chunks.splice(index + 1, 0, chunk.splice(HALF_CHUNK));
   }
 
   remove(item: T): void {
     const time = this.timeOf(item);
-    for (let index = this.chunkBefore(time); index < this.chunks.length; index++) {
+    for (let index = this.chunkForSearch(time); index < this.chunks.length; index++) {
       const chunk = this.chunks[index]!;
       if (this.timeOf(chunk[0]!) > time) return;
       const from = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) >= time);
-      const at = chunk.indexOf(item, from);
-      if (at < 0) continue;
-      chunk.splice(at, 1);
+      const position = chunk.indexOf(item, from);
+      if (position < 0) continue;
+      chunk.splice(position, 1);
       if (chunk.length === 0) this.chunks.splice(index, 1);
       this.size -= 1;
       return;
@@ -58,48 +62,53 @@ export class ByTime<T> {
 
   /** The items after `from`, up to and including `to`. */
   between(from: Milliseconds, to: Milliseconds): T[] {
-    const found: T[] = [];
-    for (let index = this.chunkOf(from); index < this.chunks.length; index++) {
+    const items: T[] = [];
+    for (let index = this.chunkForInsert(from); index < this.chunks.length; index++) {
       const chunk = this.chunks[index]!;
       if (this.timeOf(chunk[0]!) > to) break;
       const start = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) > from);
       for (let i = start; i < chunk.length && this.timeOf(chunk[i]!) <= to; i++) {
-        found.push(chunk[i]!);
+        items.push(chunk[i]!);
       }
     }
-    return found;
+    return items;
   }
 
+  /** The first item that is later than `time`. */
   after(time: Milliseconds): T | undefined {
-    const index = this.chunkOf(time);
+    const index = this.chunkForInsert(time);
     const chunk = this.chunks[index];
     if (chunk === undefined) return undefined;
-    const at = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
-    return chunk[at] ?? this.chunks[index + 1]?.[0];
+    const position = firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
+    return chunk[position] ?? this.chunks[index + 1]?.[0];
   }
 
+  /** The last item that is earlier than `time`. */
   before(time: Milliseconds): T | undefined {
-    const chunk = this.chunks[this.chunkBefore(time)];
+    const chunk = this.chunks[this.chunkForSearch(time)];
     if (chunk === undefined) return undefined;
     return chunk[firstIndex(chunk.length, (i) => this.timeOf(chunk[i]!) >= time) - 1];
   }
 
-  /** Items of that time or later are in this chunk, or after it. */
-  private chunkBefore(time: Milliseconds): number {
-    return Math.max(0, firstIndex(this.chunks.length, (i) => this.startOf(i) >= time) - 1);
+  /** The index of the first chunk that may hold items of this time or later. */
+  private chunkForSearch(time: Milliseconds): number {
+    return Math.max(0, firstIndex(this.chunks.length, (i) => this.chunkStart(i) >= time) - 1);
   }
 
-  /** The place for a new item of that time. */
-  private chunkOf(time: Milliseconds): number {
-    return Math.max(0, firstIndex(this.chunks.length, (i) => this.startOf(i) > time) - 1);
+  /** The index of the chunk in which a new item of this time belongs. */
+  private chunkForInsert(time: Milliseconds): number {
+    return Math.max(0, firstIndex(this.chunks.length, (i) => this.chunkStart(i) > time) - 1);
   }
 
-  private startOf(index: number): Milliseconds {
+  private chunkStart(index: number): Milliseconds {
     return this.timeOf(this.chunks[index]![0]!);
   }
 }
 
-/** Binary search: the first number from `start` to `end` where `predicate` is true. It must stay true after that. */
+/**
+ * Binary search: the first index from `start` up to `end` at which `predicate` is true, or `end` if there's none. The
+ * predicate must stay true for all later indexes.
+ */
 export function firstIndex(end: number, predicate: (index: number) => boolean, start = 0): number {
   while (start < end) {
     const middle = (start + end) >> 1;
@@ -126,12 +135,12 @@ export class ValueOverTime<T> {
 
   set(at: Milliseconds, order: number, value: T): void {
     const { changes } = this;
-    const place = firstIndex(changes.length, (i) => {
-      const there = changes[i]!;
-      return there.at > at || (there.at === at && there.order > order);
+    const index = firstIndex(changes.length, (i) => {
+      const other = changes[i]!;
+      return other.at > at || (other.at === at && other.order > order);
     });
-    if (place === changes.length) changes.push({ at, order, value });
-    else changes.splice(place, 0, { at, order, value });
+    if (index === changes.length) changes.push({ at, order, value });
+    else changes.splice(index, 0, { at, order, value });
     if (changes.length > MAX_CHANGES) changes.shift();
   }
 
@@ -139,6 +148,7 @@ export class ValueOverTime<T> {
     return this.changeAt(time)?.value;
   }
 
+  /** The last change at or before `time`. */
   changeAt(time: Milliseconds): TimedValue<T> | undefined {
     const { changes } = this;
     return changes[firstIndex(changes.length, (i) => changes[i]!.at > time) - 1];

@@ -1,8 +1,8 @@
-import type { Order, Tick } from '../clocks/vector-clock.ts';
+import type { CausalOrder, Tick } from '../clocks/vector-clock.ts';
 import type { NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
 import { MessageMatcher, type ReceiveEvent, type SendEvent } from './messages.ts';
-import { tickOf, Timeline } from './timeline.ts';
+import { tickOf, NodeHistory } from './node-history.ts';
 
 /**
  * As many events as ten full `Recorder`s hold. At about 1 kB per event, that's 100 MB, about the most that a tab should
@@ -11,51 +11,53 @@ import { tickOf, Timeline } from './timeline.ts';
 export const MAX_INDEXED_EVENTS = 100_000;
 
 /**
- * Tells which events of many nodes happened before which. They can be incomplete, in any order, and of several
- * incarnations: TRACE-3 to TRACE-8 in README.md. To compare many events with one, get its cone once.
+ * The happened-before relation between the trace events of many nodes, from their vector clocks. Events may be missing,
+ * come in any order, and be from before and after restarts. Missing events can hide an order, but never invent one.
+ *
+ * An event's tick is its node's own entry in its vector clock. To compare many events with one, get its `cone` once.
  */
 export class Causality {
-  private readonly timelines = new Map<NodeId, Timeline>();
+  private readonly histories = new Map<NodeId, NodeHistory>();
   private readonly messages = new MessageMatcher();
-  private readonly kept: RingBuffer<TraceEvent>;
-  private readonly forgotten: (event: TraceEvent) => void;
+  private readonly retained: RingBuffer<TraceEvent>;
+  private readonly onEvict: (event: TraceEvent) => void;
 
-  /** @param forgotten called with each event that made room for a newer one */
-  constructor(capacity = MAX_INDEXED_EVENTS, forgotten: (event: TraceEvent) => void = () => {}) {
-    this.kept = new RingBuffer(capacity);
-    this.forgotten = forgotten;
+  /** @param onEvict called with each event that made room for a newer one */
+  constructor(capacity = MAX_INDEXED_EVENTS, onEvict: (event: TraceEvent) => void = () => {}) {
+    this.retained = new RingBuffer(capacity);
+    this.onEvict = onEvict;
   }
 
   get size(): number {
-    return this.kept.size;
+    return this.retained.size;
   }
 
   /** Returns false for a duplicate. */
   add(event: TraceEvent): boolean {
-    if (!this.timelineOf(event.node).add(event)) return false;
+    if (!this.historyOf(event.node).add(event)) return false;
     this.messages.add(event);
-    const oldest = this.kept.put(event);
+    const oldest = this.retained.put(event);
     if (oldest !== undefined) this.remove(oldest);
     return true;
   }
 
-  /** By node, in the order they happened. */
+  /** Each node with its events, in the order they happened. */
   *rows(): Generator<readonly [node: NodeId, events: readonly TraceEvent[]]> {
-    for (const [node, { events }] of this.timelines) yield [node, events];
+    for (const [node, { events }] of this.histories) yield [node, events];
   }
 
   eventsOf(node: NodeId): readonly TraceEvent[] {
-    return this.timelines.get(node)?.events ?? [];
+    return this.histories.get(node)?.events ?? [];
   }
 
   cone(event: TraceEvent): Cone {
-    return new Cone(event, this.timelines);
+    return new Cone(event, this.histories);
   }
 
   /** `before` if `a` happened before `b`. */
-  order(a: TraceEvent, b: TraceEvent): Order {
-    if (isBefore(a, b, this.timelines)) return 'before';
-    if (isBefore(b, a, this.timelines)) return 'after';
+  order(a: TraceEvent, b: TraceEvent): CausalOrder {
+    if (isBefore(a, b, this.histories)) return 'before';
+    if (isBefore(b, a, this.histories)) return 'after';
     return a.node === b.node ? 'equal' : 'concurrent';
   }
 
@@ -67,52 +69,52 @@ export class Causality {
     return this.messages.receiptsOf(send);
   }
 
-  private timelineOf(node: NodeId): Timeline {
-    let timeline = this.timelines.get(node);
-    if (timeline === undefined) this.timelines.set(node, (timeline = new Timeline()));
-    return timeline;
+  private historyOf(node: NodeId): NodeHistory {
+    let history = this.histories.get(node);
+    if (history === undefined) this.histories.set(node, (history = new NodeHistory()));
+    return history;
   }
 
   private remove(event: TraceEvent): void {
-    const timeline = this.timelines.get(event.node)!;
-    timeline.remove(event);
+    const history = this.histories.get(event.node)!;
+    history.remove(event);
     this.messages.remove(event);
-    if (timeline.events.length === 0) this.timelines.delete(event.node);
-    this.forgotten(event);
+    if (history.events.length === 0) this.histories.delete(event.node);
+    this.onEvict(event);
   }
 }
 
-type Timelines = ReadonlyMap<NodeId, Timeline>;
+type Histories = ReadonlyMap<NodeId, NodeHistory>;
 
 /**
- * Compares one event with all others. On each node, the event's past ends at one tick and its future begins at a later
- * one, so two numbers per node are enough. Events that are added later can show that the future begins earlier, so make
- * a new cone after adding events.
+ * The causal past and future of one event, like its light cone. On each node, the past ends at one tick and the future
+ * begins at a later one, so two numbers per node are enough. Events that are added later can show that the future
+ * begins earlier, so make a new cone after adding events.
  */
 export class Cone {
   readonly event: TraceEvent;
-  private readonly known: ReadonlyMap<string, Tick>;
-  private readonly reached: ReadonlyMap<NodeId, Tick>;
+  private readonly past: ReadonlyMap<string, Tick>;
+  private readonly future: ReadonlyMap<NodeId, Tick>;
 
-  constructor(event: TraceEvent, timelines: Timelines) {
+  constructor(event: TraceEvent, histories: Histories) {
     this.event = event;
-    this.known = knownTo(event, timelines);
-    this.reached = reachedFrom(event, timelines);
+    this.past = causalPast(event, histories);
+    this.future = causalFuture(event, histories);
   }
 
   /** The last tick of this node that happened before the event; 0 if there's none. */
   pastUpTo(node: NodeId): Tick {
-    const known = this.known.get(node) ?? 0;
-    return node === this.event.node ? known - 1 : known;
+    const tick = this.past.get(node) ?? 0;
+    return node === this.event.node ? tick - 1 : tick;
   }
 
   /** The first tick of this node that happened after the event; `Infinity` if there's none. */
   futureFrom(node: NodeId): Tick {
-    return this.reached.get(node) ?? Infinity;
+    return this.future.get(node) ?? Infinity;
   }
 
   /** `before` if the other event is in the past of this one. */
-  orderOf(other: TraceEvent): Order {
+  orderOf(other: TraceEvent): CausalOrder {
     const tick = tickOf(other);
     if (tick <= this.pastUpTo(other.node)) return 'before';
     if (tick >= this.futureFrom(other.node)) return 'after';
@@ -120,49 +122,50 @@ export class Cone {
   }
 }
 
-function isBefore(a: TraceEvent, b: TraceEvent, timelines: Timelines): boolean {
+function isBefore(a: TraceEvent, b: TraceEvent, histories: Histories): boolean {
   const tick = tickOf(a);
   if (a.node === b.node) return tick < tickOf(b);
-  return tick <= (b.vector[a.node] ?? 0) || tick <= (knownTo(b, timelines).get(a.node) ?? 0);
+  return tick <= (b.vector[a.node] ?? 0) || tick <= (causalPast(b, histories).get(a.node) ?? 0);
 }
 
 /**
- * An event's vector, plus what the nodes in it knew at the time. The vector alone isn't enough: a clock forgets its
- * entries when its node restarts, and in a lecture it only has room for neighbours.
+ * For each node, the last tick that the event knew of: the transitive closure of its vector clock. The vector alone
+ * isn't enough: a clock forgets its entries when its node restarts, and in a large class it only has room for
+ * neighbours.
  */
-function knownTo(event: TraceEvent, timelines: Timelines): Map<string, Tick> {
-  const known = new Map(Object.entries(event.vector));
-  known.set(event.node, tickOf(event));
-  // The set grows during the loop: nodes that turn out to be known better are checked again.
-  const due = new Set(known.keys());
-  for (const id of due) {
-    due.delete(id);
-    for (const { vector } of timelines.get(id as NodeId)?.lastUpTo(known.get(id)!) ?? [])
+function causalPast(event: TraceEvent, histories: Histories): Map<string, Tick> {
+  const past = new Map(Object.entries(event.vector));
+  past.set(event.node, tickOf(event));
+  // The set grows during the loop: a node whose tick has risen is visited again.
+  const worklist = new Set(past.keys());
+  for (const id of worklist) {
+    worklist.delete(id);
+    for (const { vector } of histories.get(id as NodeId)?.lastUpTo(past.get(id)!) ?? [])
       for (const [other, tick] of Object.entries(vector)) {
-        if (other === event.node || tick <= (known.get(other) ?? 0)) continue;
-        known.set(other, tick);
-        due.add(other);
+        if (other === event.node || tick <= (past.get(other) ?? 0)) continue;
+        past.set(other, tick);
+        worklist.add(other);
       }
   }
-  return known;
+  return past;
 }
 
-/** For each node, the first tick that knew of `event`: the reverse of `knownTo`. */
-function reachedFrom(event: TraceEvent, timelines: Timelines): Map<NodeId, Tick> {
-  const reached = new Map<NodeId, Tick>([[event.node, tickOf(event)]]);
-  const due = new Set([event.node]);
-  for (const id of due) {
-    due.delete(id);
-    const tick = reached.get(id)!;
-    for (const [node, timeline] of timelines) {
+/** For each node, the first tick that knew of `event`: the reverse of `causalPast`. */
+function causalFuture(event: TraceEvent, histories: Histories): Map<NodeId, Tick> {
+  const future = new Map<NodeId, Tick>([[event.node, tickOf(event)]]);
+  const worklist = new Set([event.node]);
+  for (const id of worklist) {
+    worklist.delete(id);
+    const tick = future.get(id)!;
+    for (const [node, history] of histories) {
       if (node === event.node) continue;
-      const first = timeline.firstWhere(({ vector }) => (vector[id] ?? 0) >= tick);
-      if (first === undefined || tickOf(first) >= (reached.get(node) ?? Infinity)) continue;
-      reached.set(node, tickOf(first));
-      due.add(node);
+      const first = history.firstWhere(({ vector }) => (vector[id] ?? 0) >= tick);
+      if (first === undefined || tickOf(first) >= (future.get(node) ?? Infinity)) continue;
+      future.set(node, tickOf(first));
+      worklist.add(node);
     }
   }
-  return reached.set(event.node, tickOf(event) + 1);
+  return future.set(event.node, tickOf(event) + 1);
 }
 
 class RingBuffer<T> {

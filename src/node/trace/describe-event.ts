@@ -2,6 +2,7 @@ import { parseNodeId, type NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
 import { shortened } from './shortened.ts';
 
+/** A trace event as a short phrase for people, whose subject is the event's node: 'link to Ada opens'. */
 export const describeEvent = (event: TraceEvent, nameOf: (node: NodeId) => string): string =>
   shortened(inWords(event, nameOf));
 
@@ -22,9 +23,9 @@ function inWords(event: TraceEvent, nameOf: (node: NodeId) => string): string {
     case 'store':
       return `stores ${event.entries} entries, ${event.bytes} bytes (write ${event.write})`;
     case 'send':
-      return `sends ${messageOf(event)} to ${nameOf(event.to)}`;
+      return `sends ${describeMessage(event)} to ${nameOf(event.to)}`;
     case 'receive':
-      return `receives ${messageOf(event)} from ${nameOf(event.from)}`;
+      return `receives ${describeMessage(event)} from ${nameOf(event.from)}`;
     case 'drop':
       return `drops a ${event.protocol} frame, peer ${nameOf(event.peer)}: ${event.reason}`;
     case 'up':
@@ -35,25 +36,25 @@ function inWords(event: TraceEvent, nameOf: (node: NodeId) => string): string {
       return `is told: ${event.title}`;
     case 'quarantine':
       return `stops listening to ${nameOf(event.peer)}`;
-    case 'note':
-      return `${event.protocol} notes ${event.kind}: ${detailOf(event.detail, nameOf)}`;
+    case 'annotation':
+      return `${event.protocol} notes ${event.kind}: ${describeDetail(event.detail, nameOf)}`;
   }
 }
 
-type Detail = Extract<TraceEvent, { type: 'note' }>['detail'];
+type Detail = Extract<TraceEvent, { type: 'annotation' }>['detail'];
 
-function detailOf(detail: Detail, nameOf: (node: NodeId) => string): string {
-  const shown = (value: Detail[string]) => {
+function describeDetail(detail: Detail, nameOf: (node: NodeId) => string): string {
+  const format = (value: Detail[string]) => {
     if (typeof value === 'number') return String(Math.round(value * 100) / 100);
     if (typeof value !== 'string') return String(value);
     const id = parseNodeId(value);
     return id === undefined ? JSON.stringify(value) : nameOf(id);
   };
   return Object.entries(detail)
-    .map(([field, value]) => `${field} ${shown(value)}`)
+    .map(([field, value]) => `${field} ${format(value)}`)
     .join(', ');
 }
 
-function messageOf(event: { protocol: string; message: number; bytes: number }): string {
+function describeMessage(event: { protocol: string; message: number; bytes: number }): string {
   return `${event.protocol} #${event.message} (${event.bytes} bytes)`;
 }

@@ -3,7 +3,10 @@ import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, TICKS_PER_INCARNATION } from '../c
 import { NODE_ID_PATTERN, type NodeId } from '../vocabulary.ts';
 import { type AppliedFaults, DROP_REASONS, type TraceEvent } from './event.ts';
 
-/** Unknown fields are rejected, because they couldn't be kept. */
+/**
+ * The schema of a `TraceEvent`, for events that come from another tab or from a file. `event.ts` explains the fields.
+ * Unknown fields are rejected, because they would be lost when the event is encoded again.
+ */
 
 const nodeId = v.custom<NodeId>((x) => typeof x === 'string' && NODE_ID_PATTERN.test(x), 'must be a node id');
 const count = v.pipe(v.number('must be a number'), v.safeInteger('must be whole'), v.minValue(0));
@@ -21,7 +24,7 @@ const vector = v.custom<TraceEvent['vector']>(
   `must be up to ${MAX_VECTOR_ENTRIES} whole numbers by node id`,
 );
 
-type Detail = Extract<TraceEvent, { type: 'note' }>['detail'];
+type Detail = Extract<TraceEvent, { type: 'annotation' }>['detail'];
 
 const detail = v.custom<Detail>(
   (x) =>
@@ -39,38 +42,44 @@ function isPlainObject(x: unknown): x is { readonly [key: string]: unknown } {
   return typeof x === 'object' && x !== null && !Array.isArray(x);
 }
 
-const stamp = {
+const stampFields = {
   node: nodeId,
   incarnation: v.pipe(ordinal, v.maxValue(MAX_INCARNATION)),
   sequence: v.pipe(ordinal, v.maxValue(TICKS_PER_INCARNATION - 1)),
   lamport: count,
   vector,
   at: milliseconds,
-  wall: milliseconds,
+  wallClockMs: milliseconds,
   monotonic: milliseconds,
 };
 
-const ofMessage = { ...stamp, protocol: text, message: ordinal, bytes: count };
+const messageFields = { ...stampFields, protocol: text, message: ordinal, bytes: count };
 
-const event = <Type extends TraceEvent['type'], Fields extends v.ObjectEntries>(type: Type, fields: Fields) =>
-  v.strictObject({ ...stamp, type: v.literal(type), ...fields });
+const eventOfType = <Type extends TraceEvent['type'], Fields extends v.ObjectEntries>(type: Type, fields: Fields) =>
+  v.strictObject({ ...stampFields, type: v.literal(type), ...fields });
 
 export const eventSchema = v.variant(
   'type',
   [
-    event('start', {}),
-    event('stop', {}),
-    event('restart', { entries: count }),
-    event('crash', {}),
-    event('pause', { lengthMs: v.nullable(milliseconds) }),
-    event('resume', { pausedMs: milliseconds, lost: count }),
-    event('store', { write: ordinal, entries: count, bytes: count }),
-    v.strictObject({ ...ofMessage, type: v.literal('send'), to: nodeId, kind: text, detail: v.exactOptional(detail) }),
-    v.strictObject({ ...ofMessage, type: v.literal('receive'), from: nodeId }),
-    event('drop', { peer: nodeId, protocol: text, reason: v.picklist(DROP_REASONS, 'must be a reason') }),
-    event('up', { peer: nodeId }),
-    event('down', { peer: nodeId, reason: text }),
-    event('order', {
+    eventOfType('start', {}),
+    eventOfType('stop', {}),
+    eventOfType('restart', { entries: count }),
+    eventOfType('crash', {}),
+    eventOfType('pause', { lengthMs: v.nullable(milliseconds) }),
+    eventOfType('resume', { pausedMs: milliseconds, lost: count }),
+    eventOfType('store', { write: ordinal, entries: count, bytes: count }),
+    v.strictObject({
+      ...messageFields,
+      type: v.literal('send'),
+      to: nodeId,
+      kind: text,
+      detail: v.exactOptional(detail),
+    }),
+    v.strictObject({ ...messageFields, type: v.literal('receive'), from: nodeId }),
+    eventOfType('drop', { peer: nodeId, protocol: text, reason: v.picklist(DROP_REASONS, 'must be a reason') }),
+    eventOfType('up', { peer: nodeId }),
+    eventOfType('down', { peer: nodeId, reason: text }),
+    eventOfType('order', {
       title: text,
       version: v.nullable(count),
       under: v.nullable(
@@ -80,8 +89,8 @@ export const eventSchema = v.variant(
         }),
       ),
     }),
-    event('quarantine', { peer: nodeId, untilMonotonic: milliseconds }),
-    event('note', { protocol: text, kind: text, detail }),
+    eventOfType('quarantine', { peer: nodeId, untilMonotonic: milliseconds }),
+    eventOfType('annotation', { protocol: text, kind: text, detail }),
   ],
   'must be the name of an event',
 );

@@ -1,28 +1,30 @@
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
 
 /**
- * Everything that a node lets others see. Each event says where and when it happened, by all of the node's clocks.
+ * One entry in a node's trace, the log of all that it does. Diagrams, measurements and checkers are made from these
+ * events alone. Each has a stamp, which says where and when it happened, and a body, which says what happened.
  */
-export type TraceEvent = Stamp & Happening;
+export type TraceEvent = EventStamp & EventBody;
 
-export interface Stamp {
+export interface EventStamp {
   readonly node: NodeId;
+  /** How many times the node has been started. */
   readonly incarnation: Incarnation;
-  /** From 1, without gaps. */
+  /** Counts the events of this incarnation, from 1 and without gaps. */
   readonly sequence: number;
   readonly lamport: number;
   readonly vector: { readonly [node: string]: number };
-  /** True milliseconds since 1970. No node knows them, only observers. */
+  /** The real time in milliseconds since 1970, free of injected clock faults. Protocols can't read it. */
   readonly at: Milliseconds;
-  /** The time of day, as the node believed. */
-  readonly wall: Milliseconds;
+  /** The node's wall clock, which a teacher may have made wrong. */
+  readonly wallClockMs: Milliseconds;
   readonly monotonic: Milliseconds;
 }
 
-export type Happening =
+export type EventBody =
   | { readonly type: 'start' }
   | { readonly type: 'stop' }
-  /** Follows `start` in a later incarnation, which found this many entries on its disk: none with amnesia. */
+  /** Follows `start` in a later incarnation, which found this many entries on its disk: none if the disk was lost. */
   | { readonly type: 'restart'; readonly entries: number }
   /** The last event of an incarnation that crashed. */
   | { readonly type: 'crash' }
@@ -31,9 +33,9 @@ export type Happening =
    * noticed afterwards, and `lengthMs` is the least that it lasted.
    */
   | { readonly type: 'pause'; readonly lengthMs: Milliseconds | null }
-  /** `lost` frames didn't fit into its buffer. */
+  /** The end of a pause that the teacher ordered. `lost` counts the messages that didn't fit into the node's buffer. */
   | { readonly type: 'resume'; readonly pausedMs: Milliseconds; readonly lost: number }
-  /** A step's data is on its way to the disk. Writes are counted from 1 in each incarnation. */
+  /** A write is on its way to the disk. `write` is its number, counted from 1 in each incarnation. */
   | {
       readonly type: 'store';
       readonly write: number;
@@ -46,9 +48,10 @@ export type Happening =
       readonly protocol: string;
       /** The type of the message; empty if the protocol has only one. */
       readonly kind: string;
+      /** The message's sequence number, counted from 1 in each incarnation of the sender. */
       readonly message: number;
       readonly bytes: number;
-      /** What the protocol has recorded about the message. Labs record its cause. */
+      /** What the protocol has recorded about the message, such as which other message caused it. */
       readonly detail?: EventDetail;
     }
   | {
@@ -58,31 +61,35 @@ export type Happening =
       readonly message: number;
       readonly bytes: number;
     }
-  /** For a callback that waited for the disk, the peer is the node itself. */
+  /** A message to or from `peer` was dropped. If it was a `whenDurable` callback instead, `peer` is the node itself. */
   | {
       readonly type: 'drop';
       readonly peer: NodeId;
       readonly protocol: string;
       readonly reason: DropReason;
     }
+  /** The link to a peer has opened (`up`) or closed (`down`). */
   | { readonly type: 'up'; readonly peer: NodeId }
   | { readonly type: 'down'; readonly peer: NodeId; readonly reason: string }
   /**
-   * The teacher or a student changed the network, or the teacher gave this node an order. `title` is the same at every
-   * node.
+   * The teacher or a student changed the room state, such as by cutting a link, or the teacher gave this node an order,
+   * such as to crash. `title` says so in words, and is the same at every node.
    */
   | {
       readonly type: 'order';
       readonly title: string;
-      /** The version of the room's state that has the change. Null if only this node got an order. */
+      /** The version of the room state that has the change. Null if only this node got an order. */
       readonly version: number | null;
       /** The faults that this node is under from now on. Null if they haven't changed. */
       readonly under: ActiveFaults | null;
     }
-  /** The peer kept sending garbage. */
+  /**
+   * The peer kept sending invalid messages, and is ignored until this node's monotonic clock shows `untilMonotonic`.
+   */
   | { readonly type: 'quarantine'; readonly peer: NodeId; readonly untilMonotonic: Milliseconds }
+  /** An event that a protocol has recorded with `host.record`. */
   | {
-      readonly type: 'note';
+      readonly type: 'annotation';
       readonly protocol: string;
       readonly kind: string;
       readonly detail: EventDetail;
@@ -90,14 +97,17 @@ export type Happening =
 
 type EventDetail = { readonly [key: string]: string | number | boolean | null };
 
-/** Link rules and node conditions in a trace: plain values by name. */
+/**
+ * The faults that are injected at one node: those of each outgoing link, and the node's own, such as a clock's drift.
+ */
 export interface ActiveFaults {
   readonly links: readonly { readonly to: NodeId; readonly rule: AppliedFaults }[];
   readonly node: AppliedFaults;
 }
+/** Faults as plain values by name, such as `{ latencyMs: 300, loss: 0.1 }`. */
 export type AppliedFaults = { readonly [field: string]: number | boolean | string };
 
-/** The order matters on the wire. */
+/** Why a message was dropped. `impostor`: it named another sender than the neighbour that it came from. */
 export const DROP_REASONS = [
   'no-link',
   'overflow',

@@ -1,41 +1,47 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ByTime } from './by-time.ts';
 import type { TraceEvent } from './event.ts';
-import { tickOf } from './timeline.ts';
+import { tickOf } from './node-history.ts';
+
+/**
+ * Finds messages in a trace: `MessageMatcher` pairs each `receive` event with its `send`, and `Flights` looks up the
+ * messages that were in transit at a given time.
+ */
 
 export type SendEvent = Extract<TraceEvent, { type: 'send' }>;
 export type ReceiveEvent = Extract<TraceEvent, { type: 'receive' }>;
 
 /**
- * How many sends or receipts with one number are matched on one link: the newest. Honest ones come from restarts and
- * from duplicates. Each is compared with all others, so a liar's thousands would stop the page.
+ * How many sends, and how many receipts, with the same message number are kept for one link: the newest. Honest nodes
+ * repeat a number after a restart, or receive duplicates. Each is compared with all others, so thousands from a hostile
+ * node would freeze the page.
  */
-export const MAX_ALIKE = 32;
+export const MAX_EVENTS_PER_MESSAGE = 32;
 
 /**
- * Pairs `receive` events with their `send` events. Each incarnation of a sender numbers its messages from 1, and a
- * `receive` event doesn't say which incarnation sent the message. But only a send that the receiver's vector clock
- * knows of can match.
+ * Pairs `receive` events with their `send` events. A sender numbers its messages from 1 in each incarnation (after
+ * each restart), and a `receive` event doesn't say which incarnation sent the message. But only a send that the
+ * receiver's vector clock knows of can match.
  */
 export class MessageMatcher {
   private readonly sends = new Map<string, SendEvent[]>();
   private readonly receipts = new Map<string, ReceiveEvent[]>();
 
   add(event: TraceEvent): void {
-    if (event.type === 'send') put(this.sends, keyOfSend(event), event);
-    if (event.type === 'receive') put(this.receipts, keyOfReceive(event), event);
+    if (event.type === 'send') addToList(this.sends, keyOfSend(event), event);
+    if (event.type === 'receive') addToList(this.receipts, keyOfReceive(event), event);
   }
 
   remove(event: TraceEvent): void {
-    if (event.type === 'send') take(this.sends, keyOfSend(event), event);
-    if (event.type === 'receive') take(this.receipts, keyOfReceive(event), event);
+    if (event.type === 'send') removeFromList(this.sends, keyOfSend(event), event);
+    if (event.type === 'receive') removeFromList(this.receipts, keyOfReceive(event), event);
   }
 
-  /** Undefined if it wasn't recorded. */
+  /** Undefined if the send wasn't recorded. */
   sendOf(receive: ReceiveEvent): SendEvent | undefined {
     let newest: SendEvent | undefined;
     for (const send of this.sends.get(keyOfReceive(receive)) ?? []) {
-      if (!mayBe(send, receive)) continue;
+      if (!mayMatch(send, receive)) continue;
       if (newest === undefined || send.incarnation > newest.incarnation) newest = send;
     }
     return newest;
@@ -43,16 +49,16 @@ export class MessageMatcher {
 
   /** Empty if the message was lost or its arrival not recorded. */
   receiptsOf(send: SendEvent): readonly ReceiveEvent[] {
-    const all = this.receipts.get(keyOfSend(send)) ?? [];
-    return all.filter((receive) => this.sendOf(receive) === send);
+    const candidates = this.receipts.get(keyOfSend(send)) ?? [];
+    return candidates.filter((receive) => this.sendOf(receive) === send);
   }
 }
 
-function mayBe(send: SendEvent, receive: ReceiveEvent): boolean {
+function mayMatch(send: SendEvent, receive: ReceiveEvent): boolean {
   if (send.protocol !== receive.protocol || send.bytes !== receive.bytes) return false;
-  const known = receive.vector[send.node];
+  const senderTick = receive.vector[send.node];
   // If the receiver's clock was full, it has no entry for the sender.
-  return known === undefined ? send.lamport < receive.lamport : tickOf(send) <= known;
+  return senderTick === undefined ? send.lamport < receive.lamport : tickOf(send) <= senderTick;
 }
 
 function keyOfSend({ node, to, message }: SendEvent): string {
@@ -63,20 +69,21 @@ function keyOfReceive({ from, node, message }: ReceiveEvent): string {
   return `${from}>${node}#${message}`;
 }
 
-function put<T>(map: Map<string, T[]>, key: string, item: T): void {
-  const there = map.get(key);
-  if (there === undefined) map.set(key, [item]);
-  else if (there.push(item) > MAX_ALIKE) there.shift();
+function addToList<T>(map: Map<string, T[]>, key: string, item: T): void {
+  const list = map.get(key);
+  if (list === undefined) map.set(key, [item]);
+  else if (list.push(item) > MAX_EVENTS_PER_MESSAGE) list.shift();
 }
 
-function take<T>(map: Map<string, T[]>, key: string, item: T): void {
-  const left = (map.get(key) ?? []).filter((other) => other !== item);
-  if (left.length > 0) map.set(key, left);
+function removeFromList<T>(map: Map<string, T[]>, key: string, item: T): void {
+  const remaining = (map.get(key) ?? []).filter((other) => other !== item);
+  if (remaining.length > 0) map.set(key, remaining);
   else map.delete(key);
 }
 
-/** A message on its way, with the true times at both ends. */
+/** A message's journey from its sender to its receiver. The times are real ones, not those of the nodes' clocks. */
 export interface Flight {
+  /** Unique among all flights. */
   readonly key: string;
   readonly send: SendEvent;
   /** Several if it was duplicated. */
@@ -86,6 +93,7 @@ export interface Flight {
   readonly protocol: string;
   /** The type of the message; empty if the protocol has only one. */
   readonly kind: string;
+  /** The sender's sequence number for the message. */
   readonly message: number;
   readonly bytes: number;
   readonly sentAt: Milliseconds;
@@ -96,10 +104,10 @@ export interface Flight {
 }
 
 /** The longest latency in the first bucket, that of a LAN. Each further bucket doubles it. */
-const SHORTEST_MS: Milliseconds = 16;
+const FIRST_BUCKET_MS: Milliseconds = 16;
 
-/** The last bucket is for everything over two minutes: a full queue and the largest latency. */
-const BUCKETS = 14;
+/** The last bucket takes everything over a minute, such as a message that met a full queue and the largest latency. */
+const BUCKET_COUNT = 14;
 
 /**
  * Finds the messages that were in flight at a given time. Messages of similar latency are grouped, and sorted by when
@@ -107,7 +115,7 @@ const BUCKETS = 14;
  */
 export class Flights {
   private readonly buckets: readonly ByTime<Flight>[] = Array.from(
-    { length: BUCKETS },
+    { length: BUCKET_COUNT },
     () => new ByTime<Flight>(({ sentAt }) => sentAt),
   );
 
@@ -122,7 +130,7 @@ export class Flights {
   /** The messages that were in flight at any time from `from` to `to`, both included. */
   during(from: Milliseconds, to: Milliseconds): Flight[] {
     return this.buckets.flatMap((flights, index) =>
-      flights.between(from - longestOf(index), to).filter((flight) => endOf(flight) >= from),
+      flights.between(from - bucketLimitMs(index), to).filter((flight) => endOf(flight) >= from),
     );
   }
 }
@@ -132,12 +140,12 @@ function endOf({ arrivesAt, givenUpAt }: Flight): Milliseconds {
 }
 
 function bucketOf(flight: Flight): number {
-  const lasts = endOf(flight) - flight.sentAt;
+  const durationMs = endOf(flight) - flight.sentAt;
   let index = 0;
-  while (index < BUCKETS - 1 && lasts > longestOf(index)) index += 1;
+  while (index < BUCKET_COUNT - 1 && durationMs > bucketLimitMs(index)) index += 1;
   return index;
 }
 
-function longestOf(index: number): Milliseconds {
-  return index === BUCKETS - 1 ? Infinity : SHORTEST_MS * 2 ** index;
+function bucketLimitMs(index: number): Milliseconds {
+  return index === BUCKET_COUNT - 1 ? Infinity : FIRST_BUCKET_MS * 2 ** index;
 }

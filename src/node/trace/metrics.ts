@@ -1,19 +1,24 @@
 import type { DropReason, TraceEvent } from './event.ts';
 
-export type ProtocolMetrics = ReturnType<Counters['snapshot']>;
+/**
+ * Counts messages and bytes for each protocol: at a node as it sends and receives, and from trace events at an
+ * observer, which is a page that watches the nodes.
+ */
 
-/** Stands in for the protocol's name if a frame was dropped before its protocol was known. */
+export type ProtocolMetrics = ReturnType<TrafficCounters['snapshot']>;
+
+/** Takes the place of the protocol's name if a message was dropped before its protocol was known. */
 export const UNATTRIBUTED = '?';
 
-/** Counts whole frames, including headers, of one protocol. */
-export class Counters {
+/** The traffic of one protocol. Sizes include the headers. */
+export class TrafficCounters {
   private messagesSent = 0;
   private bytesSent = 0;
   private messagesReceived = 0;
   private bytesReceived = 0;
   private readonly dropped = new Map<DropReason, number>();
 
-  /** @param bytes in total */
+  /** @param bytes the size of all these messages together */
   sent(bytes: number, messages = 1): void {
     this.messagesSent += messages;
     this.bytesSent += bytes;
@@ -36,7 +41,8 @@ export class Counters {
 }
 
 /**
- * For how many nodes an observer keeps data: as many as a vector clock has, which covers all tabs in a day's lessons.
+ * For how many nodes an observer keeps data: as many as a received vector clock may have, and enough for all tabs that
+ * come and go in a day's lessons.
  */
 export const MAX_COUNTED_NODES = 256;
 
@@ -45,17 +51,17 @@ export const MAX_COUNTED_PROTOCOLS = 64;
 
 export type TrafficMetrics = { readonly [protocol: string]: ProtocolMetrics };
 
-/** Messages that were counted, but not reported one by one. */
-export interface LeftOut {
+/** The messages of one protocol that a node has only counted, because it reports just a sample of its events. */
+export interface LeftOutCounts {
   readonly sent: number;
   readonly sentBytes: number;
   readonly received: number;
   readonly receivedBytes: number;
 }
 
-/** Counts from events, like `node.metrics()`. A duplicate event counts twice. */
+/** Computes the counters of `node.metrics()` from trace events. The caller must filter out duplicate events. */
 export class Traffic {
-  private readonly counters = new Map<string, Counters>();
+  private readonly counters = new Map<string, TrafficCounters>();
 
   add(event: TraceEvent): void {
     if (event.type === 'send') this.countersOf(event.protocol).sent(event.bytes);
@@ -63,7 +69,7 @@ export class Traffic {
     if (event.type === 'drop') this.countersOf(event.protocol).drop(event.reason);
   }
 
-  addLeftOut(protocol: string, { sent, sentBytes, received, receivedBytes }: LeftOut): void {
+  addLeftOut(protocol: string, { sent, sentBytes, received, receivedBytes }: LeftOutCounts): void {
     const counters = this.countersOf(protocol);
     counters.sent(sentBytes, sent);
     counters.received(receivedBytes, received);
@@ -73,11 +79,11 @@ export class Traffic {
     return Object.fromEntries([...this.counters].map(([protocol, counters]) => [protocol, counters.snapshot()]));
   }
 
-  private countersOf(protocol: string): Counters {
+  private countersOf(protocol: string): TrafficCounters {
     const isNew = !this.counters.has(protocol);
     const name = isNew && this.counters.size >= MAX_COUNTED_PROTOCOLS ? UNATTRIBUTED : protocol;
     let counters = this.counters.get(name);
-    if (counters === undefined) this.counters.set(name, (counters = new Counters()));
+    if (counters === undefined) this.counters.set(name, (counters = new TrafficCounters()));
     return counters;
   }
 }

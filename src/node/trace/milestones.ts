@@ -1,13 +1,13 @@
 import type { Incarnation, Milliseconds, NodeId } from '../vocabulary.ts';
 import type { ActiveFaults, TraceEvent } from './event.ts';
-import { tickOf } from './timeline.ts';
+import { tickOf } from './node-history.ts';
 import { MAX_COUNTED_NODES } from './metrics.ts';
 import { ValueOverTime } from './by-time.ts';
 
-/** Each link has two ends: a full mesh of the largest room has 3,540. */
-const MAX_LINKS = 4_096;
+/** How many ends of links are tracked: enough for a full mesh of 64 nodes. Larger classes have few links per node. */
+const MAX_LINK_ENDS = 4_096;
 
-/** Whether a node is running. An unplugged node counts as `up`: only its links show that it's unplugged. */
+/** Whether a node is running. A node that has been disconnected from all others still counts as `up`. */
 export type RunState = 'never-seen' | 'up' | 'paused' | 'crashed' | 'stopped';
 
 export interface RunStateInterval {
@@ -21,12 +21,14 @@ interface NodeStatus {
   readonly incarnation: Incarnation;
 }
 
+/** A link as one of its two nodes has reported it. */
 interface LinkEnd {
   readonly up: boolean;
+  /** The reporting node's incarnation, which counts its starts. */
   readonly incarnation: Incarnation;
   /** Why the link closed. Empty while it's open. */
   readonly reason: string;
-  /** Open through a relay. */
+  /** Whether the link goes through a TURN relay. */
   readonly relayed: boolean;
 }
 
@@ -34,31 +36,33 @@ const NEVER_SEEN: NodeStatus = { state: 'never-seen', incarnation: 0 };
 const NO_FAULTS: ActiveFaults = { links: [], node: {} };
 
 /**
- * The state of each node, its links and its faults over time. This outlasts the events that it's from, which can come
- * in any order.
+ * The history of each node's run state, links and injected faults, built from trace events that can come in any order.
+ * It's kept apart from the events, so it's still there when old events have been evicted.
  */
 export class Milestones {
   private readonly statuses = new Map<NodeId, ValueOverTime<NodeStatus>>();
-  private readonly newest = new Map<NodeId, Incarnation>();
+  private readonly newestIncarnations = new Map<NodeId, Incarnation>();
   private readonly activeFaults = new Map<NodeId, ValueOverTime<ActiveFaults>>();
-  private readonly ends = new Map<string, ValueOverTime<LinkEnd>>();
+  /** By `node>peer`. */
+  private readonly linkEnds = new Map<string, ValueOverTime<LinkEnd>>();
 
   add(event: TraceEvent): void {
     const statuses = getOrCreate(this.statuses, event.node, MAX_COUNTED_NODES);
     if (statuses === undefined) return;
-    this.noteStatus(event, statuses);
-    if (event.type === 'up') this.noteLink(event, event.peer, { up: true });
-    if (event.type === 'down') this.noteLink(event, event.peer, { reason: event.reason });
-    if (event.type === 'note' && event.protocol === 'membership' && event.kind === 'relayed')
-      this.noteLink(event, event.detail['peer'] as NodeId, {
+    this.addStatus(event, statuses);
+    if (event.type === 'up') this.addLinkEnd(event, event.peer, { up: true });
+    if (event.type === 'down') this.addLinkEnd(event, event.peer, { reason: event.reason });
+    if (event.type === 'annotation' && event.protocol === 'membership' && event.kind === 'relayed')
+      this.addLinkEnd(event, event.detail['peer'] as NodeId, {
         up: true,
         relayed: event.detail['isRelayed'] === true,
       });
-    // A start clears the faults, since some end with a reload, such as a student's cuts. The node records the others
-    // again.
+    // A start clears the faults, since some end with a reload, such as the links that a student has cut. The node
+    // records the remaining ones again.
     if (event.type === 'start') {
       getOrCreate(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), NO_FAULTS);
     }
+    // An `order` event records a change of the faults, and `under` lists those that apply from then on.
     if (event.type === 'order' && event.under !== null) {
       getOrCreate(this.activeFaults, event.node, MAX_COUNTED_NODES)?.set(event.at, tickOf(event), event.under);
     }
@@ -80,31 +84,31 @@ export class Milestones {
 
   /** When an incarnation ends, all its links close. */
   isOpen(node: NodeId, peer: NodeId, time: Milliseconds): boolean {
-    const end = this.ends.get(`${node}>${peer}`)?.at(time);
+    const end = this.linkEnds.get(`${node}>${peer}`)?.at(time);
     if (end === undefined || !end.up) return false;
     const { state, incarnation } = this.statusAt(node, time);
     return end.incarnation === incarnation && (state === 'up' || state === 'paused');
   }
 
   isRelayed(node: NodeId, peer: NodeId, time: Milliseconds): boolean {
-    return this.ends.get(`${node}>${peer}`)?.at(time)?.relayed === true;
+    return this.linkEnds.get(`${node}>${peer}`)?.at(time)?.relayed === true;
   }
 
   /** Why a link closed. Empty if it's open, null if this end never reported the link. */
   closeReason(node: NodeId, peer: NodeId, time: Milliseconds): string | null {
-    return this.ends.get(`${node}>${peer}`)?.at(time)?.reason ?? null;
+    return this.linkEnds.get(`${node}>${peer}`)?.at(time)?.reason ?? null;
   }
 
   nodes(): IterableIterator<NodeId> {
     return this.statuses.keys();
   }
 
-  private noteStatus(event: TraceEvent, statuses: ValueOverTime<NodeStatus>): void {
+  private addStatus(event: TraceEvent, statuses: ValueOverTime<NodeStatus>): void {
     const { at, incarnation } = event;
     const set = (state: RunState, time = at, order = tickOf(event)) =>
       statuses.set(time, order, { state, incarnation });
-    const newest = this.newest.get(event.node) ?? 0;
-    if (incarnation > newest) this.newest.set(event.node, incarnation);
+    const newest = this.newestIncarnations.get(event.node) ?? 0;
+    if (incarnation > newest) this.newestIncarnations.set(event.node, incarnation);
     // A node with events is up, even if nobody saw it start.
     if (incarnation > newest || at < statuses.changes[0]!.at) set('up');
     if (event.type === 'start') set('up');
@@ -113,14 +117,15 @@ export class Milestones {
     if (event.type === 'resume') set('up');
     if (event.type !== 'pause') return;
     if (event.lengthMs === null) return set('paused');
+    // A real freeze is only recorded when it's over, so the pause lies before the event.
     set('paused', at - event.lengthMs, tickOf(event) - 1);
     set('up');
   }
 
-  private noteLink({ node, at, incarnation, sequence }: TraceEvent, peer: NodeId, end: Partial<LinkEnd>): void {
+  private addLinkEnd({ node, at, incarnation, sequence }: TraceEvent, peer: NodeId, end: Partial<LinkEnd>): void {
     const key = `${node}>${peer}`;
     const value = { up: false, reason: '', relayed: false, incarnation, ...end };
-    getOrCreate(this.ends, key, MAX_LINKS)?.set(at, tickOf({ incarnation, sequence }), value);
+    getOrCreate(this.linkEnds, key, MAX_LINK_ENDS)?.set(at, tickOf({ incarnation, sequence }), value);
   }
 }
 

@@ -1,10 +1,15 @@
 import type { Milliseconds } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
 
-/** About two minutes of a node in a class of twelve. With its clocks, an event takes about 1 kB. */
+/**
+ * The two ends of a node's stream of trace events: `Recorder` buffers them at the node, and `ObservedClock` corrects
+ * their times at the observer, the page that collects them.
+ */
+
+/** About two minutes of one node's events in a class of twelve. With its clocks, an event takes about 1 kB. */
 export const MAX_RECORDED_EVENTS = 10_000;
 
-/** Keeps the newest events. Positions count all events ever recorded, from 1, over restarts. */
+/** A ring buffer of the newest events. An event's position counts all events ever recorded, from 1, over restarts. */
 export class Recorder {
   private readonly ring: TraceEvent[] = [];
   private readonly capacity: number;
@@ -23,62 +28,61 @@ export class Recorder {
   }
 
   readonly record = (event: TraceEvent): void => {
-    const at = this.end % this.capacity;
-    if (this.end >= this.capacity) this.onDrop(this.ring[at]!);
-    this.ring[at] = event;
+    const index = this.end % this.capacity;
+    if (this.end >= this.capacity) this.onDrop(this.ring[index]!);
+    this.ring[index] = event;
     this.end += 1;
   };
 
-  /** Up to `limit` of the events after position `since`, the oldest first. */
-  since(since: number, limit: number) {
-    const first = Math.max(since, this.dropped);
-    const next = Math.max(since, Math.min(this.end, first + limit));
+  /** Up to `limit` of the events after `position`, the oldest first. */
+  since(position: number, limit: number) {
+    const first = Math.max(position, this.dropped);
+    const next = Math.max(position, Math.min(this.end, first + limit));
     const events: TraceEvent[] = [];
-    for (let at = first; at < next; at++) events.push(this.ring[at % this.capacity]!);
+    for (let index = first; index < next; index++) events.push(this.ring[index % this.capacity]!);
     return {
       events,
-      /** Pass this as `since` next time. */
+      /** Pass this as `position` next time. */
       next,
-      /** Events after `since` that are already gone. */
-      dropped: first - since,
+      /** How many events after `position` have already been overwritten. */
+      dropped: first - position,
     };
   }
 }
 
 /**
- * The clock offset is taken from the fastest batch within this time, because a delayed batch says little about it.
- * Clocks drift by 100 ppm at most, which is 3 ms in two windows.
+ * The clock offset is taken from the fastest batch of events in the last two windows of this length, because a delayed
+ * batch says little about it. Clocks drift by 100 ppm at most, which is 3 ms in two windows.
  */
 const WINDOW_MS: Milliseconds = 15_000;
 
 /**
- * Converts a node's timestamps to the observer's clock, by the difference seen for the fastest message. So all events
- * seem later than they were, by the shortest latency: on a LAN about a millisecond.
+ * Converts a node's timestamps to the observer's clock, by adding the smallest recent difference between a batch's
+ * arrival and its sending. So all events seem later than they were, by the shortest latency: on a LAN about a
+ * millisecond.
  */
 export class ObservedClock {
   private windowEnd: Milliseconds = -Infinity;
-  /**
-   * The least difference between arrival and sending, in the previous window (`before`) and in this one (`current`).
-   */
-  private before: Milliseconds = Infinity;
-  private current: Milliseconds = Infinity;
-  private newest: Milliseconds = -Infinity;
+  /** The smallest `arrivedAt - sentAt` in the previous window, and in the current one. */
+  private previousMin: Milliseconds = Infinity;
+  private currentMin: Milliseconds = Infinity;
+  private lastResult: Milliseconds = -Infinity;
 
-  /** `sentAt` is by the node's clock, `arrivedAt` by the observer's. */
+  /** Call it for each batch of events. `sentAt` is by the node's clock, `arrivedAt` by the observer's. */
   arrived(sentAt: Milliseconds, arrivedAt: Milliseconds): void {
     if (arrivedAt >= this.windowEnd) {
-      const isNext = arrivedAt < this.windowEnd + WINDOW_MS;
-      this.before = isNext ? this.current : Infinity;
-      this.current = Infinity;
+      const isAdjacent = arrivedAt < this.windowEnd + WINDOW_MS;
+      this.previousMin = isAdjacent ? this.currentMin : Infinity;
+      this.currentMin = Infinity;
       this.windowEnd = arrivedAt + WINDOW_MS;
     }
-    this.current = Math.min(this.current, arrivedAt - sentAt);
+    this.currentMin = Math.min(this.currentMin, arrivedAt - sentAt);
   }
 
-  /** Call it for a node's events in order. A better estimate never moves one before its predecessor. */
+  /** Converts an event's time. Call it for a node's events in order: results never fall, even if the offset does. */
   correct(at: Milliseconds): Milliseconds {
-    const corrected = at + Math.min(this.before, this.current);
-    this.newest = Math.max(this.newest, corrected);
-    return this.newest;
+    const corrected = at + Math.min(this.previousMin, this.currentMin);
+    this.lastResult = Math.max(this.lastResult, corrected);
+    return this.lastResult;
   }
 }

@@ -1,57 +1,70 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ByTime } from './by-time.ts';
 import { Causality, MAX_INDEXED_EVENTS } from './causality.ts';
-import { ElectionNotes } from './election-notes.ts';
+import { ElectionAnnotations } from './election-annotations.ts';
 import type { ActiveFaults, AppliedFaults, TraceEvent } from './event.ts';
-import { type Flight, Flights, MAX_ALIKE, type ReceiveEvent, type SendEvent } from './messages.ts';
+import { type Flight, Flights, MAX_EVENTS_PER_MESSAGE, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { Traffic } from './metrics.ts';
 import { type RunStateInterval, type RunState, Milestones } from './milestones.ts';
-import { type EventAccount, headStartOf, levelOf, type BatchSummary, EventAccounts } from './batch-summary.ts';
+import {
+  type EventAccount,
+  extraLevelsOf,
+  samplingLevelOf,
+  type BatchSummary,
+  EventAccounts,
+} from './batch-summary.ts';
 
-/** On a LAN, a message that takes longer than this is lost. */
-export const GIVEN_UP_AFTER_MS: Milliseconds = 2_000;
+/** A message that hasn't arrived after this time, plus any injected delay, counts as lost. No LAN is so slow. */
+export const LOST_AFTER_MS: Milliseconds = 2_000;
 
-/** A lesson has a few hundred changes of the network. */
+/** How many `TraceOrder`s are kept. A lesson has a few hundred. */
 export const MAX_ORDERS = 2_000;
 
-export type NoteEvent = Extract<TraceEvent, { type: 'note' }>;
+/** An event that a protocol has added to the trace. */
+export type Annotation = Extract<TraceEvent, { type: 'annotation' }>;
 
-interface Latency {
+interface LinkLatency {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly latencyMs?: Milliseconds | undefined;
 }
 
-/** A change of the network, or an order for one node. The time is when the first node heard of it. */
+/**
+ * A change of the room state, such as a partition, or a teacher's order to one node, such as to crash. `at` is when the
+ * first node heard of it, and `node` is that node.
+ */
 export interface TraceOrder {
   readonly at: Milliseconds;
   readonly title: string;
-  /** Null if it was for `node` only. */
+  /** The version of the room state that has the change. Null for an order to `node` alone. */
   readonly version: number | null;
   readonly node: NodeId;
 }
 
 /**
- * Everything that an observer knows about a session. Events can come in any order, duplicated and incomplete. It tells
- * what was true at any time, by the events' own `at`. README.md has TRACE-15 to TRACE-21.
+ * The trace events of all nodes, as an observer such as the teacher's page collects them, indexed so that views can ask
+ * what was true at any time. Events can come in any order, twice, or not at all. All times are real ones (an event's
+ * `at`), not those of the nodes' clocks.
  */
 export class TraceIndex {
   readonly causality: Causality;
   readonly traffic = new Traffic();
-  readonly elections = new ElectionNotes();
+  readonly elections = new ElectionAnnotations();
   /** Rises with every event and summary that is added, so that views can tell when to recompute. */
-  changes = 0;
+  changeCount = 0;
   private readonly events = new ByTime<TraceEvent>(({ at }) => at);
-  private readonly notes = new Map<string, ByTime<NoteEvent>>();
+  private readonly annotations = new Map<string, ByTime<Annotation>>();
+  /** A flight is a message's journey from its send to its arrival or loss. */
   private readonly flights = new Flights();
-  private readonly flightOf = new Map<SendEvent, Flight>();
+  private readonly flightsBySend = new Map<SendEvent, Flight>();
   private readonly milestones = new Milestones();
   private readonly ordersByKey = new Map<string, TraceOrder>();
   /** The keys of `ordersByKey`, by the node that reported the order first. */
-  private readonly orderKeys = new Map<NodeId, Set<string>>();
+  private readonly orderKeysByNode = new Map<NodeId, Set<string>>();
   private readonly eventAccounts = new EventAccounts();
+  /** The latency that the current lab (a class experiment) adds to each direction, by `from>to`. */
   private labDelays: ReadonlyMap<string, Milliseconds> = new Map();
-  private readonly followers = new Set<(event: TraceEvent) => void>();
+  private readonly listeners = new Set<(event: TraceEvent) => void>();
 
   constructor(capacity = MAX_INDEXED_EVENTS) {
     this.causality = new Causality(capacity, (event) => this.forget(event));
@@ -60,30 +73,33 @@ export class TraceIndex {
   /** Returns false for a duplicate. */
   add(event: TraceEvent): boolean {
     if (!this.causality.add(event)) return false;
-    this.changes += 1;
+    this.changeCount += 1;
     this.events.add(event);
     this.traffic.add(event);
     this.milestones.add(event);
     this.elections.add(event);
-    if (event.type === 'note') this.addNote(event);
-    if (event.type === 'send') this.sent(event);
-    if (event.type === 'receive') this.received(event);
-    if (event.type === 'order') this.order(event);
-    for (const listener of this.followers) listener(event);
+    if (event.type === 'annotation') this.addAnnotation(event);
+    if (event.type === 'send') this.addSend(event);
+    if (event.type === 'receive') this.addReceipt(event);
+    if (event.type === 'order') this.addOrder(event);
+    for (const listener of this.listeners) listener(event);
     return true;
   }
 
+  /** Calls `listener` with each new event, until the returned function is called. */
   follow(listener: (event: TraceEvent) => void): () => void {
-    this.followers.add(listener);
-    return () => this.followers.delete(listener);
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
   }
 
-  account(node: NodeId, summary: BatchSummary): void {
-    this.changes += 1;
+  /** Adds a node's summary of a batch of events, which counts those that it didn't report. */
+  addSummary(node: NodeId, summary: BatchSummary): void {
+    this.changeCount += 1;
     this.eventAccounts.add(node, summary);
     for (const [protocol, counts] of summary.leftOut) this.traffic.addLeftOut(protocol, counts);
   }
 
+  /** For each node, how many of its events were reported, left out by sampling, or lost. */
   accounts(): ReadonlyMap<NodeId, EventAccount> {
     return this.eventAccounts.accounts;
   }
@@ -91,14 +107,15 @@ export class TraceIndex {
   /** How many messages each reported one stands for, because large classes only report a sample. */
   samplingFactorOf({ node, at, protocol }: SendEvent): number {
     const level = this.eventAccounts.levelAt(node, at);
-    return level === Infinity ? 1 : 2 ** Math.max(0, level - headStartOf(protocol));
+    return level === Infinity ? 1 : 2 ** Math.max(0, level - extraLevelsOf(protocol));
   }
 
   get size(): number {
     return this.events.size;
   }
 
-  get span(): { readonly from: Milliseconds; readonly to: Milliseconds } | null {
+  /** The times of the first and the last event. Null if there are none. */
+  get timeRange(): { readonly from: Milliseconds; readonly to: Milliseconds } | null {
     const { first, last } = this.events;
     return first === undefined ? null : { from: first.at, to: last!.at };
   }
@@ -108,9 +125,11 @@ export class TraceIndex {
     return this.events.between(from, to);
   }
 
-  /** A protocol's notes, sorted by time. Even a long lesson has few of these. */
-  notesOf(protocol: string): NoteEvent[] {
-    return this.notes.get(protocol)?.between(-Infinity, Infinity) ?? [];
+  /**
+   * A protocol's annotations, sorted by time. It copies them all, which is cheap because even a long lesson has few.
+   */
+  annotationsOf(protocol: string): Annotation[] {
+    return this.annotations.get(protocol)?.between(-Infinity, Infinity) ?? [];
   }
 
   after(time: Milliseconds): TraceEvent | undefined {
@@ -121,6 +140,7 @@ export class TraceIndex {
     return this.events.before(time);
   }
 
+  /** Each node with its events, in the order they happened. */
   rows(): Generator<readonly [node: NodeId, events: readonly TraceEvent[]]> {
     return this.causality.rows();
   }
@@ -162,32 +182,33 @@ export class TraceIndex {
     return this.milestones.closeReason(node, peer, time);
   }
 
-  /** The messages that were in flight at any time from `from` to `to`, if their fate is known. */
+  /** The messages that were in flight at any time from `from` to `to`, and are known to have arrived or been lost. */
   flightsDuring(from: Milliseconds, to: Milliseconds): Flight[] {
     return this.flights.during(from, to).filter((flight) => this.isFateKnown(flight));
   }
 
-  /** If the receiver didn't report this message, nobody can say that it was lost. */
+  /** Without a receipt, a message only counts as lost if the receiver's sampling would have reported the receipt. */
   private isFateKnown({ arrivesAt, from, to, message, protocol, sentAt }: Flight): boolean {
     return (
-      arrivesAt !== null || levelOf(from, message) + headStartOf(protocol) >= this.eventAccounts.levelAt(to, sentAt)
+      arrivesAt !== null ||
+      samplingLevelOf(from, message) + extraLevelsOf(protocol) >= this.eventAccounts.levelAt(to, sentAt)
     );
   }
 
-  private addNote(note: NoteEvent): void {
-    const notes = this.notes.get(note.protocol) ?? new ByTime<NoteEvent>(({ at }) => at);
-    this.notes.set(note.protocol, notes);
-    notes.add(note);
+  private addAnnotation(annotation: Annotation): void {
+    const annotations = this.annotations.get(annotation.protocol) ?? new ByTime<Annotation>(({ at }) => at);
+    this.annotations.set(annotation.protocol, annotations);
+    annotations.add(annotation);
   }
 
   /** Also deletes a protocol's list once it's empty, because nodes can invent any number of protocol names. */
-  private removeNote(note: NoteEvent): void {
-    const notes = this.notes.get(note.protocol);
-    notes?.remove(note);
-    if (notes?.size === 0) this.notes.delete(note.protocol);
+  private removeAnnotation(annotation: Annotation): void {
+    const annotations = this.annotations.get(annotation.protocol);
+    annotations?.remove(annotation);
+    if (annotations?.size === 0) this.annotations.delete(annotation.protocol);
   }
 
-  private sent(send: SendEvent): void {
+  private addSend(send: SendEvent): void {
     const receipts = this.causality.receiptsOf(send);
     const { node, incarnation, to, protocol, kind, message, bytes, at } = send;
     this.addFlight(send, {
@@ -201,66 +222,69 @@ export class TraceIndex {
       message,
       bytes,
       sentAt: at,
-      arrivesAt: firstOf(receipts),
-      givenUpAt: at + GIVEN_UP_AFTER_MS + this.delayOf(send),
+      arrivesAt: earliestArrival(receipts),
+      givenUpAt: at + LOST_AFTER_MS + this.injectedDelayOf(send),
     });
   }
 
-  private received(receive: ReceiveEvent): void {
+  private addReceipt(receive: ReceiveEvent): void {
     const send = this.causality.sendOf(receive);
     if (send === undefined) return;
-    const flight = this.flightOf.get(send)!;
-    const receipts = [...flight.receipts, receive].slice(0, MAX_ALIKE);
+    const flight = this.flightsBySend.get(send)!;
+    const receipts = [...flight.receipts, receive].slice(0, MAX_EVENTS_PER_MESSAGE);
     this.flights.remove(flight);
-    this.addFlight(send, { ...flight, receipts, arrivesAt: firstOf(receipts) });
+    this.addFlight(send, { ...flight, receipts, arrivesAt: earliestArrival(receipts) });
   }
 
   private addFlight(send: SendEvent, flight: Flight): void {
-    this.flightOf.set(send, flight);
+    this.flightsBySend.set(send, flight);
     this.flights.add(flight);
   }
 
-  /** Sets the link rules of the current lab. Nodes only record those of the teacher. */
-  playUnder(rules: readonly Latency[]): void {
+  /** Sets the latencies of the current lab. Nodes don't record these, but only the faults that the teacher injects. */
+  setLabLatencies(rules: readonly LinkLatency[]): void {
     this.labDelays = new Map(rules.map(({ from, to, latencyMs = 0 }) => [`${from}>${to}`, latencyMs]));
   }
 
-  private delayOf({ node, to, at }: SendEvent): Milliseconds {
+  private injectedDelayOf({ node, to, at }: SendEvent): Milliseconds {
     const { links } = this.milestones.faultsAt(node, at);
     const rule = links.length === 0 ? undefined : links.find((link) => link.to === to)?.rule;
     return (rule ? longestDelayOf(rule) : 0) + (this.labDelays.get(`${node}>${to}`) ?? 0);
   }
 
-  private order({ node, incarnation, sequence, at, title, version }: OrderEvent): void {
+  private addOrder({ node, incarnation, sequence, at, title, version }: OrderEvent): void {
     const key = version === null ? `${node}.${incarnation}.${sequence}` : `version ${version}`;
-    const known = this.ordersByKey.get(key);
-    if (known !== undefined && known.at <= at) return;
-    if (known !== undefined) this.orderKeys.get(known.node)!.delete(key);
+    const existing = this.ordersByKey.get(key);
+    if (existing !== undefined && existing.at <= at) return;
+    if (existing !== undefined) this.orderKeysByNode.get(existing.node)!.delete(key);
     this.ordersByKey.set(key, { at, title, version, node });
-    this.orderKeys.set(node, (this.orderKeys.get(node) ?? new Set<string>()).add(key));
-    if (this.ordersByKey.size > MAX_ORDERS) this.forgetAnOrder();
+    this.orderKeysByNode.set(node, (this.orderKeysByNode.get(node) ?? new Set<string>()).add(key));
+    if (this.ordersByKey.size > MAX_ORDERS) this.evictOrder();
   }
 
-  /** The node with the most orders loses its oldest, so a student who cuts links all the time displaces nobody else's. */
-  private forgetAnOrder(): void {
-    const [node, keys] = [...this.orderKeys].reduce((most, each) => (each[1].size > most[1].size ? each : most));
+  /**
+   * The node that reported the most orders loses its oldest, so a student who cuts links all the time displaces nobody
+   * else's.
+   */
+  private evictOrder(): void {
+    const [node, keys] = [...this.orderKeysByNode].reduce((a, b) => (b[1].size > a[1].size ? b : a));
     const [oldest] = keys;
     keys.delete(oldest!);
     this.ordersByKey.delete(oldest!);
-    if (keys.size === 0) this.orderKeys.delete(node);
+    if (keys.size === 0) this.orderKeysByNode.delete(node);
   }
 
   private forget(event: TraceEvent): void {
     this.events.remove(event);
-    if (event.type === 'note') this.removeNote(event);
+    if (event.type === 'annotation') this.removeAnnotation(event);
     if (event.type !== 'send') return;
-    const flight = this.flightOf.get(event);
+    const flight = this.flightsBySend.get(event);
     if (flight !== undefined) this.flights.remove(flight);
-    this.flightOf.delete(event);
+    this.flightsBySend.delete(event);
   }
 }
 
-const firstOf = (receipts: readonly ReceiveEvent[]): Milliseconds | null =>
+const earliestArrival = (receipts: readonly ReceiveEvent[]): Milliseconds | null =>
   receipts.length === 0 ? null : Math.min(...receipts.map(({ at }) => at));
 
 type OrderEvent = Extract<TraceEvent, { type: 'order' }>;
@@ -268,9 +292,10 @@ type OrderEvent = Extract<TraceEvent, { type: 'order' }>;
 /** A long-tailed latency is rarely more than this many standard deviations above its mean. */
 const MAX_DEVIATIONS = 4;
 
+/** About the longest that a link's faults can delay a message: latency, jitter, reordering and a full queue. */
 function longestDelayOf(rule: AppliedFaults): Milliseconds {
   const { bytesPerSecond } = rule;
-  const figure = (field: string) => (typeof rule[field] === 'number' ? rule[field] : 0);
-  const queueMs = typeof bytesPerSecond === 'number' ? (1_000 * figure('queueBytes')) / bytesPerSecond : 0;
-  return figure('latencyMs') + MAX_DEVIATIONS * figure('jitterMs') + figure('reorderMs') + queueMs;
+  const numberIn = (field: string) => (typeof rule[field] === 'number' ? rule[field] : 0);
+  const queueMs = typeof bytesPerSecond === 'number' ? (1_000 * numberIn('queueBytes')) / bytesPerSecond : 0;
+  return numberIn('latencyMs') + MAX_DEVIATIONS * numberIn('jitterMs') + numberIn('reorderMs') + queueMs;
 }

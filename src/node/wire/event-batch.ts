@@ -1,31 +1,37 @@
 import * as v from 'valibot';
 import { firstTick } from '../clocks/vector-clock.ts';
 import { eventSchema } from '../trace/event-schema.ts';
-import type { Happening, TraceEvent } from '../trace/event.ts';
-import { MAX_COUNTED_PROTOCOLS, type LeftOut } from '../trace/metrics.ts';
-import { tickOf } from '../trace/timeline.ts';
+import type { EventBody, TraceEvent } from '../trace/event.ts';
+import { MAX_COUNTED_PROTOCOLS, type LeftOutCounts } from '../trace/metrics.ts';
+import { tickOf } from '../trace/node-history.ts';
 import { MAX_SAMPLING_LEVEL } from '../trace/batch-summary.ts';
 import { type Milliseconds, NODE_ID_LENGTH, type NodeId } from '../vocabulary.ts';
 import { decodeBody, encodeBody, encodedBytes } from './frame.ts';
 import { MAX_BATCH_BYTES } from './link-messages.ts';
 
+/**
+ * The compact encoding in which a node sends its trace events to an observer, such as the teacher's page. Clocks are
+ * delta-encoded from event to event, and a batch lists each node id of its vector clocks once. An event takes about 60
+ * bytes.
+ */
+
 /** Events of one node on their way to an observer. */
 export interface EventBatch {
-  /** By the true time of the node's machine. */
+  /** By the real clock of the node's machine, without injected clock faults. */
   readonly sentAt: Milliseconds;
-  /** The batch contains one in 2^level messages. */
+  /** The sampling level: only one in 2^level messages is reported, or more for protocols that matter most. */
   readonly level: number;
-  /** How many earlier events are lost for good. */
+  /** How many earlier events the node had to discard before it could report them. */
   readonly lost: number;
   /** The messages that sampling has left out since the previous batch, by protocol. */
-  readonly leftOut: ReadonlyMap<string, LeftOut>;
+  readonly leftOut: ReadonlyMap<string, LeftOutCounts>;
   readonly events: readonly TraceEvent[];
 }
 
 /** An observer handles a whole batch at once, and a larger one would block its page. */
 export const MAX_BATCH_EVENTS = 250;
 
-/** Leaves room for others in the same batch. */
+/** A larger event is skipped. The limit is about half a batch, which leaves room for other events. */
 export const MAX_EVENT_BYTES = 32 * 1024;
 
 /** The fields of each type of event, in the order in which they're encoded. */
@@ -44,113 +50,146 @@ const FIELDS = {
   down: ['peer', 'reason'],
   order: ['title', 'version', 'under'],
   quarantine: ['peer', 'untilMonotonic'],
-  note: ['protocol', 'kind', 'detail'],
+  annotation: ['protocol', 'kind', 'detail'],
 } satisfies {
-  [T in Happening['type']]: readonly Exclude<keyof Extract<Happening, { type: T }>, 'type'>[];
+  [T in EventBody['type']]: readonly Exclude<keyof Extract<EventBody, { type: T }>, 'type'>[];
 };
-const TYPES = Object.keys(FIELDS) as readonly Happening['type'][];
+const TYPES = Object.keys(FIELDS) as readonly EventBody['type'][];
 
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const leftOutSchema = v.object({ sent: count, sentBytes: count, received: count, receivedBytes: count });
+const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const leftOutSchema = v.object({
+  sent: countSchema,
+  sentBytes: countSchema,
+  received: countSchema,
+  receivedBytes: countSchema,
+});
 const batchSchema = v.object({
   sentAt: v.pipe(v.number(), v.finite()),
-  level: v.pipe(count, v.maxValue(MAX_SAMPLING_LEVEL)),
-  lost: count,
+  level: v.pipe(countSchema, v.maxValue(MAX_SAMPLING_LEVEL)),
+  lost: countSchema,
   leftOut: v.pipe(v.array(v.tuple([v.string(), leftOutSchema])), v.maxLength(MAX_COUNTED_PROTOCOLS)),
   ids: v.array(v.string()),
   events: v.pipe(v.array(v.instance(Uint8Array)), v.maxLength(MAX_BATCH_EVENTS)),
 });
 
-/** Each event is written as a difference to the previous one of its incarnation. */
-type Before = Pick<TraceEvent, 'incarnation' | 'sequence' | 'lamport' | 'vector'>;
-const beginningOf = (incarnation: number): Before => ({
+/**
+ * What an event's clocks are encoded relative to: the previous event, if it's of the same incarnation (start) of the
+ * node, or else `zeroBaseline`.
+ */
+type Baseline = Pick<TraceEvent, 'incarnation' | 'sequence' | 'lamport' | 'vector'>;
+const zeroBaseline = (incarnation: number): Baseline => ({
   incarnation,
   sequence: 0,
   lamport: 0,
   vector: {},
 });
 
-/** @param events of one node, in order */
-export function encodeEventBatch({ leftOut, ...head }: Omit<EventBatch, 'events'>, events: readonly TraceEvent[]) {
+/** Generous room for a batch's field names and array headers. */
+const ENVELOPE_BYTES = 100;
+/** MessagePack's header of a byte string of up to 64 KiB. */
+const BIN_HEADER_BYTES = 3;
+
+/**
+ * Encodes as many of the events as fit into one batch. `taken` says how many were consumed, and `tooLarge` how many of
+ * those were skipped because they fit into no batch.
+ *
+ * @param events of one node, in order
+ */
+export function encodeEventBatch(
+  { leftOut, ...batchFields }: Omit<EventBatch, 'events'>,
+  events: readonly TraceEvent[],
+) {
   const ids = new Map<string, number>();
-  const rest = { ...head, leftOut: [...leftOut] };
-  const written: Uint8Array[] = [];
-  let freeBytes = MAX_BATCH_BYTES - encodedBytes(rest) - 100;
-  let before = beginningOf(0);
-  /** How many of the events were consumed. The rest don't fit into this batch. */
+  const header = { ...batchFields, leftOut: [...leftOut] };
+  const encodedEvents: Uint8Array[] = [];
+  let freeBytes = MAX_BATCH_BYTES - encodedBytes(header) - ENVELOPE_BYTES;
+  let previous = zeroBaseline(0);
   let taken = 0;
-  /** How many events fit into no batch, and are missing. */
   let tooLarge = 0;
   for (const event of events) {
-    const known = ids.size;
-    const bytes = encodeEvent(event, before, ids);
+    const knownIdCount = ids.size;
+    const bytes = encodeEvent(event, previous, ids);
     const isTooLarge = bytes.length > MAX_EVENT_BYTES;
-    const size = bytes.length + 3 + (ids.size - known) * (NODE_ID_LENGTH + 1);
-    const isFull = size > freeBytes || written.length === MAX_BATCH_EVENTS;
+    const size = bytes.length + BIN_HEADER_BYTES + (ids.size - knownIdCount) * (NODE_ID_LENGTH + 1);
+    const isFull = size > freeBytes || encodedEvents.length === MAX_BATCH_EVENTS;
     // Remove the node ids that this event added to the batch's table, since the event isn't sent.
-    if (isTooLarge || isFull) for (const id of [...ids.keys()].slice(known)) ids.delete(id);
+    if (isTooLarge || isFull) for (const id of [...ids.keys()].slice(knownIdCount)) ids.delete(id);
     if (isTooLarge) {
       tooLarge += 1;
     } else {
       if (isFull) break;
       freeBytes -= size;
-      written.push(bytes);
-      before = event;
+      encodedEvents.push(bytes);
+      previous = event;
     }
     taken += 1;
   }
-  return { bytes: encodeBody({ ...rest, ids: [...ids.keys()], events: written }), taken, tooLarge };
+  return { bytes: encodeBody({ ...header, ids: [...ids.keys()], events: encodedEvents }), taken, tooLarge };
 }
 
-function encodeEvent(event: TraceEvent, before: Before, ids: Map<string, number>): Uint8Array {
-  const { node, type, incarnation, sequence, lamport, vector, at, wall, monotonic } = event;
+/** @param ids the batch's table of node ids, each with its index. New ids are added to it. */
+function encodeEvent(event: TraceEvent, previous: Baseline, ids: Map<string, number>): Uint8Array {
+  const { node, type, incarnation, sequence, lamport, vector, at, wallClockMs, monotonic } = event;
   if (vector[node] !== tickOf(event)) throw new RangeError(`${node}: a vector without its tick`);
-  const from = incarnation === before.incarnation ? before : beginningOf(incarnation);
-  // The node's own entry isn't needed, because it follows from its tick.
+  const baseline = incarnation === previous.incarnation ? previous : zeroBaseline(incarnation);
+  // Pairs of an index into `ids` and the change of that entry. The node's own entry is left out, because it follows
+  // from the incarnation and the sequence number.
   const vectorDeltas: number[] = [];
-  const compare = (id: string) => {
-    if (id === node || vector[id] === from.vector[id]) return;
+  const addDelta = (id: string) => {
+    if (id === node || vector[id] === baseline.vector[id]) return;
     if (!ids.has(id)) ids.set(id, ids.size);
-    vectorDeltas.push(ids.get(id)!, (vector[id] ?? 0) - (from.vector[id] ?? 0));
+    vectorDeltas.push(ids.get(id)!, (vector[id] ?? 0) - (baseline.vector[id] ?? 0));
   };
-  for (const id in vector) compare(id);
-  // A full clock drops entries: they fall to zero.
-  for (const id in from.vector) if (vector[id] === undefined) compare(id);
-  const steps = [incarnation, sequence - from.sequence, lamport - from.lamport];
+  for (const id in vector) addDelta(id);
+  // A full vector clock evicts entries. They're encoded as falling to zero.
+  for (const id in baseline.vector) if (vector[id] === undefined) addDelta(id);
+  const counters = [incarnation, sequence - baseline.sequence, lamport - baseline.lamport];
   const fields = FIELDS[type].map((field) => (event as unknown as Record<string, unknown>)[field]);
   // Only an event's last field can be optional.
   if (fields.at(-1) === undefined) fields.pop();
-  return encodeBody([TYPES.indexOf(type), ...steps, at, wall, monotonic, vectorDeltas, ...fields]);
+  return encodeBody([TYPES.indexOf(type), ...counters, at, wallClockMs, monotonic, vectorDeltas, ...fields]);
 }
 
-/** Undefined for anything malformed. Valid events also fit into a trace file. */
+/** Undefined for anything malformed. Events are checked with the same schema as those in a trace file. */
 export function decodeEventBatch(bytes: Uint8Array, node: NodeId): EventBatch | undefined {
   const body = decodeBody(bytes);
   if (!body.ok) return undefined;
   const batch = v.safeParse(batchSchema, body.value, { abortEarly: true });
   if (!batch.success) return undefined;
-  const { leftOut, ids, events: written, ...head } = batch.output;
+  const { leftOut, ids, events: encodedEvents, ...batchFields } = batch.output;
   const events: TraceEvent[] = [];
-  let before = beginningOf(0);
-  for (const bytes of written) {
-    const event = decodeEvent(bytes, node, before, ids);
+  let previous = zeroBaseline(0);
+  for (const bytes of encodedEvents) {
+    const event = decodeEvent(bytes, node, previous, ids);
     if (event === undefined) return undefined;
-    events.push((before = event));
+    events.push((previous = event));
   }
-  return { ...head, leftOut: new Map(leftOut), events };
+  return { ...batchFields, leftOut: new Map(leftOut), events };
 }
 
-function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: readonly string[]): TraceEvent | undefined {
+function decodeEvent(
+  bytes: Uint8Array,
+  node: NodeId,
+  previous: Baseline,
+  ids: readonly string[],
+): TraceEvent | undefined {
   const body = decodeBody(bytes);
   if (!body.ok || !Array.isArray(body.value)) return undefined;
-  const [place, incarnation, steps, ticks, at, wall, monotonic, vectorDeltas, ...fields] = body.value;
-  const numbers = [place, incarnation, steps, ticks, ...(Array.isArray(vectorDeltas) ? vectorDeltas : [null])];
-  const type = TYPES[place];
-  if (type === undefined || !numbers.every((one) => typeof one === 'number')) return undefined;
-  const from = incarnation === before.incarnation ? before : beginningOf(incarnation);
-  const sequence = from.sequence + steps;
-  const lamport = from.lamport + ticks;
-  const vector: { [id: string]: number } = { ...from.vector };
+  const [typeIndex, incarnation, sequenceDelta, lamportDelta, at, wallClockMs, monotonic, vectorDeltas, ...fields] =
+    body.value;
+  const numbers = [
+    typeIndex,
+    incarnation,
+    sequenceDelta,
+    lamportDelta,
+    ...(Array.isArray(vectorDeltas) ? vectorDeltas : [null]),
+  ];
+  const type = TYPES[typeIndex];
+  if (type === undefined || !numbers.every((value) => typeof value === 'number')) return undefined;
+  const baseline = incarnation === previous.incarnation ? previous : zeroBaseline(incarnation);
+  const sequence = baseline.sequence + sequenceDelta;
+  const lamport = baseline.lamport + lamportDelta;
+  const vector: { [id: string]: number } = { ...baseline.vector };
   for (let i = 0; i < vectorDeltas.length; i += 2) {
     const id = ids[vectorDeltas[i]];
     if (id === undefined || id === node) return undefined;
@@ -166,7 +205,7 @@ function decodeEvent(bytes: Uint8Array, node: NodeId, before: Before, ids: reado
     lamport,
     vector,
     at,
-    wall,
+    wallClockMs,
     monotonic,
     type,
   };

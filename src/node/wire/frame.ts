@@ -5,7 +5,7 @@ import { type Incarnation, isNodeId, NODE_ID_LENGTH, type NodeId, type RoomCode 
 import { MAX_FRAME_BYTES } from './lane.ts';
 
 /**
- * The format of every message between protocols:
+ * A frame is the envelope in which a protocol's message travels from one node to another. Its format is:
  *
  *     version   1 byte    FRAME_VERSION, always first, so that any version can recognise another
  *     checksum  4 bytes   CRC-32 of everything after it
@@ -18,26 +18,27 @@ export const PROTOCOL_NAME_PATTERN = /^[a-z][a-z0-9-]{0,30}$/;
 
 export const MAX_PROTOCOL_VERSION = 255;
 
-const CHECKSUM_AT = 1;
-const CHECKED_FROM = 5;
+const CHECKSUM_OFFSET = 1;
+const CONTENT_OFFSET = 5;
 
 export interface FrameHeader {
   readonly sender: NodeId;
+  /** How many times the sender has been started. */
   readonly incarnation: Incarnation;
   readonly protocol: string;
   readonly protocolVersion: number;
-  /** Counts this incarnation's messages, from 1. */
+  /** The message's sequence number. The sender counts from 1 after each start. */
   readonly message: number;
   readonly lamport: number;
 }
 
 export interface Frame extends FrameHeader {
   readonly vector: VectorEntries;
-  /** Shares memory with the bytes that it was decoded from. */
+  /** The protocol's message, still encoded. It shares memory with the bytes that it was decoded from. */
   readonly body: Uint8Array;
 }
 
-export type Decoded =
+export type DecodeResult =
   { readonly ok: true; readonly frame: Frame } | { readonly ok: false; readonly reason: DropReason };
 
 /** Undefined if the frame takes more than MAX_FRAME_BYTES. */
@@ -49,31 +50,31 @@ export function encodeFrame(
 ): Uint8Array | undefined {
   if (body.length > MAX_FRAME_BYTES) return undefined;
   const { sender, incarnation, protocol, protocolVersion, message, lamport } = header;
-  const numbers = [incarnation, protocol, protocolVersion, message, lamport];
-  const rest = encoder.encodeSharedRef([room, sender, ...numbers, ids.join(''), ticks, body]);
-  const bytes = new Uint8Array(CHECKED_FROM + rest.length);
+  const headerFields = [incarnation, protocol, protocolVersion, message, lamport];
+  const content = encoder.encodeSharedRef([room, sender, ...headerFields, ids.join(''), ticks, body]);
+  const bytes = new Uint8Array(CONTENT_OFFSET + content.length);
   if (bytes.length > MAX_FRAME_BYTES) return undefined;
   bytes[0] = FRAME_VERSION;
-  new DataView(bytes.buffer).setUint32(CHECKSUM_AT, crc32(rest));
-  bytes.set(rest, CHECKED_FROM);
+  new DataView(bytes.buffer).setUint32(CHECKSUM_OFFSET, crc32(content));
+  bytes.set(content, CONTENT_OFFSET);
   return bytes;
 }
 
 /** Never throws, because the bytes come from another tab. */
-export function decodeFrame(bytes: Uint8Array, room: RoomCode): Decoded {
-  if (bytes.length > MAX_FRAME_BYTES) return dropped('too-large');
-  if (bytes.length < CHECKED_FROM) return dropped('malformed');
+export function decodeFrame(bytes: Uint8Array, room: RoomCode): DecodeResult {
+  if (bytes.length > MAX_FRAME_BYTES) return rejected('too-large');
+  if (bytes.length < CONTENT_OFFSET) return rejected('malformed');
   // The version byte needs no checksum: a flipped bit makes it another version, which is dropped.
-  if (bytes[0] !== FRAME_VERSION) return dropped('version');
-  const rest = bytes.subarray(CHECKED_FROM);
-  const checksum = new DataView(bytes.buffer, bytes.byteOffset).getUint32(CHECKSUM_AT);
-  if (checksum !== crc32(rest)) return dropped('checksum');
+  if (bytes[0] !== FRAME_VERSION) return rejected('version');
+  const content = bytes.subarray(CONTENT_OFFSET);
+  const checksum = new DataView(bytes.buffer, bytes.byteOffset).getUint32(CHECKSUM_OFFSET);
+  if (checksum !== crc32(content)) return rejected('checksum');
 
-  const decoded = decodeBody(rest);
-  if (!decoded.ok || !Array.isArray(decoded.value)) return dropped('malformed');
-  const [from, sender, incarnation, protocol, protocolVersion, message, lamport, ids, ticks, body] =
+  const decoded = decodeBody(content);
+  if (!decoded.ok || !Array.isArray(decoded.value)) return rejected('malformed');
+  const [senderRoom, sender, incarnation, protocol, protocolVersion, message, lamport, ids, ticks, body] =
     decoded.value as readonly unknown[];
-  if (from !== room) return dropped('other-room');
+  if (senderRoom !== room) return rejected('other-room');
   const vector = readVector(ids, ticks);
   const isFrame =
     isNodeId(sender) &&
@@ -87,19 +88,19 @@ export function decodeFrame(bytes: Uint8Array, room: RoomCode): Decoded {
     incarnation >= 1 &&
     incarnation <= MAX_INCARNATION &&
     body instanceof Uint8Array;
-  if (!isFrame) return dropped('malformed');
+  if (!isFrame) return rejected('malformed');
   return {
     ok: true,
     frame: { sender, incarnation, protocol, protocolVersion, message, lamport, vector, body },
   };
 }
 
-function readVector(text: unknown, ticks: unknown): VectorEntries | undefined {
-  if (typeof text !== 'string' || !Array.isArray(ticks)) return undefined;
-  if (ticks.length > MAX_VECTOR_ENTRIES || text.length !== ticks.length * NODE_ID_LENGTH) return undefined;
+function readVector(joinedIds: unknown, ticks: unknown): VectorEntries | undefined {
+  if (typeof joinedIds !== 'string' || !Array.isArray(ticks)) return undefined;
+  if (ticks.length > MAX_VECTOR_ENTRIES || joinedIds.length !== ticks.length * NODE_ID_LENGTH) return undefined;
   const ids: NodeId[] = [];
-  for (let at = 0; at < text.length; at += NODE_ID_LENGTH) {
-    const id = text.slice(at, at + NODE_ID_LENGTH);
+  for (let offset = 0; offset < joinedIds.length; offset += NODE_ID_LENGTH) {
+    const id = joinedIds.slice(offset, offset + NODE_ID_LENGTH);
     if (!isNodeId(id) || !isNonNegativeInteger(ticks[ids.length])) return undefined;
     ids.push(id);
   }
@@ -110,11 +111,11 @@ function isNonNegativeInteger(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
-function dropped(reason: DropReason): Decoded {
+function rejected(reason: DropReason): DecodeResult {
   return { ok: false, reason };
 }
 
-/** Enough for any message, and safe for recursion. */
+/** How deeply arrays and objects may be nested: enough for any message, and safe for recursion. */
 export const MAX_BODY_DEPTH = 32;
 
 /** Turns MessagePack's extension types off, because JSON values and byte strings are enough. */
@@ -129,11 +130,12 @@ const decoder = new Decoder({
   extensionCodec: noExtensions,
 });
 
-/** Throws for functions, bigints or too deep nesting: a bug of the caller. */
+/** Encodes a value as MessagePack. Throws for functions, bigints or too deep nesting, which are bugs of the caller. */
 export function encodeBody(value: unknown): Uint8Array {
   return encoder.encode(value);
 }
 
+/** The size of a value as MessagePack. */
 export function encodedBytes(value: unknown): number {
   return encoder.encodeSharedRef(value).length;
 }
@@ -149,77 +151,86 @@ export function decodeBody(bytes: Uint8Array): { ok: true; value: unknown } | { 
   }
 }
 
-/** How many values are still missing at each depth. */
-const pending = new Float64Array(MAX_BODY_DEPTH + 1);
+/**
+ * For `isComplete`: how many values are still to be read at each depth. It's shared, to save an allocation per frame.
+ */
+const valuesLeft = new Float64Array(MAX_BODY_DEPTH + 1);
 
 /**
- * For each of MessagePack's first bytes from 0xc0 on, the width of the number after it: the value itself, or a length.
+ * For each of MessagePack's format bytes from 0xc0 to 0xdf, how many bytes the number after it has. That number is the
+ * value itself, or a length.
  */
 const WIDTHS = [0, 0, 0, 0, 1, 2, 4, 0, 0, 0, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 0, 0, 0, 0, 0, 1, 2, 4, 2, 4, 2, 4];
 
 /**
- * Checks that this is exactly one whole value. The decoder allocates arrays of whatever length they claim, so without
- * this, a small frame of nested claims would take gigabytes.
+ * Checks that the bytes are exactly one whole MessagePack value. The decoder allocates whatever length an array claims
+ * to have, so without this check, a small frame of nested arrays could take gigabytes.
  */
 function isComplete(bytes: Uint8Array): boolean {
   const end = bytes.length;
-  let at = 0;
+  let offset = 0;
   let depth = 1;
-  pending[1] = 1;
+  valuesLeft[1] = 1;
   while (depth > 0) {
-    if (pending[depth] === 0) {
+    if (valuesLeft[depth] === 0) {
       depth--;
       continue;
     }
-    pending[depth]!--;
-    if (at >= end) return false;
-    const head = bytes[at++]!;
-    let within = 0;
+    valuesLeft[depth]!--;
+    if (offset >= end) return false;
+    const formatByte = bytes[offset++]!;
+    let childCount = 0;
 
-    if (head < 0x80 || head >= 0xe0) continue;
-    else if (head < 0x90) within = 2 * (head & 0x0f);
-    else if (head < 0xa0) within = head & 0x0f;
-    else if (head < 0xc0) at += head & 0x1f;
+    // In this order: fixint, fixmap, fixarray, fixstr.
+    if (formatByte < 0x80 || formatByte >= 0xe0) continue;
+    else if (formatByte < 0x90) childCount = 2 * (formatByte & 0x0f);
+    else if (formatByte < 0xa0) childCount = formatByte & 0x0f;
+    else if (formatByte < 0xc0) offset += formatByte & 0x1f;
     else {
-      const width = WIDTHS[head - 0xc0]!;
-      const length = width <= 4 ? bigEndian(bytes, at, width) : 0;
-      at += width;
-      if (head >= 0xde) within = 2 * length;
-      else if (head >= 0xdc) within = length;
-      else if (isBetween(head, 0xc4, 0xc6) || isBetween(head, 0xd9, 0xdb)) at += length;
+      const width = WIDTHS[formatByte - 0xc0]!;
+      const length = width <= 4 ? bigEndian(bytes, offset, width) : 0;
+      offset += width;
+      // In this order: map, array, bin or str.
+      if (formatByte >= 0xde) childCount = 2 * length;
+      else if (formatByte >= 0xdc) childCount = length;
+      else if (isBetween(formatByte, 0xc4, 0xc6) || isBetween(formatByte, 0xd9, 0xdb)) offset += length;
       // 0xc1 is never used, and the others are extensions.
-      else if (head === 0xc1 || isBetween(head, 0xc7, 0xc9) || isBetween(head, 0xd4, 0xd8)) return false;
+      else if (formatByte === 0xc1 || isBetween(formatByte, 0xc7, 0xc9) || isBetween(formatByte, 0xd4, 0xd8))
+        return false;
     }
 
-    if (at > end || within > end - at) return false;
-    if (within > 0) {
+    if (offset > end || childCount > end - offset) return false;
+    if (childCount > 0) {
       if (depth === MAX_BODY_DEPTH) return false;
-      pending[++depth] = within;
+      valuesLeft[++depth] = childCount;
     }
   }
-  return at === end;
+  return offset === end;
 }
 
-function isBetween(head: number, first: number, last: number): boolean {
-  return first <= head && head <= last;
+function isBetween(formatByte: number, first: number, last: number): boolean {
+  return first <= formatByte && formatByte <= last;
 }
 
-function bigEndian(bytes: Uint8Array, at: number, width: number): number {
+function bigEndian(bytes: Uint8Array, offset: number, width: number): number {
   let value = 0;
-  for (let i = 0; i < width; i++) value = value * 256 + (bytes[at + i] ?? 0);
+  for (let i = 0; i < width; i++) value = value * 256 + (bytes[offset + i] ?? 0);
   return value;
 }
 
-/** The effect of a byte on the checksum, and its effect with one, two or three bytes behind it. */
+/**
+ * The lookup tables of CRC-32 by slicing-by-4: `Tn` is the effect of a byte that has n more bytes behind it. 0xedb88320
+ * is the reversed polynomial.
+ */
 const T0 = Int32Array.from({ length: 256 }, (_, byte) => {
   let crc = byte;
   for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0xedb88320 : crc >>> 1;
   return crc;
 });
-const oneByteOn = (crc: number) => (crc >>> 8) ^ T0[crc & 0xff]!;
-const T1 = T0.map(oneByteOn);
-const T2 = T1.map(oneByteOn);
-const T3 = T2.map(oneByteOn);
+const appendZeroByte = (crc: number) => (crc >>> 8) ^ T0[crc & 0xff]!;
+const T1 = T0.map(appendZeroByte);
+const T2 = T1.map(appendZeroByte);
+const T3 = T2.map(appendZeroByte);
 
 /** CRC-32 (IEEE 802.3). Detects every burst of up to 32 flipped bits, but no forgery. */
 export function crc32(bytes: Uint8Array): number {

@@ -1,6 +1,11 @@
 /**
- * The two channels to a neighbour that carry protocols. A third, `management`, is invisible to the node, and rules
- * don't affect it.
+ * The lanes of a link, which are its WebRTC data channels, and the sizes of what they carry. A frame (an encoded
+ * message) that is too large for a data channel travels in chunks.
+ */
+
+/**
+ * The two lanes that carry protocols' messages. A third, `management`, is invisible to protocols, and the faults that
+ * a teacher injects don't affect it.
  *
  * - `stream`: ordered and reliable while the link is open, for bulk and for what must arrive.
  * - `datagram`: unordered, without retransmits, for heartbeats and gossip, where late is worse than lost.
@@ -8,21 +13,21 @@
 export type Lane = 'stream' | 'datagram';
 
 /**
- * Every browser delivers data channel messages of this size whole. And in chunks, a large frame doesn't hold up other
- * lanes.
+ * The size of a chunk. Every browser delivers data channel messages of this size whole, and chunks keep a large frame
+ * from holding up the other lanes.
  */
 export const CHUNK_BYTES = 16 * 1024;
 
-/** No lab needs more, so a sender that claims more is wrong or hostile. */
+/** The largest frame. No protocol needs more, so a sender that claims more is wrong or hostile. */
 export const MAX_FRAME_BYTES = 1024 * 1024;
 
 /** A datagram is one chunk. Larger frames take the stream, whatever their lane. */
 export const MAX_DATAGRAM_BYTES = CHUNK_BYTES;
 
-/** Each frame starts with a label of this size: the version of the teacher's link rules that its sender follows. */
+/** A label of this size precedes each frame: the version of the teacher's fault rules that its sender follows. */
 export const LABEL_BYTES = 4;
 
-/** The most that a transport carries in one piece. */
+/** The largest frame of each lane, with its label. */
 export const MAX_CARRIED_BYTES: { readonly [L in Lane]: number } = {
   stream: MAX_FRAME_BYTES + LABEL_BYTES,
   datagram: MAX_DATAGRAM_BYTES + LABEL_BYTES,
@@ -31,24 +36,24 @@ export const MAX_CARRIED_BYTES: { readonly [L in Lane]: number } = {
 /** `sent` doesn't promise that a frame arrives; the others mean that it won't. */
 export type SendOutcome = 'sent' | 'no-link' | 'overflow' | 'too-large';
 
-/** The first byte of a chunk: is there more of its frame? */
+/** The first byte of a chunk says whether it's the last of its frame, or more follow. */
 const LAST = 0;
 const MORE = 1;
 
-/** Cuts a frame up, so that a large one neither exceeds what a data channel takes nor delays small ones in the other lane. */
-export function chunksOf(frame: Uint8Array): Uint8Array[] {
+/** Cuts a frame into chunks of up to `CHUNK_BYTES`, which share no memory with it. */
+export function splitIntoChunks(frame: Uint8Array): Uint8Array[] {
   const chunks: Uint8Array[] = [];
-  for (let at = 0; at < frame.length; at += CHUNK_BYTES - 1) {
-    const piece = frame.subarray(at, at + CHUNK_BYTES - 1);
+  for (let offset = 0; offset < frame.length; offset += CHUNK_BYTES - 1) {
+    const piece = frame.subarray(offset, offset + CHUNK_BYTES - 1);
     const chunk = new Uint8Array(1 + piece.length);
-    chunk[0] = at + piece.length < frame.length ? MORE : LAST;
+    chunk[0] = offset + piece.length < frame.length ? MORE : LAST;
     chunk.set(piece, 1);
     chunks.push(chunk);
   }
   return chunks;
 }
 
-/** Joins the chunks from `chunksOf` into frames again. It holds at most one frame's bytes. */
+/** Joins the chunks from `splitIntoChunks` into frames again. It holds at most one frame's bytes. */
 export class Reassembler {
   private pieces: Uint8Array[] = [];
   private bytes = 0;
@@ -63,22 +68,23 @@ export class Reassembler {
     this.bytes += piece.length;
     const isGarbage = piece.length === 0 || chunk[0]! > MORE;
     if (isGarbage || this.bytes > MAX_CARRIED_BYTES.stream) {
-      this.take();
+      this.flush();
       return 'garbage';
     }
-    return chunk[0] === MORE ? 'incomplete' : this.take();
+    return chunk[0] === MORE ? 'incomplete' : this.flush();
   }
 
-  private take(): Uint8Array {
+  /** Joins the pieces, and starts afresh. */
+  private flush(): Uint8Array {
     const { pieces, bytes } = this;
     this.pieces = [];
     this.bytes = 0;
     if (pieces.length === 1) return pieces[0]!;
     const frame = new Uint8Array(bytes);
-    let at = 0;
+    let offset = 0;
     for (const piece of pieces) {
-      frame.set(piece, at);
-      at += piece.length;
+      frame.set(piece, offset);
+      offset += piece.length;
     }
     return frame;
   }

@@ -5,21 +5,28 @@ import { MAX_CAPACITY, MAX_OBSERVERS } from './signaling-limits.ts';
 import { memberSchema, nodeIdSchema, nonceSchema, roomCodeSchema, signalSchema } from './signaling-messages.ts';
 
 /**
- * Messages between two tabs on the management lane: who they are, when they leave, introductions while the server is
- * down, and reports to observers.
+ * Control messages between two tabs: who they are, when they leave, WebRTC signalling through a third tab while the
+ * server is down, and reports to observers. An observer is a page that watches the nodes, such as the teacher's. These
+ * messages travel on a link's management channel, which injected faults never affect.
  */
 
 /** Raise it with every change of these messages. */
-export const LINK_VERSION = 18;
+export const LINK_VERSION = 19;
 
 /** The space for a batch of events in a management message, without the message's own fields. */
 export const MAX_BATCH_BYTES = 63 * 1024;
 
-/** A link's path, by the type of this end's ICE candidate: in the same network, through a NAT, or through a relay. */
+/**
+ * A link's path, by the type of this end's ICE candidate: in the same network, through a NAT, or through a relay.
+ * `memory` is a simulated link within one page.
+ */
 const pathSchema = v.picklist(['host', 'srflx', 'relay', 'memory']);
-export type Path = v.InferOutput<typeof pathSchema>;
+export type LinkPath = v.InferOutput<typeof pathSchema>;
 
-/** The stages of connecting, in order. */
+/**
+ * The stages of connecting, in order: nothing has happened yet; an attempt has begun; the offer has been answered; ICE
+ * is trying candidates; the data channels are open; and the `hello`s have been exchanged.
+ */
 export const CONNECTION_STAGES = ['waiting', 'signaled', 'offered', 'candidates', 'channel', 'joined'] as const;
 export type ConnectionStage = (typeof CONNECTION_STAGES)[number];
 
@@ -27,25 +34,32 @@ const linkStateSchema = v.picklist(['open', 'connecting', 'cut', 'closed']);
 export type LinkState = v.InferOutput<typeof linkStateSchema>;
 
 /**
- * `unwanted` closes a link that neither end needs, and `cut` one that the sender's student has cut. The other reasons
- * are about the whole tab.
+ * Why a link is closed. `unwanted`: neither end needs it. `cut`: the sender's student has cut it. The other reasons are
+ * about the whole tab: it's leaving the room, it has been disconnected from all others on purpose (`unplugged`), or
+ * another tab has taken over its node (`superseded`).
  */
 const byeReasonSchema = v.picklist(['leaving', 'unplugged', 'superseded', 'unwanted', 'cut']);
 export type ByeReason = v.InferOutput<typeof byeReasonSchema>;
 
-/** A signal between two tabs that a third one passes on, and its sender's signature, if it needs one. */
-const passed = { nonce: nonceSchema, signal: signalSchema, proof: v.nullable(bytesUpTo(MAX_PROOF_BYTES)) };
+/**
+ * A WebRTC signal that a third tab forwards. `nonce` identifies the connection attempt, and `proof` is the signature of
+ * the original sender, if the signal needs one.
+ */
+const forwardedFields = { nonce: nonceSchema, signal: signalSchema, proof: v.nullable(bytesUpTo(MAX_PROOF_BYTES)) };
 
+/** `unplugged`: the node was disconnected on purpose. `isolated`: it should have links, but has none. */
 const nodeStateSchema = v.picklist(['joining', 'joined', 'unplugged', 'paused', 'crashed', 'isolated']);
 export type NodeState = v.InferOutput<typeof nodeStateSchema>;
 
+/** What a node's failure detector thinks of another node. */
 const verdictSchema = v.picklist(['alive', 'suspect', 'dead']);
 
 const countSchema = v.pipe(v.number(), v.minValue(0));
 
+/** The highest rate of trace events that an observer may ask a node for. */
 export const MAX_EVENTS_PER_SECOND = 100_000;
 
-/** The same in a class of any size: a heartbeat is a few bytes, and only goes to observers. */
+/** How often a node sends heartbeats. They're tiny and only go to observers, so the class's size doesn't matter. */
 export const HEARTBEAT_EVERY_MS = 1_500;
 
 const BROWSERS = [
@@ -76,16 +90,17 @@ export const linkMessageSchema = v.variant('type', [
   /** From a tab that has woken up, and doubts that the link still works. The other end answers with `pong`. */
   v.object({ type: v.literal('ping') }),
   v.object({ type: v.literal('pong') }),
-  /** 'Please pass this on to `to`.' One hop only. */
-  v.object({ type: v.literal('introduce'), to: nodeIdSchema, ...passed }),
-  v.object({ type: v.literal('introduced'), from: nodeIdSchema, ...passed }),
-  /** The relay's reply if it has no link to `to`. The sender tries another one. */
+  /** Asks the receiver to forward a signal to `to`, over one hop only. */
+  v.object({ type: v.literal('introduce'), to: nodeIdSchema, ...forwardedFields }),
+  /** The forwarded signal, as `to` gets it. */
+  v.object({ type: v.literal('introduced'), from: nodeIdSchema, ...forwardedFields }),
+  /** The reply to `introduce` from a tab that has no link to `to`. The sender then tries another tab. */
   v.object({
     type: v.literal('unreachable'),
     to: nodeIdSchema,
     nonce: nonceSchema,
   }),
-  /** Members that the sender knows, so that the list spreads while the server is down. */
+  /** The room's members that the sender knows of, so that the list spreads while the server is down. */
   v.object({
     type: v.literal('roster'),
     members: v.pipe(v.array(memberSchema), v.maxLength(MAX_CAPACITY + MAX_OBSERVERS)),
@@ -109,10 +124,10 @@ export const linkMessageSchema = v.variant('type', [
       ),
       v.maxLength(MAX_CAPACITY),
     ),
-    /** Its verdicts, also on nodes it only knows through others. */
+    /** Its failure detector's verdicts, also on nodes that it has no link to. */
     beliefs: v.pipe(v.array(v.object({ id: nodeIdSchema, verdict: verdictSchema })), v.maxLength(MAX_CAPACITY)),
   }),
-  /** From a node to each observer. `isHidden`: it's on a phone or tablet, and its student can't see it. */
+  /** From a node to each observer. `isHidden`: the tab is hidden on a phone or tablet, which may suspend it. */
   v.object({ type: v.literal('heartbeat'), isHidden: v.boolean() }),
   /** From a node to the teacher's pages: what it runs on, and what has gone wrong there. */
   v.object({
@@ -121,17 +136,21 @@ export const linkMessageSchema = v.variant('type', [
     /** The browser's major version. 0 if it's unknown. */
     version: wholeUpTo(999),
     system: v.picklist(SYSTEMS),
+    /** The time from opening the page to its first link. */
     linkedAfterMs: wholeUpTo(Number.MAX_SAFE_INTEGER),
     problems: v.pipe(
       v.array(v.object({ kind: v.picklist(PROBLEM_KINDS), count: wholeUpTo(Number.MAX_SAFE_INTEGER) })),
       v.maxLength(PROBLEM_KINDS.length),
     ),
   }),
-  /** An observer's request for events, at most this many a second. */
+  /** An observer's request for the node's trace events, at most this many a second. */
   v.object({
     type: v.literal('watch'),
     eventsPerSecond: v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_EVENTS_PER_SECOND)),
-    /** Only events after this tick; 0 for all of them. Null: continue after the last one sent. */
+    /**
+     * Only events after this value of the node's own vector clock entry; 0 for all. Null continues after the last event
+     * sent.
+     */
     after: v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
   }),
   /** Events for an observer. `decodeEventBatch` checks the content. */
@@ -140,19 +159,19 @@ export const linkMessageSchema = v.variant('type', [
     batch: bytesUpTo(MAX_BATCH_BYTES),
   }),
   /** From a teacher's page while the server is down: a message that the server would have sent. */
-  v.object({ type: v.literal('teach'), what: jsonSchema }),
+  v.object({ type: v.literal('teach'), body: jsonSchema }),
 ]);
 export type LinkMessage = v.InferOutput<typeof linkMessageSchema>;
 export type Introduce = Extract<LinkMessage, { type: 'introduce' }>;
 export type Introduced = Extract<LinkMessage, { type: 'introduced' }>;
-export type Report = Extract<LinkMessage, { type: 'report' }>;
+export type LinkReport = Extract<LinkMessage, { type: 'report' }>;
 export type Heartbeat = Extract<LinkMessage, { type: 'heartbeat' }>;
 export type DeviceReport = Extract<LinkMessage, { type: 'device' }>;
 /** What a node tells observers about itself. */
-export type SelfReport = Report | Heartbeat | DeviceReport;
+export type SelfReport = LinkReport | Heartbeat | DeviceReport;
 export type WatchRequest = Extract<LinkMessage, { type: 'watch' }>;
 
-/** Well above a full room's list of members, or a description with many candidates. */
+/** Well above a full room's list of members, or an SDP description with many candidates. */
 export const MAX_LINK_MESSAGE_BYTES = 64 * 1024;
 
 export const encodeLinkMessage: (message: LinkMessage) => Uint8Array = encodeBody;

@@ -1,5 +1,6 @@
-// Pages show these texts without asking the server. All other texts come in the server's replies, so no tab has to load
-// them.
+// The texts of those refusals that a page may have to show without asking the server. The others are in `refusals.ts`,
+// and come in the server's replies, so no tab has to load them.
+
 export const ROOM_FULL_TEXT = 'This room is full. Ask your teacher to raise its size.';
 export const ROOM_LOCKED_TEXT = 'This room is locked. Ask your teacher to unlock it, then try again.';
 export const ROOM_ENDED_TEXT = 'This room has ended. Ask your teacher for a new code.';

@@ -8,7 +8,10 @@ import {
   TOO_LARGE_TEXT,
 } from './refusal-texts.ts';
 
-/** Every reason for the server to refuse something. Metrics and tests use the names. */
+/**
+ * Every reason for the signalling server to refuse a request, with the sentence that people see. Metrics and tests use
+ * the keys. To pull a plug is to disconnect another student's node, and 'god view' lets students watch the whole class.
+ */
 export const REFUSALS = {
   'unknown-room': 'There is no room with this code. Check the six letters on the board.',
   'room-full': ROOM_FULL_TEXT,

@@ -2,27 +2,30 @@ import * as v from 'valibot';
 import type { Json } from '../vocabulary.ts';
 import { encodedBytes } from './frame.ts';
 
+/** Checks and valibot schemas for the payloads that protocols carry for people's code: plain JSON of limited size. */
+
 /**
- * People's data is nested less deeply than this. The limit is below `MAX_BODY_DEPTH`, because a payload is nested in a
+ * How deeply a payload may be nested. The limit is below `MAX_BODY_DEPTH`, because the payload is itself nested in a
  * message.
  */
 export const MAX_JSON_DEPTH = 16;
 
 /**
- * Anything but plain JSON would change on its way, or not arrive: `undefined`, functions, dates, class instances, NaN,
- * cycles, and the key `__proto__`, which decoders refuse because it would change an object's prototype.
+ * Whether a value is plain JSON. Anything else would change on its way, or not arrive: `undefined`, functions, dates,
+ * class instances, NaN, cycles, and the key `__proto__`, which decoders refuse because it would change an object's
+ * prototype.
  */
-export function isJson(value: unknown, depth = MAX_JSON_DEPTH): value is Json {
+export function isJson(value: unknown, depthLeft = MAX_JSON_DEPTH): value is Json {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;
   if (typeof value === 'number') return Number.isFinite(value);
-  if (typeof value !== 'object' || depth === 0) return false;
+  if (typeof value !== 'object' || depthLeft === 0) return false;
   // Copied first, because `every` skips holes.
-  if (Array.isArray(value)) return [...value].every((item) => isJson(item, depth - 1));
-  if (!isPlain(value)) return false;
-  return Object.entries(value).every(([key, item]) => key !== '__proto__' && isJson(item, depth - 1));
+  if (Array.isArray(value)) return [...value].every((item) => isJson(item, depthLeft - 1));
+  if (!isPlainObject(value)) return false;
+  return Object.entries(value).every(([key, item]) => key !== '__proto__' && isJson(item, depthLeft - 1));
 }
 
-function isPlain(value: object): boolean {
+function isPlainObject(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   // Objects from another realm have another Object.prototype, but its prototype is null, too.
   return prototype === null || Object.getPrototypeOf(prototype) === null;
@@ -34,7 +37,10 @@ export function bytesUpTo(limit: number) {
   return v.custom<Uint8Array>((x) => x instanceof Uint8Array && x.length <= limit, `not up to ${limit} bytes`);
 }
 
-/** The size of a proof: a node's ticket (`room/identity/tickets.ts`), and its signature. */
+/**
+ * The size of a proof of authorship: a node's ticket, which is its public key as signed by the server (96 bytes, see
+ * `room/identity/tickets.ts`), and its signature of the message (64 bytes).
+ */
 export const MAX_PROOF_BYTES = 160;
 
 export function copyJson(value: Json): Json {
@@ -53,17 +59,21 @@ export class UnfitPayload extends Error {
   override readonly name = 'UnfitPayload';
 }
 
-/** @param what the carrier, for the error message: 'a broadcast' */
-export function assertFit(payload: unknown, maxBytes: number, what: string): asserts payload is Json {
+/**
+ * Throws unless the payload is plain JSON of at most `maxBytes`.
+ *
+ * @param carrier what would carry the payload, for the error message, such as 'a broadcast'
+ */
+export function assertPayloadFits(payload: unknown, maxBytes: number, carrier: string): asserts payload is Json {
   if (!isJson(payload)) {
     throw new UnfitPayload(
-      `Only plain JSON fits into ${what}: null, true, false, finite numbers, text, and arrays and objects of these. Take out everything else.`,
+      `Only plain JSON fits into ${carrier}: null, true, false, finite numbers, text, and arrays and objects of these. Take out everything else.`,
     );
   }
   const bytes = encodedBytes(payload);
   if (bytes > maxBytes) {
     throw new UnfitPayload(
-      `This payload takes ${bytes} bytes and ${what} carries ${maxBytes}. Send less, or in parts.`,
+      `This payload takes ${bytes} bytes and ${carrier} carries ${maxBytes}. Send less, or in parts.`,
     );
   }
 }
@@ -71,7 +81,7 @@ export function assertFit(payload: unknown, maxBytes: number, what: string): ass
 /** One surrogate without the other would become another character on its way. */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-/** Whether every text in it is well-formed UTF-16, and so arrives unchanged. */
+/** Whether every string in the value is well-formed UTF-16, and so arrives unchanged. */
 export function isWellFormed(value: Json): boolean {
   if (typeof value === 'string') return !LONE_SURROGATE.test(value);
   if (typeof value !== 'object' || value === null) return true;

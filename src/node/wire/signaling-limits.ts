@@ -1,27 +1,34 @@
-/** Fits next to a node on a phone. */
+/**
+ * Limits that the signalling server and the tabs share: the sizes of messages, and how many tabs a room (one class)
+ * holds.
+ */
+
+/** The longest name of a student or a room. It still fits beside a node that is drawn on a phone. */
 export const MAX_NAME_LENGTH = 24;
 
-/** For data channels only, a description is under 2 kB. Even one with many candidates stays below this. */
+/** An SDP description for data channels is under 2 kB. Even one with many ICE candidates stays below this. */
 export const MAX_SDP_LENGTH = 16 * 1024;
 export const MAX_CANDIDATE_LENGTH = 512;
+/** A nonce identifies one attempt to connect two tabs. */
 export const MAX_NONCE_LENGTH = 32;
 
 /**
- * The most nodes in a room: a lecture. If a class is too large for a full mesh, each node has a few neighbours. Even a
- * full mesh would be 159 connections per tab, a third of what a browser allows.
+ * The most nodes in a room: enough for a lecture hall. If a class is too large for a full mesh, each node has a few
+ * neighbours. Even a full mesh would be 159 connections per tab, a third of what a browser allows.
  */
 export const MAX_CAPACITY = 160;
 
-/** The teacher's page, a second screen, and spares. They need the key. */
+/** How many pages may be in a room with the teacher's secret key: the teacher's own, a second screen, and spares. */
 export const MAX_TEACHERS = 4;
 
 /**
- * How many students' pages may watch the whole class: one for each node of an ordinary class. Each costs every node a
- * connection and reports, so a larger class watches in groups.
+ * How many students' pages may watch the whole class, as the teacher does: one for each student of a small class. Each
+ * costs every node a connection and reports, so in a larger class students share a screen.
  */
-export const MAX_ONLOOKERS = 12;
+export const MAX_STUDENT_OBSERVERS = 12;
 
-export const MAX_OBSERVERS = MAX_TEACHERS + MAX_ONLOOKERS;
+/** An observer is any page that watches the nodes without being one. */
+export const MAX_OBSERVERS = MAX_TEACHERS + MAX_STUDENT_OBSERVERS;
 
-/** The longest pause that a node can be ordered to make. No lesson watches a frozen node for longer. */
+/** The longest pause that a teacher can order a node to make. No class would watch a frozen node for longer. */
 export const MAX_PAUSE_MS = 600_000;

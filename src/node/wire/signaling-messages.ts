@@ -12,12 +12,15 @@ import {
 import type { RefusalCode } from './refusals.ts';
 
 /**
- * Messages between tabs and the signaling server, which introduces tabs and keeps the room's settings. The events that
- * carry these are in `room/control-plane.ts`.
+ * Messages between tabs and the signalling server, which introduces tabs to each other and keeps the settings of their
+ * room (one class). The Socket.IO events that carry them are in `room/control-plane.ts`.
+ *
+ * A seat is the place that the server keeps for a tab, even while it's disconnected. A node is `plugged` unless it has
+ * been disconnected from all other nodes on purpose.
  */
 
-/** Raise it with every change of these messages, or of a room's state. The server admits no page with another. */
-export const SIGNALING_VERSION = 38;
+/** Raise it with every change of these messages, or of the room state. The server admits no page of another version. */
+export const SIGNALING_VERSION = 39;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(
@@ -25,10 +28,11 @@ export const roomCodeSchema = v.custom<RoomCode>(
   'not a room code',
 );
 export const incarnationSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION));
+/** The teacher's key: 128 bits in hexadecimal. */
 const secretSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 
 /** This many bytes in base64, without padding. */
-function base64Of(bytes: number) {
+function base64Schema(bytes: number) {
   return v.pipe(v.string(), v.length(Math.ceil((bytes * 4) / 3)), v.regex(/^[A-Za-z0-9+/]+$/));
 }
 
@@ -43,10 +47,12 @@ export const nameSchema = v.pipe(
 
 const sdpSchema = v.pipe(v.string(), v.maxLength(MAX_SDP_LENGTH));
 
-/** Marks the signals of an attempt's second connection, which is only made if the first finds no direct path. */
+/**
+ * Marks the signals of a second connection through a TURN relay, which is only tried if the first finds no direct path.
+ */
 const viaRelaySchema = v.exactOptional(v.literal(true));
 
-/** A step of connecting two tabs: simple-peer's signals, and what is sent before and after them. */
+/** A WebRTC signal between two tabs: simple-peer's offer, answer and candidates, and three messages of our own. */
 export const signalSchema = v.variant('type', [
   v.object({ type: v.literal('offer'), sdp: sdpSchema, viaRelay: viaRelaySchema }),
   v.object({ type: v.literal('answer'), sdp: sdpSchema, viaRelay: viaRelaySchema }),
@@ -59,10 +65,10 @@ export const signalSchema = v.variant('type', [
       sdpMLineIndex: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(16))),
     }),
   }),
-  /** 'Please call me.' Only one of two tabs makes the call, so the other one knocks. */
+  /** Asks the other tab for an offer. Of two tabs, only one is the caller, who makes offers. The other one knocks. */
   v.object({
     type: v.literal('knock'),
-    /** The tab has woken up, so earlier calls are lost, and its student is waiting. */
+    /** The knocking tab has just woken up, so it has missed earlier offers, and its student is waiting. */
     isUrgent: v.optional(v.boolean()),
   }),
   /** The tab that knocked or called no longer wants the link. */
@@ -77,37 +83,45 @@ export const nonceSchema = v.pipe(v.string(), v.regex(/^[0-9a-z]+$/), v.maxLengt
 
 /** An `observer` is a teacher's page, or a student's view of the whole class. Protocols don't see it. */
 export const roleSchema = v.picklist(['node', 'observer']);
-export type Role = v.InferOutput<typeof roleSchema>;
+export type MemberRole = v.InferOutput<typeof roleSchema>;
 
+/** A tab's request to enter a room. */
 export const enterSchema = v.object({
   /** It's checked first, because all other fields may differ in another version. */
   version: v.literal(SIGNALING_VERSION),
   room: roomCodeSchema,
   id: nodeIdSchema,
-  /** The key that the id follows from, and its signature of the connection's challenge (`room/identity/tickets.ts`). */
-  publicKey: base64Of(32),
-  signature: base64Of(64),
+  /**
+   * The Ed25519 key that the id is derived from, and its signature of the challenge that the server sent on this
+   * connection (`room/identity/tickets.ts`).
+   */
+  publicKey: base64Schema(32),
+  signature: base64Schema(64),
   incarnation: incarnationSchema,
   name: nameSchema,
   role: roleSchema,
   /** The teacher's key. Observers need it, unless everybody may watch the whole class. */
   key: v.optional(secretSchema),
   plugged: v.boolean(),
-  /** The tab knows that it's no duplicate: it has had this seat before, or it's the newest tab of a phone. */
+  /**
+   * Lets the tab replace another connection with the same id. A tab sets it if it can't be a duplicated tab: it has had
+   * this seat before, or it's the newest tab on a phone.
+   */
   takesOver: v.optional(v.boolean()),
 });
-export type Enter = v.InferOutput<typeof enterSchema>;
+export type EnterRequest = v.InferOutput<typeof enterSchema>;
 
+/** A tab's request that the server forward a signal to another tab. */
 export const relaySchema = v.object({
   to: nodeIdSchema,
   nonce: nonceSchema,
   signal: signalSchema,
-  /** Optional. The server knows the sender, and refuses a message in another's name. */
+  /** The server knows the sender anyway, and refuses a message in another's name. */
   from: v.optional(nodeIdSchema),
 });
-export type Relay = v.InferOutput<typeof relaySchema>;
+export type RelayRequest = v.InferOutput<typeof relaySchema>;
 
-/** A tab's update of its own name or plug. */
+/** A tab's update of its presence: its own name or plug, or what a teacher's page knows of other nodes. */
 export const presentSchema = v.object({
   name: v.optional(nameSchema),
   plugged: v.optional(v.boolean()),
@@ -116,14 +130,15 @@ export const presentSchema = v.object({
    * make way for newcomers.
    */
   unlinked: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))),
-  /** From a teacher's page: the nodes that are asleep. They keep their seats longer. */
+  /** From a teacher's page: the nodes whose devices are asleep, such as locked phones. They keep their seats longer. */
   asleep: v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY))),
 });
-export type Present = v.InferOutput<typeof presentSchema>;
+export type PresenceUpdate = v.InferOutput<typeof presentSchema>;
 
 /** The nodes that the teacher's page shows. A locked room lets them return, even if they have lost their seats. */
 const listedSchema = v.optional(v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY + MAX_OBSERVERS)));
 
+/** A teacher's change to the room's settings. `roomInfoSchema` explains them. */
 export const settingsSchema = v.object({
   name: v.optional(nameSchema),
   locked: v.optional(v.boolean()),
@@ -131,36 +146,43 @@ export const settingsSchema = v.object({
   godView: v.optional(v.boolean()),
   listed: listedSchema,
 });
-export type Settings = v.InferOutput<typeof settingsSchema>;
+export type SettingsUpdate = v.InferOutput<typeof settingsSchema>;
 
-/** One request removes many nodes, because separate requests would exceed the server's rate limit. */
+/** A teacher's request to remove nodes. It takes many, because separate requests would exceed the rate limit. */
 export const removeSchema = v.object({
   ids: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_CAPACITY)),
   listed: listedSchema,
 });
-export type Removal = v.InferOutput<typeof removeSchema>;
+export type RemoveRequest = v.InferOutput<typeof removeSchema>;
 
+/** A request to unplug another node. */
 export const unplugSchema = v.object({ id: nodeIdSchema });
 
+/** A tab in a room, as all tabs know it. */
 export const memberSchema = v.object({
   id: nodeIdSchema,
   name: nameSchema,
   role: roleSchema,
   incarnation: incarnationSchema,
   plugged: v.boolean(),
-  /** False while its socket is disconnected. It may still be linked to other nodes. */
+  /** False while the tab's socket to the server is disconnected. It may still be linked to other nodes. */
   present: v.boolean(),
-  /** Has the teacher's key, as only the server can confirm, so nodes obey it while the server is down. */
+  /** The server has confirmed that the tab has the teacher's key, so nodes obey it while the server is down. */
   teaches: v.optional(v.boolean()),
-  /** Proves that the server has admitted it. A tab's description of itself has none. */
-  ticket: v.optional(base64Of(96)),
+  /**
+   * The tab's public key (32 bytes) with the server's signature (64), which proves that it was admitted. A tab's
+   * description of itself has none.
+   */
+  ticket: v.optional(base64Schema(96)),
 });
-export type Member = v.InferOutput<typeof memberSchema>;
+export type RoomMember = v.InferOutput<typeof memberSchema>;
 
 export const roomInfoSchema = v.object({
   code: roomCodeSchema,
   name: nameSchema,
+  /** A locked room admits no new nodes. */
   locked: v.boolean(),
+  /** The most nodes that the room admits. */
   capacity: v.number(),
   /** Everybody may watch the whole class: observers need no key. */
   godView: v.boolean(),
@@ -173,10 +195,11 @@ export interface IceServer {
   readonly credential?: string;
 }
 
+/** The STUN and TURN servers that a tab should use. */
 export interface IceAdvice {
-  /** Tells a tab its own address. Null if no UDP port was free. */
+  /** The port of the server's own STUN service. Null if no UDP port was free. */
   readonly stunPort: number | null;
-  /** The server's own relay: over TCP at the port of the pages, and over UDP at `stunPort`. */
+  /** The server's own TURN relay: over TCP at the port that serves the pages, and over UDP at `stunPort`. */
   readonly relay: {
     readonly username: string;
     readonly credential: string;
@@ -185,6 +208,7 @@ export interface IceAdvice {
     /** Whether the tab is on the computer that runs the server. */
     readonly isOnThisComputer: boolean;
   } | null;
+  /** Further servers, from the server's configuration. */
   readonly servers: readonly IceServer[];
 }
 
@@ -194,4 +218,5 @@ export interface Refusal {
   readonly message: string;
 }
 
-export type Answer<Value> = ({ readonly ok: true } & Value) | { readonly ok: false; readonly refusal: Refusal };
+/** The server's reply to a request. */
+export type ServerReply<Value> = ({ readonly ok: true } & Value) | { readonly ok: false; readonly refusal: Refusal };

@@ -4,15 +4,28 @@ import type { ProtocolDisk } from '../../node/runtime/host.ts';
 import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
 import { encodeBody } from '../../node/wire/frame.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
-import { headSchema, fromWireEdit, readEdit, type WireEdit, type RunHead } from './messages.ts';
-import { readerOf } from '../merge/engine.ts';
-import { fieldOf, keyOf, MAX_EDITS, MAX_REPLICAS, type Replica, type ReplicaKey, type Seen } from '../merge/edit.ts';
+import { headSchema, fromWireEdit, decodeEdit, type WireEdit, type BatchHead } from './messages.ts';
+import { decoderOf } from '../merge/engine.ts';
+import {
+  fieldIdOf,
+  replicaKeyOf,
+  MAX_EDITS,
+  MAX_REPLICAS,
+  type Replica,
+  type ReplicaKey,
+  type VersionVector,
+} from '../merge/edit.ts';
 import type { EditRecord } from '../merge/comparison/ledger.ts';
-import type { Fork } from './runs.ts';
+import type { Fork } from './batches.ts';
+
+/**
+ * A node's record of the shared board's edits: `EditLog` in memory, and `EditStore` on its disk. An author is one
+ * incarnation of a node.
+ */
 
 export interface LoggedEdit extends EditRecord {
-  /** What its author's hybrid clock read. */
-  readonly hybrid: HybridTime;
+  /** What its author's hybrid logical clock read. */
+  readonly hybridTime: HybridTime;
 }
 
 /**
@@ -22,16 +35,19 @@ export interface LoggedEdit extends EditRecord {
 export class EditLog {
   /** In order of arrival. */
   readonly records: LoggedEdit[] = [];
-  /** Each node's first edit of each field, in the same order. Pages find the board's fields in these few. */
+  /**
+   * Each node's first edit of each field, in the same order. From this short list, pages learn which fields there are.
+   */
   readonly firstRecords: LoggedEdit[] = [];
   /** How many letters were ever typed. */
-  letters = 0;
-  /** The name that came last with each node's edits. */
+  typedLetterCount = 0;
+  /** By node: the latest name that its edits have carried. */
   readonly names = new Map<NodeId, string>();
-  private readonly begunFields = new Set<`${NodeId} ${string}`>();
+  /** The pairs of a node and a field id that have an entry in `firstRecords`. */
+  private readonly editedFields = new Set<`${NodeId} ${string}`>();
   private readonly counts = new Map<ReplicaKey, number>();
   /** What each author had seen at its newest known edit. */
-  private readonly newest = new Map<ReplicaKey, Seen>();
+  private readonly seenByAuthor = new Map<ReplicaKey, VersionVector>();
 
   private readonly isDropped: (author: Replica) => boolean;
 
@@ -40,28 +56,29 @@ export class EditLog {
     this.isDropped = isDropped;
   }
 
-  get seen(): Seen {
+  get seen(): VersionVector {
     return this.counts;
   }
 
   hasRoomFor(author: Replica): boolean {
-    return this.countOf(author) > 0 || this.counts.size < MAX_REPLICAS;
+    return this.editCountOf(author) > 0 || this.counts.size < MAX_REPLICAS;
   }
 
-  seenBy(author: Replica): Seen {
-    return this.newest.get(keyOf(author)) ?? new Map();
+  seenBy(author: Replica): VersionVector {
+    return this.seenByAuthor.get(replicaKeyOf(author)) ?? new Map();
   }
 
   /**
-   * `gap`: something that its author had seen is still missing. `full`: there's no room for it. An edit's `news` are
-   * the entries of its version vector that have changed since its author's previous edit.
+   * Says whether an edit can be appended. `gap`: an edit that its author had seen is still missing. `full`: there's no
+   * room for it. `newlySeen` lists the entries of the author's version vector that have changed since its previous
+   * edit.
    */
-  classify(wireEdit: Replica & Pick<WireEdit, 'number' | 'news'>): 'new' | 'known' | 'gap' | 'full' {
-    const { number, news } = wireEdit;
-    const count = this.countOf(wireEdit);
+  classify(wireEdit: Replica & Pick<WireEdit, 'number' | 'newlySeen'>): 'new' | 'known' | 'gap' | 'full' {
+    const { number, newlySeen } = wireEdit;
+    const count = this.editCountOf(wireEdit);
     if (number <= count) return 'known';
-    // Only `news` needs checking: all other dependencies were checked with the author's previous edit.
-    if (number > count + 1 || news.some((seen) => seen.count > this.countOf(seen) && !this.isDropped(seen)))
+    // Only `newlySeen` needs checking: all other dependencies were checked with the author's previous edit.
+    if (number > count + 1 || newlySeen.some((seen) => seen.count > this.editCountOf(seen) && !this.isDropped(seen)))
       return 'gap';
     return this.hasRoomFor(wireEdit) && this.records.length < MAX_EDITS ? 'new' : 'full';
   }
@@ -70,68 +87,73 @@ export class EditLog {
   append(wireEdit: WireEdit): boolean {
     if (this.classify(wireEdit) !== 'new') return false;
     const edit = fromWireEdit(wireEdit, this.seenBy(wireEdit));
-    this.counts.set(keyOf(wireEdit), wireEdit.number);
-    this.newest.set(keyOf(wireEdit), edit.seen);
-    const record = { edit, effects: wireEdit.effects, hybrid: wireEdit.hybrid ?? hybridTimeOf(edit.wall) };
+    this.counts.set(replicaKeyOf(wireEdit), wireEdit.number);
+    this.seenByAuthor.set(replicaKeyOf(wireEdit), edit.seen);
+    const record = { edit, effects: wireEdit.effects, hybridTime: wireEdit.hybrid ?? hybridTimeOf(edit.wallClockMs) };
     this.records.push(record);
-    const begun = `${wireEdit.node} ${fieldOf(edit.action)}` as const;
-    if (!this.begunFields.has(begun)) this.firstRecords.push(record);
-    this.begunFields.add(begun);
+    const nodeAndField = `${wireEdit.node} ${fieldIdOf(edit.action)}` as const;
+    if (!this.editedFields.has(nodeAndField)) this.firstRecords.push(record);
+    this.editedFields.add(nodeAndField);
     if (wireEdit.name !== undefined) this.names.set(wireEdit.node, wireEdit.name);
-    if (wireEdit.action.do === 'type') this.letters += wireEdit.action.text.length;
+    if (wireEdit.action.do === 'type') this.typedLetterCount += wireEdit.action.text.length;
     return true;
   }
 
-  private countOf(author: Replica): number {
-    return this.counts.get(keyOf(author)) ?? 0;
+  private editCountOf(author: Replica): number {
+    return this.counts.get(replicaKeyOf(author)) ?? 0;
   }
 }
 
 /**
- * Stable storage has room for 10,000 keys, so edits are stored in blocks of about twenty. Each write
- * replaces the last block. A full board has 7,000 blocks at most.
+ * A node's disk has room for 10,000 keys, so edits are stored in blocks of about twenty. Each write replaces the last
+ * block. A full board has 7,000 blocks at most.
  */
-const BLOCK_BYTES = 8 * 1024;
+const MAX_BLOCK_BYTES = 8 * 1024;
 
 /**
- * The stored size at which a node accepts no more edits from others. It stops writing its own at `MAX_BYTES_FOR_OWN_EDITS`. A
- * node can store 64 MiB for all its protocols, and base64 adds a third to these sizes.
+ * The stored size at which a node accepts no more edits from others. A node can store 64 MiB for all its protocols, and
+ * base64 adds a third to this size.
  */
 export const MAX_BOARD_BYTES = 28 * 1024 * 1024;
 
-/** Lower than the limit for others' edits, so that edits which are on their way still fit. */
+/**
+ * The stored size at which a node stops writing. It's below `MAX_BOARD_BYTES`, so that edits on their way still fit.
+ */
 export const MAX_BYTES_FOR_OWN_EDITS = 24 * 1024 * 1024;
 
-const readList = readerOf(v.array(v.instance(Uint8Array)));
-const readSigned = readerOf(v.union([headSchema, v.tuple([headSchema, headSchema])]));
+const decodeByteList = decoderOf(v.array(v.instance(Uint8Array)));
+const decodeHeadOrFork = decoderOf(v.union([headSchema, v.tuple([headSchema, headSchema])]));
 
-const BLOCK_KEY_PREFIX = 'runs ';
+const BLOCK_KEY_PREFIX = 'batches ';
 const EDITION_KEY = 'edition';
 
-/** An edit, the head of the run that its author's latest edits form, or the proof of a fork. */
+/**
+ * What the disk holds: an edit; the signed head that closes a batch of its author's latest edits; or two heads which
+ * prove that an author has signed contradicting batches (a fork).
+ */
 export type StoredItem =
-  { readonly edit: WireEdit; readonly bytes: Uint8Array } | { readonly head: RunHead } | { readonly fork: Fork };
+  { readonly edit: WireEdit; readonly bytes: Uint8Array } | { readonly head: BatchHead } | { readonly fork: Fork };
 
-function readStored(bytes: Uint8Array): StoredItem[] {
-  const wireEdit = readEdit(bytes);
+function decodeStoredItem(bytes: Uint8Array): StoredItem[] {
+  const wireEdit = decodeEdit(bytes);
   if (wireEdit !== null) return [{ edit: wireEdit, bytes }];
-  const signed = readSigned(bytes);
-  if (signed === null) return [];
-  return [Array.isArray(signed) ? { fork: signed } : { head: signed }];
+  const headOrFork = decodeHeadOrFork(bytes);
+  if (headOrFork === null) return [];
+  return [Array.isArray(headOrFork) ? { fork: headOrFork } : { head: headOrFork }];
 }
 
 export class EditStore {
-  private readonly store: ProtocolDisk;
-  /** The newest block: lists of edits in base64, separated by spaces. */
+  private readonly disk: ProtocolDisk;
+  /** The newest block: its items in base64, each encoded as a list of one, separated by spaces. */
   private openBlock = '';
   /** Items that wait for the next `flush`. */
   private queued: Uint8Array[] = [];
-  private openBytes = 0;
+  private openBlockBytes = 0;
   private blockNumber = 0;
   private totalBytes = 0;
 
-  constructor(store: ProtocolDisk) {
-    this.store = store;
+  constructor(disk: ProtocolDisk) {
+    this.disk = disk;
   }
 
   get bytes(): number {
@@ -140,41 +162,41 @@ export class EditStore {
 
   /** Which board is stored: the number goes up each time the teacher clears the board. */
   get edition(): number {
-    return Number(this.store.get(EDITION_KEY) ?? 0);
+    return Number(this.disk.get(EDITION_KEY) ?? 0);
   }
 
   /** Deletes all edits, in the same write as it stores the new edition. Call `load` afterwards. */
   wipe(edition: number): void {
-    for (const key of this.store.keys()) this.store.delete(key);
-    this.store.put(EDITION_KEY, edition);
+    for (const key of this.disk.keys()) this.disk.delete(key);
+    this.disk.put(EDITION_KEY, edition);
   }
 
   /** Loads everything, in the order in which it was stored. Call it before `append`. */
   load(): StoredItem[] {
-    const keys = this.store.keys().filter((key) => key.startsWith(BLOCK_KEY_PREFIX));
+    const keys = this.disk.keys().filter((key) => key.startsWith(BLOCK_KEY_PREFIX));
     this.blockNumber =
       keys.reduce((highest, key) => Math.max(highest, Number(key.slice(BLOCK_KEY_PREFIX.length))), 0) + 1;
     this.queued = [];
     this.openBlock = '';
-    this.openBytes = 0;
+    this.openBlockBytes = 0;
     const stored = keys
-      .flatMap((key) => String(this.store.get(key)).split(' '))
-      .flatMap((text) => readList(fromBase64(text) ?? new Uint8Array()) ?? []);
+      .flatMap((key) => String(this.disk.get(key)).split(' '))
+      .flatMap((text) => decodeByteList(fromBase64(text) ?? new Uint8Array()) ?? []);
     this.totalBytes = stored.reduce((sum, { length }) => sum + length, 0);
-    return stored.flatMap(readStored);
+    return stored.flatMap(decodeStoredItem);
   }
 
   /**
-   * Stores these behind all that were queued, in one write.
+   * Stores these items after all that were queued, in one write.
    *
-   * @param items encoded edits, or any other `StoredItem`, each encoded by `encodeBody`
+   * @param items the encoded form of each `StoredItem`
    */
   append(items: readonly Uint8Array[]): void {
     this.queue(items);
     this.flush();
   }
 
-  /** These are stored by the next `append` or `flush`. A crash before that loses all of them. */
+  /** Queues items for the next `append` or `flush`. A crash before then loses all of them. */
   queue(items: readonly Uint8Array[]): void {
     for (const item of items) {
       this.queued.push(item);
@@ -185,19 +207,19 @@ export class EditStore {
   flush(): void {
     if (this.queued.length === 0) return;
     for (const item of this.queued.splice(0)) {
-      if (this.openBytes + item.length > BLOCK_BYTES) {
-        this.write();
+      if (this.openBlockBytes + item.length > MAX_BLOCK_BYTES) {
+        this.writeOpenBlock();
         this.openBlock = '';
-        this.openBytes = 0;
+        this.openBlockBytes = 0;
         this.blockNumber += 1;
       }
       this.openBlock += (this.openBlock === '' ? '' : ' ') + toBase64(encodeBody([item]));
-      this.openBytes += item.length;
+      this.openBlockBytes += item.length;
     }
-    this.write();
+    this.writeOpenBlock();
   }
 
-  private write(): void {
-    if (this.openBlock !== '') this.store.put(`${BLOCK_KEY_PREFIX}${this.blockNumber}`, this.openBlock);
+  private writeOpenBlock(): void {
+    if (this.openBlock !== '') this.disk.put(`${BLOCK_KEY_PREFIX}${this.blockNumber}`, this.openBlock);
   }
 }

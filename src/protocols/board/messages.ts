@@ -1,58 +1,69 @@
 import * as v from 'valibot';
-import { MAX_EDITION } from '../../room/choices.ts';
+import { MAX_EDITION } from '../../room/protocol-options.ts';
 import { compareHybrid, type HybridTime, hybridTimeOf, MAX_LOGICAL, MAX_PHYSICAL } from '../../node/clocks/hybrid.ts';
 import { MAX_BATCH_ITEMS, MAX_HOPS, MAX_NAMED_RECIPIENTS, MAX_SOURCES } from '../gossip/messages.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { encodeBody } from '../../node/wire/frame.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../node/wire/schema.ts';
 import { nameSchema } from '../../node/wire/signaling-messages.ts';
-import { atMost, effectSchema, type Effect } from '../merge/effect.ts';
-import { ENGINES, readerOf } from '../merge/engine.ts';
+import { arrayUpTo, effectSchema, type EngineEffect } from '../merge/effect.ts';
+import { BOARD_ENGINES, decoderOf } from '../merge/engine.ts';
 import { escaped, mapStrings, unescaped } from '../merge/escaping.ts';
 import {
   actionSchema,
-  integer,
-  keyOf,
+  integerBetween,
+  replicaKeyOf,
   MAX_EDITS,
   MAX_REPLICAS,
-  replicaOf,
+  parseReplicaKey,
   replicaSchema,
   type Edit,
   type Replica,
-  type Seen,
+  type VersionVector,
 } from '../merge/edit.ts';
 
-/** An edit as it's sent and stored, and the messages between neighbours. */
+/**
+ * The shared board's messages, and the form in which an edit is sent and stored. Edits travel in batches: consecutive
+ * edits of one author, with one signature. Plumtree pushes the batches, and anti-entropy repairs what it misses.
+ */
 
-/** The most edits in one run. Even if they're as short as possible, this many fill a message of the usual size. */
-export const MAX_RUN_EDITS = 2_048;
+/** The most edits in one batch. Even the shortest edits fill a message before there are this many. */
+export const MAX_BATCH_EDITS = 2_048;
 
-/** A larger run wouldn't fit into a node's storage. */
-const MAX_RUN_BYTES = 640 * 1024;
+/** A larger batch wouldn't fit into a node's storage. */
+const MAX_EDIT_BATCH_BYTES = 640 * 1024;
 
-/** Nobody can find two runs with the same hash of this length. */
+/** A batch's SHA-256 hash is cut to this length, at which a collision is still too hard to find. */
 export const HASH_BYTES = 16;
 
-const replica = replicaSchema.entries;
+/** `node` and `incarnation`, which name an author. */
+const authorEntries = replicaSchema.entries;
 
-const countSchema = v.object({ ...replica, count: integer(1, MAX_EDITS) });
+/** An entry of a version vector: how many of this author's edits a node has. */
+const countSchema = v.object({ ...authorEntries, count: integerBetween(1, MAX_EDITS) });
 export type EditCount = Replica & { readonly count: number };
 
 export const editSchema = v.object({
-  ...replica,
-  number: integer(1, MAX_EDITS),
-  /** The edits that its author had received from others since its previous edit. */
-  news: atMost(countSchema, MAX_REPLICAS),
-  wall: v.pipe(
+  ...authorEntries,
+  number: integerBetween(1, MAX_EDITS),
+  /** The entries of its author's version vector that have changed since the author's previous edit, except its own. */
+  newlySeen: arrayUpTo(countSchema, MAX_REPLICAS),
+  wallClockMs: v.pipe(
     v.number(),
     v.check((number: number) => Number.isFinite(number)),
   ),
   action: actionSchema,
-  effects: atMost(effectSchema, ENGINES.length),
+  /** What the edit did in each of its author's merge engines. */
+  effects: arrayUpTo(effectSchema, BOARD_ENGINES.length),
   /** What its author is called. Only the author's first edit has it, and the first after a change of name. */
   name: v.exactOptional(nameSchema),
-  /** What its author's hybrid clock read, unless that's just the wall clock's time. No replay could work it out. */
-  hybrid: v.exactOptional(v.object({ physical: integer(0, MAX_PHYSICAL), logical: integer(0, MAX_LOGICAL) })),
+  /**
+   * What its author's hybrid logical clock read, unless that's just the wall clock's time. A replay of the edits needs
+   * it.
+   */
+  hybrid: v.exactOptional(
+    v.object({ physical: integerBetween(0, MAX_PHYSICAL), logical: integerBetween(0, MAX_LOGICAL) }),
+  ),
 });
 export type WireEdit = v.InferOutput<typeof editSchema>;
 
@@ -60,24 +71,33 @@ export type WireEdit = v.InferOutput<typeof editSchema>;
  * An edit is encoded as lists, because the names of its fields would be half of its bytes. The action's strings are
  * escaped, so that every node reads exactly what the author's own engines got.
  */
-export function encodeEdit({ node, incarnation, number, news, wall, action, effects, ...rare }: WireEdit): Uint8Array {
+export function encodeEdit({
+  node,
+  incarnation,
+  number,
+  newlySeen,
+  wallClockMs,
+  action,
+  effects,
+  ...optionalFields
+}: WireEdit): Uint8Array {
   return encodeBody([
     node,
     incarnation,
     number,
-    news.map((seen) => [seen.node, seen.incarnation, seen.count]),
-    wall,
+    newlySeen.map((seen) => [seen.node, seen.incarnation, seen.count]),
+    wallClockMs,
     mapStrings(action, escaped),
-    effects.map(({ engine, bytes, shown, took }) => [engine, bytes, shown, took]),
-    rare,
+    effects.map(({ engine, operation, wasVisible, removedSpans }) => [engine, operation, wasVisible, removedSpans]),
+    optionalFields,
   ]);
 }
 
 const anything = v.unknown();
-const rows = (limit: number) => atMost(v.array(anything), limit);
+const rows = (limit: number) => arrayUpTo(v.array(anything), limit);
 
-/** Only turns the lists back into fields. `editSchema` checks those. */
-const listedEditSchema = v.pipe(
+/** Turns the lists of `encodeEdit` back into an object, without checking the values. `editSchema` does that. */
+const editFromListsSchema = v.pipe(
   v.tuple([
     anything,
     anything,
@@ -85,118 +105,153 @@ const listedEditSchema = v.pipe(
     rows(MAX_REPLICAS),
     anything,
     v.looseObject({}),
-    rows(ENGINES.length),
+    rows(BOARD_ENGINES.length),
     v.looseObject({}),
   ]),
-  v.transform(([node, incarnation, number, news, wall, action, effects, rare]): unknown => ({
-    ...rare,
+  v.transform(([node, incarnation, number, newlySeen, wallClockMs, action, effects, optionalFields]): unknown => ({
+    ...optionalFields,
     node,
     incarnation,
     number,
-    news: news.map(([node, incarnation, count]) => ({ node, incarnation, count })),
-    wall,
+    newlySeen: newlySeen.map(([node, incarnation, count]) => ({ node, incarnation, count })),
+    wallClockMs,
     action: mapStrings(action, unescaped),
-    effects: effects.map(([engine, bytes, shown, took]) => ({ engine, bytes, shown, took })),
+    effects: effects.map(([engine, operation, wasVisible, removedSpans]) => ({
+      engine,
+      operation,
+      wasVisible,
+      removedSpans,
+    })),
   })),
 );
 
-export const readEdit = readerOf(v.pipe(listedEditSchema, editSchema));
+export const decodeEdit = decoderOf(v.pipe(editFromListsSchema, editSchema));
 
-const hash = bytesUpTo(HASH_BYTES);
+const hashSchema = bytesUpTo(HASH_BYTES);
 
-/** Says which edits a run has, and is signed by their author. `runs.ts` explains it. */
+/**
+ * A batch's head: its author, the numbers of its first and last edit, a hash of those edits and of the author's
+ * previous batch, and the author's signature of all this (`proof`).
+ */
 export const headSchema = v.object({
-  ...replica,
-  first: integer(1, MAX_EDITS),
-  last: integer(1, MAX_EDITS),
-  hash,
+  ...authorEntries,
+  first: integerBetween(1, MAX_EDITS),
+  last: integerBetween(1, MAX_EDITS),
+  hash: hashSchema,
   proof: bytesUpTo(MAX_PROOF_BYTES),
 });
-export type RunHead = v.InferOutput<typeof headSchema>;
+export type BatchHead = v.InferOutput<typeof headSchema>;
 
-const runSchema = v.object({
+const batchSchema = v.object({
   ...headSchema.entries,
   /** Each as its author encoded it, so that every node hashes and reads the same bytes. */
   edits: v.pipe(
-    atMost(bytesUpTo(MAX_RUN_BYTES), MAX_RUN_EDITS),
-    v.check((edits) => edits.reduce((sum, { length }) => sum + length, 0) <= MAX_RUN_BYTES, 'too many bytes'),
+    arrayUpTo(bytesUpTo(MAX_EDIT_BATCH_BYTES), MAX_BATCH_EDITS),
+    v.check((edits) => edits.reduce((sum, { length }) => sum + length, 0) <= MAX_EDIT_BATCH_BYTES, 'too many bytes'),
   ),
 });
-export type SignedRun = v.InferOutput<typeof runSchema>;
+export type EditBatch = v.InferOutput<typeof batchSchema>;
 
-const pushedRunSchema = v.object({
-  ...runSchema.entries,
+const pushedBatchSchema = v.object({
+  ...batchSchema.entries,
   /** How many links it had come over before this one. */
-  hops: v.exactOptional(integer(0, MAX_HOPS)),
-  /** Its author has been quiet, and its tree is found anew. */
-  restarts: v.exactOptional(v.literal(true)),
-  /** Who else the sender pushes this author's runs to. It's only said when that has changed. */
-  told: v.exactOptional(atMost(replica.node, MAX_NAMED_RECIPIENTS)),
+  hops: v.exactOptional(integerBetween(0, MAX_HOPS)),
+  /**
+   * Set on an author's first batch after a pause. Receivers forget that author's spanning tree, and build a new one.
+   */
+  resetsTree: v.exactOptional(v.literal(true)),
+  /** All nodes to which the sender pushes this author's batches. It's left out if they haven't changed. */
+  sentTo: v.exactOptional(arrayUpTo(authorEntries.node, MAX_NAMED_RECIPIENTS)),
 });
-export type PushedRun = v.InferOutput<typeof pushedRunSchema>;
+export type PushedBatch = v.InferOutput<typeof pushedBatchSchema>;
 
-const origins = atMost(replica.node, MAX_SOURCES);
+/** The authors whose spanning trees a prune or a graft is about. */
+const originsSchema = arrayUpTo(authorEntries.node, MAX_SOURCES);
 
-/** Each run has a signature to check, so a message has the same limit as a batch of gossip. */
-const runs = atMost(runSchema, MAX_BATCH_ITEMS);
+/** A message has as few batches as a gossip message has broadcasts, because each has a signature to check. */
+const batchesSchema = arrayUpTo(batchSchema, MAX_BATCH_ITEMS);
 
-export const editionSchema = integer(0, MAX_EDITION);
+export const editionSchema = integerBetween(0, MAX_EDITION);
 
-/** Which board a message is about. It's left out for a room's first, which saves bytes. */
-const edition = v.exactOptional(editionSchema);
+/**
+ * Which board a message is about: the number goes up each time the teacher clears the board. 0 is left out to save
+ * bytes.
+ */
+const optionalEditionSchema = v.exactOptional(editionSchema);
 
 export const boardSchema = v.variant('type', [
-  /** New runs, on their way along their authors' trees. */
-  v.object({ type: v.literal('tell'), edition, runs: atMost(pushedRunSchema, MAX_BATCH_ITEMS) }),
-  /** Asks the receiver to stop pushing these authors' runs, or to begin. */
-  v.object({ type: v.literal('prune'), edition, origins }),
-  v.object({ type: v.literal('graft'), edition, origins }),
-  /** What the sender has, to get what it lacks. `answer` means that it replies to a digest. */
+  /** Plumtree's GOSSIP: new batches, on their way along their authors' spanning trees. */
+  v.object({
+    type: v.literal('tell'),
+    edition: optionalEditionSchema,
+    batches: arrayUpTo(pushedBatchSchema, MAX_BATCH_ITEMS),
+  }),
+  /** Plumtree's PRUNE and GRAFT: they ask the receiver to stop pushing these authors' batches, or to begin. */
+  v.object({ type: v.literal('prune'), edition: optionalEditionSchema, origins: originsSchema }),
+  v.object({ type: v.literal('graft'), edition: optionalEditionSchema, origins: originsSchema }),
+  /**
+   * Anti-entropy: what the sender has, so that it's sent what it lacks. Unless it `isReply`, the receiver may send its
+   * own.
+   */
   v.object({
     type: v.literal('digest'),
-    edition,
-    log: atMost(v.object({ ...countSchema.entries, hash }), MAX_REPLICAS),
-    /** The authors whose edits it has dropped. */
-    forked: atMost(replicaSchema, MAX_REPLICAS),
-    answer: v.boolean(),
+    edition: optionalEditionSchema,
+    /** For each author: how many of its edits the sender has, and the hash of the last batch. */
+    chains: arrayUpTo(v.object({ ...countSchema.entries, hash: hashSchema }), MAX_REPLICAS),
+    /** The authors whose edits the sender has dropped, because they signed contradicting batches (a fork). */
+    forked: arrayUpTo(replicaSchema, MAX_REPLICAS),
+    isReply: v.boolean(),
   }),
-  /** Runs that the digest lacked, and whether there are more. */
-  v.object({ type: v.literal('repair'), edition, runs, more: v.boolean() }),
+  /** Anti-entropy: batches that the receiver's digest lacked, and whether there are more. */
+  v.object({ type: v.literal('repair'), edition: optionalEditionSchema, batches: batchesSchema, hasMore: v.boolean() }),
   /** Evidence of a fork: two heads that contradict each other, or one that contradicts the receiver's digest. */
-  v.object({ type: v.literal('evidence'), edition, heads: atMost(headSchema, MAX_BATCH_ITEMS) }),
+  v.object({
+    type: v.literal('evidence'),
+    edition: optionalEditionSchema,
+    heads: arrayUpTo(headSchema, MAX_BATCH_ITEMS),
+  }),
 ]);
 export type BoardMessage = v.InferOutput<typeof boardSchema>;
-export type Kind<Type extends BoardMessage['type']> = Extract<BoardMessage, { type: Type }>;
+export type BoardMessageOf<Type extends BoardMessage['type']> = Extract<BoardMessage, { type: Type }>;
 
 /**
  * The wire form only lists what the author has seen since its previous edit. Every receiver has that one, and so knows
  * the rest.
  */
-export function toWireEdit({ author, number, seen, wall, action }: Edit, before: Seen, effects: Effect[]): WireEdit {
-  const self = keyOf(author);
-  const news = [...seen]
-    .filter(([key, count]) => key !== self && count > (before.get(key) ?? 0))
-    .map(([key, count]) => ({ ...replicaOf(key), count }));
-  return { ...author, number, news, wall, action, effects };
+export function toWireEdit(
+  { author, number, seen, wallClockMs, action }: Edit,
+  seenBefore: VersionVector,
+  effects: EngineEffect[],
+): WireEdit {
+  const self = replicaKeyOf(author);
+  const newlySeen = [...seen]
+    .filter(([key, count]) => key !== self && count > (seenBefore.get(key) ?? 0))
+    .map(([key, count]) => ({ ...parseReplicaKey(key), count }));
+  return { ...author, number, newlySeen, wallClockMs, action, effects };
 }
 
-/** @param before what the author had seen at its previous edit */
-export function fromWireEdit({ node, incarnation, number, news, wall, action }: WireEdit, before: Seen): Edit {
+/** @param seenBefore what the author had seen at its previous edit */
+export function fromWireEdit(
+  { node, incarnation, number, newlySeen, wallClockMs, action }: WireEdit,
+  seenBefore: VersionVector,
+): Edit {
   const author = { node, incarnation };
-  const seen = new Map([...before, ...news.map((other) => [keyOf(other), other.count] as const)]);
-  return { author, number, seen: seen.set(keyOf(author), number), wall, action };
+  const seen = new Map([...seenBefore, ...newlySeen.map((other) => [replicaKeyOf(other), other.count] as const)]);
+  return { author, number, seen: seen.set(replicaKeyOf(author), number), wallClockMs, action };
 }
 
-/** The field for this reading of a hybrid clock. There's none while all clocks are right. */
-export function hybridFieldOf(hybrid: HybridTime, wall: Milliseconds): Pick<WireEdit, 'hybrid'> {
-  return compareHybrid(hybrid, hybridTimeOf(wall)) === 0 ? {} : { hybrid };
+/** An edit's `hybrid` field for this reading of the hybrid clock. It's left out if the wall clock reads the same. */
+export function hybridFieldOf(hybrid: HybridTime, wallClockMs: Milliseconds): Pick<WireEdit, 'hybrid'> {
+  return compareHybrid(hybrid, hybridTimeOf(wallClockMs)) === 0 ? {} : { hybrid };
 }
 
-/** Null unless the run has exactly the edits that its head names. */
-export function editsOf({ node, incarnation, first, last, edits }: SignedRun): WireEdit[] | null {
-  const read = edits.map(readEdit).filter((wireEdit) => wireEdit !== null);
-  const isNamed = read.every(
+/** Null unless the batch has exactly the edits that its head names. */
+export function decodeEditsOf({ node, incarnation, first, last, edits }: EditBatch): WireEdit[] | null {
+  const decoded = edits.map(decodeEdit).filter((wireEdit) => wireEdit !== null);
+  const matchesHead = decoded.every(
     (wireEdit, i) => wireEdit.node === node && wireEdit.incarnation === incarnation && wireEdit.number === first + i,
   );
-  return isNamed && read.length > 0 && read.length === edits.length && last === first + read.length - 1 ? read : null;
+  return matchesHead && decoded.length > 0 && decoded.length === edits.length && last === first + decoded.length - 1
+    ? decoded
+    : null;
 }

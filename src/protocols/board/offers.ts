@@ -1,29 +1,34 @@
 import type { Tick } from '../../node/clocks/vector-clock.ts';
 import { MAX_COUNTED_NODES } from '../../node/trace/metrics.ts';
-import { tickOf } from '../../node/trace/timeline.ts';
-import type { NoteEvent } from '../../node/trace/trace-index.ts';
+import { tickOf } from '../../node/trace/node-history.ts';
+import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
-import { MAX_OFFER_BYTES, OFFER_NOTE } from './notes.ts';
+import { MAX_OFFER_BYTES, OFFER_KIND } from './annotations.ts';
 
-/** The CRDTs that students have offered, as an observer knows them. Each node's latest note counts. */
+/**
+ * A student can write a CRDT, and offer its source code to the teacher. This collects the offers from the events that
+ * nodes record (annotations). Each node's latest one counts, and one without code takes the offer back.
+ */
 export class CrdtOffers {
-  private readonly latest = new Map<NodeId, { readonly tick: Tick; readonly code: string | null }>();
+  /** A higher `tick` means a later event of that node. */
+  private readonly latestByNode = new Map<NodeId, { readonly tick: Tick; readonly code: string | null }>();
 
-  add(event: NoteEvent): void {
+  add(event: Annotation): void {
     const { protocol, kind, node, detail } = event;
-    if (protocol !== 'board' || kind !== OFFER_NOTE) return;
-    const known = this.latest.get(node);
-    if (known ? known.tick > tickOf(event) : this.latest.size >= MAX_COUNTED_NODES) return;
+    if (protocol !== 'board' || kind !== OFFER_KIND) return;
+    const previous = this.latestByNode.get(node);
+    // Ignore an event that is older than the node's latest, and new nodes beyond the limit.
+    if (previous ? previous.tick > tickOf(event) : this.latestByNode.size >= MAX_COUNTED_NODES) return;
     const { code } = detail;
     const isOffer = typeof code === 'string' && code.length <= MAX_OFFER_BYTES;
-    this.latest.set(node, { tick: tickOf(event), code: isOffer ? code : null });
+    this.latestByNode.set(node, { tick: tickOf(event), code: isOffer ? code : null });
   }
 
-  /** The code of those among these nodes that offer some, in their order. */
-  of(nodes: readonly NodeId[]): ReadonlyMap<NodeId, string> {
+  /** By node, in the order of `nodes`: the code that it offers. Nodes without an offer are left out. */
+  codeByNode(nodes: readonly NodeId[]): ReadonlyMap<NodeId, string> {
     return new Map(
       nodes.flatMap((node) => {
-        const code = this.latest.get(node)?.code ?? null;
+        const code = this.latestByNode.get(node)?.code ?? null;
         return code === null ? [] : [[node, code] as const];
       }),
     );

@@ -1,74 +1,83 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
-import { EagerLinks, type Path } from '../gossip/eager-links.ts';
-import { inParts, MAX_HOPS } from '../gossip/messages.ts';
+import { EagerLinks, type BroadcastPath } from '../gossip/eager-links.ts';
+import { splitIntoMessages, MAX_HOPS } from '../gossip/messages.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { BoardMessage, EditCount, Kind, PushedRun, SignedRun } from './messages.ts';
-import { keyOf, type ReplicaKey } from '../merge/edit.ts';
+import type { BoardMessage, EditCount, BoardMessageOf, PushedBatch, EditBatch } from './messages.ts';
+import { replicaKeyOf, type ReplicaKey } from '../merge/edit.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
+
+/**
+ * Sends the shared board's edits, in signed batches, by Plumtree: each author has a spanning tree, which `prune` and
+ * `graft` messages reshape.
+ */
 
 /**
  * How long edits are collected into one message. It's too short to notice, but a class of thirty that types makes
  * several edits in this time.
  */
-export const BATCH_MS: Milliseconds = 20;
+export const SEND_WINDOW_MS: Milliseconds = 20;
 
 /**
- * After so long without an edit, an author's tree is found anew. A wall or a sleeping phone may have broken it, and a
- * repair takes a second, in which last write wins would lose words that the lesson doesn't mean it to. Somebody who
- * types sends far more often, and only for them does a tree save much.
+ * After this long without an edit, an author's tree is built anew. A network split or a sleeping phone may have broken
+ * it, and a repair takes a second, in which last write wins would lose words that nobody meant to be concurrent.
+ * Somebody who types sends far more often, and only then does a tree save much.
  */
-export const TREE_LASTS_MS: Milliseconds = 4_000;
+export const TREE_IDLE_TIMEOUT_MS: Milliseconds = 4_000;
 
 type SenderHost = Pick<Host<BoardMessage>, 'self' | 'neighbours' | 'monotonic' | 'random' | 'after' | 'send'>;
 
-interface Queued {
-  readonly run: PushedRun;
+interface QueuedBatch {
+  readonly batch: PushedBatch;
   readonly to: readonly NodeId[];
 }
 
 /**
- * Pushes each author's runs along that author's spanning tree, so that a run reaches each node about once. The trees
- * only make edits fast: whatever they miss, the next digest finds, and the neighbour that repairs it joins the tree.
+ * Pushes each author's batches along that author's spanning tree, so that a batch reaches each node about once. The
+ * trees only make edits fast. Whatever they miss, the next sync finds, from a digest of all that a node has, and the
+ * neighbour that repairs the gap joins the tree.
  *
- * After a pause, a run leaves immediately. Those that follow within `BATCH_MS` are sent together, because a message and
- * its signature cost more than most edits in it.
+ * After a pause, a batch leaves immediately. Batches that follow within `SEND_WINDOW_MS` are sent together, because a
+ * message and its signature cost more than most edits in it.
  */
 export class EditSender {
   private readonly host: SenderHost;
   private readonly links: EagerLinks;
   /** How many edits of each author a neighbour has, known from the messages that it sends anyway. */
-  private readonly known = new Map<NodeId, Map<ReplicaKey, number>>();
-  /** For each author: the last edit that this node has passed on, and how it came. */
-  private readonly passedOn = new Map<ReplicaKey, Path & { readonly last: number }>();
-  private readonly signOwn: () => readonly SignedRun[];
-  private waiting: Queued[] = [];
+  private readonly countsByNeighbour = new Map<NodeId, Map<ReplicaKey, number>>();
+  /** By author: the number of the last edit that this node has passed on, and the path over which it came. */
+  private readonly lastForwarded = new Map<ReplicaKey, BroadcastPath & { readonly last: number }>();
+  private readonly signOwnEdits: () => readonly EditBatch[];
+  private forwardQueue: QueuedBatch[] = [];
   private hasUnsent = false;
-  private ownSentAt: Milliseconds = -Infinity;
-  /** Edits wait until then. */
-  private batchEndsAt: Milliseconds = -Infinity;
-  /** Only set while an edit waits. Most batches stay empty, and a phone needn't wake up for those. */
-  private cancelBatchTimer: Cancel | null = null;
+  private lastOwnSendAt: Milliseconds = -Infinity;
+  /** The end of the current send window. New batches wait until then. */
+  private windowEndsAt: Milliseconds = -Infinity;
+  /** Only set while an edit waits. Most windows stay empty, and a phone needn't wake up for those. */
+  private cancelWindowTimer: Cancel | null = null;
 
-  /** @param signOwn makes runs of this node's edits since the last message */
-  constructor(host: SenderHost, signOwn: () => readonly SignedRun[]) {
+  /** @param signOwnEdits makes batches of this node's edits since the last message */
+  constructor(host: SenderHost, signOwnEdits: () => readonly EditBatch[]) {
     this.host = host;
     this.links = new EagerLinks(host);
-    this.signOwn = signOwn;
+    this.signOwnEdits = signOwnEdits;
   }
 
   stop(): void {
-    this.cancelBatchTimer?.();
+    this.cancelWindowTimer?.();
   }
 
   /** A digest lists everything that the neighbour has. */
-  noteDigest(neighbour: NodeId, log: readonly EditCount[]): void {
-    this.known.set(neighbour, new Map(log.map((count) => [keyOf(count), count.count])));
+  learnFromDigest(neighbour: NodeId, counts: readonly EditCount[]): void {
+    this.countsByNeighbour.set(neighbour, new Map(counts.map((count) => [replicaKeyOf(count), count.count])));
   }
 
-  /** A neighbour that has sent this run has all earlier ones of that author, too. */
-  noteRun(neighbour: NodeId, run: SignedRun): void {
-    const known = this.known.get(neighbour) ?? new Map<ReplicaKey, number>();
-    this.known.set(neighbour, known.set(keyOf(run), Math.max(run.last, known.get(keyOf(run)) ?? 0)));
+  /** A neighbour that has sent this batch has all earlier ones of that author, too. */
+  learnFromBatch(neighbour: NodeId, batch: EditBatch): void {
+    const counts = this.countsByNeighbour.get(neighbour) ?? new Map<ReplicaKey, number>();
+    this.countsByNeighbour.set(
+      neighbour,
+      counts.set(replicaKeyOf(batch), Math.max(batch.last, counts.get(replicaKeyOf(batch)) ?? 0)),
+    );
   }
 
   neighbourUp(): void {
@@ -76,88 +85,96 @@ export class EditSender {
   }
 
   neighbourDown(neighbour: NodeId): void {
-    this.known.delete(neighbour);
+    this.countsByNeighbour.delete(neighbour);
     for (const [other, origins] of this.links.neighbourDown(neighbour)) this.graft(other, origins);
   }
 
-  receive(from: NodeId, { type, origins }: Kind<'prune' | 'graft'>): void {
+  receive(from: NodeId, { type, origins }: BoardMessageOf<'prune' | 'graft'>): void {
     this.links.receive(from, type, origins);
   }
 
-  /** Asks a neighbour to push these authors' runs from now on. */
+  /** Asks a neighbour to push these authors' batches from now on. */
   graft(neighbour: NodeId, origins: NodeId[]): void {
     this.links.noteGraft(neighbour, origins);
     this.host.send(neighbour, { type: 'graft', origins });
   }
 
   /**
-   * A neighbour has pushed a run that this node has by now. It's passed on once, even if a repair was quicker, because
-   * the rest of the tree is waiting for it.
+   * Handles a batch that a neighbour has pushed, and that this node has verified and logged. It's passed on once, even
+   * if a sync had brought it earlier, because the rest of the tree is waiting for it.
    *
-   * @param run this node's own copy of it
+   * @param batch this node's own copy of it
    */
-  pushed(from: NodeId, run: SignedRun, { hops: hopsBefore = 0, told = [], restarts }: PushedRun): void {
+  handlePush(from: NodeId, batch: EditBatch, { hops: hopsBefore = 0, sentTo = [], resetsTree }: PushedBatch): void {
     const hops = Math.min(hopsBefore + 1, MAX_HOPS);
-    const passedOn = this.passedOn.get(keyOf(run));
-    if (run.node === this.host.self || run.last <= (passedOn?.last ?? 0))
-      return this.links.receiveDuplicate(run.node, passedOn, from, hops);
-    this.passedOn.set(keyOf(run), { last: run.last, via: from, hops });
-    const queued = this.routed({ ...run, hops, ...(restarts && { restarts }) }, from, told);
+    const lastForwarded = this.lastForwarded.get(replicaKeyOf(batch));
+    if (batch.node === this.host.self || batch.last <= (lastForwarded?.last ?? 0))
+      return this.links.receiveDuplicate(batch.node, lastForwarded, from, hops);
+    this.lastForwarded.set(replicaKeyOf(batch), { last: batch.last, via: from, hops });
+    const queued = this.route({ ...batch, hops, ...(resetsTree && { resetsTree }) }, from, sentTo);
     if (queued.to.length === 0) return;
-    this.waiting.push(queued);
+    this.forwardQueue.push(queued);
     this.hasUnsent = true;
   }
 
-  /** Call it after the runs of a message have been `pushed`. */
-  passOn(): void {
+  /**
+   * Sends the prunes that are due, and the queued batches as soon as the send window allows. Call it after `handlePush`
+   * has been given all batches of a message.
+   */
+  sendDue(): void {
     for (const [neighbour, origins] of this.links.takePrunes()) this.host.send(neighbour, { type: 'prune', origins });
-    if (!this.hasUnsent || this.cancelBatchTimer !== null) return;
-    const waitMs = this.batchEndsAt - this.host.monotonic();
-    if (waitMs <= 0) return this.flushAndStartBatch();
-    this.cancelBatchTimer = this.host.after(waitMs, () => {
-      this.cancelBatchTimer = null;
-      if (this.hasUnsent) this.flushAndStartBatch();
+    if (!this.hasUnsent || this.cancelWindowTimer !== null) return;
+    const waitMs = this.windowEndsAt - this.host.monotonic();
+    if (waitMs <= 0) return this.flushAndStartWindow();
+    this.cancelWindowTimer = this.host.after(waitMs, () => {
+      this.cancelWindowTimer = null;
+      if (this.hasUnsent) this.flushAndStartWindow();
     });
   }
 
-  /** This node has made an edit. */
-  sendOwn(): void {
+  /** Call it when this node has made an edit. The edit is signed and sent as soon as the send window allows. */
+  sendOwnEdit(): void {
     this.hasUnsent = true;
-    this.passOn();
+    this.sendDue();
   }
 
   flush(): void {
     // This node's own edits come last, because they may depend on the others.
-    const queue = [...this.waiting, ...this.signOwn().map((run) => this.routedOwn(run))];
-    this.waiting = [];
+    const queue = [...this.forwardQueue, ...this.signOwnEdits().map((batch) => this.routeOwn(batch))];
+    this.forwardQueue = [];
     this.hasUnsent = false;
-    for (const part of inParts(queue, ({ run }) => encodedBytes(run))) {
+    for (const part of splitIntoMessages(queue, ({ batch }) => encodedBytes(batch))) {
       // Neighbours that get all of it share one message.
-      const wholePart: Kind<'tell'> = { type: 'tell', runs: part.map(({ run }) => run) };
+      const wholePart: BoardMessageOf<'tell'> = { type: 'tell', batches: part.map(({ batch }) => batch) };
       for (const neighbour of this.host.neighbours()) {
-        const known = this.known.get(neighbour);
-        const due = part.filter(({ run, to }) => to.includes(neighbour) && run.last > (known?.get(keyOf(run)) ?? 0));
+        const counts = this.countsByNeighbour.get(neighbour);
+        const due = part.filter(
+          ({ batch, to }) => to.includes(neighbour) && batch.last > (counts?.get(replicaKeyOf(batch)) ?? 0),
+        );
         if (due.length === part.length) this.host.send(neighbour, wholePart);
-        else if (due.length > 0) this.host.send(neighbour, { type: 'tell', runs: due.map(({ run }) => run) });
+        else if (due.length > 0) this.host.send(neighbour, { type: 'tell', batches: due.map(({ batch }) => batch) });
       }
     }
   }
 
-  private routedOwn(run: SignedRun): Queued {
+  private routeOwn(batch: EditBatch): QueuedBatch {
     const now = this.host.monotonic();
-    const restarts = now - this.ownSentAt > TREE_LASTS_MS;
-    this.ownSentAt = now;
-    return this.routed(restarts ? { ...run, restarts } : run, null, []);
+    const resetsTree = now - this.lastOwnSendAt > TREE_IDLE_TIMEOUT_MS;
+    this.lastOwnSendAt = now;
+    return this.route(resetsTree ? { ...batch, resetsTree } : batch, null, []);
   }
 
-  private routed(run: PushedRun, from: NodeId | null, told: readonly NodeId[]): Queued {
-    if (run.restarts) this.links.forget(run.node);
-    const { to, announced } = this.links.route(run.node, from, told);
-    return { run: announced.length > 0 ? { ...run, told: [...announced] } : run, to };
+  /**
+   * Chooses a batch's recipients. It came from `from`, or from this node if that's null, and was also sent to `sentTo`.
+   */
+  private route(batch: PushedBatch, from: NodeId | null, sentTo: readonly NodeId[]): QueuedBatch {
+    if (batch.resetsTree) this.links.forget(batch.node);
+    const { to, announcedRecipients } = this.links.route(batch.node, from, sentTo);
+    return { batch: announcedRecipients.length > 0 ? { ...batch, sentTo: [...announcedRecipients] } : batch, to };
   }
 
-  private flushAndStartBatch(): void {
+  private flushAndStartWindow(): void {
     this.flush();
-    this.batchEndsAt = this.host.monotonic() + BATCH_MS;
+    this.windowEndsAt = this.host.monotonic() + SEND_WINDOW_MS;
   }
 }

@@ -1,76 +1,87 @@
 import {
   type Edit,
   type EditId,
-  fieldOf,
-  idOf,
-  keyOf,
-  knows,
+  fieldIdOf,
+  editIdOf,
+  replicaKeyOf,
+  hasSeenEdit,
   mergeSeen,
   type ReplicaKey,
-  type Seen,
-  sizeOf,
+  type VersionVector,
+  seenEditCount,
 } from '../merge/edit.ts';
 import { firstIndex } from '../../node/trace/by-time.ts';
-import type { NoteEvent } from '../../node/trace/trace-index.ts';
+import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { NODE_LIMITS, readBoardNote, type BoardNote } from './notes.ts';
+import { OBSERVED_NODE_LIMITS, readBoardAnnotation, type BoardAnnotation } from './annotations.ts';
 import { CrdtOffers } from './offers.ts';
 
 /**
- * The class's board as an observer knows it from the nodes' notes, live or from a recording. Notes can come in any
- * order, twice, or not at all. README.md has WATCHED-1 to WATCHED-5.
+ * The class's shared board as an observer, such as the teacher's page, knows it from annotations: the events that nodes
+ * record about their edits. They come live or from a recording, in any order, twice, or not at all. Each time the
+ * teacher clears the board, a new edition of it begins.
  */
 
-/** Notes of different nodes overtake each other by no more than this. An edit waits so long for those that it builds on. */
-export const NOTE_DELAY_MS: Milliseconds = 1_500;
+/**
+ * Annotations of different nodes overtake each other by no more than this. So an edit waits this long for the edits
+ * that it depends on.
+ */
+export const ANNOTATION_DELAY_MS: Milliseconds = 1_500;
 
-/** How many `Holding`s an observer keeps for each node. Beyond this, it forgets the oldest. */
-const MAX_HOLDINGS = 20_000;
+/** How many `SeenReport`s an observer keeps for each node. Beyond this, it forgets the oldest. */
+const MAX_SEEN_REPORTS = 20_000;
 
 /** How many editions an observer accepts from each node. A lesson has a few dozen boards at most. */
 const MAX_EDITIONS = 200;
 
-interface NotedEdit {
+interface RecordedEdit {
   edit: Edit;
   readonly madeAt: Milliseconds;
 }
 
 /**
- * Which edits a node had at one time. A class that types reports 70 of these a second, so each only has numbers of its
- * own, and shares its list of authors with the one before it.
+ * Which edits a node had at one time: a version vector as two parallel lists. A typing class sends 70 of these a
+ * second, so to save memory, a report shares `authors` with the previous one if they're equal.
  */
-interface Holding {
+interface SeenReport {
   readonly at: Milliseconds;
   readonly authors: readonly ReplicaKey[];
   readonly counts: readonly number[];
 }
 
-function holdingOf(at: Milliseconds, seen: Seen, before: Holding | undefined): Holding {
+function seenReportOf(at: Milliseconds, seen: VersionVector, previous: SeenReport | undefined): SeenReport {
   const authors = [...seen.keys()];
-  const areSame = before?.authors.length === authors.length && authors.every((key, nth) => key === before.authors[nth]);
-  return { at, authors: areSame ? before.authors : authors, counts: [...seen.values()] };
+  const areSame =
+    previous?.authors.length === authors.length && authors.every((key, index) => key === previous.authors[index]);
+  return { at, authors: areSame ? previous.authors : authors, counts: [...seen.values()] };
 }
 
-const seenOf = ({ authors, counts }: Holding): Seen => new Map(authors.map((key, nth) => [key, counts[nth]!]));
+const versionVectorOf = ({ authors, counts }: SeenReport): VersionVector =>
+  new Map(authors.map((key, index) => [key, counts[index]!]));
 
 /** How many of these rising numbers are at most `limit`. */
 const countUpTo = (numbers: readonly number[], limit: number) =>
-  firstIndex(numbers.length, (nth) => numbers[nth]! > limit);
+  firstIndex(numbers.length, (index) => numbers[index]! > limit);
 
+/** All editions of the board. */
 export class WatchedBoards {
+  /** The CRDTs that students have written and offered to the teacher. */
   readonly offers = new CrdtOffers();
   private readonly editions = new Map<number, WatchedBoard>();
-  /** When each node first spoke of each edition. */
-  private readonly firstNotes = new Map<NodeId, Map<number, Milliseconds>>();
+  /** By node, and then by edition: the time of the node's first annotation about that edition. */
+  private readonly firstAnnotations = new Map<NodeId, Map<number, Milliseconds>>();
 
-  add(event: NoteEvent): void {
+  add(event: Annotation): void {
     this.offers.add(event);
-    const note = readBoardNote(event);
-    if (note === null) return;
-    const firsts = this.firstNotes.get(event.node) ?? new Map<number, Milliseconds>();
-    if (!firsts.has(note.edition) && firsts.size >= MAX_EDITIONS) return;
-    this.firstNotes.set(event.node, firsts.set(note.edition, Math.min(event.at, firsts.get(note.edition) ?? Infinity)));
-    this.edition(note.edition).add(event.node, event.at, note);
+    const annotation = readBoardAnnotation(event);
+    if (annotation === null) return;
+    const firstTimes = this.firstAnnotations.get(event.node) ?? new Map<number, Milliseconds>();
+    if (!firstTimes.has(annotation.edition) && firstTimes.size >= MAX_EDITIONS) return;
+    this.firstAnnotations.set(
+      event.node,
+      firstTimes.set(annotation.edition, Math.min(event.at, firstTimes.get(annotation.edition) ?? Infinity)),
+    );
+    this.edition(annotation.edition).add(event.node, event.at, annotation);
   }
 
   edition(number: number): WatchedBoard {
@@ -82,39 +93,45 @@ export class WatchedBoards {
   /** The edition that most nodes had by then, for a recording, which lacks the room's state. Null if none had one. */
   editionAt(time: Milliseconds): number | null {
     const votes = new Map<number, number>();
-    for (const firsts of this.firstNotes.values()) {
-      const had = [...firsts].flatMap(([edition, at]) => (at <= time ? edition : []));
-      if (had.length > 0) votes.set(Math.max(...had), (votes.get(Math.max(...had)) ?? 0) + 1);
+    for (const firstTimes of this.firstAnnotations.values()) {
+      const editions = [...firstTimes].flatMap(([edition, at]) => (at <= time ? edition : []));
+      if (editions.length > 0) votes.set(Math.max(...editions), (votes.get(Math.max(...editions)) ?? 0) + 1);
     }
     return [...votes].sort(([a, votesA], [b, votesB]) => votesB - votesA || b - a)[0]?.[0] ?? null;
   }
 }
 
+/** One edition of the board: its edits, and which node had which of them at any time. */
 export class WatchedBoard {
-  private readonly noted = new Map<EditId, NotedEdit>();
-  /** By author: the numbers of its noted edits, rising. */
-  private readonly numbers = new Map<ReplicaKey, number[]>();
-  private readonly holdings = new Map<NodeId, Holding[]>();
-  private readonly written = new Map<NodeId, { edits: NotedEdit[]; letters: number; readonly fields: Set<string> }>();
+  private readonly editsById = new Map<EditId, RecordedEdit>();
+  /** By author: the numbers of its recorded edits, rising. */
+  private readonly numbersByAuthor = new Map<ReplicaKey, number[]>();
+  /** By node, sorted by time. */
+  private readonly seenReports = new Map<NodeId, SeenReport[]>();
+  /** By node: its edits, sorted by time, and what counts towards `OBSERVED_NODE_LIMITS`. */
+  private readonly writesByNode = new Map<
+    NodeId,
+    { edits: RecordedEdit[]; letters: number; readonly fields: Set<string> }
+  >();
   private order = new CausalOrder([]);
 
-  add(node: NodeId, at: Milliseconds, note: BoardNote): void {
-    if ('seen' in note) {
-      const holdings = this.holdings.get(node) ?? [];
-      holdings.splice(
-        holdings.findLastIndex((other) => other.at <= at) + 1,
+  add(node: NodeId, at: Milliseconds, annotation: BoardAnnotation): void {
+    if ('seen' in annotation) {
+      const seenReports = this.seenReports.get(node) ?? [];
+      seenReports.splice(
+        seenReports.findLastIndex((other) => other.at <= at) + 1,
         0,
-        holdingOf(at, note.seen, holdings.at(-1)),
+        seenReportOf(at, annotation.seen, seenReports.at(-1)),
       );
-      if (holdings.length > MAX_HOLDINGS) holdings.shift();
-      this.holdings.set(node, holdings);
-    } else if (!this.noted.has(idOf(note.edit)) && this.admitWithinLimits(node, note)) {
-      this.noted.set(idOf(note.edit), note);
-      const { author, number } = note.edit;
-      const numbers = this.numbers.get(keyOf(author)) ?? [];
+      if (seenReports.length > MAX_SEEN_REPORTS) seenReports.shift();
+      this.seenReports.set(node, seenReports);
+    } else if (!this.editsById.has(editIdOf(annotation.edit)) && this.admitWithinLimits(node, annotation)) {
+      this.editsById.set(editIdOf(annotation.edit), annotation);
+      const { author, number } = annotation.edit;
+      const numbers = this.numbersByAuthor.get(replicaKeyOf(author)) ?? [];
       numbers.splice(countUpTo(numbers, number), 0, number);
-      this.numbers.set(keyOf(author), numbers);
-      if (!this.order.add(note)) this.order = new CausalOrder([...this.noted.values()]);
+      this.numbersByAuthor.set(replicaKeyOf(author), numbers);
+      if (!this.order.add(annotation)) this.order = new CausalOrder([...this.editsById.values()]);
     }
   }
 
@@ -123,115 +140,132 @@ export class WatchedBoard {
    * arrives after edits that depend on it were placed: then the order is rebuilt in a new array.
    */
   edits(now: Milliseconds): readonly Edit[] {
-    return this.order.settle(now);
+    return this.order.placeDue(now);
   }
 
   /** Whether this node has said that it has this board. */
   hasHeardFrom(node: NodeId): boolean {
-    return this.holdings.has(node);
+    return this.seenReports.has(node);
   }
 
-  /** True time. */
+  /** When the edit was really made, by the trace's clock and not by its author's wall clock. */
   madeAt(edit: Edit): Milliseconds {
-    return this.noted.get(idOf(edit))!.madeAt;
+    return this.editsById.get(editIdOf(edit))!.madeAt;
   }
 
   /** The edits that any of these nodes had by then. */
-  seenBy(nodes: readonly NodeId[], time: Milliseconds): Seen {
+  seenBy(nodes: readonly NodeId[], time: Milliseconds): VersionVector {
     const seen = new Map<ReplicaKey, number>();
     for (const node of nodes) {
-      const holding = this.holdings.get(node)?.findLast(({ at }) => at <= time);
-      mergeSeen(seen, holding && seenOf(holding));
+      const report = this.seenReports.get(node)?.findLast(({ at }) => at <= time);
+      mergeSeen(seen, report && versionVectorOf(report));
       // A node reports its own edit at once, but which edits it has only a moment later.
-      mergeSeen(seen, this.written.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.edit.seen);
+      mergeSeen(seen, this.writesByNode.get(node)?.edits.findLast(({ madeAt }) => madeAt <= time)?.edit.seen);
     }
     return seen;
   }
 
-  /** How many edits most of these nodes have had for a while, but that were never reported to this observer. */
-  untold(nodes: readonly NodeId[], time: Milliseconds): number {
+  /**
+   * How many edits these nodes have had for a while, but that were never reported to this observer. It's the median
+   * over the nodes, so that a few lying nodes can't raise it.
+   */
+  unreportedEditCount(nodes: readonly NodeId[], time: Milliseconds): number {
     const counts = nodes.map((node) => {
-      const seen = this.seenBy([node], time - NOTE_DELAY_MS);
-      return [...seen].reduce((sum, [key, count]) => sum + count - countUpTo(this.numbers.get(key) ?? [], count), 0);
+      const seen = this.seenBy([node], time - ANNOTATION_DELAY_MS);
+      return [...seen].reduce(
+        (sum, [key, count]) => sum + count - countUpTo(this.numbersByAuthor.get(key) ?? [], count),
+        0,
+      );
     });
-    return counts.sort((a, b) => a - b)[(counts.length - 1) >> 1] ?? 0;
+    return counts.sort((a, b) => a - b)[Math.floor((counts.length - 1) / 2)] ?? 0;
   }
 
-  private admitWithinLimits(node: NodeId, notedEdit: NotedEdit): boolean {
-    const { action } = notedEdit.edit;
-    const written = this.written.get(node) ?? { edits: [], letters: 0, fields: new Set<string>() };
-    const letters = written.letters + (action.do === 'type' ? action.text.length : 0);
-    const hasField = written.fields.has(fieldOf(action)) || written.fields.size < NODE_LIMITS.fields;
-    if (written.edits.length >= NODE_LIMITS.edits || letters > NODE_LIMITS.letters || !hasField) return false;
-    written.edits.splice(written.edits.findLastIndex(({ madeAt }) => madeAt <= notedEdit.madeAt) + 1, 0, notedEdit);
-    written.letters = letters;
-    written.fields.add(fieldOf(action));
-    this.written.set(node, written);
+  private admitWithinLimits(node: NodeId, recordedEdit: RecordedEdit): boolean {
+    const { action } = recordedEdit.edit;
+    const nodeWrites = this.writesByNode.get(node) ?? { edits: [], letters: 0, fields: new Set<string>() };
+    const letters = nodeWrites.letters + (action.do === 'type' ? action.text.length : 0);
+    const isFieldAllowed =
+      nodeWrites.fields.has(fieldIdOf(action)) || nodeWrites.fields.size < OBSERVED_NODE_LIMITS.fields;
+    if (
+      nodeWrites.edits.length >= OBSERVED_NODE_LIMITS.edits ||
+      letters > OBSERVED_NODE_LIMITS.letters ||
+      !isFieldAllowed
+    )
+      return false;
+    nodeWrites.edits.splice(
+      nodeWrites.edits.findLastIndex(({ madeAt }) => madeAt <= recordedEdit.madeAt) + 1,
+      0,
+      recordedEdit,
+    );
+    nodeWrites.letters = letters;
+    nodeWrites.fields.add(fieldIdOf(action));
+    this.writesByNode.set(node, nodeWrites);
     return true;
   }
 }
 
-/**
- * Sorts edits after their dependencies. An edit waits for missing ones for a while, and is then placed without them.
- */
+/** Puts edits in causal order. An edit waits for missing dependencies for a while, and is then placed without them. */
 class CausalOrder {
-  private waiting: NotedEdit[];
+  private waiting: RecordedEdit[];
   private readonly ordered: Edit[] = [];
   /** By author: its ordered edits, with rising numbers. */
   private readonly byAuthor = new Map<ReplicaKey, Edit[]>();
   /** Edits that were placed although a dependency was missing. */
-  private readonly placedEarly: NotedEdit[] = [];
+  private readonly placedEarly: RecordedEdit[] = [];
 
-  constructor(edits: NotedEdit[]) {
+  constructor(edits: RecordedEdit[]) {
     this.waiting = edits;
   }
 
   /** Returns false if the edit comes too late, because an edit that depends on it has already been placed. */
-  add(notedEdit: NotedEdit): boolean {
+  add(recordedEdit: RecordedEdit): boolean {
     // Nobody can have seen an edit before it was made, whatever they claim.
-    const wasSeenBy = ({ edit, madeAt }: NotedEdit) =>
-      knows(edit.seen, notedEdit.edit) && notedEdit.madeAt < madeAt + NOTE_DELAY_MS;
+    const wasSeenBy = ({ edit, madeAt }: RecordedEdit) =>
+      hasSeenEdit(edit.seen, recordedEdit.edit) && recordedEdit.madeAt < madeAt + ANNOTATION_DELAY_MS;
     if (this.placedEarly.some(wasSeenBy)) return false;
-    this.waiting.push(notedEdit);
+    this.waiting.push(recordedEdit);
     return true;
   }
 
-  settle(now: Milliseconds): readonly Edit[] {
+  /** Places the waiting edits that are ready or have waited long enough, and returns all placed edits. */
+  placeDue(now: Milliseconds): readonly Edit[] {
     // An edit's author has seen more edits than the author of any of its causes, so this sorts them causally.
-    this.waiting.sort((a, b) => sizeOf(a.edit.seen) - sizeOf(b.edit.seen));
-    this.waiting = this.waiting.filter((notedEdit) => {
-      const { author, seen } = notedEdit.edit;
-      const isReady = [...seen].every(([key, count]) => count - Number(key === keyOf(author)) <= this.countOf(key));
-      if (!isReady && now < notedEdit.madeAt + NOTE_DELAY_MS) return true;
-      if (!isReady) this.placedEarly.push(notedEdit);
-      this.append(notedEdit);
+    this.waiting.sort((a, b) => seenEditCount(a.edit.seen) - seenEditCount(b.edit.seen));
+    this.waiting = this.waiting.filter((recordedEdit) => {
+      const { author, seen } = recordedEdit.edit;
+      const isReady = [...seen].every(
+        ([key, count]) => count - Number(key === replicaKeyOf(author)) <= this.lastNumberOf(key),
+      );
+      if (!isReady && now < recordedEdit.madeAt + ANNOTATION_DELAY_MS) return true;
+      if (!isReady) this.placedEarly.push(recordedEdit);
+      this.append(recordedEdit);
       return false;
     });
     return this.ordered;
   }
 
   /**
-   * Repairs the edit's `seen`, which is untrusted: it only names edits that are here, and includes all their
-   * dependencies.
+   * Places an edit. Its `seen` is untrusted, so it's repaired first: afterwards it only names edits that have been
+   * placed, and includes all their dependencies.
    */
-  private append(notedEdit: NotedEdit): void {
-    const { edit } = notedEdit;
-    const own = keyOf(edit.author);
-    if (edit.number <= this.countOf(own)) return;
+  private append(recordedEdit: RecordedEdit): void {
+    const { edit } = recordedEdit;
+    const authorKey = replicaKeyOf(edit.author);
+    if (edit.number <= this.lastNumberOf(authorKey)) return;
     const seen = new Map<ReplicaKey, number>();
     for (const [key, count] of edit.seen)
       mergeSeen(seen, this.byAuthor.get(key)?.findLast(({ number }) => number <= count)?.seen);
-    const repaired = { ...edit, seen: seen.set(own, edit.number) };
-    // Most edits need no repair, and then one copy is enough.
+    const repaired = { ...edit, seen: seen.set(authorKey, edit.number) };
+    // Most edits need no repair. Then the record takes the equal copy, so that only one stays in memory.
     if (seen.size === edit.seen.size && [...seen].every(([key, count]) => edit.seen.get(key) === count))
-      notedEdit.edit = repaired;
+      recordedEdit.edit = repaired;
     this.ordered.push(repaired);
-    const earlier = this.byAuthor.get(own) ?? [];
+    const earlier = this.byAuthor.get(authorKey) ?? [];
     earlier.push(repaired);
-    this.byAuthor.set(own, earlier);
+    this.byAuthor.set(authorKey, earlier);
   }
 
-  private countOf(key: ReplicaKey): number {
+  private lastNumberOf(key: ReplicaKey): number {
     return this.byAuthor.get(key)?.at(-1)?.number ?? 0;
   }
 }

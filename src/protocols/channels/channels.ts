@@ -5,21 +5,22 @@ import { MAX_MESSAGE_BYTES, ChannelConnection } from './connection.ts';
 import {
   type ChannelsMessage,
   channelsSchema,
-  type Kind,
+  type ChannelsMessageOf,
   MAX_ABOUT_BYTES,
   MAX_CHANNELS,
   MAX_NAME_LENGTH,
 } from './messages.ts';
 
 /**
- * Named channels that carry other programs' bytes between neighbours that have opened the same one: CHANNEL-1 to
- * CHANNEL-9 in README.md.
+ * Named channels that carry the bytes of other programs, such as Yjs, between neighbours. To those programs a channel
+ * is like a WebSocket to each peer. Every node announces which channels it has open, and two neighbours with the same
+ * one get a connection (`connection.ts`).
  */
 
 /** How often the list of open channels is repeated, in case it was lost. */
 export const ANNOUNCE_EVERY_MS: Milliseconds = 2_000;
 
-/** A peer that leaves more unacknowledged is disconnected for a while. */
+/** If more bytes than this are unacknowledged, the peer is disconnected for `RECONNECT_AFTER_MS`. */
 export const MAX_WAITING_BYTES = 4 * MAX_MESSAGE_BYTES;
 
 export const RECONNECT_AFTER_MS: Milliseconds = 1_000;
@@ -40,9 +41,9 @@ export interface ChannelListener {
 export interface Channel {
   readonly name: string;
   peers(): readonly NodeId[];
-  /** False if the peer is not on the channel. Throws an `UnfitForChannel`. */
+  /** Returns false if the peer is not on the channel. Throws an `UnfitForChannel` if the message is too large. */
   send(peer: NodeId, bytes: Uint8Array): boolean;
-  /** The listener isn't called any more. */
+  /** Leaves the channel. The listener isn't called any more. */
   close(): void;
 }
 
@@ -51,7 +52,10 @@ interface OpenChannel {
   readonly about: Uint8Array;
   readonly listener: ChannelListener;
   readonly connections: Map<NodeId, ChannelConnection>;
-  /** This end's connection number for each neighbour. After an overflow, that neighbour has none for a while. */
+  /**
+   * This end's number for its connection to each neighbour. A new connection gets a new number, so messages of an old
+   * one are recognised. After an overflow, that neighbour has no number for a while.
+   */
   readonly connectionNumbers: Map<NodeId, number>;
 }
 
@@ -59,10 +63,10 @@ export class Channels implements Protocol<ChannelsMessage> {
   private readonly host: Host<ChannelsMessage>;
   private readonly openChannels = new Map<string, OpenChannel>();
   private readonly neighbours = new Map<NodeId, NeighbourChannels>();
-  private lastNumber = 0;
+  private lastConnectionNumber = 0;
   private announcementCount = 0;
-  private staleMessages = 0;
-  private overflows = 0;
+  private staleMessageCount = 0;
+  private overflowCount = 0;
 
   constructor(host: Host<ChannelsMessage>) {
     this.host = host;
@@ -72,58 +76,63 @@ export class Channels implements Protocol<ChannelsMessage> {
     this.announcePeriodically();
   }
 
-  /** Peers that are there already are reported after this call has returned. Throws an `UnfitForChannel`. */
+  /**
+   * Opens a channel, or throws an `UnfitForChannel`. Peers that are on it already are reported after this call has
+   * returned.
+   *
+   * @param about a few bytes about this node, which each peer's listener gets in `up`
+   */
   open(name: string, about: Uint8Array, listener: ChannelListener): Channel {
     const problem = this.whyNotOpen(name, about);
     if (problem !== null) throw new UnfitForChannel(problem);
-    const opening = { name, listener, about: about.slice(), connections: new Map(), connectionNumbers: new Map() };
-    this.openChannels.set(name, opening);
-    for (const id of this.neighbours.keys()) this.assignConnectionNumber(opening, id);
+    const openChannel = { name, listener, about: about.slice(), connections: new Map(), connectionNumbers: new Map() };
+    this.openChannels.set(name, openChannel);
+    for (const id of this.neighbours.keys()) this.assignConnectionNumber(openChannel, id);
     this.announceToAll();
     // The caller needs the channel before its listener is called.
     this.host.after(0, () => {
-      for (const id of [...this.neighbours.keys()]) this.reconcile(opening, id);
+      for (const id of [...this.neighbours.keys()]) this.reconcile(openChannel, id);
     });
     return {
       name,
-      peers: () => [...opening.connections.keys()],
-      send: (peer, bytes) => this.send(opening, peer, bytes),
-      close: () => this.close(opening),
+      peers: () => [...openChannel.connections.keys()],
+      send: (peer, bytes) => this.send(openChannel, peer, bytes),
+      close: () => this.close(openChannel),
     };
   }
 
   neighbourUp(id: NodeId): void {
     this.neighbours.set(id, new NeighbourChannels());
-    for (const opening of this.openChannels.values()) this.assignConnectionNumber(opening, id);
+    for (const openChannel of this.openChannels.values()) this.assignConnectionNumber(openChannel, id);
     this.announce(id, true);
   }
 
   neighbourDown(id: NodeId): void {
     this.neighbours.delete(id);
-    for (const opening of [...this.openChannels.values()]) {
-      opening.connectionNumbers.delete(id);
-      this.reconcile(opening, id);
+    for (const openChannel of [...this.openChannels.values()]) {
+      openChannel.connectionNumbers.delete(id);
+      this.reconcile(openChannel, id);
     }
   }
 
   receive(from: NodeId, message: ChannelsMessage): void {
     if (message.type === 'here') return this.receiveAnnouncement(from, message);
     const connection = this.openChannels.get(message.channel)?.connections.get(from);
-    if (connection?.ends.from !== message.to || connection.ends.to !== message.from) this.staleMessages += 1;
+    if (connection?.ends.from !== message.to || connection.ends.to !== message.from) this.staleMessageCount += 1;
     else connection.receive(message);
   }
 
   inspect() {
-    const { staleMessages, overflows } = this;
+    const { staleMessageCount, overflowCount } = this;
     const channels = Array.from(this.openChannels.values(), ({ name, connections }) => ({
       name,
-      peers: Array.from(connections.values(), ({ ends, waitingBytes, refused }) => ({
+      peers: Array.from(connections.values(), ({ ends, waitingBytes, oversizeCount }) => ({
         peer: ends.peer,
         waitingBytes,
-        refused,
+        oversizeCount,
       })),
     }));
-    return { channels, stale: staleMessages, overflows } satisfies Json;
+    return { channels, stale: staleMessageCount, overflows: overflowCount } satisfies Json;
   }
 
   private whyNotOpen(name: string, about: Uint8Array): string | null {
@@ -138,90 +147,95 @@ export class Channels implements Protocol<ChannelsMessage> {
     return null;
   }
 
-  private close(opening: OpenChannel): void {
-    if (this.openChannels.get(opening.name) !== opening) return;
-    this.openChannels.delete(opening.name);
-    for (const connection of opening.connections.values()) this.end(opening, connection, 'closed');
+  private close(openChannel: OpenChannel): void {
+    if (this.openChannels.get(openChannel.name) !== openChannel) return;
+    this.openChannels.delete(openChannel.name);
+    for (const connection of openChannel.connections.values()) this.end(openChannel, connection, 'closed');
     this.announceToAll();
   }
 
-  private send(opening: OpenChannel, peer: NodeId, bytes: Uint8Array): boolean {
+  private send(openChannel: OpenChannel, peer: NodeId, bytes: Uint8Array): boolean {
     if (bytes.length > MAX_MESSAGE_BYTES) {
       throw new UnfitForChannel(
         `This message takes ${bytes.length} bytes and a channel carries ${MAX_MESSAGE_BYTES}. Send it in parts.`,
       );
     }
-    const connection = opening.connections.get(peer);
+    const connection = openChannel.connections.get(peer);
     if (connection === undefined) return false;
     if (connection.waitingBytes + bytes.length > MAX_WAITING_BYTES) {
-      this.overflow(opening, connection);
+      this.overflow(openChannel, connection);
       return false;
     }
     connection.send(bytes);
     return true;
   }
 
-  /** The peer acknowledges nothing, so both programs start over with a new connection. */
-  private overflow(opening: OpenChannel, connection: ChannelConnection): void {
+  /** Too many bytes wait for the peer, so both programs start over with a new connection. */
+  private overflow(openChannel: OpenChannel, connection: ChannelConnection): void {
     const { peer } = connection.ends;
-    const link = this.neighbours.get(peer);
-    this.overflows += 1;
-    opening.connectionNumbers.delete(peer);
-    this.end(opening, connection, 'overflow');
+    const neighbour = this.neighbours.get(peer);
+    this.overflowCount += 1;
+    openChannel.connectionNumbers.delete(peer);
+    this.end(openChannel, connection, 'overflow');
     this.announce(peer, false);
-    opening.listener.down(peer);
+    openChannel.listener.down(peer);
     this.host.after(RECONNECT_AFTER_MS, () => {
       // The link may have closed since, and even opened again.
-      if (this.neighbours.get(peer) !== link || this.openChannels.get(opening.name) !== opening) return;
-      this.assignConnectionNumber(opening, peer);
+      if (this.neighbours.get(peer) !== neighbour || this.openChannels.get(openChannel.name) !== openChannel) return;
+      this.assignConnectionNumber(openChannel, peer);
       this.announce(peer, false);
-      this.reconcile(opening, peer);
+      this.reconcile(openChannel, peer);
     });
   }
 
-  private receiveAnnouncement(from: NodeId, { round, asks, channels }: Kind<'here'>): void {
+  private receiveAnnouncement(from: NodeId, { round, wantsReply, channels }: ChannelsMessageOf<'here'>): void {
     const neighbour = this.neighbours.get(from);
     // The link isn't up at this end yet. `neighbourUp` will ask for the list.
     if (neighbour === undefined) return;
     if (neighbour.take(round, channels)) {
-      for (const opening of [...this.openChannels.values()]) this.reconcile(opening, from);
+      for (const openChannel of [...this.openChannels.values()]) this.reconcile(openChannel, from);
     }
-    if (asks) this.announce(from, false);
+    if (wantsReply) this.announce(from, false);
   }
 
   /** Connects to a neighbour or disconnects from it, because it may have opened, closed or reopened the channel. */
-  private reconcile(opening: OpenChannel, id: NodeId): void {
-    const theirs = this.neighbours.get(id)?.channel(opening.name);
-    const own = opening.connectionNumbers.get(id);
-    const connection = opening.connections.get(id);
+  private reconcile(openChannel: OpenChannel, id: NodeId): void {
+    const announced = this.neighbours.get(id)?.channel(openChannel.name);
+    const ownNumber = openChannel.connectionNumbers.get(id);
+    const connection = openChannel.connections.get(id);
     if (connection !== undefined) {
-      if (connection.ends.to === theirs?.opening && connection.ends.from === own) return;
-      this.end(opening, connection, 'left');
-      opening.listener.down(id);
+      if (connection.ends.to === announced?.connectionNumber && connection.ends.from === ownNumber) return;
+      this.end(openChannel, connection, 'left');
+      openChannel.listener.down(id);
     }
-    if (this.openChannels.get(opening.name) !== opening) return;
-    if (theirs !== undefined && own !== undefined) this.connect(opening, id, own, theirs);
+    if (this.openChannels.get(openChannel.name) !== openChannel) return;
+    if (announced !== undefined && ownNumber !== undefined) this.connect(openChannel, id, ownNumber, announced);
   }
 
-  private connect(opening: OpenChannel, peer: NodeId, from: number, { opening: to, about }: AnnouncedChannel): void {
-    const { name: channel, listener } = opening;
+  private connect(
+    openChannel: OpenChannel,
+    peer: NodeId,
+    from: number,
+    { connectionNumber: to, about }: AnnouncedChannel,
+  ): void {
+    const { name: channel, listener } = openChannel;
     const ends = { channel, peer, from, to };
-    const arrived = (message: Uint8Array) => listener.message(peer, message);
-    opening.connections.set(peer, new ChannelConnection(this.host, ends, arrived));
+    const onMessage = (message: Uint8Array) => listener.message(peer, message);
+    openChannel.connections.set(peer, new ChannelConnection(this.host, ends, onMessage));
     this.host.record('met', { channel, peer });
     listener.up(peer, about);
   }
 
-  private end({ connections }: OpenChannel, connection: ChannelConnection, why: string): void {
+  private end({ connections }: OpenChannel, connection: ChannelConnection, reason: string): void {
     const { channel, peer } = connection.ends;
     connection.end();
     connections.delete(peer);
-    this.host.record('parted', { channel, peer, why });
+    this.host.record('parted', { channel, peer, why: reason });
   }
 
-  private assignConnectionNumber(opening: OpenChannel, id: NodeId): void {
-    this.lastNumber += 1;
-    opening.connectionNumbers.set(id, this.lastNumber);
+  private assignConnectionNumber(openChannel: OpenChannel, id: NodeId): void {
+    this.lastConnectionNumber += 1;
+    openChannel.connectionNumbers.set(id, this.lastConnectionNumber);
   }
 
   private announcePeriodically(): void {
@@ -233,25 +247,25 @@ export class Channels implements Protocol<ChannelsMessage> {
     for (const id of this.neighbours.keys()) this.announce(id, false);
   }
 
-  private announce(id: NodeId, asks: boolean): void {
+  private announce(id: NodeId, wantsReply: boolean): void {
     this.announcementCount += 1;
     const channels = [...this.openChannels.values()].flatMap(({ name, about, connectionNumbers }) => {
-      const opening = connectionNumbers.get(id);
-      return opening === undefined ? [] : [{ name, opening, about }];
+      const connectionNumber = connectionNumbers.get(id);
+      return connectionNumber === undefined ? [] : [{ name, connectionNumber, about }];
     });
-    this.host.send(id, { type: 'here', round: this.announcementCount, asks, channels });
+    this.host.send(id, { type: 'here', round: this.announcementCount, wantsReply, channels });
   }
 }
 
 export const channels: ProtocolDefinition<ChannelsMessage, Channels> = {
   name: 'channels',
-  version: 1,
+  version: 2,
   schema: channelsSchema,
   lane: 'stream',
   create: (host) => new Channels(host),
 };
 
-type AnnouncedChannel = Kind<'here'>['channels'][number];
+type AnnouncedChannel = ChannelsMessageOf<'here'>['channels'][number];
 
 /** A neighbour's latest list of open channels. */
 export class NeighbourChannels {
@@ -262,7 +276,7 @@ export class NeighbourChannels {
   take(round: number, channels: readonly AnnouncedChannel[]): boolean {
     if (round <= this.round) return false;
     this.round = round;
-    // Shares no memory with the frame.
+    // `about` is copied, so that it shares no memory with the received message.
     this.channels = new Map(channels.map((each) => [each.name, { ...each, about: each.about.slice() }]));
     return true;
   }

@@ -1,12 +1,14 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { type ChannelsMessage, type Ack, type Kind, PART_BYTES } from './messages.ts';
+import { type ChannelsMessage, type Ack, type ChannelsMessageOf, PART_BYTES } from './messages.ts';
 
 /** How long an acknowledgement waits, to travel with a part that goes the other way. */
-const ACK_MS: Milliseconds = 15;
+const ACK_DELAY_MS: Milliseconds = 15;
 
-/** Identifies a connection: its channel, the peer, and the number that each end gave it. */
-export interface Ends {
+/**
+ * Identifies a connection: its channel, the peer, and the numbers that this end (`from`) and the peer (`to`) gave it.
+ */
+export interface ConnectionEnds {
   readonly channel: string;
   readonly peer: NodeId;
   readonly from: number;
@@ -14,31 +16,32 @@ export interface Ends {
 }
 
 /**
- * A reliable, ordered connection to one peer on one channel: a small TCP, with a sliding window and cumulative acks.
+ * A reliable, ordered connection to one peer on one named channel: a small TCP, with a sliding window and cumulative
+ * acks. Messages are cut into numbered parts, like TCP's segments.
  */
 export class ChannelConnection {
-  readonly ends: Ends;
+  readonly ends: ConnectionEnds;
   private readonly host: Host<ChannelsMessage>;
   private readonly onMessage: (message: Uint8Array) => void;
-  private readonly outgoing = new Outgoing();
-  private readonly incoming = new Incoming();
+  private readonly outgoing = new SendBuffer();
+  private readonly incoming = new ReceiveBuffer();
   private ackAt: Milliseconds = Infinity;
   private wakeAt: Milliseconds = Infinity;
   private cancelWake: Cancel | null = null;
   private isClosed = false;
 
-  constructor(host: Host<ChannelsMessage>, ends: Ends, arrived: (message: Uint8Array) => void) {
+  constructor(host: Host<ChannelsMessage>, ends: ConnectionEnds, onMessage: (message: Uint8Array) => void) {
     this.host = host;
     this.ends = ends;
-    this.onMessage = arrived;
+    this.onMessage = onMessage;
   }
 
   get waitingBytes(): number {
     return this.outgoing.bytes;
   }
 
-  get refused(): number {
-    return this.incoming.refused;
+  get oversizeCount(): number {
+    return this.incoming.oversizeCount;
   }
 
   send(message: Uint8Array): void {
@@ -46,14 +49,14 @@ export class ChannelConnection {
     this.pump();
   }
 
-  receive(message: Kind<'part'> | Kind<'ack'>): void {
+  receive(message: ChannelsMessageOf<'part'> | ChannelsMessageOf<'ack'>): void {
     const now = this.host.monotonic();
     this.outgoing.receiveAck(message, now);
     const completed = message.type === 'part' ? this.incoming.take(message) : [];
     if (message.type === 'part') {
       // Out of order or a duplicate: acknowledge at once.
-      const isUnexpected = this.incoming.ack.held > 0 || message.number !== this.incoming.ack.upTo;
-      this.ackAt = isUnexpected ? now : Math.min(this.ackAt, now + ACK_MS);
+      const isUnexpected = this.incoming.ack.buffered > 0 || message.number !== this.incoming.ack.upTo;
+      this.ackAt = isUnexpected ? now : Math.min(this.ackAt, now + ACK_DELAY_MS);
     }
     for (const each of completed) if (!this.isClosed) this.onMessage(each);
     this.pump();
@@ -64,12 +67,13 @@ export class ChannelConnection {
     this.cancelWake?.();
   }
 
+  /** Sends the parts and the acknowledgement that are due, and sets the timer for the next ones. */
   private pump(): void {
     if (this.isClosed) return;
     const { peer, channel, from, to } = this.ends;
     const now = this.host.monotonic();
-    for (const sending of this.outgoing.due(now)) {
-      const part = { channel, from, to, ...this.incoming.ack, ...sending };
+    for (const due of this.outgoing.takeDue(now)) {
+      const part = { channel, from, to, ...this.incoming.ack, ...due };
       this.host.send(peer, { type: 'part', ...part });
       this.ackAt = Infinity;
     }
@@ -85,10 +89,10 @@ export class ChannelConnection {
     if (next === this.wakeAt) return;
     this.cancelWake?.();
     this.wakeAt = next;
-    this.cancelWake = next === Infinity ? null : this.host.after(Math.max(0, next - now), () => this.woken());
+    this.cancelWake = next === Infinity ? null : this.host.after(Math.max(0, next - now), () => this.onTimer());
   }
 
-  private woken(): void {
+  private onTimer(): void {
     this.cancelWake = null;
     this.wakeAt = Infinity;
     this.pump();
@@ -102,57 +106,57 @@ export class ChannelConnection {
 export const MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 
 /** The receiving half of a connection. It puts parts in order, and joins them into messages. */
-export class Incoming {
+export class ReceiveBuffer {
   /** How many messages were dropped for being too long. */
-  refused = 0;
+  oversizeCount = 0;
   /** All parts up to this number have arrived. */
   private upTo = 0;
   private lastTransmission = 0;
   /** The parts that have arrived after a gap, by number. */
-  private readonly outOfOrder = new Map<number, Part>();
+  private readonly outOfOrder = new Map<number, MessagePart>();
   private pieces: Uint8Array[] = [];
   private bytes = 0;
 
   get ack(): Ack {
-    return { upTo: this.upTo, held: this.outOfOrder.size, heard: this.lastTransmission };
+    return { upTo: this.upTo, buffered: this.outOfOrder.size, echo: this.lastTransmission };
   }
 
   /** Returns the messages that this part completes. They share no memory with it. */
   take(part: Transmission): Uint8Array[] {
-    this.lastTransmission = part.sending;
+    this.lastTransmission = part.transmission;
     if (part.number <= this.upTo || part.number > this.upTo + WINDOW_PARTS) return [];
     this.outOfOrder.set(part.number, part);
-    const whole: Uint8Array[] = [];
+    const messages: Uint8Array[] = [];
     for (;;) {
       const next = this.outOfOrder.get(this.upTo + 1);
-      if (next === undefined) return whole;
+      if (next === undefined) return messages;
       this.outOfOrder.delete(next.number);
       this.upTo = next.number;
       const message = this.append(next);
-      if (message !== null) whole.push(message);
+      if (message !== null) messages.push(message);
     }
   }
 
-  private append({ bytes, last }: Part): Uint8Array | null {
+  private append({ bytes, last }: MessagePart): Uint8Array | null {
     this.bytes += bytes.length;
     const isTooLong = this.bytes > MAX_MESSAGE_BYTES;
     if (isTooLong) this.pieces = [];
     else this.pieces.push(bytes);
     if (!last) return null;
-    const message = isTooLong ? null : joined(this.pieces, this.bytes);
-    if (isTooLong) this.refused += 1;
+    const message = isTooLong ? null : concatenate(this.pieces, this.bytes);
+    if (isTooLong) this.oversizeCount += 1;
     this.pieces = [];
     this.bytes = 0;
     return message;
   }
 }
 
-function joined(pieces: readonly Uint8Array[], length: number): Uint8Array {
+function concatenate(pieces: readonly Uint8Array[], length: number): Uint8Array {
   const whole = new Uint8Array(length);
-  let at = 0;
+  let offset = 0;
   for (const piece of pieces) {
-    whole.set(piece, at);
-    at += piece.length;
+    whole.set(piece, offset);
+    offset += piece.length;
   }
   return whole;
 }
@@ -160,10 +164,12 @@ function joined(pieces: readonly Uint8Array[], length: number): Uint8Array {
 /** Parts in flight: 480 KiB keep a link of 100 Mbit/s with a round trip of 40 ms busy. */
 export const WINDOW_PARTS = 32;
 
-/** Also the timeout before the first round trip is measured. It leaves room for delayed acknowledgements. */
+/**
+ * The shortest retransmission timeout, and the one before any round trip is measured. It leaves room for delayed acks.
+ */
 const MIN_TIMEOUT_MS: Milliseconds = 250;
 
-/** The longest round trip that link rules can cause: two minutes. */
+/** The longest round trip that the teacher's simulated latency can cause: two minutes. */
 const MAX_TIMEOUT_MS: Milliseconds = 120_000;
 
 /** The backoff stops growing here, so that a healed link is soon used again. */
@@ -172,33 +178,33 @@ const MAX_BACKOFF_MS: Milliseconds = 4_000;
 /** With more doublings, the timeout would exceed `MAX_BACKOFF_MS` on any link. */
 const MAX_DOUBLINGS = 5;
 
-/** Transmissions whose round trip can still be measured. */
-const MAX_TIMED = 4 * WINDOW_PARTS;
+/** For how many recent transmissions the time of sending is kept, to measure their round trip. */
+const MAX_TIMED_TRANSMISSIONS = 4 * WINDOW_PARTS;
 
 /** The weight of a new measurement, as in TCP (RFC 6298). */
 const RTT_GAIN = 1 / 8;
 
-export interface Part {
+export interface MessagePart {
   readonly number: number;
   /** The last part of its message. */
   readonly last: boolean;
   readonly bytes: Uint8Array;
 }
 
-/** Each transmission of a part has its own number, so an answer shows which one it answers. */
-export interface Transmission extends Part {
-  readonly sending: number;
+/** Each transmission of a part has its own number, so an ack shows which one it answers. */
+export interface Transmission extends MessagePart {
+  readonly transmission: number;
 }
 
-interface UnackedPart extends Part {
+interface UnackedPart extends MessagePart {
   sentAt: Milliseconds;
 }
 
 /**
- * A window of parts in order, repeated until the peer has them. After a timeout it goes back to the oldest with a
- * window of one, as TCP does: nobody knows which of the rest have arrived.
+ * The sending half of a connection: a window of parts, repeated until the peer has them. After a timeout it goes back
+ * to the oldest with a window of one, as TCP does, because it doesn't know which of the rest have arrived.
  */
-export class Outgoing {
+export class SendBuffer {
   /** The total size of all unacknowledged parts, sent or not. */
   bytes = 0;
   resendAt: Milliseconds = Infinity;
@@ -217,16 +223,17 @@ export class Outgoing {
 
   add(message: Uint8Array): void {
     const copy = message.slice();
-    for (let at = 0; at === 0 || at < copy.length; at += PART_BYTES) {
-      const bytes = copy.subarray(at, at + PART_BYTES);
-      const last = at + PART_BYTES >= copy.length;
+    for (let offset = 0; offset === 0 || offset < copy.length; offset += PART_BYTES) {
+      const bytes = copy.subarray(offset, offset + PART_BYTES);
+      const last = offset + PART_BYTES >= copy.length;
       this.partCount += 1;
       this.unacked.push({ number: this.partCount, last, bytes, sentAt: -Infinity });
     }
     this.bytes += copy.length;
   }
 
-  due(now: Milliseconds): Transmission[] {
+  /** The parts to send now, for the first time or again. They count as sent from here on. */
+  takeDue(now: Milliseconds): Transmission[] {
     if (this.resendAt <= now) this.goBack();
     const parts = this.isOldestLost ? this.unacked.slice(0, 1) : [];
     this.isOldestLost = false;
@@ -237,12 +244,12 @@ export class Outgoing {
     return parts.map((part) => this.transmit(part, now));
   }
 
-  receiveAck({ upTo, held, heard }: Ack, now: Milliseconds): void {
-    this.measureRoundTrip(heard, now);
-    const count = Math.min(upTo, this.highestSent) - (this.partCount - this.unacked.length);
-    if (count > 0) this.acknowledge(this.unacked.splice(0, count), now);
+  receiveAck({ upTo, buffered, echo }: Ack, now: Milliseconds): void {
+    this.measureRoundTrip(echo, now);
+    const ackedCount = Math.min(upTo, this.highestSent) - (this.partCount - this.unacked.length);
+    if (ackedCount > 0) this.acknowledge(this.unacked.splice(0, ackedCount), now);
     const oldest = this.unacked[0];
-    if (held === 0 || oldest === undefined) return;
+    if (buffered === 0 || oldest === undefined) return;
     // The oldest part counts as lost if later parts have arrived, and a round trip has passed since it was sent.
     const hadTime = now - oldest.sentAt >= (this.roundTripMs ?? MIN_TIMEOUT_MS);
     this.isOldestLost = this.sentSinceTimeout > 0 && hadTime;
@@ -254,8 +261,8 @@ export class Outgoing {
     this.highestSent = Math.max(this.highestSent, number);
     this.transmissionCount += 1;
     this.sentAt.set(this.transmissionCount, now);
-    if (this.sentAt.size > MAX_TIMED) this.sentAt.delete(this.sentAt.keys().next().value!);
-    return { number, last, bytes, sending: this.transmissionCount };
+    if (this.sentAt.size > MAX_TIMED_TRANSMISSIONS) this.sentAt.delete(this.sentAt.keys().next().value!);
+    return { number, last, bytes, transmission: this.transmissionCount };
   }
 
   private goBack(): void {
@@ -274,18 +281,18 @@ export class Outgoing {
     this.resendAt = isSomethingSent ? now + this.timeoutMs : Infinity;
   }
 
-  private measureRoundTrip(heard: number, now: Milliseconds): void {
-    const sentAt = this.sentAt.get(heard);
+  private measureRoundTrip(echo: number, now: Milliseconds): void {
+    const sentAt = this.sentAt.get(echo);
     if (sentAt === undefined) return;
-    this.sentAt.delete(heard);
-    const before = this.roundTripMs ?? now - sentAt;
-    this.roundTripMs = before + RTT_GAIN * (now - sentAt - before);
+    this.sentAt.delete(echo);
+    const previousMs = this.roundTripMs ?? now - sentAt;
+    this.roundTripMs = previousMs + RTT_GAIN * (now - sentAt - previousMs);
   }
 
   /** Two round trips, doubled after each timeout so that a slow link isn't flooded. */
   private get timeoutMs(): Milliseconds {
-    const usual = Math.max(MIN_TIMEOUT_MS, 2 * (this.roundTripMs ?? 0));
-    const longest = Math.max(MAX_BACKOFF_MS, Math.min(usual, MAX_TIMEOUT_MS));
-    return Math.min(longest, usual * 2 ** Math.min(this.timeoutsInARow, MAX_DOUBLINGS));
+    const baseMs = Math.max(MIN_TIMEOUT_MS, 2 * (this.roundTripMs ?? 0));
+    const capMs = Math.max(MAX_BACKOFF_MS, Math.min(baseMs, MAX_TIMEOUT_MS));
+    return Math.min(capMs, baseMs * 2 ** Math.min(this.timeoutsInARow, MAX_DOUBLINGS));
   }
 }

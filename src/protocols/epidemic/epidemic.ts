@@ -1,14 +1,19 @@
 import * as v from 'valibot';
-import { DEFAULT_CHOICES, MAX_EDITION, MAX_SHORT_TEXT_LENGTH, type RoomChoices } from '../../room/choices.ts';
+import {
+  DEFAULT_OPTIONS,
+  MAX_EDITION,
+  MAX_SHORT_TEXT_LENGTH,
+  type ProtocolOptions,
+} from '../../room/protocol-options.ts';
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 
 /**
- * Gossip that a class can watch: rumour mongering, backed up by anti-entropy (Demers et al., 1987). A node that hears a
- * rumour waits for a round, tells a few neighbours at random, and stops. That's cheap, but misses some. So every node
- * also asks a neighbour for news now and then. README.md has EPIDEMIC-1 to EPIDEMIC-9.
+ * Gossip that is slow enough for a class to watch: rumour mongering, backed up by anti-entropy (Demers et al., 1987). A
+ * node that hears a rumour waits for a round, pushes it to a few neighbours at random, and stops. That's cheap, but
+ * misses some nodes. So every node also pulls from a neighbour now and then. A node only keeps the newest rumour.
  */
 
 /** The highest number of a rumour. A class that starts one every few seconds needs a month to reach it. */
@@ -23,147 +28,160 @@ const PULL_PERIOD = { everyRounds: 8, atLeastMs: 4_000 };
 const COOLDOWN = { rounds: 4, plusMs: 2_000 };
 
 const upTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
+/** The teacher raises the edition to make all nodes forget their rumour. Messages of another edition are ignored. */
 const edition = upTo(MAX_EDITION);
 
-/** Nothing proves who has started a rumour. The origin only decides between two that have the same number. */
-const rumourName = { number: upTo(MAX_RUMOURS), origin: nodeIdSchema };
-const rumour = v.object({ ...rumourName, text: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)) });
+/**
+ * Identifies a rumour. Each new one has the next number, and `origin` only breaks ties: nothing proves who started it.
+ */
+const rumourId = { number: upTo(MAX_RUMOURS), origin: nodeIdSchema };
+const rumour = v.object({ ...rumourId, text: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)) });
 
 const schema = v.variant('type', [
+  /** A push. */
   v.object({ type: v.literal('tell'), edition, rumour, hops: upTo(MAX_HOPS) }),
-  /** A pull: asks for a rumour that is newer than the one that the sender `has`. */
-  v.object({ type: v.literal('ask'), edition, has: v.nullable(v.object(rumourName)) }),
+  /** A pull: asks for a rumour that is newer than the sender's `newest`. */
+  v.object({ type: v.literal('ask'), edition, newest: v.nullable(v.object(rumourId)) }),
+  /** The reply to a pull. */
   v.object({ type: v.literal('answer'), edition, rumour, hops: upTo(MAX_HOPS) }),
 ]);
-type Message = v.InferOutput<typeof schema>;
+type EpidemicMessage = v.InferOutput<typeof schema>;
 
 type Rumour = v.InferOutput<typeof rumour>;
-export type RumourName = Pick<Rumour, 'number' | 'origin'>;
+export type RumourId = Pick<Rumour, 'number' | 'origin'>;
 
-export type EpidemicChoices = Pick<RoomChoices, 'watching' | 'fanout' | 'roundMs' | 'rumourEdition' | 'antiEntropy'>;
+/** `watching` is the service that the class is looking at. Nodes only pull while that's 'gossip'. */
+export type EpidemicOptions = Pick<
+  ProtocolOptions,
+  'watching' | 'fanout' | 'roundMs' | 'rumourEdition' | 'antiEntropy'
+>;
 
 /** The newest rumour that a node has, and how it got it. */
 export interface KnownRumour {
   readonly rumour: Rumour;
-  /** Null if it has started the rumour itself. */
+  /** The neighbour that it came from. Null if this node has started it. */
   readonly from: NodeId | null;
   readonly hops: number;
   /** Whether the node got the rumour by a pull, and not by a push. */
-  readonly hasAsked: boolean;
+  readonly wasPulled: boolean;
   /** The neighbours that it has pushed the rumour to. Null until it has. */
-  readonly told: readonly NodeId[] | null;
-  /** Whether it's too early to start another. */
-  readonly isFresh: boolean;
+  readonly pushedTo: readonly NodeId[] | null;
+  /** Whether the rumour is so recent that this node may not start another yet. */
+  readonly isCoolingDown: boolean;
 }
 
-export function isNewer(a: RumourName, b: RumourName | null): boolean {
+export function isNewer(a: RumourId, b: RumourId | null): boolean {
   return b === null || a.number > b.number || (a.number === b.number && a.origin > b.origin);
 }
 
-const isRumour = (text: string) => text.trim() !== '' && text.length <= MAX_SHORT_TEXT_LENGTH;
-const NO_RUMOUR = `A rumour has 1 to ${MAX_SHORT_TEXT_LENGTH} characters.`;
+const isValidText = (text: string) => text.trim() !== '' && text.length <= MAX_SHORT_TEXT_LENGTH;
+const INVALID_RUMOUR = `A rumour has 1 to ${MAX_SHORT_TEXT_LENGTH} characters.`;
 
-export class Epidemic implements Protocol<Message> {
+export class Epidemic implements Protocol<EpidemicMessage> {
   latest: KnownRumour | null = null;
-  /** The rumour that waits for the teacher to pick it. */
-  queued: string | null = null;
+  /** The text that this node's student has offered as a rumour. It only spreads once the teacher picks it. */
+  queuedText: string | null = null;
   onChange = (): void => {};
-  private readonly host: Host<Message>;
-  private choices: EpidemicChoices = DEFAULT_CHOICES;
+  private readonly host: Host<EpidemicMessage>;
+  private options: EpidemicOptions = DEFAULT_OPTIONS;
   private isRunning = false;
   /** The timers of the present rumour. A newer one cancels them, so a node never tells more than once a round. */
   private timers: Cancel[] = [];
   private cancelPull: Cancel | null = null;
+  /** Whether the next pull was brought forward because a link has opened. */
   private isCatchingUp = false;
 
-  constructor(host: Host<Message>) {
+  constructor(host: Host<EpidemicMessage>) {
     this.host = host;
   }
 
   start(): void {
     this.isRunning = true;
-    this.pullIn(this.choices.roundMs);
+    this.pullIn(this.options.roundMs);
   }
 
-  /** Applies the teacher's choices. It may be called at any time, also before `start`. */
-  use(choices: EpidemicChoices): void {
-    const before = this.choices;
-    this.choices = choices;
-    if (choices.rumourEdition !== before.rumourEdition) this.setRumour(null);
-    if (this.isRunning && (this.cancelPull === null || choices.roundMs !== before.roundMs)) this.schedulePull();
+  /** Applies the teacher's options. It may be called at any time, also before `start`. */
+  setOptions(options: EpidemicOptions): void {
+    const previous = this.options;
+    this.options = options;
+    if (options.rumourEdition !== previous.rumourEdition) this.setRumour(null);
+    if (this.isRunning && (this.cancelPull === null || options.roundMs !== previous.roundMs)) this.schedulePull();
   }
 
   /** Offers a rumour to the teacher, and tells no other node. Returns null, or a sentence that says why it can't. */
   queueRumour(text: string): string | null {
-    if (!isRumour(text)) return NO_RUMOUR;
-    this.queued = text;
-    this.host.record('queued', { edition: this.choices.rumourEdition, text });
+    if (!isValidText(text)) return INVALID_RUMOUR;
+    this.queuedText = text;
+    this.host.record('queued', { edition: this.options.rumourEdition, text });
     this.onChange();
     return null;
   }
 
-  /** Returns null, or a sentence that says why it can't. */
+  /** Starts a rumour at this node. Returns null, or a sentence that says why it can't. */
   startRumour(text: string): string | null {
     const number = (this.latest?.rumour.number ?? 0) + 1;
-    if (!isRumour(text)) return NO_RUMOUR;
+    if (!isValidText(text)) return INVALID_RUMOUR;
     if (number > MAX_RUMOURS) return 'There have been too many rumours. Ask your teacher to press ‘Start again’.';
-    if (this.latest?.isFresh) {
-      // Each of the teacher's windows may order the same start.
+    if (this.latest?.isCoolingDown) {
+      // The teacher may have several windows open, and each may tell this node to start the same rumour.
       const isRepeat = this.latest.from === null && this.latest.rumour.text === text;
       return isRepeat ? null : 'Let the last rumour spread for a moment first.';
     }
-    this.queued = null;
+    this.queuedText = null;
     this.learn({ number, origin: this.host.self, text }, null, 0, false);
     return null;
   }
 
-  receive(from: NodeId, message: Message): void {
-    const heard = this.latest;
+  receive(from: NodeId, message: EpidemicMessage): void {
+    const known = this.latest;
     const { edition } = message;
-    if (edition !== this.choices.rumourEdition) return;
+    if (edition !== this.options.rumourEdition) return;
     if (message.type !== 'ask') {
       const hops = Math.min(message.hops + 1, MAX_HOPS);
-      if (isNewer(message.rumour, heard?.rumour ?? null))
+      if (isNewer(message.rumour, known?.rumour ?? null))
         this.learn(message.rumour, from, hops, message.type === 'answer');
-    } else if (heard !== null && isNewer(heard.rumour, message.has)) {
-      this.host.send(from, { type: 'answer', edition, rumour: heard.rumour, hops: heard.hops });
+    } else if (known !== null && isNewer(known.rumour, message.newest)) {
+      this.host.send(from, { type: 'answer', edition, rumour: known.rumour, hops: known.hops });
     }
   }
 
-  /** This node may have missed a rumour. A heal opens many links at once, and one pull is enough for all of them. */
+  /**
+   * Pulls soon, because this node may have missed a rumour. When a partition heals, many links open at once, and one
+   * pull is enough for all of them.
+   */
   neighbourUp(id: NodeId): void {
     if (this.isCatchingUp) return;
-    this.pullIn(this.choices.roundMs, id);
+    this.pullIn(this.options.roundMs, id);
     this.isCatchingUp = true;
   }
 
-  private learn(rumour: Rumour, from: NodeId | null, hops: number, hasAsked: boolean): void {
+  private learn(rumour: Rumour, from: NodeId | null, hops: number, wasPulled: boolean): void {
     const { host } = this;
-    const { roundMs, rumourEdition: edition } = this.choices;
+    const { roundMs, rumourEdition: edition } = this.options;
     const { number, origin, text } = rumour;
-    this.setRumour({ rumour, from, hops, hasAsked, told: null, isFresh: true });
+    this.setRumour({ rumour, from, hops, wasPulled, pushedTo: null, isCoolingDown: true });
     if (from === null) host.record('started', { edition, number, origin, text });
-    else host.record('heard', { edition, number, origin, from, hops, hasAsked });
+    else host.record('heard', { edition, number, origin, from, hops, wasPulled });
     this.timers = [
       host.after(roundMs, () => this.push()),
-      host.after(COOLDOWN.rounds * roundMs + COOLDOWN.plusMs, () => this.update({ isFresh: false })),
+      host.after(COOLDOWN.rounds * roundMs + COOLDOWN.plusMs, () => this.update({ isCoolingDown: false })),
     ];
   }
 
   private push(): void {
     const { rumour, from, hops } = this.latest!;
-    const { fanout, rumourEdition: edition } = this.choices;
+    const { fanout, rumourEdition: edition } = this.options;
     const targets = this.sample(
       this.host.neighbours().filter((id) => id !== from),
       fanout,
     );
     for (const id of targets) this.host.send(id, { type: 'tell', edition, rumour, hops });
     this.host.record('told', { edition, number: rumour.number, origin: rumour.origin, count: targets.length });
-    this.update({ told: targets });
+    this.update({ pushedTo: targets });
   }
 
   private schedulePull(): void {
-    const periodMs = Math.max(PULL_PERIOD.atLeastMs, PULL_PERIOD.everyRounds * this.choices.roundMs);
+    const periodMs = Math.max(PULL_PERIOD.atLeastMs, PULL_PERIOD.everyRounds * this.options.roundMs);
     // Otherwise all nodes would ask at the same moment.
     this.pullIn(periodMs * (0.5 + this.host.random()));
   }
@@ -176,7 +194,7 @@ export class Epidemic implements Protocol<Message> {
     this.cancelPull?.();
     this.isCatchingUp = false;
     this.cancelPull = this.host.after(delayMs, () => {
-      const { watching, antiEntropy, rumourEdition: edition } = this.choices;
+      const { watching, antiEntropy, rumourEdition: edition } = this.options;
       this.cancelPull = null;
       this.isCatchingUp = false;
       if (watching !== 'gossip' || !antiEntropy) return;
@@ -187,7 +205,7 @@ export class Epidemic implements Protocol<Message> {
         this.host.send(to, {
           type: 'ask',
           edition,
-          has: known ? { number: known.number, origin: known.origin } : null,
+          newest: known ? { number: known.number, origin: known.origin } : null,
         });
         this.host.record('asked', { edition });
       }
@@ -201,9 +219,9 @@ export class Epidemic implements Protocol<Message> {
     return Array.from({ length: Math.min(count, ids.length) }, pick);
   }
 
-  private setRumour(heard: KnownRumour | null): void {
+  private setRumour(known: KnownRumour | null): void {
     for (const cancel of this.timers.splice(0)) cancel();
-    this.latest = heard;
+    this.latest = known;
     this.onChange();
   }
 
@@ -213,9 +231,9 @@ export class Epidemic implements Protocol<Message> {
   }
 }
 
-export const epidemic: ProtocolDefinition<Message, Epidemic> = {
+export const epidemic: ProtocolDefinition<EpidemicMessage, Epidemic> = {
   name: 'epidemic',
-  version: 1,
+  version: 2,
   schema,
   lane: 'stream',
   create: (host) => new Epidemic(host),

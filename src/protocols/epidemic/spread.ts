@@ -1,117 +1,143 @@
 import * as v from 'valibot';
-import { MAX_SHORT_TEXT_LENGTH } from '../../room/choices.ts';
-import type { NoteEvent } from '../../node/trace/trace-index.ts';
+import { MAX_SHORT_TEXT_LENGTH } from '../../room/protocol-options.ts';
+import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import { isNewer } from './epidemic.ts';
 
-/** How far a rumour has got, as an observer knows it from the nodes' own notes. */
-export interface Spread {
+/**
+ * Works out how far a rumour has spread, for the teacher's page. Its input is the annotations that `epidemic.ts`
+ * records in the trace: a node has `queued`, `started` or `heard` a rumour, has pushed it (`told`), or has pulled
+ * (`asked`). An edition is a number that the teacher raises to make all nodes forget their rumour.
+ */
+
+/** How far one rumour has got. */
+export interface RumourSpread {
   readonly starter: NodeId;
   readonly text: string;
   readonly startedAt: Milliseconds;
-  /** In the order in which they heard it. */
-  readonly knowers: readonly Knower[];
-  /** The messages that told the rumour, also to nodes that knew it already. Sorted by time. */
-  readonly tellings: readonly { readonly at: Milliseconds; readonly count: number }[];
-  /** How often nodes have asked for news, until the last of them heard it. */
-  readonly questions: number;
+  /** The nodes that have the rumour, in the order in which they got it. */
+  readonly informed: readonly InformedNode[];
+  /**
+   * Each time that a node pushed the rumour, with its number of messages, also to nodes that knew it. Sorted by time.
+   */
+  readonly pushes: readonly { readonly at: Milliseconds; readonly count: number }[];
+  /** How often nodes have pulled, from the rumour's start until the last node got it. */
+  readonly pullCount: number;
 }
 
-export interface Knower {
+export interface InformedNode {
   readonly id: NodeId;
+  /** When the node got the rumour. */
   readonly at: Milliseconds;
-  /** Null for the starter. */
+  /** The neighbour that it came from. Null for the node that started it. */
   readonly from: NodeId | null;
   readonly hops: number;
   /** Whether the node got the rumour by a pull, and not by a push. */
-  readonly hasAsked: boolean;
-  /** Whether it's still going to tell others. */
-  readonly isTelling: boolean;
+  readonly wasPulled: boolean;
+  /** Whether the node has yet to push the rumour to others. */
+  readonly isAboutToPush: boolean;
 }
 
-/** Notes come from other tabs, which may report anything. */
+/** Annotations come from other tabs, which may report anything. So they're checked against these schemas. */
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const text = v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH));
 const startedSchema = v.object({ number: count, text });
 const queuedSchema = v.object({ edition: count, text });
-const heardSchema = v.object({ from: nodeIdSchema, hops: v.pipe(count, v.maxValue(999)), hasAsked: v.boolean() });
+const heardSchema = v.object({ from: nodeIdSchema, hops: v.pipe(count, v.maxValue(999)), wasPulled: v.boolean() });
 const toldSchema = v.object({ count: v.pipe(count, v.maxValue(MAX_CAPACITY)) });
 
 export interface SpreadOptions {
+  /** The moment to show. Later annotations are ignored. */
   readonly at: Milliseconds;
-  /** The rumour's edition, from the room's state. Null stands for the edition of the latest note, as in a recording. */
+  /** The room's current edition. Null stands for that of the latest annotation, for replaying a recording. */
   readonly edition: number | null;
   /** The current incarnation of each node that is present. A node that has restarted has forgotten what it heard. */
   readonly incarnations: ReadonlyMap<NodeId, number>;
 }
 
 /**
- * The latest rumour. Null if there is none.
+ * The spread of the latest rumour. Null if there is none.
  *
- * @param all the protocol's notes, sorted by time
+ * @param annotations all that the protocol has recorded, sorted by time
  */
-export function spreadOf(all: readonly NoteEvent[], { at, edition, incarnations }: SpreadOptions): Spread | null {
-  const past = all.filter((note) => note.at <= at);
-  const wanted = edition ?? past.at(-1)?.detail['edition'];
-  const notes = past.filter(({ detail }) => detail['edition'] === wanted);
-  const starts = notes.flatMap((note) =>
-    note.kind === 'started' && v.is(startedSchema, note.detail)
-      ? [{ note, origin: note.node, number: note.detail.number, text: note.detail.text }]
+export function latestSpread(
+  annotations: readonly Annotation[],
+  { at, edition, incarnations }: SpreadOptions,
+): RumourSpread | null {
+  const soFar = annotations.filter((annotation) => annotation.at <= at);
+  const wantedEdition = edition ?? soFar.at(-1)?.detail['edition'];
+  const ofEdition = soFar.filter(({ detail }) => detail['edition'] === wantedEdition);
+  const starts = ofEdition.flatMap((annotation) =>
+    annotation.kind === 'started' && v.is(startedSchema, annotation.detail)
+      ? [{ annotation, origin: annotation.node, number: annotation.detail.number, text: annotation.detail.text }]
       : [],
   );
-  // Of two that were started at the same time, the class ends up with the one that counts as newer.
+  // Two rumours that were started at the same time have the same number. The class ends up with the one that `isNewer`.
   const rivals = starts.filter(({ number }) => number === starts.at(-1)!.number);
   if (rivals.length === 0) return null;
-  const start = rivals.reduce((newest, one) => (isNewer(newest, one) ? newest : one));
+  const start = rivals.reduce((newest, rival) => (isNewer(newest, rival) ? newest : rival));
 
-  const knowers = new Map<NodeId, Knower>();
-  const tellings: Spread['tellings'][number][] = [];
-  for (const note of notes) {
-    const { node: id, kind, detail, at } = note;
+  const informed = new Map<NodeId, InformedNode>();
+  const pushes: RumourSpread['pushes'][number][] = [];
+  for (const annotation of ofEdition) {
+    const { node: id, kind, detail, at } = annotation;
     if (detail['number'] !== start.number || detail['origin'] !== start.origin) continue;
-    if (kind === 'told' && v.is(toldSchema, detail)) tellings.push({ at, count: detail.count });
-    if (note.incarnation !== incarnations.get(id)) continue;
-    const known = knowers.get(id);
-    if (kind === 'told' && known) knowers.set(id, { ...known, isTelling: false });
-    else if (note === start.note) knowers.set(id, { id, at, from: null, hops: 0, hasAsked: false, isTelling: true });
-    else if (kind === 'heard' && !known && v.is(heardSchema, detail))
-      knowers.set(id, { id, at, from: detail.from, hops: detail.hops, hasAsked: detail.hasAsked, isTelling: true });
+    if (kind === 'told' && v.is(toldSchema, detail)) pushes.push({ at, count: detail.count });
+    if (annotation.incarnation !== incarnations.get(id)) continue;
+    const informedNode = informed.get(id);
+    if (kind === 'told' && informedNode) informed.set(id, { ...informedNode, isAboutToPush: false });
+    else if (annotation === start.annotation)
+      informed.set(id, { id, at, from: null, hops: 0, wasPulled: false, isAboutToPush: true });
+    else if (kind === 'heard' && !informedNode && v.is(heardSchema, detail))
+      informed.set(id, {
+        id,
+        at,
+        from: detail.from,
+        hops: detail.hops,
+        wasPulled: detail.wasPulled,
+        isAboutToPush: true,
+      });
   }
-  const inOrder = [...knowers.values()];
-  const endedAt = knowers.size === incarnations.size ? (inOrder.at(-1)?.at ?? at) : at;
-  const questions = notes.filter((note) => note.kind === 'asked' && note.at >= start.note.at && note.at <= endedAt);
+  const inOrder = [...informed.values()];
+  const endedAt = informed.size === incarnations.size ? (inOrder.at(-1)?.at ?? at) : at;
+  const pulls = ofEdition.filter(
+    (annotation) => annotation.kind === 'asked' && annotation.at >= start.annotation.at && annotation.at <= endedAt,
+  );
   return {
     starter: start.origin,
     text: start.text,
-    startedAt: start.note.at,
-    knowers: inOrder,
-    tellings,
-    questions: questions.length,
+    startedAt: start.annotation.at,
+    informed: inOrder,
+    pushes,
+    pullCount: pulls.length,
   };
 }
 
 /** A rumour that waits for the teacher to pick it. */
 export interface QueuedRumour {
-  readonly by: NodeId;
+  readonly author: NodeId;
   readonly text: string;
   /** The edition in which it was written. */
   readonly edition: number;
 }
 
 /**
- * The rumours that wait, the oldest first. A node has one place, and keeps it if its student changes the text.
+ * The rumours that wait, the oldest first. A node has at most one, which keeps its position if the text changes.
  *
- * @param all the protocol's notes, sorted by time
+ * @param annotations all that the protocol has recorded, sorted by time
  */
-export function queueOf(all: readonly NoteEvent[], incarnations: SpreadOptions['incarnations']): QueuedRumour[] {
+export function queuedRumours(
+  annotations: readonly Annotation[],
+  incarnations: SpreadOptions['incarnations'],
+): QueuedRumour[] {
   const queue = new Map<NodeId, QueuedRumour>();
-  for (const { node: by, incarnation, kind, detail } of all) {
-    if (incarnation !== incarnations.get(by)) continue;
-    if (kind === 'started') queue.delete(by);
+  for (const { node: author, incarnation, kind, detail } of annotations) {
+    if (incarnation !== incarnations.get(author)) continue;
+    if (kind === 'started') queue.delete(author);
     if (kind === 'queued' && v.is(queuedSchema, detail))
-      queue.set(by, { by, text: detail.text, edition: detail.edition });
+      queue.set(author, { author, text: detail.text, edition: detail.edition });
   }
   return [...queue.values()];
 }

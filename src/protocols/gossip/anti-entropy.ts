@@ -1,26 +1,27 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import {
-  inParts,
-  MAX_RUNS,
+  splitIntoMessages,
+  MAX_RANGES,
   type GossipMessage,
-  type Kind,
-  type Past,
-  type Source,
-  type SourceRun,
+  type GossipMessageOf,
+  type SourcePrefix,
+  type BroadcastSource,
+  type SourceRange,
 } from './messages.ts';
 import { SyncSchedule } from './sync-schedule.ts';
-import { runsOf, signedTextOf, toWire, type Broadcast, type BroadcastStore } from './store.ts';
+import { rangesOf, signedTextOf, toWire, type Broadcast, type BroadcastStore } from './store.ts';
 
 /**
  * Anti-entropy: from time to time a node compares its broadcasts with those of one neighbour, and each asks the other
- * for what it lacks. So it repairs whatever the trees missed. ENTROPY-1 to ENTROPY-8 are in README.md.
+ * for what it lacks. So it repairs whatever Plumtree's pushes have missed. Broadcasts are named by ranges of sequence
+ * numbers of a source, which is one incarnation of one node.
  *
  *     a                                    b
  *     | ------- summary: a hash ---------> |  silence, if b has the same. Otherwise
  *     | <------ digest: what b has ------- |
  *     | ------- digest: what a has ------> |  if a has something that b lacks
- *     | ------- want: some runs ---------> |  if b has something that a lacks; b likewise
+ *     | ------- want: some ranges -------> |  if b has something that a lacks; b likewise
  *     | <------ repair ------------------- |  a asks again while there is more
  */
 
@@ -31,10 +32,10 @@ export const PERIOD_MS: Milliseconds = 1_000;
 export const SLOWEST_PERIOD_MS: Milliseconds = 4_000;
 
 /** After a repair, a node compares again this soon, because its neighbours probably lack the same broadcasts. */
-const SOON_MS: Milliseconds = 150;
+const RECHECK_MS: Milliseconds = 150;
 
 /** How long a node waits before it pulls. A broadcast that seems to be missing may be on its way over an eager link. */
-const SETTLE_MS: Milliseconds = 100;
+const PULL_DELAY_MS: Milliseconds = 100;
 
 /**
  * After this many comparisons that change nothing, the node compares less often. A lossy link may drop this many in a
@@ -48,51 +49,54 @@ const REPAIR_TIMEOUT_MS: Milliseconds = 3_000;
 export class AntiEntropy {
   private readonly host: Host<GossipMessage>;
   private readonly store: BroadcastStore;
-  private readonly onGivenUp: (lost: Source & { readonly count: number }) => void;
-  private period: Milliseconds = PERIOD_MS;
+  private readonly onGivenUp: (lost: BroadcastSource & { readonly count: number }) => void;
+  private periodMs: Milliseconds = PERIOD_MS;
   private hasNewActivity = false;
-  private readonly rounds: SyncSchedule;
+  private readonly schedule: SyncSchedule;
   /** The broadcasts that this node lacks, by the neighbour that has them. */
-  private readonly offers = new Map<NodeId, readonly SourceRun[]>();
+  private readonly offers = new Map<NodeId, readonly SourceRange[]>();
   private cancelPulling: Cancel | null = null;
   /** The open `want` request to each neighbour. There's one at a time. */
   private readonly openRequests = new Map<
     NodeId,
-    { readonly runs: readonly SourceRun[]; readonly until: Milliseconds }
+    { readonly ranges: readonly SourceRange[]; readonly expiresAt: Milliseconds }
   >();
-  /** By neighbour, the last two states that differed, and how often they have been compared. */
-  private readonly differences = new Map<NodeId, { readonly states: string; readonly times: number }>();
+  /**
+   * By neighbour: the two summary hashes that differed at the last comparison, and how often in a row they were these.
+   */
+  private readonly differences = new Map<NodeId, { readonly hashes: string; readonly repeatCount: number }>();
 
   /** @param onGivenUp gets the broadcasts that no neighbour could supply any more */
   constructor(host: Host<GossipMessage>, store: BroadcastStore, onGivenUp: AntiEntropy['onGivenUp']) {
     this.host = host;
     this.store = store;
     this.onGivenUp = onGivenUp;
-    this.rounds = new SyncSchedule(host, () => this.compare());
+    this.schedule = new SyncSchedule(host, () => this.compare());
   }
 
   get isRunning(): boolean {
-    return this.rounds.isRunning;
+    return this.schedule.isRunning;
   }
 
   start(): void {
-    this.period = PERIOD_MS;
-    this.rounds.start(this.period);
+    this.periodMs = PERIOD_MS;
+    this.schedule.start(this.periodMs);
   }
 
   stop(): void {
-    this.rounds.stop();
+    this.schedule.stop();
     this.cancelPulling?.();
     this.cancelPulling = null;
     this.offers.clear();
   }
 
+  /** There are new broadcasts, so comparisons go back to their shortest period. */
   noteActivity(): void {
     this.hasNewActivity = true;
-    this.rounds.bringForward(PERIOD_MS);
+    this.schedule.bringForward(PERIOD_MS);
   }
 
-  /** Compares at once, because a new link may lead to a whole other side of a split. The lower id begins. */
+  /** Compares at once, because a new link may lead to the other side of a healed partition. The lower id begins. */
   neighbourUp(id: NodeId): void {
     this.noteActivity();
     if (this.isRunning && this.host.self < id) this.compareWith(id);
@@ -106,10 +110,10 @@ export class AntiEntropy {
 
   /** This node has missed what was broadcast while it was paused. */
   resumed(): void {
-    this.rounds.bringForward(SOON_MS);
+    this.schedule.bringForward(RECHECK_MS);
   }
 
-  receiveComparison(from: NodeId, message: Kind<'summary' | 'digest'>): void {
+  receiveComparison(from: NodeId, message: GossipMessageOf<'summary' | 'digest'>): void {
     const { store, host } = this;
     if (!this.isRunning) return;
     if (message.type === 'summary') {
@@ -121,60 +125,60 @@ export class AntiEntropy {
     this.noteActivity();
     if (message.type === 'digest') {
       this.noteOffer(from, message);
-      if (message.answer || !store.isAheadOf(message.heard)) return;
+      if (message.isReply || !store.isAheadOf(message.sources)) return;
     }
-    host.send(from, { type: 'digest', heard: store.digest(), answer: message.type === 'digest' });
+    host.send(from, { type: 'digest', sources: store.digest(), isReply: message.type === 'digest' });
   }
 
   /** Replies with as many of these broadcasts as fit into one message, and says which are no longer kept. */
-  receiveWant(neighbour: NodeId, runs: readonly SourceRun[]): void {
-    let parts = inParts(this.store.keptOf(runs), ({ bytes }) => bytes);
+  receiveWant(neighbour: NodeId, ranges: readonly SourceRange[]): void {
+    let parts = splitIntoMessages(this.store.keptIn(ranges), ({ bytes }) => bytes);
     // The receiver would refuse a badly signed broadcast, ask for it again and again, and never get those after it.
     while (parts[0]?.every((broadcast) => this.checkSignature(broadcast)) === false)
-      parts = inParts(this.store.keptOf(runs), ({ bytes }) => bytes);
+      parts = splitIntoMessages(this.store.keptIn(ranges), ({ bytes }) => bytes);
     const broadcasts = (parts[0] ?? []).map((broadcast) => toWire(broadcast));
-    const lost = runs.flatMap((run) => this.noLongerKept(run));
-    this.host.send(neighbour, { type: 'repair', broadcasts, more: parts.length > 1, lost });
+    const lost = ranges.flatMap((range) => this.noLongerKept(range));
+    this.host.send(neighbour, { type: 'repair', broadcasts, hasMore: parts.length > 1, lost });
   }
 
-  /** If the signature is wrong, this drops the broadcast, and all unchecked ones of its source. */
+  /** If the signature is wrong, this drops the broadcast, and all unverified ones of its source. */
   private checkSignature(broadcast: Broadcast): boolean {
-    broadcast.isChecked ||= this.host.hasSigned(broadcast.origin, signedTextOf(broadcast), broadcast.proof);
-    if (!broadcast.isChecked) this.store.dropUnchecked(broadcast);
-    return broadcast.isChecked;
+    broadcast.isVerified ||= this.host.hasSigned(broadcast.origin, signedTextOf(broadcast), broadcast.proof);
+    if (!broadcast.isVerified) this.store.dropUnverified(broadcast);
+    return broadcast.isVerified;
   }
 
   /**
-   * Some differences between two nodes never go away, since no node remembers more than 256 sources. So if comparing
-   * has changed nothing at either end for a while, the node compares half as often each time.
+   * Whether to skip this comparison. Some differences between two nodes never go away, since no node remembers more
+   * than 256 sources. So if comparing has changed nothing at either end for a while, the node backs off exponentially.
    */
-  private isFutile(neighbour: NodeId, states: string): boolean {
-    const before = this.differences.get(neighbour);
-    const times = before?.states === states ? before.times + 1 : 1;
-    this.differences.set(neighbour, { states, times });
-    const isPowerOfTwo = (times & (times - 1)) === 0;
-    return times > MAX_FUTILE_COMPARISONS && !isPowerOfTwo;
+  private isFutile(neighbour: NodeId, hashes: string): boolean {
+    const previous = this.differences.get(neighbour);
+    const repeatCount = previous?.hashes === hashes ? previous.repeatCount + 1 : 1;
+    this.differences.set(neighbour, { hashes, repeatCount });
+    const isPowerOfTwo = (repeatCount & (repeatCount - 1)) === 0;
+    return repeatCount > MAX_FUTILE_COMPARISONS && !isPowerOfTwo;
   }
 
   /** @param newCount how many of the broadcasts were missing here */
-  receiveRepair(neighbour: NodeId, { more, lost }: Kind<'repair'>, newCount: number): void {
-    for (const past of lost) this.store.noteReportedLoss(past, this.host.monotonic());
-    const runs = this.openRequests.get(neighbour)?.runs ?? [];
+  receiveRepair(neighbour: NodeId, { hasMore, lost }: GossipMessageOf<'repair'>, newCount: number): void {
+    for (const prefix of lost) this.store.noteReportedLoss(prefix, this.host.monotonic());
+    const ranges = this.openRequests.get(neighbour)?.ranges ?? [];
     this.openRequests.delete(neighbour);
     if (newCount === 0) return;
     this.host.record('repair', { peer: neighbour, broadcasts: newCount });
-    if (more) this.pull(neighbour, runs);
-    else this.rounds.bringForward(SOON_MS);
+    if (hasMore) this.pull(neighbour, ranges);
+    else this.schedule.bringForward(RECHECK_MS);
   }
 
   /** Notes what a neighbour's digest offers, and pulls whatever is still missing a moment later. */
-  private noteOffer(neighbour: NodeId, { heard }: Kind<'digest'>): void {
-    const runs = heard.flatMap(({ origin, incarnation, ...theirs }) =>
-      runsOf(theirs).flatMap((run) => this.store.lacking({ origin, incarnation, ...run })),
+  private noteOffer(neighbour: NodeId, { sources }: GossipMessageOf<'digest'>): void {
+    const ranges = sources.flatMap(({ origin, incarnation, ...numbers }) =>
+      rangesOf(numbers).flatMap((range) => this.store.lacking({ origin, incarnation, ...range })),
     );
-    if (runs.length === 0) return;
-    this.offers.set(neighbour, runs);
-    this.cancelPulling ??= this.host.after(SETTLE_MS, () => {
+    if (ranges.length === 0) return;
+    this.offers.set(neighbour, ranges);
+    this.cancelPulling ??= this.host.after(PULL_DELAY_MS, () => {
       this.cancelPulling = null;
       for (const [from, offer] of this.offers) this.pull(from, offer);
       this.offers.clear();
@@ -182,30 +186,30 @@ export class AntiEntropy {
   }
 
   /** Asks for what is still missing and no other neighbour was asked for. */
-  private pull(from: NodeId, offer: readonly SourceRun[]): void {
+  private pull(from: NodeId, offer: readonly SourceRange[]): void {
     const now = this.host.monotonic();
-    const open = [...this.openRequests].filter(([, { until }]) => until > now);
-    if (open.some(([id]) => id === from)) return;
-    const underWay = open.flatMap(([, { runs }]) => runs);
-    const runs = offer
-      .flatMap((run) => this.store.lacking(run))
-      .filter((run) => !underWay.some((other) => overlap(run, other)))
-      .slice(0, MAX_RUNS);
-    if (runs.length === 0) return;
-    this.openRequests.set(from, { runs, until: now + REPAIR_TIMEOUT_MS });
-    this.host.send(from, { type: 'want', runs });
+    const unexpired = [...this.openRequests].filter(([, { expiresAt }]) => expiresAt > now);
+    if (unexpired.some(([id]) => id === from)) return;
+    const underWay = unexpired.flatMap(([, { ranges }]) => ranges);
+    const ranges = offer
+      .flatMap((range) => this.store.lacking(range))
+      .filter((range) => !underWay.some((other) => overlap(range, other)))
+      .slice(0, MAX_RANGES);
+    if (ranges.length === 0) return;
+    this.openRequests.set(from, { ranges, expiresAt: now + REPAIR_TIMEOUT_MS });
+    this.host.send(from, { type: 'want', ranges });
   }
 
   /**
-   * Which broadcasts of this run the node has had, but no longer keeps. The oldest are evicted first, so one sequence
-   * number says which are gone.
+   * Which broadcasts of this range the node has seen, but no longer keeps. The oldest are evicted first, so one
+   * sequence number says which are gone.
    */
-  private noLongerKept({ origin, incarnation, first, last }: SourceRun): Past[] {
+  private noLongerKept({ origin, incarnation, first, last }: SourceRange): SourcePrefix[] {
     const source = this.store.source({ origin, incarnation });
     if (source === undefined) return [];
-    // Run by run, because a gap between two of them can be a billion numbers wide.
-    for (const heard of runsOf(source.heard).toReversed())
-      for (let upTo = Math.min(last, heard.last); upTo >= Math.max(first, heard.first); upTo--)
+    // Only the ranges that were seen are searched, because a gap between two of them can be a billion numbers wide.
+    for (const seen of rangesOf(source.seen).toReversed())
+      for (let upTo = Math.min(last, seen.last); upTo >= Math.max(first, seen.first); upTo--)
         if (!source.kept.has(upTo)) return [{ origin, incarnation, upTo }];
     return [];
   }
@@ -214,21 +218,21 @@ export class AntiEntropy {
     this.host.send(id, { type: 'summary', ...this.store.summary() });
   }
 
-  /** Returns the time until the next comparison. */
+  /** Starts a comparison with a random neighbour, and returns the time until the next one. */
   private compare(): Milliseconds {
-    const { rounds, store, host } = this;
-    const partner = rounds.pickPartner();
+    const { schedule, store, host } = this;
+    const partner = schedule.pickPartner();
     if (partner !== undefined) {
-      rounds.lastPartner = partner;
+      schedule.lastPartner = partner;
       this.compareWith(partner);
     }
     for (const lost of store.giveUp(host.monotonic())) this.onGivenUp(lost);
-    this.period = this.hasNewActivity ? PERIOD_MS : Math.min(2 * this.period, SLOWEST_PERIOD_MS);
+    this.periodMs = this.hasNewActivity ? PERIOD_MS : Math.min(2 * this.periodMs, SLOWEST_PERIOD_MS);
     this.hasNewActivity = false;
-    return this.period;
+    return this.periodMs;
   }
 }
 
-function overlap(a: SourceRun, b: SourceRun): boolean {
+function overlap(a: SourceRange, b: SourceRange): boolean {
   return a.origin === b.origin && a.incarnation === b.incarnation && a.first <= b.last && b.first <= a.last;
 }

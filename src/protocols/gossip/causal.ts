@@ -1,12 +1,12 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import { MAX_SOURCES, type GossipMessage, type Past } from './messages.ts';
-import { type Broadcast, type BroadcastStore, idOf, missing, NO_NUMBERS, sourceKey } from './store.ts';
+import { MAX_SOURCES, type GossipMessage, type SourcePrefix } from './messages.ts';
+import { type Broadcast, type BroadcastStore, broadcastIdOf, missingRanges, NO_NUMBERS, sourceKey } from './store.ts';
 
 /**
  * Causal delivery holds a broadcast back until everything that its origin had delivered before it has been delivered
- * here. Each carries that whole past, one number for each source, so a node can check it whatever else got lost.
- * CAUSAL-3 to CAUSAL-8 are in README.md.
+ * here. Each broadcast carries that causal past as a version vector: one sequence number for each source, which is one
+ * incarnation of one node. So a node can check it, whatever else got lost.
  */
 
 /**
@@ -19,20 +19,25 @@ export const MAX_HELD_MS: Milliseconds = 10_000;
  * Room for a burst of a whole class that waits for one lost broadcast. When the queue is full, its oldest broadcast is
  * delivered.
  */
-export const MAX_HELD = 1_024;
+export const MAX_HELD_BROADCASTS = 1_024;
 export const MAX_HELD_BYTES = 8 * 1024 * 1024;
 
+/**
+ * How a broadcast has reached this node: it's the node's own, or came by Plumtree's eager push, in reply to a graft, or
+ * by anti-entropy.
+ */
 export type ArrivalPath = 'origin' | 'eager' | 'graft' | 'repair';
 
 export interface HoldBackResult {
+  /** How long the broadcast has waited for its causes. */
   readonly heldMs: Milliseconds;
   /** The broadcast was delivered although some of its causal past is missing. */
   readonly outOfOrder: boolean;
 }
 
-interface Held {
+interface HeldBroadcast {
   readonly broadcast: Broadcast;
-  readonly by: ArrivalPath;
+  readonly arrival: ArrivalPath;
   readonly since: Milliseconds;
   /** The queue has given up waiting for this broadcast's causes. */
   isForced: boolean;
@@ -41,13 +46,13 @@ interface Held {
 export class HoldBackQueue {
   private readonly host: Host<GossipMessage>;
   private readonly store: BroadcastStore;
-  private readonly deliver: (broadcast: Broadcast, by: ArrivalPath, waited: HoldBackResult) => void;
-  private readonly held = new Set<Held>();
+  private readonly deliver: (broadcast: Broadcast, arrival: ArrivalPath, result: HoldBackResult) => void;
+  private readonly held = new Set<HeldBroadcast>();
   /** By source: the sequence number up to which this node has stopped waiting for missing broadcasts. */
-  private readonly waived = new Map<string, number>();
+  private readonly waivedUpTo = new Map<string, number>();
   private isDelivering = false;
   private bytes = 0;
-  private cancel: Cancel | null = null;
+  private cancelTimeout: Cancel | null = null;
 
   constructor(host: Host<GossipMessage>, store: BroadcastStore, deliver: HoldBackQueue['deliver']) {
     this.host = host;
@@ -59,14 +64,14 @@ export class HoldBackQueue {
     return this.held.size;
   }
 
-  take(broadcast: Broadcast, by: ArrivalPath): void {
-    const held = { broadcast, by, since: this.host.monotonic(), isForced: false };
+  add(broadcast: Broadcast, arrival: ArrivalPath): void {
+    const held = { broadcast, arrival, since: this.host.monotonic(), isForced: false };
     this.held.add(held);
     this.bytes += broadcast.bytes;
     const cause = this.blockerOf(held);
     if (cause === undefined) return this.deliverReady();
-    this.host.record('held', { id: idOf(broadcast), from: broadcast.origin, for: cause });
-    while (this.held.size > MAX_HELD || this.bytes > MAX_HELD_BYTES) this.forceOldest();
+    this.host.record('held', { id: broadcastIdOf(broadcast), from: broadcast.origin, for: cause });
+    while (this.held.size > MAX_HELD_BROADCASTS || this.bytes > MAX_HELD_BYTES) this.forceOldest();
     this.armTimeout();
   }
 
@@ -77,11 +82,11 @@ export class HoldBackQueue {
     this.isDelivering = true;
     try {
       for (let next = this.firstReady(); next !== undefined; next = this.firstReady()) {
-        const { broadcast, by, since } = next;
+        const { broadcast, arrival, since } = next;
         this.held.delete(next);
         this.bytes -= broadcast.bytes;
-        const outOfOrder = pastOf(broadcast).some((past) => this.isUnmet(past));
-        this.deliver(broadcast, by, { heldMs: this.host.monotonic() - since, outOfOrder });
+        const outOfOrder = causesOf(broadcast).some((prefix) => this.isUndelivered(prefix));
+        this.deliver(broadcast, arrival, { heldMs: this.host.monotonic() - since, outOfOrder });
       }
     } finally {
       this.isDelivering = false;
@@ -89,31 +94,31 @@ export class HoldBackQueue {
   }
 
   stop(): void {
-    this.cancel?.();
-    this.cancel = null;
+    this.cancelTimeout?.();
+    this.cancelTimeout = null;
     for (const held of this.held) held.isForced = true;
     this.deliverReady();
   }
 
-  private firstReady(): Held | undefined {
+  private firstReady(): HeldBroadcast | undefined {
     for (const held of this.held) if (this.blockerOf(held) === undefined) return held;
     return undefined;
   }
 
-  /** The key of a source whose broadcasts this one is still waiting for. */
-  private blockerOf({ broadcast, by, isForced }: Held): string | undefined {
+  /** The key of a source whose broadcasts this one is still waiting for. Undefined if it's ready for delivery. */
+  private blockerOf({ broadcast, arrival, isForced }: HeldBroadcast): string | undefined {
     // This node's own broadcast never waits, because the node has delivered all of its causes.
-    if (isForced || by === 'origin') return undefined;
-    const cause = pastOf(broadcast).find((past) => {
-      const delivered = this.store.source(past)?.delivered ?? NO_NUMBERS;
-      const first = (this.waived.get(sourceKey(past)) ?? 0) + 1;
-      return missing(delivered, { first, last: past.upTo }).length > 0;
+    if (isForced || arrival === 'origin') return undefined;
+    const cause = causesOf(broadcast).find((prefix) => {
+      const delivered = this.store.source(prefix)?.delivered ?? NO_NUMBERS;
+      const first = (this.waivedUpTo.get(sourceKey(prefix)) ?? 0) + 1;
+      return missingRanges(delivered, { first, last: prefix.upTo }).length > 0;
     });
     return cause && sourceKey(cause);
   }
 
-  private isUnmet(past: Past): boolean {
-    return (this.store.source(past)?.delivered.upTo ?? 0) < past.upTo;
+  private isUndelivered(prefix: SourcePrefix): boolean {
+    return (this.store.source(prefix)?.delivered.upTo ?? 0) < prefix.upTo;
   }
 
   /**
@@ -121,42 +126,42 @@ export class HoldBackQueue {
    * too.
    */
   private forceOldest(): void {
-    const oldest: Held = this.held.values().next().value!;
+    const oldest: HeldBroadcast = this.held.values().next().value!;
     oldest.isForced = true;
-    for (const past of pastOf(oldest.broadcast).filter((each) => this.isUnmet(each))) {
-      const key = sourceKey(past);
-      const waived = Math.max(past.upTo, this.waived.get(key) ?? 0);
-      this.waived.delete(key);
-      if (this.waived.size === MAX_SOURCES) this.waived.delete(this.waived.keys().next().value!);
-      this.waived.set(key, waived);
+    for (const prefix of causesOf(oldest.broadcast).filter((each) => this.isUndelivered(each))) {
+      const key = sourceKey(prefix);
+      const waived = Math.max(prefix.upTo, this.waivedUpTo.get(key) ?? 0);
+      this.waivedUpTo.delete(key);
+      if (this.waivedUpTo.size === MAX_SOURCES) this.waivedUpTo.delete(this.waivedUpTo.keys().next().value!);
+      this.waivedUpTo.set(key, waived);
     }
     this.deliverReady();
   }
 
   private armTimeout(): void {
     const [oldest] = this.held;
-    if (oldest === undefined || this.cancel !== null) return;
-    this.cancel = this.host.after(Math.max(0, this.remainingMs(oldest)), () => {
-      this.cancel = null;
+    if (oldest === undefined || this.cancelTimeout !== null) return;
+    this.cancelTimeout = this.host.after(Math.max(0, this.remainingMs(oldest)), () => {
+      this.cancelTimeout = null;
       // A timer may be early by a rounding error.
       for (let [next] = this.held; next && this.remainingMs(next) < 1; [next] = this.held) this.forceOldest();
       this.armTimeout();
     });
   }
 
-  private remainingMs({ since }: Held): Milliseconds {
+  private remainingMs({ since }: HeldBroadcast): Milliseconds {
     return since + MAX_HELD_MS - this.host.monotonic();
   }
 }
 
-/** The past of this node's next broadcast. */
-export function deliveredPast(store: BroadcastStore): Past[] {
+/** The causal past of this node's next broadcast: the newest broadcast that it has delivered from each other source. */
+export function deliveredPrefixes(store: BroadcastStore): SourcePrefix[] {
   return [...store.sources()].flatMap(({ origin, incarnation, delivered: { newest } }) =>
     store.isOwn({ origin, incarnation }) || newest === 0 ? [] : [{ origin, incarnation, upTo: newest }],
   );
 }
 
 /** A broadcast's causal past, beginning with its origin's own earlier broadcasts. */
-function pastOf({ origin, incarnation, sequence, after }: Broadcast): readonly Past[] {
-  return sequence === 1 ? after : [{ origin, incarnation, upTo: sequence - 1 }, ...after];
+function causesOf({ origin, incarnation, sequence, causes }: Broadcast): readonly SourcePrefix[] {
+  return sequence === 1 ? causes : [{ origin, incarnation, upTo: sequence - 1 }, ...causes];
 }

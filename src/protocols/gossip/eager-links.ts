@@ -3,19 +3,19 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { MAX_NAMED_RECIPIENTS, MAX_SOURCES } from './messages.ts';
 
 /**
- * The spanning trees of Plumtree, one for each origin, as one node sees them. A tree's links are eager: news goes on over
- * them at once. Where a copy comes over a second link, one of the two leaves the tree (PRUNE), and a node that misses
- * something takes another link into it (GRAFT). Whenever its recipients have changed, a push also names them, so a full
- * mesh has its trees with the first message.
+ * The spanning trees of Plumtree, one for each origin, as one node sees them. A tree's links are eager: broadcasts are
+ * pushed over them at once. If a copy comes over a second link, one of the two leaves the tree (PRUNE), and a node that
+ * misses a broadcast takes another link into it (GRAFT). Unlike in the paper, a push names all its recipients whenever
+ * they have changed. So a full mesh has its trees after the first message, without flooding.
  *
- * This sends nothing itself. Gossip (`plumtree.ts`) and the shared board each carry it in their own messages.
+ * This class sends nothing itself. Gossip (`plumtree.ts`) and the shared board each use it with their own messages.
  */
 
 /**
  * How many links are grafted to replace a lost parent. One isn't enough, because that neighbour may get the origin's
- * news from this node.
+ * broadcasts from this node.
  */
-const GRAFTS_FOR_A_LOSS = 2;
+const GRAFTS_PER_LOST_PARENT = 2;
 
 /**
  * The least time between two PRUNEs for the same link and origin. Copies that were in flight still arrive after the
@@ -24,28 +24,28 @@ const GRAFTS_FOR_A_LOSS = 2;
 const PRUNE_AGAIN_AFTER_MS: Milliseconds = 1_000;
 
 /** Links are eager unless they are known to be lazy. */
-interface Tree {
-  /** The neighbour that sent the origin's latest news, if one is known. */
+interface OriginTree {
+  /** The neighbour that sent the origin's latest broadcast, if one is known. */
   parent: NodeId | null;
-  /** Neighbours that get the origin's news from elsewhere. */
+  /** Neighbours that get the origin's broadcasts from elsewhere. */
   readonly lazy: Set<NodeId>;
-  /** Neighbours that were asked not to push it to this node, and when. */
-  readonly pruned: Map<NodeId, Milliseconds>;
+  /** Neighbours that were asked to stop pushing to this node, and when. */
+  readonly prunedAt: Map<NodeId, Milliseconds>;
   /** Whether the neighbours know which other nodes this one pushes to. */
   areRecipientsAnnounced: boolean;
 }
 
-/** The path over which news has come. */
-export interface Path {
-  /** The last link. Null if the news wasn't pushed. */
+/** The path over which a broadcast has come. */
+export interface BroadcastPath {
+  /** The neighbour that pushed it. Null if it came in another way. */
   via: NodeId | null;
   hops: number;
 }
 
-export interface Push {
+export interface PushTargets {
   readonly to: readonly NodeId[];
   /** Goes into the message, to tell the receivers who else gets it. Empty if they know. */
-  readonly announced: readonly NodeId[];
+  readonly announcedRecipients: readonly NodeId[];
 }
 
 /** By neighbour: the origins that a PRUNE or a GRAFT for it names. */
@@ -55,56 +55,59 @@ type LinkHost = Pick<Host<never>, 'self' | 'neighbours' | 'monotonic' | 'random'
 
 export class EagerLinks {
   private readonly host: LinkHost;
-  private readonly trees = new Map<NodeId, Tree>();
-  private pruning = new Map<NodeId, NodeId[]>();
+  private readonly trees = new Map<NodeId, OriginTree>();
+  private pendingPrunes = new Map<NodeId, NodeId[]>();
 
   constructor(host: LinkHost) {
     this.host = host;
   }
 
-  /** Where news goes on to. `from` sent it (null if it's this node's own), and pushed it to `recipients` as well. */
-  route(origin: NodeId, from: NodeId | null, recipients: readonly NodeId[]): Push {
+  /**
+   * Where to push a new broadcast. `from` sent it (null if it's this node's own), and pushed it to `recipients` as
+   * well.
+   */
+  route(origin: NodeId, from: NodeId | null, recipients: readonly NodeId[]): PushTargets {
     const tree = this.treeOf(origin);
     if (from !== null) tree.parent = from;
     for (const id of recipients) if (this.host.neighbours().includes(id)) makeLazy(tree, id);
     const to = this.eagerPeers(origin).filter((id) => id !== from);
-    const announces = !tree.areRecipientsAnnounced && to.length > 1 && to.length <= MAX_NAMED_RECIPIENTS;
+    const shouldAnnounce = !tree.areRecipientsAnnounced && to.length > 1 && to.length <= MAX_NAMED_RECIPIENTS;
     tree.areRecipientsAnnounced = true;
-    return { to, announced: announces ? to : [] };
+    return { to, announcedRecipients: shouldAnnounce ? to : [] };
   }
 
   /**
-   * A pushed copy of known news: of the two links that brought it, one stays in the tree.
+   * Handles a second copy of a broadcast: of the two links that brought it, one stays in the tree.
    *
-   * @param kept the first copy's path, if it's still known. It's changed to the better one
+   * @param firstPath the first copy's path, if it's still known. It's overwritten if the new link is the one that stays
    */
-  receiveDuplicate(origin: NodeId, kept: Path | undefined, from: NodeId, hops: number): void {
+  receiveDuplicate(origin: NodeId, firstPath: BroadcastPath | undefined, from: NodeId, hops: number): void {
     const { host } = this;
     const tree = this.treeOf(origin);
     if (origin === host.self) return this.prune(tree, origin, from);
-    if (kept === undefined) return;
-    const first = kept.via !== null && host.neighbours().includes(kept.via) ? kept.via : null;
-    if (first === from) return;
-    if (first !== null) {
+    if (firstPath === undefined) return;
+    const firstSender = firstPath.via !== null && host.neighbours().includes(firstPath.via) ? firstPath.via : null;
+    if (firstSender === from) return;
+    if (firstSender !== null) {
       const surplus = surplusLink(
-        { id: first, hops: kept.hops, isPruned: tree.pruned.has(first) },
-        { id: from, hops, isPruned: tree.pruned.has(from) },
+        { id: firstSender, hops: firstPath.hops, isPruned: tree.prunedAt.has(firstSender) },
+        { id: from, hops, isPruned: tree.prunedAt.has(from) },
       );
       if (surplus !== null) this.prune(tree, origin, surplus);
       if (surplus === from) return;
-      // That neighbour sent the news to this node first, so it doesn't need it from here.
-      makeLazy(tree, first);
+      // That neighbour sent the broadcast to this node first, so it doesn't need it from here.
+      makeLazy(tree, firstSender);
     }
-    kept.via = from;
-    kept.hops = hops;
+    firstPath.via = from;
+    firstPath.hops = hops;
     tree.parent = from;
   }
 
   /** The PRUNEs that are due. The caller sends them. */
   takePrunes(): OriginsByNeighbour {
-    const { pruning } = this;
-    this.pruning = new Map();
-    return pruning;
+    const { pendingPrunes } = this;
+    this.pendingPrunes = new Map();
+    return pendingPrunes;
   }
 
   receive(from: NodeId, type: 'graft' | 'prune', origins: readonly NodeId[]): void {
@@ -113,14 +116,14 @@ export class EagerLinks {
       if (type === 'graft') {
         if (tree.lazy.delete(from)) tree.areRecipientsAnnounced = false;
       }
-      // An origin keeps all of its links eager: nobody has its news earlier.
+      // An origin keeps all of its links eager: no node has its broadcasts earlier.
       else if (origin !== this.host.self) makeLazy(tree, from);
     }
   }
 
   /** The caller is sending this neighbour a GRAFT. */
   noteGraft(id: NodeId, origins: readonly NodeId[]): void {
-    for (const origin of origins) this.treeOf(origin).pruned.delete(id);
+    for (const origin of origins) this.treeOf(origin).prunedAt.delete(id);
   }
 
   /** Makes all links eager again for this origin. */
@@ -140,12 +143,12 @@ export class EagerLinks {
       const isOrphaned = tree.parent === id;
       if (isOrphaned) tree.parent = null;
       tree.lazy.delete(id);
-      tree.pruned.delete(id);
+      tree.prunedAt.delete(id);
       tree.areRecipientsAnnounced = false;
       // An origin sends to all of its neighbours anyway.
       if (!isOrphaned || host.neighbours().includes(origin)) continue;
-      const others = [...new Set([...tree.lazy, ...tree.pruned.keys()])];
-      for (let asked = 0; asked < GRAFTS_FOR_A_LOSS && others.length > 0; asked++) {
+      const others = [...new Set([...tree.lazy, ...tree.prunedAt.keys()])];
+      for (let graftCount = 0; graftCount < GRAFTS_PER_LOST_PARENT && others.length > 0; graftCount++) {
         const [other] = others.splice(Math.floor(host.random() * others.length), 1);
         grafts.set(other!, [...(grafts.get(other!) ?? []), origin]);
       }
@@ -163,21 +166,21 @@ export class EagerLinks {
   }
 
   /** An origin that was forgotten starts again with eager links. */
-  private treeOf(origin: NodeId): Tree {
+  private treeOf(origin: NodeId): OriginTree {
     let tree = this.trees.get(origin);
     if (tree !== undefined) return tree;
     if (this.trees.size === MAX_SOURCES) this.trees.delete(this.trees.keys().next().value!);
-    tree = { parent: null, lazy: new Set(), pruned: new Map(), areRecipientsAnnounced: false };
+    tree = { parent: null, lazy: new Set(), prunedAt: new Map(), areRecipientsAnnounced: false };
     this.trees.set(origin, tree);
     return tree;
   }
 
-  /** Queues a PRUNE, which asks this neighbour to stop pushing the origin's news here. The other direction stays. */
-  private prune(tree: Tree, origin: NodeId, id: NodeId): void {
+  /** Queues a PRUNE, which asks this neighbour to stop pushing the origin's broadcasts here. Pushes to it go on. */
+  private prune(tree: OriginTree, origin: NodeId, id: NodeId): void {
     const now = this.host.monotonic();
-    if (now - (tree.pruned.get(id) ?? -Infinity) < PRUNE_AGAIN_AFTER_MS) return;
-    tree.pruned.set(id, now);
-    this.pruning.set(id, [...(this.pruning.get(id) ?? []), origin]);
+    if (now - (tree.prunedAt.get(id) ?? -Infinity) < PRUNE_AGAIN_AFTER_MS) return;
+    tree.prunedAt.set(id, now);
+    this.pendingPrunes.set(id, [...(this.pendingPrunes.get(id) ?? []), origin]);
   }
 }
 
@@ -189,8 +192,8 @@ interface IncomingLink {
 }
 
 /**
- * Which of two links is pruned. Never one in favour of a link that is pruned already: without an eager link, a node
- * would depend on hints. The shorter path stays, or the earlier of two equal ones.
+ * Which of two links to prune: the longer path, or the later of two equal ones. If one is pruned already, the other
+ * stays, because a node without an eager link would have to request every broadcast. Null if both are pruned.
  */
 export function surplusLink(first: IncomingLink, second: IncomingLink): NodeId | null {
   if (first.isPruned && second.isPruned) return null;
@@ -198,7 +201,7 @@ export function surplusLink(first: IncomingLink, second: IncomingLink): NodeId |
   return second.hops < first.hops ? first.id : second.id;
 }
 
-function makeLazy(tree: Tree, id: NodeId): void {
+function makeLazy(tree: OriginTree, id: NodeId): void {
   if (tree.lazy.has(id)) return;
   tree.lazy.add(id);
   tree.areRecipientsAnnounced = false;

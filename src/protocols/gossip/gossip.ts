@@ -1,26 +1,26 @@
-import { DEFAULT_CHOICES, type RoomChoices } from '../../room/choices.ts';
+import { DEFAULT_OPTIONS, type ProtocolOptions } from '../../room/protocol-options.ts';
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { assertFit, copyJson } from '../../node/wire/schema.ts';
+import { assertPayloadFits, copyJson } from '../../node/wire/schema.ts';
 import { AntiEntropy } from './anti-entropy.ts';
-import { deliveredPast, HoldBackQueue, type ArrivalPath, type HoldBackResult } from './causal.ts';
+import { deliveredPrefixes, HoldBackQueue, type ArrivalPath, type HoldBackResult } from './causal.ts';
 import {
   gossipSchema,
   MAX_HOPS,
   MAX_PAYLOAD_BYTES,
-  inParts,
+  splitIntoMessages,
   MAX_BATCH_BYTES,
   type GossipMessage,
-  type Kind,
-  type SentBroadcast,
+  type GossipMessageOf,
+  type WireBroadcast,
 } from './messages.ts';
-import { type Broadcast, BroadcastStore, idOf, signedTextOf, toWire } from './store.ts';
+import { type Broadcast, BroadcastStore, broadcastIdOf, signedTextOf, toWire } from './store.ts';
 import { Plumtree } from './plumtree.ts';
 
 /**
- * Reliable broadcast. Plumtree (`plumtree.ts`) pushes each broadcast along a spanning tree, anti-entropy repairs what the
- * tree missed, and a hold-back queue (`causal.ts`) can add causal order.
+ * Reliable broadcast. Plumtree (`plumtree.ts`) pushes each broadcast along a spanning tree, anti-entropy repairs what
+ * the tree missed, and a hold-back queue (`causal.ts`) can add causal order.
  *
  * Invariant: an incarnation delivers each broadcast at most once.
  */
@@ -30,14 +30,15 @@ export interface Delivery extends HoldBackResult {
   /** The origin, however many others passed it on. */
   readonly from: NodeId;
   readonly payload: Json;
+  /** Metadata that the origin has added to the payload, such as a vector clock. */
   readonly stamp: Json | undefined;
   /** How many links it came over; 0 at its origin. */
   readonly hops: number;
-  /** Whether it was pushed, requested after a hint, or repaired by anti-entropy. */
-  readonly by: ArrivalPath;
+  /** Whether it's this node's own, or was pushed, requested after a hint, or repaired by anti-entropy. */
+  readonly arrival: ArrivalPath;
 }
 
-export type GossipChoices = Pick<RoomChoices, 'antiEntropy' | 'causal'>;
+export type GossipOptions = Pick<ProtocolOptions, 'antiEntropy' | 'causal'>;
 
 /** The least time between two pushes. A broadcast at a person's pace leaves at once, and a burst is batched. */
 export const PUSH_GAP_MS: Milliseconds = 10;
@@ -49,16 +50,17 @@ export class Gossip implements Protocol<GossipMessage> {
   private readonly antiEntropy: AntiEntropy;
   /** Null while causal delivery is off. */
   private holdBack: HoldBackQueue | null = null;
-  private choices: GossipChoices = DEFAULT_CHOICES;
+  private options: GossipOptions = DEFAULT_OPTIONS;
   private readonly listeners = new Set<(delivery: Delivery) => void>();
-  private queue: Queued[] = [];
+  /** The pushes that wait for `PUSH_GAP_MS` to pass. */
+  private pushQueue: QueuedPush[] = [];
   private lastPushAt: Milliseconds = -Infinity;
   private cancelPushTimer: Cancel | null = null;
   private isRunning = false;
-  private broadcasts = 0;
-  private delivered = 0;
-  private duplicates = 0;
-  private refused = 0;
+  private broadcastCount = 0;
+  private deliveredCount = 0;
+  private duplicateCount = 0;
+  private refusedCount = 0;
 
   constructor(host: Host<GossipMessage>) {
     const store = new BroadcastStore(host.self, host.incarnation, () => host.neighbours());
@@ -71,21 +73,21 @@ export class Gossip implements Protocol<GossipMessage> {
     this.tree = new Plumtree({
       host,
       store,
-      isBackedUp: () => this.antiEntropy.isRunning,
+      hasAntiEntropy: () => this.antiEntropy.isRunning,
       push: (broadcast, to, announcedRecipients) => this.push(broadcast, to, announcedRecipients),
     });
   }
 
   start(): void {
     this.isRunning = true;
-    this.use(this.choices);
+    this.setOptions(this.options);
   }
 
-  /** Applies the teacher's choices. Changing them at any time loses and duplicates nothing. */
-  use(choices: GossipChoices): void {
-    this.choices = choices;
+  /** Applies the teacher's options. Changing them at any time loses and duplicates nothing. */
+  setOptions(options: GossipOptions): void {
+    this.options = options;
     if (!this.isRunning) return;
-    const { antiEntropy, causal } = choices;
+    const { antiEntropy, causal } = options;
     if (antiEntropy && !this.antiEntropy.isRunning) this.antiEntropy.start();
     if (!antiEntropy) this.antiEntropy.stop();
     if (causal) {
@@ -96,19 +98,19 @@ export class Gossip implements Protocol<GossipMessage> {
     this.holdBack = null;
   }
 
-  /** To everyone, this node included. Throws `UnfitPayload`. */
+  /** Broadcasts to every node, this one included. Throws `UnfitPayload` if the payload isn't JSON, or is too large. */
   broadcast(payload: Json, stamp?: Json): { readonly id: string } {
-    assertFit(payload, MAX_PAYLOAD_BYTES, 'a broadcast');
+    assertPayloadFits(payload, MAX_PAYLOAD_BYTES, 'a broadcast');
     const { self: origin, incarnation } = this.host;
-    const sequence = ++this.broadcasts;
-    const after = this.holdBack === null ? [] : deliveredPast(this.store);
-    const content = { origin, incarnation, sequence, payload: copyJson(payload), after, ...(stamp && { stamp }) };
-    const own = { ...content, proof: this.host.sign(signedTextOf(content)), hops: 0 };
-    const broadcast = this.store.add(own, null)!;
+    const sequence = ++this.broadcastCount;
+    const causes = this.holdBack === null ? [] : deliveredPrefixes(this.store);
+    const content = { origin, incarnation, sequence, payload: copyJson(payload), causes, ...(stamp && { stamp }) };
+    const signed = { ...content, proof: this.host.sign(signedTextOf(content)), hops: 0 };
+    const broadcast = this.store.add(signed, null)!;
     this.tree.receiveNew(broadcast, 'origin', null, []);
     this.antiEntropy.noteActivity();
     this.deliverOrHold(broadcast, 'origin');
-    return { id: idOf(broadcast) };
+    return { id: broadcastIdOf(broadcast) };
   }
 
   receive(from: NodeId, message: GossipMessage): void {
@@ -117,7 +119,7 @@ export class Gossip implements Protocol<GossipMessage> {
         this.acceptAll(from, message.how, message.broadcasts);
         return;
       case 'graft':
-        for (const part of inParts(this.store.keptOf(message.runs), ({ bytes }) => bytes))
+        for (const part of splitIntoMessages(this.store.keptIn(message.ranges), ({ bytes }) => bytes))
           this.sendBroadcasts(
             from,
             'graft',
@@ -131,10 +133,10 @@ export class Gossip implements Protocol<GossipMessage> {
       case 'digest':
         return this.antiEntropy.receiveComparison(from, message);
       case 'want':
-        return this.antiEntropy.receiveWant(from, message.runs);
+        return this.antiEntropy.receiveWant(from, message.ranges);
       case 'repair': {
-        const news = this.acceptAll(from, 'repair', message.broadcasts);
-        return this.antiEntropy.receiveRepair(from, message, news);
+        const newCount = this.acceptAll(from, 'repair', message.broadcasts);
+        return this.antiEntropy.receiveRepair(from, message, newCount);
       }
     }
   }
@@ -164,38 +166,49 @@ export class Gossip implements Protocol<GossipMessage> {
   }
 
   inspect() {
-    const { delivered, duplicates, refused, store, holdBack } = this;
-    return { delivered, duplicates, refused, ...store.size, held: holdBack?.size ?? 0 };
+    const { deliveredCount, duplicateCount, refusedCount, store, holdBack } = this;
+    return {
+      delivered: deliveredCount,
+      duplicates: duplicateCount,
+      refused: refusedCount,
+      ...store.size,
+      held: holdBack?.size ?? 0,
+    };
   }
 
   /** @returns how many of them were new */
-  private acceptAll(from: NodeId, how: Kind<'tell'>['how'] | 'repair', broadcasts: readonly SentBroadcast[]): number {
-    const newCount = broadcasts.filter((sent) => this.accept(from, how, sent)).length;
+  private acceptAll(
+    from: NodeId,
+    arrival: GossipMessageOf<'tell'>['how'] | 'repair',
+    broadcasts: readonly WireBroadcast[],
+  ): number {
+    const newCount = broadcasts.filter((wire) => this.accept(from, arrival, wire)).length;
     this.tree.flushPrunes();
     if (newCount > 0) this.antiEntropy.noteActivity();
     return newCount;
   }
 
-  private accept(from: NodeId, how: ArrivalPath, sent: SentBroadcast): boolean {
+  private accept(from: NodeId, arrival: ArrivalPath, wire: WireBroadcast): boolean {
     const { store } = this;
-    if (store.hasHeard(sent)) {
-      this.duplicates += 1;
-      if (how === 'eager') this.tree.receiveDuplicate(store.get(sent), sent, from);
+    if (store.hasSeen(wire)) {
+      this.duplicateCount += 1;
+      if (arrival === 'eager') this.tree.receiveDuplicate(store.get(wire), wire, from);
       return false;
     }
-    const { told: _told, ...rest } = sent;
-    const copy = { ...rest, hops: Math.min(sent.hops + 1, MAX_HOPS) };
-    // The link proves who its origin is, and checking a signature takes milliseconds.
-    const isDirect = from === sent.origin;
+    const { sentTo: _told, ...fields } = wire;
+    const copy = { ...fields, hops: Math.min(wire.hops + 1, MAX_HOPS) };
+    // If it comes straight from its origin, the link proves who sent it. That saves the milliseconds of a signature
+    // check.
+    const isDirect = from === wire.origin;
     const isAuthentic =
-      !store.isOwn(sent) && (isDirect || this.host.hasSigned(sent.origin, signedTextOf(sent), sent.proof));
-    const broadcast = isAuthentic ? store.add(copy, how === 'repair' ? null : from, !isDirect) : null;
+      !store.isOwn(wire) && (isDirect || this.host.hasSigned(wire.origin, signedTextOf(wire), wire.proof));
+    const broadcast = isAuthentic ? store.add(copy, arrival === 'repair' ? null : from, !isDirect) : null;
     if (broadcast === null) {
-      this.refused += 1;
+      this.refusedCount += 1;
       return false;
     }
-    this.tree.receiveNew(broadcast, how, from, sent.told);
-    this.deliverOrHold(broadcast, how);
+    this.tree.receiveNew(broadcast, arrival, from, wire.sentTo);
+    this.deliverOrHold(broadcast, arrival);
     return true;
   }
 
@@ -203,61 +216,61 @@ export class Gossip implements Protocol<GossipMessage> {
   private push(broadcast: Broadcast, to: readonly NodeId[], announcedRecipients: readonly NodeId[]): void {
     if (to.length === 0) return;
     const { bytes } = broadcast;
-    if (this.queue.reduce((sum, queued) => sum + queued.bytes, bytes) > MAX_BATCH_BYTES) this.flushPushes();
-    this.queue.push({ sent: toWire(broadcast, announcedRecipients), bytes, to });
-    const wait = this.lastPushAt + PUSH_GAP_MS - this.host.monotonic();
-    if (wait <= 0) this.flushPushes();
-    else this.cancelPushTimer ??= this.host.after(wait, () => this.flushPushes());
+    if (this.pushQueue.reduce((sum, queued) => sum + queued.bytes, bytes) > MAX_BATCH_BYTES) this.flushPushes();
+    this.pushQueue.push({ wire: toWire(broadcast, announcedRecipients), bytes, to });
+    const waitMs = this.lastPushAt + PUSH_GAP_MS - this.host.monotonic();
+    if (waitMs <= 0) this.flushPushes();
+    else this.cancelPushTimer ??= this.host.after(waitMs, () => this.flushPushes());
   }
 
   private flushPushes(): void {
-    const { queue } = this;
-    this.queue = [];
+    const { pushQueue } = this;
+    this.pushQueue = [];
     this.lastPushAt = this.host.monotonic();
     this.cancelPushTimer?.();
     this.cancelPushTimer = null;
-    for (const id of new Set(queue.flatMap(({ to }) => to)))
-      for (const part of inParts(
-        queue.filter(({ to }) => to.includes(id)),
+    for (const id of new Set(pushQueue.flatMap(({ to }) => to)))
+      for (const part of splitIntoMessages(
+        pushQueue.filter(({ to }) => to.includes(id)),
         ({ bytes }) => bytes,
       ))
         this.sendBroadcasts(
           id,
           'eager',
-          part.map(({ sent }) => sent),
+          part.map(({ wire }) => wire),
         );
   }
 
-  private sendBroadcasts(to: NodeId, how: Kind<'tell'>['how'], broadcasts: SentBroadcast[]): void {
-    this.host.send(to, { type: 'tell', how, broadcasts });
+  private sendBroadcasts(to: NodeId, arrival: GossipMessageOf<'tell'>['how'], broadcasts: WireBroadcast[]): void {
+    this.host.send(to, { type: 'tell', how: arrival, broadcasts });
   }
 
-  private deliverOrHold(broadcast: Broadcast, by: ArrivalPath): void {
-    if (this.holdBack === null) this.deliver(broadcast, by, { heldMs: 0, outOfOrder: false });
-    else this.holdBack.take(broadcast, by);
+  private deliverOrHold(broadcast: Broadcast, arrival: ArrivalPath): void {
+    if (this.holdBack === null) this.deliver(broadcast, arrival, { heldMs: 0, outOfOrder: false });
+    else this.holdBack.add(broadcast, arrival);
   }
 
-  private deliver(broadcast: Broadcast, by: ArrivalPath, waited: HoldBackResult): void {
+  private deliver(broadcast: Broadcast, arrival: ArrivalPath, holdBackResult: HoldBackResult): void {
     const { origin: from, sequence, hops, payload, stamp } = broadcast;
-    const id = idOf(broadcast);
-    const { heldMs, outOfOrder } = waited;
-    this.delivered += 1;
+    const id = broadcastIdOf(broadcast);
+    const { heldMs, outOfOrder } = holdBackResult;
+    this.deliveredCount += 1;
     this.store.source(broadcast)?.delivered.add(sequence);
-    this.host.record('deliver', { id, from, hops, by, heldMs });
+    this.host.record('deliver', { id, from, hops, by: arrival, heldMs });
     if (outOfOrder) this.host.record('overdue', { id, from, heldMs });
-    for (const listener of this.listeners) listener({ id, from, payload, stamp, hops, by, ...waited });
+    for (const listener of this.listeners) listener({ id, from, payload, stamp, hops, arrival, ...holdBackResult });
   }
 }
 
-interface Queued {
-  readonly sent: SentBroadcast;
+interface QueuedPush {
+  readonly wire: WireBroadcast;
   readonly bytes: number;
   readonly to: readonly NodeId[];
 }
 
 export const gossip: ProtocolDefinition<GossipMessage, Gossip> = {
   name: 'gossip',
-  version: 8,
+  version: 9,
   schema: gossipSchema,
   lane: 'stream',
   create: (host) => new Gossip(host),

@@ -4,23 +4,23 @@ import type { ArrivalPath } from './causal.ts';
 import { EagerLinks } from './eager-links.ts';
 import {
   MAX_HOPS,
-  MAX_RUNS,
+  MAX_RANGES,
   type GossipMessage,
-  type Kind,
+  type GossipMessageOf,
   type BroadcastRef,
-  type SourceRun,
-  type SentBroadcast,
+  type SourceRange,
+  type WireBroadcast,
 } from './messages.ts';
-import { idOf, runsOfAll, type Broadcast, type BroadcastStore } from './store.ts';
+import { broadcastIdOf, toSourceRanges, type Broadcast, type BroadcastStore } from './store.ts';
 
 /**
- * Plumtree. Broadcasts go on over the eager links of their origin's tree (`eager-links.ts`). The other links are lazy:
- * they carry hints (HAVE), and a node that misses what a hint names takes that link into the tree (GRAFT). TREE-1 to
- * TREE-11 are in README.md.
+ * Plumtree (Leitão, Pereira and Rodrigues, 2007). A broadcast is pushed over the eager links of its origin's spanning
+ * tree (`eager-links.ts`). The other links are lazy: they only carry hints (IHAVE), which name broadcasts by ranges of
+ * sequence numbers. A node that lacks a hinted broadcast asks for it, and so takes that link into the tree (GRAFT).
  */
 
 /** Hints are batched for this long. An eager copy has usually arrived by then. */
-export const HAVE_AFTER_MS: Milliseconds = 500;
+export const HINT_AFTER_MS: Milliseconds = 500;
 
 /**
  * How many broadcasts may wait for a hint: more than a burst brings in half a second. Anti-entropy repairs any further
@@ -38,10 +38,10 @@ export const NEXT_GRAFT_AFTER_MS: Milliseconds = 1_000;
 const MAX_WANTED = 1_024;
 
 /** A broadcast that a hint has named, and that hasn't arrived. */
-interface Wanted extends BroadcastRef {
+interface WantedBroadcast extends BroadcastRef {
   dueAt: Milliseconds;
   /** The neighbours that have hinted at it, and haven't been asked for it yet. */
-  readonly from: NodeId[];
+  readonly hintedBy: NodeId[];
 }
 
 interface TreeContext {
@@ -50,17 +50,20 @@ interface TreeContext {
   /** Sends a broadcast eagerly. `announcedRecipients` goes into the message, to tell the receivers who else gets it. */
   readonly push: (broadcast: Broadcast, to: readonly NodeId[], announcedRecipients: readonly NodeId[]) => void;
   /** Whether anti-entropy repairs what the trees miss. */
-  readonly isBackedUp: () => boolean;
+  readonly hasAntiEntropy: () => boolean;
 }
 
 export class Plumtree {
   private readonly context: TreeContext;
   readonly links: EagerLinks;
+  /** The broadcasts that the next hints will name. */
   private unhinted: Broadcast[] = [];
+  /** Picks the neighbour for the next hint, round robin. */
   private hintTurn = 0;
-  private cancelHint: Cancel | null = null;
-  private readonly wanted = new Map<string, Wanted>();
-  private cancelAsking: Cancel | null = null;
+  private cancelHintTimer: Cancel | null = null;
+  /** By broadcast id. */
+  private readonly wanted = new Map<string, WantedBroadcast>();
+  private cancelGraftTimer: Cancel | null = null;
 
   constructor(context: TreeContext) {
     this.context = context;
@@ -68,19 +71,23 @@ export class Plumtree {
   }
 
   /** Handles a new broadcast. `from` sent it (null if it's this node's own), and pushed it to `recipients` as well. */
-  receiveNew(broadcast: Broadcast, how: ArrivalPath, from: NodeId | null, recipients: readonly NodeId[]): void {
-    this.wanted.delete(idOf(broadcast));
+  receiveNew(broadcast: Broadcast, arrival: ArrivalPath, from: NodeId | null, recipients: readonly NodeId[]): void {
+    this.wanted.delete(broadcastIdOf(broadcast));
     // A repaired broadcast isn't pushed on. The neighbours get it by anti-entropy too, so a push would mostly be a
     // duplicate.
-    if (how === 'repair') return;
-    const { to, announced } = this.links.route(broadcast.origin, from, recipients);
-    this.context.push(broadcast, to, announced);
+    if (arrival === 'repair') return;
+    const { to, announcedRecipients } = this.links.route(broadcast.origin, from, recipients);
+    this.context.push(broadcast, to, announcedRecipients);
     if (this.links.lazyPeers(broadcast.origin).size > 0) this.hintSoon(broadcast);
   }
 
-  /** An eager copy of a known broadcast. @param kept the first copy, if it is still kept */
-  receiveDuplicate(kept: Broadcast | undefined, copy: SentBroadcast, from: NodeId): void {
-    this.links.receiveDuplicate(copy.origin, kept, from, Math.min(copy.hops + 1, MAX_HOPS));
+  /**
+   * Handles a pushed copy of a broadcast that this node has seen.
+   *
+   * @param firstCopy undefined if it has been evicted
+   */
+  receiveDuplicate(firstCopy: Broadcast | undefined, copy: WireBroadcast, from: NodeId): void {
+    this.links.receiveDuplicate(copy.origin, firstCopy, from, Math.min(copy.hops + 1, MAX_HOPS));
   }
 
   flushPrunes(): void {
@@ -91,8 +98,8 @@ export class Plumtree {
     }
   }
 
-  receive(from: NodeId, message: Kind<'have' | 'graft' | 'prune'>): void {
-    if (message.type === 'have') this.receiveHint(from, message.runs);
+  receive(from: NodeId, message: GossipMessageOf<'have' | 'graft' | 'prune'>): void {
+    if (message.type === 'have') this.receiveHint(from, message.ranges);
     else this.links.receive(from, message.type, message.origins);
   }
 
@@ -100,17 +107,17 @@ export class Plumtree {
     for (const [other, origins] of this.links.neighbourDown(id)) this.graft(other, origins, []);
   }
 
-  private graft(id: NodeId, origins: NodeId[], runs: SourceRun[]): void {
+  private graft(id: NodeId, origins: NodeId[], ranges: SourceRange[]): void {
     const { host } = this.context;
     this.links.noteGraft(id, origins);
-    host.send(id, { type: 'graft', origins, runs });
-    host.record('graft', { peer: id, origins: origins.length, runs: runs.length });
+    host.send(id, { type: 'graft', origins, ranges });
+    host.record('graft', { peer: id, origins: origins.length, runs: ranges.length });
   }
 
   private hintSoon(broadcast: Broadcast): void {
     if (this.unhinted.length === MAX_UNHINTED) this.unhinted.shift();
     this.unhinted.push(broadcast);
-    this.cancelHint ??= this.context.host.after(HAVE_AFTER_MS, () => this.hint());
+    this.cancelHintTimer ??= this.context.host.after(HINT_AFTER_MS, () => this.hint());
   }
 
   /**
@@ -118,31 +125,33 @@ export class Plumtree {
    * in a full mesh, all the other nodes send hints too. If anti-entropy is off, every lazy neighbour must get one.
    */
   private hint(): void {
-    const { host, isBackedUp } = this.context;
+    const { host, hasAntiEntropy } = this.context;
     const { unhinted } = this;
     this.unhinted = [];
-    this.cancelHint = null;
+    this.cancelHintTimer = null;
     const neighbours = host.neighbours();
-    for (let tried = 0; tried < neighbours.length; tried++) {
+    for (let attempt = 0; attempt < neighbours.length; attempt++) {
       const id = neighbours[this.hintTurn++ % neighbours.length]!;
-      const runs = runsOfAll(unhinted.filter(({ origin, via }) => via !== id && this.links.lazyPeers(origin).has(id)));
-      if (runs.length === 0) continue;
-      host.send(id, { type: 'have', runs: runs.slice(0, MAX_RUNS) });
-      if (isBackedUp()) return;
+      const ranges = toSourceRanges(
+        unhinted.filter(({ origin, via }) => via !== id && this.links.lazyPeers(origin).has(id)),
+      );
+      if (ranges.length === 0) continue;
+      host.send(id, { type: 'have', ranges: ranges.slice(0, MAX_RANGES) });
+      if (hasAntiEntropy()) return;
     }
   }
 
-  private receiveHint(sender: NodeId, runs: readonly SourceRun[]): void {
+  private receiveHint(sender: NodeId, ranges: readonly SourceRange[]): void {
     const { store, host } = this.context;
     const dueAt = host.monotonic() + GRAFT_AFTER_MS;
-    for (const { origin, incarnation, first, last } of runs.flatMap((run) => store.lacking(run))) {
+    for (const { origin, incarnation, first, last } of ranges.flatMap((range) => store.lacking(range))) {
       for (let sequence = first; sequence <= last; sequence++) {
-        const id = idOf({ origin, incarnation, sequence });
+        const id = broadcastIdOf({ origin, incarnation, sequence });
         const wanted = this.wanted.get(id);
-        if (wanted?.from.includes(sender) === true) continue;
-        if (wanted !== undefined) wanted.from.push(sender);
+        if (wanted?.hintedBy.includes(sender) === true) continue;
+        if (wanted !== undefined) wanted.hintedBy.push(sender);
         else if (this.wanted.size === MAX_WANTED) break;
-        else this.wanted.set(id, { origin, incarnation, sequence, dueAt, from: [sender] });
+        else this.wanted.set(id, { origin, incarnation, sequence, dueAt, hintedBy: [sender] });
       }
     }
     this.graftSoon();
@@ -150,8 +159,8 @@ export class Plumtree {
 
   private graftSoon(): void {
     if (this.wanted.size === 0) return;
-    this.cancelAsking ??= this.context.host.after(GRAFT_AFTER_MS, () => {
-      this.cancelAsking = null;
+    this.cancelGraftTimer ??= this.context.host.after(GRAFT_AFTER_MS, () => {
+      this.cancelGraftTimer = null;
       this.graftWanted();
       this.graftSoon();
     });
@@ -163,18 +172,18 @@ export class Plumtree {
   private graftWanted(): void {
     const { host } = this.context;
     const now = host.monotonic();
-    const asked = new Map<NodeId, Wanted[]>();
+    const wantedByNeighbour = new Map<NodeId, WantedBroadcast[]>();
     for (const [id, wanted] of this.wanted) {
       if (wanted.dueAt > now) continue;
       wanted.dueAt = now + NEXT_GRAFT_AFTER_MS;
-      let next = wanted.from.shift();
-      while (next !== undefined && !host.neighbours().includes(next)) next = wanted.from.shift();
+      let next = wanted.hintedBy.shift();
+      while (next !== undefined && !host.neighbours().includes(next)) next = wanted.hintedBy.shift();
       if (next === undefined) this.wanted.delete(id);
-      else asked.set(next, [...(asked.get(next) ?? []), wanted]);
+      else wantedByNeighbour.set(next, [...(wantedByNeighbour.get(next) ?? []), wanted]);
     }
-    for (const [id, wanted] of asked) {
+    for (const [id, wanted] of wantedByNeighbour) {
       const origins = [...new Set(wanted.map(({ origin }) => origin))];
-      this.graft(id, origins, runsOfAll(wanted).slice(0, MAX_RUNS));
+      this.graft(id, origins, toSourceRanges(wanted).slice(0, MAX_RANGES));
     }
   }
 }

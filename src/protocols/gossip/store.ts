@@ -1,16 +1,21 @@
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import {
-  MAX_DIGEST_RUNS,
+  MAX_DIGEST_RANGES,
   MAX_SOURCES,
   type SourceDigest,
   type BroadcastRef,
-  type Past,
-  type SequenceRun,
-  type Source,
-  type SourceRun,
-  type SentBroadcast,
+  type SourcePrefix,
+  type SequenceRange,
+  type BroadcastSource,
+  type SourceRange,
+  type WireBroadcast,
 } from './messages.ts';
+
+/**
+ * What a node remembers of broadcasts. A source is one incarnation of one node (the origin), and numbers its broadcasts
+ * from 1. So the broadcasts that a node has are a few ranges of sequence numbers for each source.
+ */
 
 /**
  * How many incarnations of one origin are remembered, so that a node that keeps restarting only evicts its own
@@ -19,16 +24,16 @@ import {
 const MAX_INCARNATIONS_PER_ORIGIN = 8;
 
 /** How many broadcasts a node keeps: a quarter of an hour of a lively class, with a few broadcasts a second. */
-export const MAX_KEPT = 4_096;
+export const MAX_KEPT_BROADCASTS = 4_096;
 
-/** Enough for 127 of the largest payloads, or for `MAX_KEPT` broadcasts of 2 KiB each. */
+/** Enough for 127 of the largest payloads, or for `MAX_KEPT_BROADCASTS` broadcasts of 2 KiB each. */
 export const MAX_KEPT_BYTES = 8 * 1024 * 1024;
 
 /**
  * How long a node waits after a neighbour has said that it no longer keeps a broadcast. Another neighbour may still
  * keep the broadcast, and this is enough time to ask five.
  */
-export const GIVEN_UP_AFTER_MS: Milliseconds = 5_000;
+export const GIVE_UP_AFTER_MS: Milliseconds = 5_000;
 
 /**
  * The most gaps in one source's sequence numbers. Gaps come from lossy and broken links, and anti-entropy fills them. A
@@ -40,29 +45,32 @@ export const MAX_GAPS = 64;
 const HEADER_BYTES = 244;
 const BYTES_PER_DEPENDENCY = 32;
 
-export interface Broadcast extends Omit<SentBroadcast, 'told'> {
+/** A broadcast as this node stores it. */
+export interface Broadcast extends Omit<WireBroadcast, 'sentTo'> {
   /** The neighbour that pushed it; null if it came in any other way. */
   via: NodeId | null;
-  /** Whether its signature is known to be right. */
-  isChecked: boolean;
+  /** Whether its signature has been verified. That's put off if the broadcast came straight from its origin. */
+  isVerified: boolean;
   readonly bytes: number;
 }
 
-export interface SourceState extends Source {
-  /** Broadcasts that have arrived or were given up. */
-  readonly heard: SequenceSet;
-  /** The broadcasts in `heard` that aren't held back for causal order. */
+export interface SourceState extends BroadcastSource {
+  /** The broadcasts that have arrived, and those that this node has stopped waiting for. */
+  readonly seen: SequenceSet;
+  /** The broadcasts in `seen` that aren't held back for causal order. */
   readonly delivered: SequenceSet;
   /** The broadcasts themselves, by sequence number, the oldest first. */
   readonly kept: Map<number, Broadcast>;
   keptBytes: number;
-  /** A counter's value when this source was last heard, so the source with the lowest value has been silent longest. */
-  freshness: number;
+  /**
+   * The store's `activityClock` at this source's latest broadcast. The source with the lowest has been silent longest.
+   */
+  lastActivity: number;
   /**
    * The sequence number up to which a neighbour no longer keeps this source's broadcasts, and when a neighbour first
    * said so.
    */
-  lost: { upTo: number; readonly since: Milliseconds } | null;
+  reportedLoss: { upTo: number; readonly since: Milliseconds } | null;
 }
 
 /** Remembers which broadcasts a node has received, and keeps the newest ones, to send to neighbours that lack them. */
@@ -70,16 +78,18 @@ export class BroadcastStore {
   readonly self: NodeId;
   private readonly incarnation: Incarnation;
   private readonly neighbours: () => readonly NodeId[];
-  private readonly known = new Map<string, SourceState>();
+  private readonly sourcesByKey = new Map<string, SourceState>();
   /**
    * By origin, the newest incarnation that was forgotten. Broadcasts of that incarnation and of older ones are refused.
    */
-  private readonly forgotten = new Map<NodeId, Incarnation>();
-  private freshnessClock = 0;
-  private count = 0;
-  private bytes = 0;
+  private readonly forgottenUpTo = new Map<NodeId, Incarnation>();
+  private activityClock = 0;
+  private keptCount = 0;
+  private totalBytes = 0;
 
-  /** @param neighbours their broadcasts are never forgotten, however many other sources an attacker invents */
+  /**
+   * @param neighbours their current incarnations are never forgotten, however many other sources an attacker invents
+   */
   constructor(self: NodeId, incarnation: Incarnation, neighbours: () => readonly NodeId[] = () => []) {
     this.self = self;
     this.incarnation = incarnation;
@@ -87,19 +97,19 @@ export class BroadcastStore {
   }
 
   get size(): { readonly sources: number; readonly kept: number; readonly keptBytes: number } {
-    return { sources: this.known.size, kept: this.count, keptBytes: this.bytes };
+    return { sources: this.sourcesByKey.size, kept: this.keptCount, keptBytes: this.totalBytes };
   }
 
   sources(): Iterable<SourceState> {
-    return this.known.values();
+    return this.sourcesByKey.values();
   }
 
-  source(source: Source): SourceState | undefined {
-    return this.known.get(sourceKey(source));
+  source(source: BroadcastSource): SourceState | undefined {
+    return this.sourcesByKey.get(sourceKey(source));
   }
 
   /** Whether the source is this incarnation, or claims to be a later one. No other node can supply its broadcasts. */
-  isOwn({ origin, incarnation }: Source): boolean {
+  isOwn({ origin, incarnation }: BroadcastSource): boolean {
     return origin === this.self && incarnation >= this.incarnation;
   }
 
@@ -107,63 +117,64 @@ export class BroadcastStore {
     return this.source(broadcast)?.kept.get(broadcast.sequence);
   }
 
-  keptOf(runs: readonly SourceRun[]): Broadcast[] {
-    return runs.flatMap((run) =>
-      [...(this.source(run)?.kept.values() ?? [])]
-        .filter(({ sequence }) => run.first <= sequence && sequence <= run.last)
+  keptIn(ranges: readonly SourceRange[]): Broadcast[] {
+    return ranges.flatMap((range) =>
+      [...(this.source(range)?.kept.values() ?? [])]
+        .filter(({ sequence }) => range.first <= sequence && sequence <= range.last)
         .sort((a, b) => a.sequence - b.sequence),
     );
   }
 
-  hasHeard(broadcast: BroadcastRef): boolean {
-    return this.source(broadcast)?.heard.has(broadcast.sequence) ?? false;
+  hasSeen(broadcast: BroadcastRef): boolean {
+    return this.source(broadcast)?.seen.has(broadcast.sequence) ?? false;
   }
 
   /**
    * Stores a broadcast. Returns null if it isn't new, is from a forgotten incarnation, or would open one gap too many.
    */
-  add(sent: Omit<SentBroadcast, 'told'>, via: NodeId | null, isChecked = true): Broadcast | null {
-    const source = this.source(sent) ?? this.addSource(sent);
-    if (source?.heard.add(sent.sequence) !== true) return null;
-    const { payload, stamp, after } = sent;
+  add(wire: Omit<WireBroadcast, 'sentTo'>, via: NodeId | null, isVerified = true): Broadcast | null {
+    const source = this.source(wire) ?? this.addSource(wire);
+    if (source?.seen.add(wire.sequence) !== true) return null;
+    const { payload, stamp, causes } = wire;
     const contentBytes = encodedBytes(payload) + (stamp === undefined ? 0 : encodedBytes(stamp));
-    const bytes = HEADER_BYTES + contentBytes + after.length * BYTES_PER_DEPENDENCY;
-    const broadcast = { ...sent, via, isChecked, bytes };
-    source.freshness = ++this.freshnessClock;
-    source.kept.set(sent.sequence, broadcast);
+    const bytes = HEADER_BYTES + contentBytes + causes.length * BYTES_PER_DEPENDENCY;
+    const broadcast = { ...wire, via, isVerified, bytes };
+    source.lastActivity = ++this.activityClock;
+    source.kept.set(wire.sequence, broadcast);
     this.adjustTotals(source, bytes, 1);
-    while (this.count > MAX_KEPT || this.bytes > MAX_KEPT_BYTES) this.evictOne();
+    while (this.keptCount > MAX_KEPT_BROADCASTS || this.totalBytes > MAX_KEPT_BYTES) this.evictOne();
     return broadcast;
   }
 
   /**
-   * Drops a source's broadcasts whose signature is unchecked. They still count as heard, so they aren't taken again.
+   * Drops a source's broadcasts whose signature isn't verified. They still count as seen, so they aren't taken again.
    */
-  dropUnchecked(of: Source): void {
-    const source = this.source(of)!;
-    for (const { sequence, bytes, isChecked } of source.kept.values()) {
-      if (isChecked) continue;
+  dropUnverified(ref: BroadcastSource): void {
+    const source = this.source(ref)!;
+    for (const { sequence, bytes, isVerified } of source.kept.values()) {
+      if (isVerified) continue;
       source.kept.delete(sequence);
       this.adjustTotals(source, -bytes, -1);
     }
   }
 
-  /** The parts of `run` that this node lacks, and would accept from others. */
-  lacking(run: SourceRun): SourceRun[] {
-    if (this.isOwn(run)) return [];
-    const { origin, incarnation } = run;
-    const source = this.source(run);
-    if (source !== undefined) return missing(source.heard, run).map((gap) => ({ origin, incarnation, ...gap }));
-    // An unknown source is only requested if there's room for it. A hint alone mustn't evict a known source.
-    return this.known.size < MAX_SOURCES && !this.isForgotten(run) ? [run] : [];
+  /** The parts of `range` that this node lacks, and would accept from others. */
+  lacking(range: SourceRange): SourceRange[] {
+    if (this.isOwn(range)) return [];
+    const { origin, incarnation } = range;
+    const source = this.source(range);
+    if (source !== undefined) return missingRanges(source.seen, range).map((gap) => ({ origin, incarnation, ...gap }));
+    // An unknown source is only requested if there's room for it. A neighbour's mere word mustn't evict a known source.
+    return this.sourcesByKey.size < MAX_SOURCES && !this.isForgotten(range) ? [range] : [];
   }
 
+  /** The sequence numbers that this node has seen, for anti-entropy. */
   digest(): SourceDigest[] {
-    return Array.from(this.known.values(), ({ origin, incarnation, heard }) => ({
+    return Array.from(this.sourcesByKey.values(), ({ origin, incarnation, seen }) => ({
       origin,
       incarnation,
-      upTo: heard.upTo,
-      beyond: heard.beyond.slice(0, MAX_DIGEST_RUNS).map(({ first, last }) => ({ first, last })),
+      upTo: seen.upTo,
+      beyond: seen.beyond.slice(0, MAX_DIGEST_RANGES).map(({ first, last }) => ({ first, last })),
     }));
   }
 
@@ -171,11 +182,11 @@ export class BroadcastStore {
   summary(): { hash: number; count: number } {
     let hash = 0;
     let count = 0;
-    for (const [key, { heard }] of this.known) {
-      const runs = runsOf(heard);
-      if (runs.length === 0) continue;
+    for (const [key, { seen }] of this.sourcesByKey) {
+      const ranges = rangesOf(seen);
+      if (ranges.length === 0) continue;
       let mixed = hashOfText(key);
-      for (const { first, last } of runs) {
+      for (const { first, last } of ranges) {
         mixed = mix(mix(mixed, first), last);
         count += last - first + 1;
       }
@@ -185,11 +196,11 @@ export class BroadcastStore {
     return { hash, count };
   }
 
-  /** Has this node had any broadcast that a node with that digest has not? */
+  /** Whether this node has seen any broadcast that is missing from another node's digest. */
   isAheadOf(digest: readonly SourceDigest[]): boolean {
-    const theirs = new Map(digest.map((heard) => [sourceKey(heard), heard]));
-    return [...this.known].some(([key, { heard }]) =>
-      runsOf(heard).some((run) => missing(theirs.get(key) ?? NO_NUMBERS, run).length > 0),
+    const peerSources = new Map(digest.map((entry) => [sourceKey(entry), entry]));
+    return [...this.sourcesByKey].some(([key, { seen }]) =>
+      rangesOf(seen).some((range) => missingRanges(peerSources.get(key) ?? NO_NUMBERS, range).length > 0),
     );
   }
 
@@ -197,53 +208,57 @@ export class BroadcastStore {
    * Notes that a neighbour no longer keeps these broadcasts. The neighbour may lie, so this only counts for sequence
    * numbers below the newest one that this node has heard: those broadcasts must have existed.
    */
-  noteReportedLoss(past: Past, now: Milliseconds): void {
-    const source = this.source(past);
+  noteReportedLoss(prefix: SourcePrefix, now: Milliseconds): void {
+    const source = this.source(prefix);
     if (source === undefined) return;
-    const upTo = Math.min(past.upTo, source.heard.newest);
-    if (missing(source.heard, { first: 1, last: upTo }).length === 0) return;
-    source.lost ??= { upTo, since: now };
-    source.lost.upTo = Math.max(source.lost.upTo, upTo);
+    const upTo = Math.min(prefix.upTo, source.seen.newest);
+    if (missingRanges(source.seen, { first: 1, last: upTo }).length === 0) return;
+    source.reportedLoss ??= { upTo, since: now };
+    source.reportedLoss.upTo = Math.max(source.reportedLoss.upTo, upTo);
   }
 
-  /** Stops waiting for broadcasts that were reported lost, if no other neighbour has supplied them in time. */
-  giveUp(now: Milliseconds): (Source & { readonly count: number })[] {
-    return [...this.known.values()].flatMap((source) => {
-      const { origin, incarnation, heard, delivered, lost } = source;
-      if (lost === null || now - lost.since < GIVEN_UP_AFTER_MS) return [];
-      source.lost = null;
-      const gaps = missing(heard, { first: 1, last: lost.upTo });
-      for (const gap of gaps) for (const numbers of [heard, delivered]) numbers.addRun(gap);
+  /**
+   * Stops waiting for broadcasts that were reported lost, if no other neighbour has supplied them in time.
+   *
+   * @returns how many were given up, for each source
+   */
+  giveUp(now: Milliseconds): (BroadcastSource & { readonly count: number })[] {
+    return [...this.sourcesByKey.values()].flatMap((source) => {
+      const { origin, incarnation, seen, delivered, reportedLoss } = source;
+      if (reportedLoss === null || now - reportedLoss.since < GIVE_UP_AFTER_MS) return [];
+      source.reportedLoss = null;
+      const gaps = missingRanges(seen, { first: 1, last: reportedLoss.upTo });
+      for (const gap of gaps) for (const numbers of [seen, delivered]) numbers.addRange(gap);
       const count = gaps.reduce((sum, { first, last }) => sum + last - first + 1, 0);
       return count > 0 ? [{ origin, incarnation, count }] : [];
     });
   }
 
-  private isForgotten({ origin, incarnation }: Source): boolean {
-    return incarnation <= (this.forgotten.get(origin) ?? 0);
+  private isForgotten({ origin, incarnation }: BroadcastSource): boolean {
+    return incarnation <= (this.forgottenUpTo.get(origin) ?? 0);
   }
 
-  private addSource({ origin, incarnation }: Source): SourceState | undefined {
+  private addSource({ origin, incarnation }: BroadcastSource): SourceState | undefined {
     if (this.isForgotten({ origin, incarnation })) return undefined;
-    const incarnations = [...this.known.values()].filter((source) => source.origin === origin);
+    const incarnations = [...this.sourcesByKey.values()].filter((source) => source.origin === origin);
     if (incarnations.length === MAX_INCARNATIONS_PER_ORIGIN) {
       const oldest = incarnations.reduce((a, b) => (b.incarnation < a.incarnation ? b : a));
       if (incarnation < oldest.incarnation) return undefined;
       this.forget(oldest);
-    } else if (this.known.size === MAX_SOURCES) this.forgetStalest();
+    } else if (this.sourcesByKey.size === MAX_SOURCES) this.forgetStalest();
     const source: SourceState = {
       origin,
       incarnation,
       kept: new Map(),
       keptBytes: 0,
-      // Only `heard` needs a limit on its gaps. Each gap in `delivered` is a gap in `heard` or a held-back broadcast,
-      // and both of those are limited.
-      heard: new SequenceSet(),
+      // Only `seen` needs a limit on its gaps. Each gap in `delivered` is a gap in `seen` or a held-back broadcast, and
+      // both of those are limited.
+      seen: new SequenceSet(),
       delivered: new SequenceSet(Infinity),
-      freshness: ++this.freshnessClock,
-      lost: null,
+      lastActivity: ++this.activityClock,
+      reportedLoss: null,
     };
-    this.known.set(sourceKey(source), source);
+    this.sourcesByKey.set(sourceKey(source), source);
     return source;
   }
 
@@ -252,74 +267,77 @@ export class BroadcastStore {
    * There are far fewer of those than `MAX_SOURCES`, so there's always another source to forget.
    */
   private forgetStalest(): void {
-    const present = new Map([this.self, ...this.neighbours()].map((id) => [id, 0]));
-    for (const { origin, incarnation } of this.known.values())
-      if (present.has(origin)) present.set(origin, Math.max(incarnation, present.get(origin)!));
-    const others = [...this.known.values()].filter(({ origin, incarnation }) => present.get(origin) !== incarnation);
-    this.forget(others.reduce((a, b) => (b.freshness < a.freshness ? b : a)));
+    const currentIncarnations = new Map([this.self, ...this.neighbours()].map((id) => [id, 0]));
+    for (const { origin, incarnation } of this.sourcesByKey.values())
+      if (currentIncarnations.has(origin))
+        currentIncarnations.set(origin, Math.max(incarnation, currentIncarnations.get(origin)!));
+    const others = [...this.sourcesByKey.values()].filter(
+      ({ origin, incarnation }) => currentIncarnations.get(origin) !== incarnation,
+    );
+    this.forget(others.reduce((a, b) => (b.lastActivity < a.lastActivity ? b : a)));
   }
 
   private forget(source: SourceState): void {
     const { origin, incarnation, kept, keptBytes } = source;
-    this.known.delete(sourceKey(source));
+    this.sourcesByKey.delete(sourceKey(source));
     this.adjustTotals(source, -keptBytes, -kept.size);
-    const newest = Math.max(incarnation, this.forgotten.get(origin) ?? 0);
-    this.forgotten.delete(origin);
-    if (this.forgotten.size === MAX_SOURCES) this.forgotten.delete(this.forgotten.keys().next().value!);
-    this.forgotten.set(origin, newest);
+    const newest = Math.max(incarnation, this.forgottenUpTo.get(origin) ?? 0);
+    this.forgottenUpTo.delete(origin);
+    if (this.forgottenUpTo.size === MAX_SOURCES) this.forgottenUpTo.delete(this.forgottenUpTo.keys().next().value!);
+    this.forgottenUpTo.set(origin, newest);
   }
 
   /** Evicts the oldest broadcast of the largest source, so a node that floods the room evicts its own first. */
   private evictOne(): void {
-    const usage = ({ kept, keptBytes }: SourceState) => (this.bytes > MAX_KEPT_BYTES ? keptBytes : kept.size);
-    const largest = [...this.known.values()].reduce((a, b) => (usage(b) > usage(a) ? b : a));
+    const usage = ({ kept, keptBytes }: SourceState) => (this.totalBytes > MAX_KEPT_BYTES ? keptBytes : kept.size);
+    const largest = [...this.sourcesByKey.values()].reduce((a, b) => (usage(b) > usage(a) ? b : a));
     const oldest = largest.kept.values().next().value!;
     largest.kept.delete(oldest.sequence);
     this.adjustTotals(largest, -oldest.bytes, -1);
   }
 
-  private adjustTotals(source: SourceState, bytes: number, broadcasts: number): void {
-    source.keptBytes += bytes;
-    this.bytes += bytes;
-    this.count += broadcasts;
+  private adjustTotals(source: SourceState, bytesChange: number, countChange: number): void {
+    source.keptBytes += bytesChange;
+    this.totalBytes += bytesChange;
+    this.keptCount += countChange;
   }
 }
 
 /** @param announcedRecipients all neighbours that get this push. Empty if they're the same as for the last push */
-export function toWire(broadcast: Broadcast, announcedRecipients: readonly NodeId[] = []): SentBroadcast {
-  const { via: _via, isChecked: _isChecked, bytes: _bytes, ...rest } = broadcast;
-  return { ...rest, told: [...announcedRecipients] };
+export function toWire(broadcast: Broadcast, announcedRecipients: readonly NodeId[] = []): WireBroadcast {
+  const { via: _via, isVerified: _isChecked, bytes: _bytes, ...rest } = broadcast;
+  return { ...rest, sentTo: [...announcedRecipients] };
 }
 
 /** The text that a broadcast's origin signs, since others may forward it. */
-export function signedTextOf(content: BroadcastRef & Pick<SentBroadcast, 'payload' | 'stamp' | 'after'>): string {
-  const after = content.after.map((past) => `${sourceKey(past)}.${past.upTo}`);
+export function signedTextOf(content: BroadcastRef & Pick<WireBroadcast, 'payload' | 'stamp' | 'causes'>): string {
+  const after = content.causes.map((prefix) => `${sourceKey(prefix)}.${prefix.upTo}`);
   const stamp = content.stamp === undefined ? '' : ` stamped ${JSON.stringify([content.stamp])}`;
-  return `${idOf(content)} after ${after.join(',')}${stamp}: ${JSON.stringify(content.payload)}`;
+  return `${broadcastIdOf(content)} after ${after.join(',')}${stamp}: ${JSON.stringify(content.payload)}`;
 }
 
-export function sourceKey({ origin, incarnation }: Source): string {
+export function sourceKey({ origin, incarnation }: BroadcastSource): string {
   return `${origin}.${incarnation}`;
 }
 
 /** A broadcast's id, which is unique in the room, even across restarts. */
-export function idOf(broadcast: BroadcastRef): string {
+export function broadcastIdOf(broadcast: BroadcastRef): string {
   return `${sourceKey(broadcast)}.${broadcast.sequence}`;
 }
 
-/** All numbers from 1 to `upTo`, and the runs beyond it. */
-interface NumberRuns {
+/** All numbers from 1 to `upTo`, and the ranges beyond it. */
+interface NumberRanges {
   readonly upTo: number;
-  /** In ascending order, with a gap between any two runs. */
-  readonly beyond: readonly SequenceRun[];
+  /** In ascending order, with a gap between any two ranges. */
+  readonly beyond: readonly SequenceRange[];
 }
 
-export const NO_NUMBERS: NumberRuns = { upTo: 0, beyond: [] };
+export const NO_NUMBERS: NumberRanges = { upTo: 0, beyond: [] };
 
-/** A set of sequence numbers, stored as runs. */
-export class SequenceSet implements NumberRuns {
+/** A set of sequence numbers, stored as ranges. */
+export class SequenceSet implements NumberRanges {
   upTo = 0;
-  readonly beyond: SequenceRun[] = [];
+  readonly beyond: SequenceRange[] = [];
   private readonly maxGaps: number;
 
   constructor(maxGaps = MAX_GAPS) {
@@ -331,53 +349,54 @@ export class SequenceSet implements NumberRuns {
   }
 
   has(number: number): boolean {
-    return missing(this, { first: number, last: number }).length === 0;
+    return missingRanges(this, { first: number, last: number }).length === 0;
   }
 
-  /** False, and nothing changes, if that would open one gap too many. */
+  /** Returns false, and changes nothing, if the number would open more than `maxGaps` gaps. */
   add(number: number): boolean {
-    return this.addRun({ first: number, last: number });
+    return this.addRange({ first: number, last: number });
   }
 
-  addRun(run: SequenceRun): boolean {
-    const { beyond: runs } = this;
-    // The new run touches the runs from `at` to `end`: mostly none, or the last one.
-    let at = runs.length;
-    while (at > 0 && runs[at - 1]!.last >= run.first - 1) at -= 1;
-    let end = at;
-    while (end < runs.length && runs[end]!.first <= run.last + 1) end += 1;
-    if (run.first <= this.upTo + 1) {
-      this.upTo = Math.max(this.upTo, run.last, runs[end - 1]?.last ?? 0);
-      runs.splice(0, end);
+  addRange(range: SequenceRange): boolean {
+    const { beyond: ranges } = this;
+    // The new range overlaps or adjoins those from `start` up to, but not including, `end`: mostly none, or the last
+    // one.
+    let start = ranges.length;
+    while (start > 0 && ranges[start - 1]!.last >= range.first - 1) start -= 1;
+    let end = start;
+    while (end < ranges.length && ranges[end]!.first <= range.last + 1) end += 1;
+    if (range.first <= this.upTo + 1) {
+      this.upTo = Math.max(this.upTo, range.last, ranges[end - 1]?.last ?? 0);
+      ranges.splice(0, end);
       return true;
     }
-    if (at === end && runs.length === this.maxGaps) return false;
-    const first = Math.min(run.first, runs[at]?.first ?? Infinity);
-    const last = Math.max(run.last, at === end ? 0 : runs[end - 1]!.last);
-    runs.splice(at, end - at, { first, last });
+    if (start === end && ranges.length === this.maxGaps) return false;
+    const first = Math.min(range.first, ranges[start]?.first ?? Infinity);
+    const last = Math.max(range.last, start === end ? 0 : ranges[end - 1]!.last);
+    ranges.splice(start, end - start, { first, last });
     return true;
   }
 }
 
-/** The parts of `run` that are not in a set. */
-export function missing({ upTo, beyond }: NumberRuns, { first, last }: SequenceRun): SequenceRun[] {
-  const gaps: SequenceRun[] = [];
+/** The parts of a range (the second argument) that are not in a set (the first). */
+export function missingRanges({ upTo, beyond }: NumberRanges, { first, last }: SequenceRange): SequenceRange[] {
+  const gaps: SequenceRange[] = [];
   let next = Math.max(first, upTo + 1);
-  for (const run of beyond) {
-    if (next > last || run.first > last) break;
-    if (run.first > next) gaps.push({ first: next, last: run.first - 1 });
-    next = Math.max(next, run.last + 1);
+  for (const range of beyond) {
+    if (next > last || range.first > last) break;
+    if (range.first > next) gaps.push({ first: next, last: range.first - 1 });
+    next = Math.max(next, range.last + 1);
   }
   if (next <= last) gaps.push({ first: next, last });
   return gaps;
 }
 
-export function runsOf({ upTo, beyond }: NumberRuns): readonly SequenceRun[] {
+export function rangesOf({ upTo, beyond }: NumberRanges): readonly SequenceRange[] {
   return upTo === 0 ? beyond : [{ first: 1, last: upTo }, ...beyond];
 }
 
-export function runsOfAll(broadcasts: Iterable<BroadcastRef>): SourceRun[] {
-  const sources = new Map<string, Source & { readonly numbers: SequenceSet }>();
+export function toSourceRanges(broadcasts: Iterable<BroadcastRef>): SourceRange[] {
+  const sources = new Map<string, BroadcastSource & { readonly numbers: SequenceSet }>();
   for (const { origin, incarnation, sequence } of broadcasts) {
     const key = sourceKey({ origin, incarnation });
     const source = sources.get(key) ?? { origin, incarnation, numbers: new SequenceSet(Infinity) };
@@ -385,16 +404,18 @@ export function runsOfAll(broadcasts: Iterable<BroadcastRef>): SourceRun[] {
     source.numbers.add(sequence);
   }
   return [...sources.values()].flatMap(({ origin, incarnation, numbers }) =>
-    runsOf(numbers).map((run) => ({ origin, incarnation, ...run })),
+    rangesOf(numbers).map((range) => ({ origin, incarnation, ...range })),
   );
 }
 
+/** FNV-1a. */
 function hashOfText(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return hash;
 }
 
+/** Adds a number to a hash, by multiplying and shifting. It's not cryptographic. */
 function mix(hash: number, number: number): number {
   const mixed = Math.imul(hash ^ number, 0x21f0aaad);
   return Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97) ^ (mixed >>> 13);

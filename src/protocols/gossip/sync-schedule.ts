@@ -4,44 +4,44 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 /** Periods are longer by up to this share, so that nodes don't fall into step. */
 const JITTER = 0.1;
 
-/** Says when a node syncs next, and with which neighbour. */
+/** The timer of anti-entropy: says when a node next syncs with a neighbour, and with which. */
 export class SyncSchedule {
   /** The neighbour of the last sync. The caller sets it, and `pickPartner` avoids it. */
   lastPartner: NodeId | null = null;
   private readonly host: Host<never>;
   private readonly sync: () => Milliseconds;
-  private nextAt: Milliseconds = Infinity;
-  private cancel: Cancel | null = null;
+  private nextSyncAt: Milliseconds = Infinity;
+  private cancelTimer: Cancel | null = null;
 
-  /** @param sync syncs, and returns the time until the next round */
+  /** @param sync starts one sync, and returns the time until the next */
   constructor(host: Host<never>, sync: () => Milliseconds) {
     this.host = host;
     this.sync = sync;
   }
 
   get isRunning(): boolean {
-    return this.cancel !== null;
+    return this.cancelTimer !== null;
   }
 
-  start(delay: Milliseconds): void {
-    this.cancel?.();
-    const wait = delay * (1 + JITTER * this.host.random());
-    this.nextAt = this.host.monotonic() + wait;
-    this.cancel = this.host.after(wait, () => this.start(this.sync()));
+  start(delayMs: Milliseconds): void {
+    this.cancelTimer?.();
+    const waitMs = delayMs * (1 + JITTER * this.host.random());
+    this.nextSyncAt = this.host.monotonic() + waitMs;
+    this.cancelTimer = this.host.after(waitMs, () => this.start(this.sync()));
   }
 
   stop(): void {
-    this.cancel?.();
-    this.cancel = null;
-    this.nextAt = Infinity;
+    this.cancelTimer?.();
+    this.cancelTimer = null;
+    this.nextSyncAt = Infinity;
   }
 
-  /** The next round comes after this time, if it isn't earlier anyway. */
-  bringForward(delay: Milliseconds): void {
-    if (this.isRunning && this.host.monotonic() + delay * (1 + JITTER) < this.nextAt) this.start(delay);
+  /** Moves the next sync forward to `delayMs` from now, unless it's due earlier anyway. */
+  bringForward(delayMs: Milliseconds): void {
+    if (this.isRunning && this.host.monotonic() + delayMs * (1 + JITTER) < this.nextSyncAt) this.start(delayMs);
   }
 
-  /** Any neighbour but the last one, if there are others. */
+  /** A random eligible neighbour. It's only `lastPartner` if there is no other. */
   pickPartner(isEligible: (id: NodeId) => boolean = () => true): NodeId | undefined {
     const neighbours = this.host.neighbours().filter(isEligible);
     const others = neighbours.length > 1 ? neighbours.filter((id) => id !== this.lastPartner) : neighbours;

@@ -1,14 +1,21 @@
 import { naturalLog } from '../../node/network/distribution.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Roster, type Peer, type OwnStatus } from './peer.ts';
-import { isSigned, MAX_ACCUSERS, MAX_CLAIMS, outranks, type Claim, type MemberState } from './messages.ts';
+import { isSigned, MAX_ACCUSERS, MAX_CLAIMS, outranks, type MemberClaim, type MemberState } from './messages.ts';
 
 /**
- * Nodes without a link only know each other through gossip, which neighbours repeat every second. If nobody saw a node
- * die, that news just stops, and is stale after this long. Even a line of nodes passes news on in half of this time.
+ * The state machine of the SWIM failure detector: alive, suspect, dead. A claim is what one node tells another about a
+ * third, and a suspect can refute an accusation with a newer claim that `outranks` it. `roster.slowdown` stretches all
+ * timeouts in a large class.
  */
-export function staleAfterMs(nodes: number): Milliseconds {
-  return Math.min(Math.max(nodes * 1_000, MIN_STALE_MS), MAX_STALE_MS);
+
+/**
+ * After how long without news a node is suspected, if there is no link to it. Such nodes only know each other through
+ * gossip, which neighbours exchange every second. If nobody saw a node die, the news of it just stops. Even a line of
+ * nodes passes news on in half of this time.
+ */
+export function staleAfterMs(nodeCount: number): Milliseconds {
+  return Math.min(Math.max(nodeCount * 1_000, MIN_STALE_MS), MAX_STALE_MS);
 }
 
 const MIN_STALE_MS: Milliseconds = 8_000;
@@ -18,8 +25,9 @@ export const MAX_STALE_MS: Milliseconds = 30_000;
  * If a node has refuted a suspicion through others but is still silent here, only the link is bad. This node then waits
  * this long before it suspects it again.
  */
-export const DOUBT_AGAIN_MS: Milliseconds = 10_000;
+export const SUSPECT_AGAIN_MS: Milliseconds = 10_000;
 
+/** Why a node is in a state that this node has learned from a claim, in words for a student. */
 const REASONS: { readonly [State in MemberState]: string } = {
   alive: 'it contradicted its suspicion',
   suspect: 'others suspect it',
@@ -34,22 +42,22 @@ export class Beliefs {
   readonly roster = new Roster();
   readonly updates = new UpdateQueue();
   private readonly self: NodeId;
-  private readonly own: OwnStatus;
+  private readonly ownStatus: OwnStatus;
   private readonly now: () => Milliseconds;
-  /** A node's state has changed, according to `by`. */
-  private readonly onChange: (member: Peer, by: NodeId) => void;
+  /** Called when a peer's state may have changed. `source` is the node whose word it is. */
+  private readonly onChange: (member: Peer, source: NodeId) => void;
   /** Probes a member that others accuse. If it doesn't answer this node either, `acceptAccusation` must be called. */
   private readonly verifyAccusation: (member: Peer) => void;
 
   constructor(
     self: NodeId,
-    own: OwnStatus,
+    ownStatus: OwnStatus,
     now: Beliefs['now'],
     onChange: Beliefs['onChange'],
     verifyAccusation: Beliefs['verifyAccusation'],
   ) {
     this.self = self;
-    this.own = own;
+    this.ownStatus = ownStatus;
     this.now = now;
     this.onChange = onChange;
     this.verifyAccusation = verifyAccusation;
@@ -57,36 +65,36 @@ export class Beliefs {
 
   /** Whether this node has a link to every living node that it knows. */
   get isFullyLinked(): boolean {
-    for (const member of this.roster) if (!member.gone && !member.linked) return false;
+    for (const member of this.roster) if (!member.isDead && !member.isLinked) return false;
     return true;
   }
 
   /** A link has opened. If that node was declared dead, it has to refute that itself. */
   linkOpened(id: NodeId): Peer {
-    const known = this.roster.get(id);
-    const member = known ?? this.roster.addNeighbour(id, 'its link opened', this.now());
-    member.linked = true;
-    member.serverSawGoneAt = null;
-    member.freshAt = this.now();
+    const existing = this.roster.get(id);
+    const member = existing ?? this.roster.addNeighbour(id, 'its link opened', this.now());
+    member.isLinked = true;
+    member.disconnectedAt = null;
+    member.heardByAnyAt = this.now();
     member.lastContactAt = this.now();
     member.isSilent = false;
-    if (known === undefined) this.announce(member, this.self);
+    if (existing === undefined) this.announce(member, this.self);
     return member;
   }
 
-  /** @param why the reason to suspect that node; null if the link was closed on purpose */
-  linkClosed(id: NodeId, why: string | null): void {
+  /** @param reason the reason to suspect that node; null if the link was closed on purpose */
+  linkClosed(id: NodeId, reason: string | null): void {
     const member = this.roster.get(id);
     if (member === undefined) return;
-    member.linked = false;
+    member.isLinked = false;
     member.rttMs = null;
     member.unverifiedClaim = null;
-    if (why !== null) this.noteSilence(member, why);
+    if (reason !== null) this.noteSilence(member, reason);
   }
 
-  heard(member: Peer): void {
+  recordContact(member: Peer): void {
     member.heardAt = this.now();
-    member.freshAt = this.now();
+    member.heardByAnyAt = this.now();
     member.lastContactAt = this.now();
     member.unverifiedClaim = null;
     member.isSilent = false;
@@ -96,25 +104,26 @@ export class Beliefs {
     const member = this.roster.get(id);
     if (rttMs === null || member === undefined) return;
     member.rttMs = rttMs;
-    member.rttAt = this.now();
+    member.rttMeasuredAt = this.now();
   }
 
-  learn(claim: Claim, from: NodeId): void {
+  /** Merges a claim about another node, which the neighbour `from` has sent. */
+  learn(claim: MemberClaim, from: NodeId): void {
     const now = this.now();
     const heardAt = now - claim.heardMs;
-    const known = this.roster.get(claim.id);
-    const member = known ?? this.meet(claim, heardAt);
+    const existing = this.roster.get(claim.id);
+    const member = existing ?? this.addFromClaim(claim, heardAt);
     if (member === undefined) return;
-    if (claim.incarnation >= member.incarnation) member.freshAt = Math.max(member.freshAt, heardAt);
+    if (claim.incarnation >= member.incarnation) member.heardByAnyAt = Math.max(member.heardByAnyAt, heardAt);
     if (outranks(claim, member)) {
-      if (!member.linked || member.state !== 'alive' || saysAlive(claim)) {
+      if (!member.isLinked || member.state !== 'alive' || isSelfReported(claim)) {
         return this.adopt(member, claim, from);
       }
       // This node has a link to the accused, so it probes that node before it believes the accusation.
       if (member.unverifiedClaim !== null && !outranks(claim, member.unverifiedClaim.claim)) return;
       member.unverifiedClaim = { claim, from };
       this.verifyAccusation(member);
-    } else if (known === undefined) this.announce(member, from);
+    } else if (existing === undefined) this.announce(member, from);
     else if (!outranks(member, claim)) this.confirm(member, claim.by);
   }
 
@@ -129,17 +138,18 @@ export class Beliefs {
   }
 
   /**
-   * This node gets no answer from a member, and suspects it. If the server saw it disconnect, too, it's declared dead.
+   * This node gets no answer from a peer, and suspects it. If the signalling server saw it disconnect, too, it's
+   * declared dead.
    */
   noteSilence(member: Peer, reason: string): void {
-    if (member.gone) return;
+    if (member.isDead) return;
     member.isSilent = true;
-    if (member.serverSawGoneAt !== null) {
+    if (member.disconnectedAt !== null) {
       return this.conclude(member, 'dead', `${reason}; and the server saw it go`);
     }
     const { heardAt, refutedAt } = member;
-    const vouchedFor = refutedAt !== null && (heardAt ?? -Infinity) < refutedAt;
-    if (vouchedFor && this.now() - refutedAt < DOUBT_AGAIN_MS) return;
+    const hasRefutedViaOthers = refutedAt !== null && (heardAt ?? -Infinity) < refutedAt;
+    if (hasRefutedViaOthers && this.now() - refutedAt < SUSPECT_AGAIN_MS) return;
     if (member.state === 'suspect') this.confirm(member, [this.self]);
     else this.conclude(member, 'suspect', reason);
   }
@@ -147,18 +157,18 @@ export class Beliefs {
   /** Declares suspects dead that didn't refute in time, and suspects nodes of which there's no news. */
   checkTimeouts(): void {
     const now = this.now();
-    const staleAfter = staleAfterMs(this.roster.living) * this.roster.slowdown;
+    const maxSilenceMs = staleAfterMs(this.roster.livingCount) * this.roster.slowdown;
     for (const member of this.roster) {
-      if (member.state === 'suspect' && member.suspectedFor(now) >= this.suspicionTimeoutMs(member)) {
-        const waited = inSeconds(member.suspectedFor(now));
-        this.conclude(member, 'dead', `it did not contradict its suspicion within ${waited}`);
+      if (member.state === 'suspect' && member.suspectedMs(now) >= this.suspicionTimeoutMs(member)) {
+        const duration = formatSeconds(member.suspectedMs(now));
+        this.conclude(member, 'dead', `it did not contradict its suspicion within ${duration}`);
       } else if (
         member.state === 'alive' &&
-        !member.linked &&
-        this.own.state !== 'left' &&
-        now - member.freshAt >= staleAfter
+        !member.isLinked &&
+        this.ownStatus.state !== 'left' &&
+        now - member.heardByAnyAt >= maxSilenceMs
       ) {
-        this.noteSilence(member, `nobody has heard it for ${inSeconds(now - member.freshAt)}`);
+        this.noteSilence(member, `nobody has heard it for ${formatSeconds(now - member.heardByAnyAt)}`);
       }
     }
   }
@@ -167,69 +177,73 @@ export class Beliefs {
   discountPause(gapMs: Milliseconds): void {
     for (const member of this.roster) {
       if (member.state === 'suspect') member.pausedMs += gapMs;
-      if (!member.gone) member.freshAt += gapMs;
+      if (!member.isDead) member.heardByAnyAt += gapMs;
     }
   }
 
+  /** The nodes whose state goes into the next message. One slot stays free for an accusation of the receiver. */
   takeUpdates(): readonly NodeId[] {
     return this.updates.take(MAX_CLAIMS - 1, this.roster.size + 1);
   }
 
-  /** Any accusation of the receiver, and updates about others. */
-  claimsFor(to: NodeId, updates: readonly NodeId[]): Claim[] {
+  /**
+   * The claims for a message to this node: any accusation of it, so that it can refute that, and those about `updates`.
+   */
+  claimsFor(to: NodeId, updates: readonly NodeId[]): MemberClaim[] {
     const now = this.now();
     const receiver = this.roster.get(to);
-    const accusation = receiver?.state === 'alive' ? receiver.unverifiedClaim?.claim : receiver?.claim(now);
-    const others = updates.flatMap((id) => (id === to ? [] : (this.roster.get(id)?.claim(now) ?? [])));
+    const accusation = receiver?.state === 'alive' ? receiver.unverifiedClaim?.claim : receiver?.toClaim(now);
+    const others = updates.flatMap((id) => (id === to ? [] : (this.roster.get(id)?.toClaim(now) ?? [])));
     return accusation === undefined ? others : [accusation, ...others];
   }
 
-  rows(): readonly Claim[] {
+  allClaims(): readonly MemberClaim[] {
     const now = this.now();
-    return [...this.roster].map((member) => member.claim(now));
+    return [...this.roster].map((member) => member.toClaim(now));
   }
 
-  private meet(claim: Claim, heardAt: Milliseconds): Peer | undefined {
+  private addFromClaim(claim: MemberClaim, heardAt: Milliseconds): Peer | undefined {
     const isGone = claim.state === 'dead' || claim.state === 'left';
     if (!isGone && claim.heardMs >= MAX_STALE_MS) return undefined;
     return this.roster.addFromGossip(claim.id, 'others told of it', this.now(), heardAt);
   }
 
-  private adopt(member: Peer, claim: Claim, from: NodeId): void {
+  private adopt(member: Peer, claim: MemberClaim, from: NodeId): void {
     const { state, incarnation, refutations, by } = claim;
-    const reborn = incarnation > member.incarnation && member.incarnation > 0;
-    const isCorrected = isSigned(claim) && !isSigned(member);
-    const hasAdvanced = incarnation > member.incarnation || refutations > member.refutations || isCorrected;
-    if (hasAdvanced) member.serverSawGoneAt = null;
+    const hasRestarted = incarnation > member.incarnation && member.incarnation > 0;
+    const isNewlySigned = isSigned(claim) && !isSigned(member);
+    const hasAdvanced = incarnation > member.incarnation || refutations > member.refutations || isNewlySigned;
+    if (hasAdvanced) member.disconnectedAt = null;
     if (state === 'alive' && member.state !== 'alive') {
       member.refutedAt = this.now();
       member.isSilent = false;
     }
     // A suspicion after more refutations is a new one, so the suspect gets its full time again.
-    if (state !== member.state || reborn || (hasAdvanced && state === 'suspect')) {
-      this.enterState(member, state, reborn ? 'it came back in a new life' : REASONS[state]);
+    if (state !== member.state || hasRestarted || (hasAdvanced && state === 'suspect')) {
+      this.enterState(member, state, hasRestarted ? 'it came back in a new life' : REASONS[state]);
     }
     member.incarnation = incarnation;
     member.refutations = refutations;
-    // A copy, so that the frame that brought it needn't stay in memory.
+    // A copy, so that the buffer of the whole message needn't stay in memory.
     member.proof = claim.proof.slice();
-    member.by = by;
-    const isItsOwnWord = state === 'alive' || state === 'left';
-    this.announce(member, isItsOwnWord ? member.id : (by[0] ?? from));
+    member.accusers = by;
+    const isFromPeerItself = state === 'alive' || state === 'left';
+    this.announce(member, isFromPeerItself ? member.id : (by[0] ?? from));
   }
 
   /** Adds accusers to a suspicion, which shortens its timeout. */
   private confirm(member: Peer, accusers: readonly NodeId[]): void {
     if (member.state !== 'suspect') return;
-    const all = [...new Set([...member.by, ...accusers])].slice(0, MAX_ACCUSERS);
-    if (all.length === member.by.length) return;
-    member.by = all;
+    const merged = [...new Set([...member.accusers, ...accusers])].slice(0, MAX_ACCUSERS);
+    if (merged.length === member.accusers.length) return;
+    member.accusers = merged;
     this.updates.add(member.id);
   }
 
+  /** Changes a peer's state on this node's own evidence. */
   private conclude(member: Peer, state: 'suspect' | 'dead', reason: string): void {
     this.enterState(member, state, reason);
-    member.by = [this.self];
+    member.accusers = [this.self];
     this.announce(member, this.self);
   }
 
@@ -240,22 +254,22 @@ export class Beliefs {
     member.pausedMs = 0;
   }
 
-  private announce(member: Peer, by: NodeId): void {
+  private announce(member: Peer, source: NodeId): void {
     this.updates.add(member.id);
-    this.onChange(member, by);
+    this.onChange(member, source);
   }
 
   private suspicionTimeoutMs(member: Peer): Milliseconds {
-    const others = [...this.roster].filter((other) => other !== member && !other.gone).length;
-    return suspicionMs(member.by.length - 1, others) * this.roster.slowdown;
+    const otherCount = [...this.roster].filter((other) => other !== member && !other.isDead).length;
+    return suspicionMs(member.accusers.length - 1, otherCount) * this.roster.slowdown;
   }
 }
 
-function saysAlive({ state }: Claim): boolean {
+function isSelfReported({ state }: MemberClaim): boolean {
   return state === 'alive' || state === 'left';
 }
 
-export function inSeconds(ms: Milliseconds): string {
+export function formatSeconds(ms: Milliseconds): string {
   return `${(ms / 1_000).toFixed(1)} s`;
 }
 
@@ -268,19 +282,19 @@ export const MIN_SUSPICION_MS: Milliseconds = 4_000;
 /** The timeout of a suspicion that only one node holds. It's longer, because that node's own link may be bad. */
 export const MAX_SUSPICION_MS: Milliseconds = 8_000;
 
-/** With this many further accusers, the wait is as short as it gets. */
+/** With this many accusers besides the first, a suspicion has its shortest timeout (Lifeguard's K). */
 export const CONFIRMATIONS = 3;
 
 /**
  * How long a suspect has to refute, as in Lifeguard: the first confirmations shorten it most.
  *
- * @param confirmations further accusers after the first
- * @param possible how many others could accuse it
+ * @param confirmations the number of accusers after the first
+ * @param maxConfirmations how many other nodes could accuse it
  */
-export function suspicionMs(confirmations: number, possible: number): Milliseconds {
-  const wanted = Math.min(CONFIRMATIONS, possible);
-  if (wanted <= 0) return MIN_SUSPICION_MS;
-  const share = naturalLog(Math.min(confirmations, wanted) + 1) / naturalLog(wanted + 1);
+export function suspicionMs(confirmations: number, maxConfirmations: number): Milliseconds {
+  const needed = Math.min(CONFIRMATIONS, maxConfirmations);
+  if (needed <= 0) return MIN_SUSPICION_MS;
+  const share = naturalLog(Math.min(confirmations, needed) + 1) / naturalLog(needed + 1);
   return MAX_SUSPICION_MS - share * (MAX_SUSPICION_MS - MIN_SUSPICION_MS);
 }
 
@@ -292,8 +306,9 @@ const RETRANSMIT_FACTOR = 3;
 /** There's at most one update for each node that a roster can hold. */
 export const MAX_QUEUED_UPDATES = 256;
 
-export function retransmitLimit(nodes: number): number {
-  return RETRANSMIT_FACTOR * (32 - Math.clz32(nodes));
+export function retransmitLimit(nodeCount: number): number {
+  // `32 - clz32(n)` is log2(n + 1), rounded up.
+  return RETRANSMIT_FACTOR * (32 - Math.clz32(nodeCount));
 }
 
 /**
@@ -315,10 +330,10 @@ export class UpdateQueue {
   }
 
   /** The updates that were sent least go first, and among those the newest. */
-  take(maxCount: number, nodes: number): readonly NodeId[] {
+  take(maxCount: number, nodeCount: number): readonly NodeId[] {
     const { sendCounts } = this;
     if (sendCounts.size === 0) return [];
-    const limit = retransmitLimit(nodes);
+    const limit = retransmitLimit(nodeCount);
     const taken = [...sendCounts]
       .reverse()
       .sort(([, a], [, b]) => a - b)

@@ -1,4 +1,4 @@
-import { GapWatch } from '../../node/runtime/node.ts';
+import { FreezeDetector } from '../../node/runtime/node.ts';
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -9,53 +9,57 @@ import {
   membershipSchema,
   outranks,
   signedTextOf,
-  type Claim,
+  type MemberClaim,
   type MemberState,
   type MembershipMessage,
 } from './messages.ts';
-import { Health, Probes } from './probes.ts';
+import { LocalHealth, Probes } from './probes.ts';
 import { Sender } from './sender.ts';
 
 /**
- * Finds out who is alive: SWIM, with Lifeguard's local health. The SWIM and MEMBER rules are in README.md.
+ * The failure detector: SWIM, with Lifeguard's improvements. Nodes ping each other (`probes.ts`), and piggyback claims
+ * on their messages, such as 'this node is suspected'. From those, each node forms its own verdict on every other node:
+ * alive, suspect or dead (`beliefs.ts`). 'The server' is the signalling server, which sees a tab disconnect.
  */
 
 /** How often a node pings a neighbour, if one is due, and reviews what it believes. */
 export const TICK_MS: Milliseconds = 500;
 
 /** A timer that's this late means that the node was paused. */
-export const LATE_MS: Milliseconds = 200;
+export const PAUSE_DETECTED_MS: Milliseconds = 200;
 
 /**
- * The least time between urgent messages. It doubles as long as there are more updates, so that a large class isn’t
- * flooded.
+ * The least time between two `updates` messages, which spread a new verdict at once. It doubles as long as there are
+ * more updates, so that a large class isn’t flooded.
  */
 export const MIN_UPDATE_GAP_MS: Milliseconds = 50;
 const MAX_UPDATE_GAP_MS: Milliseconds = 1_600;
 
-/** A killed node's last messages may arrive this long after the server saw it go. */
-export const WITNESS_GRACE_MS: Milliseconds = 300;
+/** A closed tab's last messages may arrive this long after the server saw it disconnect. */
+export const DISCONNECT_GRACE_MS: Milliseconds = 300;
 
 /**
- * If the server saw a node go, probes wait only this share of their time: a killed tab is dead to everybody within 1.5
- * s.
+ * If the server saw a node disconnect, probes wait only this share of their usual time. So every node declares a closed
+ * tab dead within 1.5 seconds.
  */
-const WITNESSED_STRETCH = 2 / 3;
+const DISCONNECTED_TIMEOUT_FACTOR = 2 / 3;
 
+/** A reason for a suspicion, as students read it. */
 export const LINK_CLOSED = 'its link closed';
 
 export class Membership implements Protocol<MembershipMessage> {
   /** Called for each claim that this node is suspected or dead, once it has refuted it. */
   onAccused: (state: MemberState) => void = () => {};
   private readonly host: Host<MembershipMessage>;
-  private readonly health = new Health();
-  private readonly own: OwnStatus;
+  private readonly health = new LocalHealth();
+  private readonly ownStatus: OwnStatus;
   private readonly beliefs: Beliefs;
   private readonly sender: Sender;
   private readonly probes: Probes;
-  private readonly listeners = new Set<(view: MemberView) => void>();
-  private onClaims: ((from: NodeId, claims: readonly Claim[]) => void) | null = null;
-  private readonly stalls = new GapWatch(LATE_MS);
+  private readonly verdictListeners = new Set<(view: MemberView) => void>();
+  private claimsListener: ((from: NodeId, claims: readonly MemberClaim[]) => void) | null = null;
+  /** Notices from a late tick that this node was paused. */
+  private readonly pauseDetector = new FreezeDetector(PAUSE_DETECTED_MS);
   private nextTickAt: Milliseconds = Infinity;
   private updatesSentAt: Milliseconds = -Infinity;
   private updateGapMs = MIN_UPDATE_GAP_MS;
@@ -63,19 +67,19 @@ export class Membership implements Protocol<MembershipMessage> {
 
   constructor(host: Host<MembershipMessage>) {
     this.host = host;
-    this.own = new OwnStatus(host.incarnation, (status) => host.sign(signedTextOf(host.self, status)));
+    this.ownStatus = new OwnStatus(host.incarnation, (status) => host.sign(signedTextOf(host.self, status)));
     this.beliefs = new Beliefs(
       host.self,
-      this.own,
+      this.ownStatus,
       () => host.monotonic(),
-      (member, by) => this.publishVerdict(member, by),
+      (member, source) => this.publishVerdict(member, source),
       (member) => this.probes.verifyAccusation(member.id),
     );
-    this.sender = new Sender(host, this.own, this.beliefs);
-    this.probes = new Probes(host, this.sender, this.beliefs.roster, this.health, (id, why) => {
+    this.sender = new Sender(host, this.ownStatus, this.beliefs);
+    this.probes = new Probes(host, this.sender, this.beliefs.roster, this.health, (id, reason) => {
       const member = this.beliefs.roster.get(id)!;
       this.beliefs.acceptAccusation(member);
-      if (this.isPresent) this.beliefs.noteSilence(member, why);
+      if (this.isPresent) this.beliefs.noteSilence(member, reason);
     });
   }
 
@@ -91,24 +95,25 @@ export class Membership implements Protocol<MembershipMessage> {
   receive(from: NodeId, message: MembershipMessage): void {
     const { type, incarnation, refutations, proof, claims } = message;
     const state = type === 'leave' ? 'left' : 'alive';
-    const ofSender: Claim = { id: from, state, incarnation, refutations, proof, by: [], heardMs: 0 };
-    for (const claim of [ofSender, ...claims]) {
-      // An honest node passes on no forgery, so the rest of this message isn't worth checking.
+    const senderClaim: MemberClaim = { id: from, state, incarnation, refutations, proof, by: [], heardMs: 0 };
+    for (const claim of [senderClaim, ...claims]) {
+      // An honest node never forwards a forged claim, so the rest of this message is dropped too.
       if (this.isForged(claim)) return;
       this.learn(claim, from);
     }
-    // A roster comes in several parts, and only one mentions this node, so the listener doesn't get them.
-    if (type !== 'roster') this.onClaims?.(from, claims);
+    // The listener doesn't get rosters. A roster comes in several parts, and those that don't mention this node would
+    // seem to say that nobody accuses it.
+    if (type !== 'roster') this.claimsListener?.(from, claims);
     switch (type) {
       case 'ping':
         this.beliefs.recordRoundTrip(from, message.rttMs);
         return this.sender.send(from, { type: 'ack', number: message.number });
       case 'ack':
-        return this.beliefs.recordRoundTrip(from, this.probes.acked(from, message.number));
+        return this.beliefs.recordRoundTrip(from, this.probes.receiveAck(from, message.number));
       case 'ask':
         return this.probes.probeFor(from, message.number, message.target);
       case 'nack':
-        return this.probes.nacked(from, message.number);
+        return this.probes.receiveNack(from, message.number);
       case 'updates':
       case 'leave':
         return;
@@ -117,33 +122,39 @@ export class Membership implements Protocol<MembershipMessage> {
     }
   }
 
-  heard(from: NodeId): void {
-    this.noticeStall();
+  /** The node calls this for every valid message from a neighbour, of any protocol. */
+  heardFrom(from: NodeId): void {
+    this.checkForPause();
     const member = this.beliefs.roster.get(from);
     if (member === undefined) return;
-    this.beliefs.heard(member);
-    clearOutdatedWitness(member);
-    this.probes.heard(from);
+    this.beliefs.recordContact(member);
+    clearOutdatedDisconnect(member);
+    this.probes.receiveSignOfLife(from);
   }
 
   neighbourUp(id: NodeId): void {
     // If this node had left, the nodes that still believe so will tell it, and it will refute their claim.
-    this.own.state = 'alive';
+    this.ownStatus.state = 'alive';
     this.beliefs.linkOpened(id);
     this.sender.sendRoster(id, false);
   }
 
   neighbourDown(id: NodeId, reason: string): void {
     for (const part of [this.probes, this.sender]) part.forget(id);
+    // A link is 'unwanted' if neither end needed it any more.
     const onPurpose = !this.isPresent || reason === 'unwanted';
     this.beliefs.linkClosed(id, onPurpose ? null : LINK_CLOSED);
   }
 
-  /** The node and this protocol's timers may have measured the pause differently, so the longer time counts. */
+  /**
+   * This node was paused. Its runtime and this protocol's timers may have measured that differently, so the longer time
+   * counts.
+   */
   resumed(gapMs: Milliseconds): void {
-    this.discountPause(Math.max(gapMs, this.takeStallMs() ?? 0));
+    this.discountPause(Math.max(gapMs, this.takePauseMs() ?? 0));
   }
 
+  /** How many times longer than usual all timeouts are, because the class is large. */
   get slowdown(): number {
     return this.beliefs.roster.slowdown;
   }
@@ -161,28 +172,28 @@ export class Membership implements Protocol<MembershipMessage> {
 
   /** `listener` gets the first verdict on each node, and every change. */
   onVerdict(listener: (view: MemberView) => void): Cancel {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
+    this.verdictListeners.add(listener);
+    return () => this.verdictListeners.delete(listener);
   }
 
-  /** Records in the trace whether a link goes through the relay. */
-  relayed(peer: NodeId, isRelayed: boolean): void {
+  /** Records in the trace whether the link to a peer goes through the relay server. */
+  recordRelayed(peer: NodeId, isRelayed: boolean): void {
     this.host.record('relayed', { peer, isRelayed });
   }
 
   /**
-   * The server saw a node's socket close. That alone isn't enough, because the node may live on without it. But if it's
-   * silent here, too, it's dead: at once, or as soon as a probe shows it.
+   * The server saw a node's socket close. That alone isn't enough, because the node's peer-to-peer links may still
+   * work. But if the node is silent here, too, it's declared dead: at once, or as soon as a probe has failed.
    */
-  witnessedGone(id: NodeId): void {
+  serverSawDisconnect(id: NodeId): void {
     const member = this.beliefs.roster.get(id);
-    if (member === undefined || member.gone) return;
+    if (member === undefined || member.isDead) return;
     const probe = (): void => {
-      if (member.serverSawGoneAt !== null && !member.gone) this.probes.probe(id, WITNESSED_STRETCH);
+      if (member.disconnectedAt !== null && !member.isDead) this.probes.probe(id, DISCONNECTED_TIMEOUT_FACTOR);
     };
     // Its last messages may still arrive, and pass for an answer to the first ping.
-    if (member.serverSawGoneAt === null) this.host.after(WITNESS_GRACE_MS, probe);
-    member.serverSawGoneAt = this.host.monotonic();
+    if (member.disconnectedAt === null) this.host.after(DISCONNECT_GRACE_MS, probe);
+    member.disconnectedAt = this.host.monotonic();
     if (member.isSilent) this.beliefs.noteSilence(member, member.reason);
     else probe();
   }
@@ -193,12 +204,12 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   /** `listener` gets the claims in each neighbour's messages. If a neighbour suspects this node, that's among them. */
-  listen(listener: (from: NodeId, claims: readonly Claim[]) => void): void {
-    this.onClaims = listener;
+  listenToClaims(listener: (from: NodeId, claims: readonly MemberClaim[]) => void): void {
+    this.claimsListener = listener;
   }
 
   inspect(): Json {
-    const { state, incarnation, refutations } = this.own;
+    const { state, incarnation, refutations } = this.ownStatus;
     return {
       self: { state, incarnation, refutations },
       health: this.health.score,
@@ -209,13 +220,13 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   private get isPresent(): boolean {
-    return this.own.state === 'alive';
+    return this.ownStatus.state === 'alive';
   }
 
-  private tickIn(delay: Milliseconds): void {
-    this.nextTickAt = this.host.monotonic() + delay;
-    this.host.after(delay, () => {
-      this.noticeStall();
+  private tickIn(delayMs: Milliseconds): void {
+    this.nextTickAt = this.host.monotonic() + delayMs;
+    this.host.after(delayMs, () => {
+      this.checkForPause();
       if (this.isPresent) {
         this.probes.tick();
         this.sender.tick();
@@ -227,43 +238,43 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   /** Whether a claim has a false signature. The signature is only checked if the claim would change something. */
-  private isForged(claim: Claim): boolean {
+  private isForged(claim: MemberClaim): boolean {
     if (!isSigned(claim)) return false;
-    const known = claim.id === this.host.self ? this.own : this.beliefs.roster.get(claim.id);
-    if (known !== undefined && !outranks(claim, known)) return false;
+    const currentStatus = claim.id === this.host.self ? this.ownStatus : this.beliefs.roster.get(claim.id);
+    if (currentStatus !== undefined && !outranks(claim, currentStatus)) return false;
     return !this.host.hasSigned(claim.id, signedTextOf(claim.id, claim), claim.proof);
   }
 
-  private learn(claim: Claim, from: NodeId): void {
+  private learn(claim: MemberClaim, from: NodeId): void {
     if (claim.id !== this.host.self) {
       this.beliefs.learn(claim, from);
       const member = this.beliefs.roster.get(claim.id);
       // For a neighbour, only a message that this node has heard itself counts against the server's report.
-      if (member?.linked === false) clearOutdatedWitness(member);
+      if (member?.isLinked === false) clearOutdatedDisconnect(member);
       return;
     }
-    if (this.own.refute(claim)) {
+    if (this.ownStatus.refute(claim)) {
       this.health.worsen();
       this.spreadUpdatesSoon();
-    } else if (this.own.hasRefuted(claim)) {
+    } else if (this.ownStatus.hasRefuted(claim)) {
       // This node has refuted the claim already, but the sender hasn't heard that.
       this.sender.send(from, { type: 'updates' });
     }
-    if (this.own.hasRefuted(claim)) this.onAccused(claim.state);
+    if (this.ownStatus.hasRefuted(claim)) this.onAccused(claim.state);
   }
 
-  private publishVerdict(member: Peer, by: NodeId): void {
+  private publishVerdict(member: Peer, source: NodeId): void {
     const { id: peer, verdict, reason } = member;
-    const before = member.reportedVerdict;
-    if (before === verdict) return;
+    const previousVerdict = member.reportedVerdict;
+    if (previousVerdict === verdict) return;
     member.reportedVerdict = verdict;
     // In a full mesh, every node hears of a change directly from the node that detected it.
-    const isUpdate = before !== null || verdict !== 'alive';
-    const allHearIt = by !== this.host.self && member.linked && this.beliefs.isFullyLinked;
+    const isUpdate = previousVerdict !== null || verdict !== 'alive';
+    const allHearIt = source !== this.host.self && member.isLinked && this.beliefs.isFullyLinked;
     if (isUpdate && !allHearIt) this.spreadUpdatesSoon();
-    this.host.record('verdict', { peer, verdict, reason, by });
+    this.host.record('verdict', { peer, verdict, reason, by: source });
     const view = member.view(this.host.monotonic());
-    for (const listener of this.listeners) listener(view);
+    for (const listener of this.verdictListeners) listener(view);
   }
 
   private spreadUpdatesSoon(): void {
@@ -273,8 +284,8 @@ export class Membership implements Protocol<MembershipMessage> {
     );
     this.cancelUpdateTimer ??= this.host.after(waitMs, () => {
       const now = this.host.monotonic();
-      const isMore = now - this.updatesSentAt < 2 * MAX_UPDATE_GAP_MS * this.beliefs.roster.slowdown;
-      this.updateGapMs = isMore ? Math.min(MAX_UPDATE_GAP_MS, 2 * this.updateGapMs) : MIN_UPDATE_GAP_MS;
+      const isBurst = now - this.updatesSentAt < 2 * MAX_UPDATE_GAP_MS * this.beliefs.roster.slowdown;
+      this.updateGapMs = isBurst ? Math.min(MAX_UPDATE_GAP_MS, 2 * this.updateGapMs) : MIN_UPDATE_GAP_MS;
       this.cancelUpdateTimer = null;
       this.updatesSentAt = now;
       this.sender.spreadUpdates();
@@ -284,14 +295,14 @@ export class Membership implements Protocol<MembershipMessage> {
   /**
    * Checks whether this node was paused. It's called at every event, because a message may come before the late timer.
    */
-  private noticeStall(): void {
-    const gapMs = this.takeStallMs();
+  private checkForPause(): void {
+    const gapMs = this.takePauseMs();
     if (gapMs !== null) this.discountPause(gapMs);
   }
 
-  /** By how much the next tick is late; returned once. */
-  private takeStallMs(): Milliseconds | null {
-    return this.stalls.take(this.nextTickAt, this.host.monotonic());
+  /** By how much the next tick is overdue, or null if it's on time. Each pause is returned only once. */
+  private takePauseMs(): Milliseconds | null {
+    return this.pauseDetector.take(this.nextTickAt, this.host.monotonic());
   }
 
   /** Extends all timeouts by the length of this node's own pause, so that it doesn't blame others for it. */
@@ -302,9 +313,9 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 }
 
-/** If anybody has heard the node since the server saw it go, it's alive after all. */
-function clearOutdatedWitness(member: Peer): void {
-  if (member.freshAt - (member.serverSawGoneAt ?? Infinity) > WITNESS_GRACE_MS) member.serverSawGoneAt = null;
+/** Forgets that the server saw a node disconnect, if anybody has heard from that node since. */
+function clearOutdatedDisconnect(member: Peer): void {
+  if (member.heardByAnyAt - (member.disconnectedAt ?? Infinity) > DISCONNECT_GRACE_MS) member.disconnectedAt = null;
 }
 
 export const membership: ProtocolDefinition<MembershipMessage, Membership> = {

@@ -5,11 +5,11 @@ import { bytesUpTo, MAX_PROOF_BYTES } from '../../node/wire/schema.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 
 /**
- * Nodes exchange claims: a node is in this state, in this incarnation, after this many refutations. Claims are ordered,
- * so everyone who has heard the same ones believes the same.
+ * The messages of the SWIM failure detector. Nodes exchange claims: a node is in this state, in this incarnation, after
+ * this many refutations. Claims are ordered, so all nodes that have the same ones believe the same.
  *
- * SWIM's incarnation number is two fields here: `incarnation` rises with each restart, and `refutations` with each refuted
- * suspicion.
+ * SWIM's incarnation number is two fields here: `incarnation` rises with each restart, and `refutations` with each
+ * refuted suspicion.
  */
 
 /** How many accusers a claim names: the first one, and those whose confirmations can shorten the suspicion. */
@@ -18,7 +18,7 @@ export const MAX_ACCUSERS = 4;
 /** A node only ever adds 1 to its own count, so nobody can accuse it often enough to get here. */
 export const MAX_REFUTATIONS = Number.MAX_SAFE_INTEGER;
 
-/** A day. Beyond that, the exact age doesn't matter. */
+/** The highest `heardMs`: a day. Beyond that, the exact age doesn't matter. */
 export const MAX_HEARD_MS = 86_400_000;
 
 /** `left` means that the node said goodbye. */
@@ -41,21 +41,21 @@ const claimSchema = v.object({
   incarnation: incarnationSchema,
   refutations: refutationsSchema,
   proof: proofSchema,
-  /** Those that suspect it or declared it dead, not those that pass the claim on. */
+  /** The accusers: the nodes that suspect it or have declared it dead, not those that pass the claim on. */
   by: v.pipe(v.array(nodeIdSchema), v.maxLength(MAX_ACCUSERS)),
-  /** How long ago anybody last heard the node itself. */
+  /** How long ago any node last got a message from this one. */
   heardMs: v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_HEARD_MS)),
 });
-export type Claim = v.InferOutput<typeof claimSchema>;
+export type MemberClaim = v.InferOutput<typeof claimSchema>;
 
 /** The fields that decide between two claims about one node. */
-export type MemberStatus = Pick<Claim, 'incarnation' | 'refutations' | 'proof' | 'state'>;
+export type MemberStatus = Pick<MemberClaim, 'incarnation' | 'refutations' | 'proof' | 'state'>;
 
 export function isSigned({ proof }: Pick<MemberStatus, 'proof'>): boolean {
   return proof.length > 0;
 }
 
-/** The state isn't signed, because others may suspect the node. It can refute that. */
+/** The text that a node signs about itself. Its state isn't part of it, because other nodes may change that. */
 export function signedTextOf(
   id: NodeId,
   { incarnation, refutations }: Pick<MemberStatus, 'incarnation' | 'refutations'>,
@@ -64,8 +64,8 @@ export function signedTextOf(
 }
 
 /**
- * A later incarnation wins, then more refutations: only the node itself may raise them. Otherwise bad news beats
- * good news, and a node's own goodbye beats everything.
+ * Whether claim `a` replaces `b`. A later incarnation wins, then more refutations: only the node itself may raise them.
+ * Otherwise bad news beats good news, and a node's own goodbye beats everything.
  *
  * Anybody could invent the highest numbers. So a signed claim wins against all unsigned ones, whatever their numbers.
  */
@@ -79,8 +79,8 @@ export function outranks(a: MemberStatus, b: MemberStatus): boolean {
 /** The most claims in one message. They take 5 KiB at most, so that the message and its vector clock fit a datagram. */
 export const MAX_CLAIMS = 16;
 
-/** Rows of a roster in one message. With all fields at their longest they still fit a datagram. */
-export const MAX_ROWS = 39;
+/** The most claims in one `roster` message. With all fields at their longest they still fit a datagram. */
+export const MAX_ROSTER_CLAIMS = 39;
 
 /** Far beyond any delay that a teacher can set. */
 const MAX_ROUND_TRIP_MS = 3_600_000;
@@ -105,17 +105,18 @@ export const membershipSchema = v.variant('type', [
   }),
   /** The reply to a `ping`: I'm alive. Or the reply to an `ask`: the target is alive. */
   v.object({ type: v.literal('ack'), number, ...senderFields, claims }),
-  /** I get no answer from `target`. Do you? */
+  /** SWIM's ping-req: I get no answer from `target`. Do you? */
   v.object({ type: v.literal('ask'), number, target: nodeIdSchema, ...senderFields, claims }),
   /** The reply to an `ask`: the target hasn't answered me yet, but I'm alive. */
   v.object({ type: v.literal('nack'), number, ...senderFields, claims }),
+  /** Carries nothing but claims, if they can't wait for the next ping. */
   v.object({ type: v.literal('updates'), ...senderFields, claims }),
-  /** Part of the sender's whole view. `answer` asks for the receiver's. */
+  /** Part of the sender's list of all nodes. `answer` asks the receiver to send its own list back. */
   v.object({
     type: v.literal('roster'),
     answer: v.boolean(),
     ...senderFields,
-    claims: v.pipe(v.array(claimSchema), v.maxLength(MAX_ROWS)),
+    claims: v.pipe(v.array(claimSchema), v.maxLength(MAX_ROSTER_CLAIMS)),
   }),
   v.object({ type: v.literal('leave'), ...senderFields, claims }),
 ]);

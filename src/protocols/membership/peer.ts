@@ -1,14 +1,19 @@
-import { slowdownOf } from '../../room/choices.ts';
+import { slowdownOf } from '../../room/protocol-options.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import {
   isSigned,
   MAX_HEARD_MS,
   outranks,
   UNSIGNED,
-  type Claim,
+  type MemberClaim,
   type MemberState,
   type MemberStatus,
 } from './messages.ts';
+
+/**
+ * The records of the SWIM failure detector: one `Peer` for each other node, all of them in a `Roster`, and the node's
+ * `OwnStatus`. A claim is what nodes tell each other about a node. All times are by this node's monotonic clock.
+ */
 
 export type Verdict = 'alive' | 'suspect' | 'dead';
 
@@ -18,80 +23,83 @@ export type MemberView = ReturnType<Peer['view']>;
 export class Peer {
   readonly id: NodeId;
   state: MemberState = 'alive';
-  /** Its incarnation. The field is named as in a `Claim`, so that the two can be compared. */
+  /** Rises with each of its restarts. It's 0 until somebody has got a message from it. */
   incarnation: Incarnation = 0;
   /** How often it has refuted a suspicion in this incarnation: SWIM's incarnation number. The higher count wins. */
   refutations = 0;
-  /** Its signature of these two numbers, which has been checked. */
+  /** Its verified signature of `incarnation` and `refutations`. Empty unless somebody has lied about them. */
   proof = UNSIGNED;
   /** The nodes that suspect it, or that declared it dead. */
-  by: readonly NodeId[] = [];
-  /** Why, in words for a student. */
+  accusers: readonly NodeId[] = [];
+  /** Why it's in this state, in words for a student. */
   reason: string;
-  /** When it entered this state, by this node's monotonic clock. */
+  /** When it entered this state. */
   since: Milliseconds;
   /** Whether this node has an open link to it. */
-  linked = false;
+  isLinked = false;
   /** When this node last got a message from it. Null if it never has. */
   heardAt: Milliseconds | null = null;
-  /** When this node last heard it, or when its link opened, if that was later. */
+  /** Like `heardAt`, but the opening of its link counts too. */
   lastContactAt: Milliseconds = -Infinity;
-  /** When anybody last heard it, as far as is known here. */
-  freshAt: Milliseconds;
+  /** When any node last got a message from it, as far as this node knows. */
+  heardByAnyAt: Milliseconds;
   probedAt: Milliseconds = -Infinity;
-  /** The last round trip to it, as of `rttAt`. Null if none was measured on the current link. */
+  /** The last round trip to it, as of `rttMeasuredAt`. Null if none was measured on the current link. */
   rttMs: Milliseconds | null = null;
-  rttAt: Milliseconds = -Infinity;
+  rttMeasuredAt: Milliseconds = -Infinity;
   /** For how much of the suspicion's time this node was paused. */
   pausedMs: Milliseconds = 0;
   /** When this node last learned that it's alive after all. Null if that has never happened. */
   refutedAt: Milliseconds | null = null;
   /** This node itself has found it silent, and has heard nothing from it since. */
   isSilent = false;
-  /** When this node learned that the server had lost its socket. Null if there's no such report, or it's outdated. */
-  serverSawGoneAt: Milliseconds | null = null;
-  /** Another node's claim about it, while this node checks for itself. */
-  unverifiedClaim: { readonly claim: Claim; readonly from: NodeId } | null = null;
+  /**
+   * When this node learned that it had disconnected from the signalling server. Null if there's no such report, or the
+   * report is outdated.
+   */
+  disconnectedAt: Milliseconds | null = null;
+  /** An accusation by another node, which is kept here while this node probes the accused itself. */
+  unverifiedClaim: { readonly claim: MemberClaim; readonly from: NodeId } | null = null;
   /** The last verdict that listeners got. */
   reportedVerdict: Verdict | null = null;
 
-  constructor(id: NodeId, reason: string, now: Milliseconds, freshAt: Milliseconds) {
+  constructor(id: NodeId, reason: string, now: Milliseconds, heardByAnyAt: Milliseconds) {
     this.id = id;
     this.reason = reason;
     this.since = now;
-    this.freshAt = freshAt;
+    this.heardByAnyAt = heardByAnyAt;
   }
 
-  /** A node that left is as gone as a dead one. */
+  /** A node that has said goodbye counts as dead. */
   get verdict(): Verdict {
     return this.state === 'left' ? 'dead' : this.state;
   }
 
-  get gone(): boolean {
+  get isDead(): boolean {
     return this.verdict === 'dead';
   }
 
-  suspectedFor(now: Milliseconds): Milliseconds {
+  suspectedMs(now: Milliseconds): Milliseconds {
     return now - this.since - this.pausedMs;
   }
 
-  claim(now: Milliseconds): Claim {
-    const { id, state, incarnation, refutations, proof, by, freshAt } = this;
-    const heardMs = Math.min(Math.max(0, now - freshAt), MAX_HEARD_MS);
-    return { id, state, incarnation, refutations, proof, by: [...by], heardMs };
+  toClaim(now: Milliseconds): MemberClaim {
+    const { id, state, incarnation, refutations, proof, accusers, heardByAnyAt } = this;
+    const heardMs = Math.min(Math.max(0, now - heardByAnyAt), MAX_HEARD_MS);
+    return { id, state, incarnation, refutations, proof, by: [...accusers], heardMs };
   }
 
   view(now: Milliseconds) {
-    const { id, state, verdict, incarnation, refutations, reason, since, by, rttMs, heardAt } = this;
-    const suspectedBy: readonly NodeId[] = state === 'suspect' ? by : [];
+    const { id, state, verdict, incarnation, refutations, reason, since, accusers, rttMs, heardAt } = this;
+    const suspectedBy: readonly NodeId[] = state === 'suspect' ? accusers : [];
     /** Null if this node never heard it. */
     const silentMs = heardAt === null ? null : now - heardAt;
     return { id, state, verdict, incarnation, refutations, reason, since, suspectedBy, rttMs, silentMs } as const;
   }
 }
 
-/** The most nodes in a roster. A vector clock in a frame has room for the same number. */
-export const MAX_MEMBERS = 256;
+/** The most nodes in a roster. The vector clock of a message has room for the same number. */
+export const MAX_ROSTER_SIZE = 256;
 
 /**
  * Every other node that this one knows. When it's full, it forgets those that nobody has heard for longest.
@@ -107,15 +115,15 @@ export class Roster {
     return this.members.size;
   }
 
-  get living(): number {
-    let living = 0;
-    for (const { gone } of this.members.values()) if (!gone) living += 1;
-    return living;
+  get livingCount(): number {
+    let livingCount = 0;
+    for (const { isDead } of this.members.values()) if (!isDead) livingCount += 1;
+    return livingCount;
   }
 
   /** How many times longer than usual to wait, in a class of this size. */
   get slowdown(): number {
-    return slowdownOf(this.living + 1);
+    return slowdownOf(this.livingCount + 1);
   }
 
   [Symbol.iterator](): IterableIterator<Peer> {
@@ -123,19 +131,19 @@ export class Roster {
   }
 
   /**
-   * Adds a node that this one only knows from gossip. A full roster makes room only by forgetting a gone node that was
+   * Adds a node that this one only knows from gossip. A full roster makes room only by forgetting a dead node that was
    * heard less recently, and otherwise this returns undefined. Without that rule, two nodes would keep reminding each
    * other of the nodes that the other has just forgotten.
    */
-  addFromGossip(id: NodeId, reason: string, now: Milliseconds, freshAt: Milliseconds): Peer | undefined {
-    const full = this.members.size >= MAX_MEMBERS;
-    if (full && !this.forgetOne((member) => member.gone && member.freshAt < freshAt)) return undefined;
-    return this.add(new Peer(id, reason, now, freshAt));
+  addFromGossip(id: NodeId, reason: string, now: Milliseconds, heardByAnyAt: Milliseconds): Peer | undefined {
+    const isFull = this.members.size >= MAX_ROSTER_SIZE;
+    if (isFull && !this.forgetOne((member) => member.isDead && member.heardByAnyAt < heardByAnyAt)) return undefined;
+    return this.add(new Peer(id, reason, now, heardByAnyAt));
   }
 
   /** Adds a node whose link has opened. If there's no room, a node without a link is forgotten. */
   addNeighbour(id: NodeId, reason: string, now: Milliseconds): Peer {
-    if (this.members.size >= MAX_MEMBERS && !this.forgetOne((member) => member.gone)) {
+    if (this.members.size >= MAX_ROSTER_SIZE && !this.forgetOne((member) => member.isDead)) {
       this.forgetOne(() => true);
     }
     return this.add(new Peer(id, reason, now, now));
@@ -146,12 +154,12 @@ export class Roster {
     return member;
   }
 
-  /** Forgets the node that nobody has heard for longest, among those without a link that `mayGo`. */
-  private forgetOne(mayGo: (member: Peer) => boolean): boolean {
+  /** Forgets the node that nobody has heard for longest, among those without a link that pass `mayForget`. */
+  private forgetOne(mayForget: (member: Peer) => boolean): boolean {
     let oldest: Peer | null = null;
     for (const member of this.members.values()) {
-      if (member.linked || !mayGo(member)) continue;
-      if (oldest === null || member.freshAt < oldest.freshAt) oldest = member;
+      if (member.isLinked || !mayForget(member)) continue;
+      if (oldest === null || member.heardByAnyAt < oldest.heardByAnyAt) oldest = member;
     }
     return oldest !== null && this.members.delete(oldest.id);
   }
@@ -164,7 +172,7 @@ export class OwnStatus {
   state: 'alive' | 'left' = 'alive';
   /** Signatures cost every receiver milliseconds, so a node only begins to sign once somebody has lied about it. */
   private mustSign = false;
-  private signed: { readonly refutations: number; readonly proof: Uint8Array } | null = null;
+  private cachedSignature: { readonly refutations: number; readonly proof: Uint8Array } | null = null;
   private readonly sign: (status: Pick<MemberStatus, 'incarnation' | 'refutations'>) => Uint8Array;
 
   constructor(incarnation: Incarnation, sign: OwnStatus['sign']) {
@@ -175,16 +183,17 @@ export class OwnStatus {
   get proof(): Uint8Array {
     if (!this.mustSign) return UNSIGNED;
     const { refutations } = this;
-    if (this.signed?.refutations !== refutations) this.signed = { refutations, proof: this.sign(this) };
-    return this.signed.proof;
+    if (this.cachedSignature?.refutations !== refutations)
+      this.cachedSignature = { refutations, proof: this.sign(this) };
+    return this.cachedSignature.proof;
   }
 
   /**
-   * Changes this node's status so that it outranks a claim about it. False if it does so already.
+   * Changes this node's status so that it outranks a claim about it. Returns whether the status has changed.
    *
    * @param claim if it's signed and ahead of this node, its signature has been checked
    */
-  refute(claim: Claim): boolean {
+  refute(claim: MemberClaim): boolean {
     const { incarnation, refutations, state } = claim;
     if (this.state === 'left' || (this.mustSign && !isSigned(claim))) return false;
     const isAhead =
@@ -199,7 +208,7 @@ export class OwnStatus {
   }
 
   /** Whether this node has refuted the claim already. */
-  hasRefuted(claim: Claim): boolean {
+  hasRefuted(claim: MemberClaim): boolean {
     const isAboutThisIncarnation = claim.incarnation === this.incarnation || (this.mustSign && !isSigned(claim));
     return this.state === 'alive' && claim.state !== 'alive' && isAboutThisIncarnation && outranks(this, claim);
   }

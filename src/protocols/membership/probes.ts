@@ -1,16 +1,17 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { inSeconds } from './beliefs.ts';
+import { formatSeconds } from './beliefs.ts';
 import type { Roster } from './peer.ts';
 import type { MembershipMessage } from './messages.ts';
 import type { Sender } from './sender.ts';
 
 /**
- * SWIM's failure detector. It pings one neighbour at a time, the one that was silent for longest.
+ * SWIM's probes. A node pings one neighbour at a time, the one that is most overdue. `roster.slowdown` stretches all
+ * these times in a large class.
  *
  *     ping --> no sign of life for DIRECT_MS --> ask k others --> none for INDIRECT_MS --> suspect
  *       |                                          |
- *       +--------- ack, or any sign of life -------+--------------------------------> well
+ *       +--------- ack, or any sign of life -------+--------------------------------> alive
  */
 
 /**
@@ -20,12 +21,13 @@ import type { Sender } from './sender.ts';
 export const QUIET_MS: Milliseconds = 800;
 
 /**
- * After this much silence the others ping it, too, or after `QUIET_MS` while anybody is suspected: it may be a split.
+ * After this much silence all its other neighbours ping it, too. While any node is suspected, they only wait for
+ * `QUIET_MS`, because the class may be split.
  */
 export const FAR_QUIET_MS: Milliseconds = 8_000;
 
 /** Even a busy link is pinged after this time, because only an answer shows the round trip. */
-const MEASURED_FOR_MS: Milliseconds = 16_000;
+const RTT_REFRESH_MS: Milliseconds = 16_000;
 
 /**
  * How long a node waits for the ack to a ping: enough for 100 ms of latency in each direction, and a page that's busy
@@ -42,20 +44,22 @@ export const INDIRECT_MS: Milliseconds = 700;
 /**
  * How many other nodes are asked to probe: SWIM's k. If 2% of messages are lost, all helpers fail once in 2,000 times.
  */
-export const HELPERS = 3;
+export const HELPER_COUNT = 3;
 
 interface Probe {
   readonly number: number;
   readonly target: NodeId;
-  readonly at: Milliseconds;
+  readonly startedAt: Milliseconds;
+  /** When the whole probe fails, unless there is a sign of life. */
   endsAt: Milliseconds;
   /** How long to wait for the helpers; 0 if none are asked. */
   readonly indirectMs: Milliseconds;
   /** Helpers that haven't sent a nack yet. */
   pendingHelpers: Set<NodeId>;
-  nacks: number;
+  nackCount: number;
+  /** Ends the current phase, direct or indirect, at `phaseEndsAt`. */
   onTimeout: () => void;
-  dueAt: Milliseconds;
+  phaseEndsAt: Milliseconds;
   cancel: Cancel;
 }
 
@@ -63,11 +67,12 @@ export class Probes {
   private readonly host: Host<MembershipMessage>;
   private readonly sender: Sender;
   private readonly roster: Roster;
-  private readonly health: Health;
-  private readonly onSilent: (id: NodeId, why: string) => void;
+  private readonly health: LocalHealth;
+  private readonly onSilent: (id: NodeId, reason: string) => void;
   private readonly indirectProbes: IndirectProbes;
-  private readonly open = new Map<NodeId, Probe>();
-  private readonly pinged = new Map<NodeId, { readonly number: number; readonly at: Milliseconds }>();
+  /** The probes under way, by target. */
+  private readonly openProbes = new Map<NodeId, Probe>();
+  private readonly lastPings = new Map<NodeId, { readonly number: number; readonly sentAt: Milliseconds }>();
   private pingCount = 0;
   private resumedAt: Milliseconds = -Infinity;
 
@@ -75,8 +80,8 @@ export class Probes {
     host: Host<MembershipMessage>,
     sender: Sender,
     roster: Roster,
-    health: Health,
-    onSilent: (id: NodeId, why: string) => void,
+    health: LocalHealth,
+    onSilent: (id: NodeId, reason: string) => void,
   ) {
     this.host = host;
     this.sender = sender;
@@ -87,35 +92,36 @@ export class Probes {
   }
 
   get size(): number {
-    return this.open.size + this.indirectProbes.size;
+    return this.openProbes.size + this.indirectProbes.size;
   }
 
   /** Probes the neighbour that is most overdue. Dead nodes aren't probed: `Sender` tells them that they're dead. */
   tick(): void {
     const target = this.nextTarget(this.host.monotonic());
-    if (target !== null) this.probe(target, this.health.stretch * this.roster.slowdown);
+    if (target !== null) this.probe(target, this.health.timeoutFactor * this.roster.slowdown);
   }
 
   /**
    * Probes a node. If a probe of it is under way already, that one continues, unless the new one would end sooner.
    *
-   * @param stretch how many times longer than usual to wait
+   * @param timeoutFactor how many times longer than usual to wait
    */
-  probe(target: NodeId, stretch: number): void {
-    this.begin(target, DIRECT_MS * stretch, INDIRECT_MS * stretch);
+  probe(target: NodeId, timeoutFactor: number): void {
+    this.begin(target, DIRECT_MS * timeoutFactor, INDIRECT_MS * timeoutFactor);
   }
 
   /**
-   * Probes a node that others accuse. No helpers are asked, and the wait isn't stretched, since this node isn't alone
-   * with its suspicion.
+   * Probes a node that others accuse. No helpers are asked, and this node's local health doesn't lengthen the wait,
+   * since it isn't alone with its suspicion.
    */
   verifyAccusation(target: NodeId): void {
     this.begin(target, DIRECT_MS * this.roster.slowdown, 0);
   }
 
+  /** @returns the ping's number, which the ack repeats */
   ping(target: NodeId): number {
     this.pingCount += 1;
-    this.pinged.set(target, { number: this.pingCount, at: this.host.monotonic() });
+    this.lastPings.set(target, { number: this.pingCount, sentAt: this.host.monotonic() });
     this.sender.send(target, {
       type: 'ping',
       number: this.pingCount,
@@ -125,69 +131,73 @@ export class Probes {
   }
 
   /** Any message from a node answers its probes. */
-  heard(from: NodeId): void {
-    const probe = this.open.get(from);
+  receiveSignOfLife(from: NodeId): void {
+    const probe = this.openProbes.get(from);
     if (probe !== undefined) this.close(probe);
-    this.indirectProbes.heard(from);
+    this.indirectProbes.receiveSignOfLife(from);
   }
 
-  /** @returns the round trip, if it answers the last ping to this neighbour */
-  acked(from: NodeId, number: number): Milliseconds | null {
+  /** @returns the round-trip time, if this is the ack of the last ping to that neighbour */
+  receiveAck(from: NodeId, number: number): Milliseconds | null {
     const probe = this.find(number);
     if (probe !== undefined) this.close(probe);
-    const ping = this.pinged.get(from);
-    if (ping?.number !== number || ping.at < this.resumedAt) return null;
-    return this.host.monotonic() - ping.at;
+    const ping = this.lastPings.get(from);
+    if (ping?.number !== number || ping.sentAt < this.resumedAt) return null;
+    return this.host.monotonic() - ping.sentAt;
   }
 
-  /** This node was paused. An answer that comes now says nothing about the link. */
+  /** Extends all open probes by this node's own pause. Pings from before the pause no longer measure a round trip. */
   discountPause(gapMs: Milliseconds): void {
     this.resumedAt = this.host.monotonic();
-    for (const probe of this.open.values()) {
+    for (const probe of this.openProbes.values()) {
       probe.cancel();
       probe.endsAt += gapMs;
-      this.arm(probe, Math.max(0, probe.dueAt + gapMs - this.resumedAt), probe.onTimeout);
+      this.arm(probe, Math.max(0, probe.phaseEndsAt + gapMs - this.resumedAt), probe.onTimeout);
     }
   }
 
-  nacked(from: NodeId, number: number): void {
+  receiveNack(from: NodeId, number: number): void {
     const probe = this.find(number);
-    if (probe?.pendingHelpers.delete(from) === true) probe.nacks += 1;
+    if (probe?.pendingHelpers.delete(from) === true) probe.nackCount += 1;
   }
 
+  /** Pings `target` on behalf of a node that got no answer from it (SWIM's ping-req). */
   probeFor(asker: NodeId, number: number, target: NodeId): void {
-    this.indirectProbes.run(asker, number, target);
+    this.indirectProbes.start(asker, number, target);
   }
 
   forget(id: NodeId): void {
-    const probe = this.open.get(id);
+    const probe = this.openProbes.get(id);
     probe?.cancel();
-    this.open.delete(id);
-    this.pinged.delete(id);
+    this.openProbes.delete(id);
+    this.lastPings.delete(id);
   }
 
   private nextTarget(now: Milliseconds): NodeId | null {
-    const living = this.host.neighbours().filter((id) => this.roster.get(id)?.gone === false);
+    const living = this.host.neighbours().filter((id) => this.roster.get(id)?.isDead === false);
     const ring = [...living, this.host.self].toSorted();
-    const own = ring.indexOf(this.host.self);
-    const isCalm = living.every((id) => this.roster.get(id)!.state === 'alive');
+    const ownIndex = ring.indexOf(this.host.self);
+    const isNobodySuspected = living.every((id) => this.roster.get(id)!.state === 'alive');
     const { slowdown } = this.roster;
     let target: NodeId | null = null;
     let highestUrgency = 0;
     // Each node starts after its own id, so nodes that joined together don't all ping in the same order.
     for (let distance = 1; distance < ring.length; distance++) {
-      const id = ring[(own + distance) % ring.length]!;
-      const isClose = distance === 1 || distance === living.length;
-      const { lastContactAt, probedAt, rttAt } = this.roster.get(id)!;
+      const id = ring[(ownIndex + distance) % ring.length]!;
+      const isAdjacent = distance === 1 || distance === living.length;
+      const { lastContactAt, probedAt, rttMeasuredAt } = this.roster.get(id)!;
       // A probe resets the silence. Otherwise a node with a bad link, which only answers through helpers, would always
       // come first.
       const silentMs = (now - Math.max(lastContactAt, probedAt)) / slowdown;
-      const waited = Math.max(
-        silentMs / (isClose || !isCalm ? QUIET_MS : FAR_QUIET_MS),
-        Math.min(2, (now - Math.max(rttAt, probedAt)) / slowdown / MEASURED_FOR_MS),
+      // At 1, a ping is due. An old round-trip time counts for 2 at most, so that a long silence comes first.
+      const overdueRatio = Math.max(
+        silentMs / (isAdjacent || !isNobodySuspected ? QUIET_MS : FAR_QUIET_MS),
+        Math.min(2, (now - Math.max(rttMeasuredAt, probedAt)) / slowdown / RTT_REFRESH_MS),
       );
-      const urgency = isClose ? 2 * waited : waited;
-      if (waited >= 1 && urgency > highestUrgency && !this.open.has(id)) [target, highestUrgency] = [id, urgency];
+      // The two nodes next to this one in the order of ids take precedence.
+      const urgency = isAdjacent ? 2 * overdueRatio : overdueRatio;
+      if (overdueRatio >= 1 && urgency > highestUrgency && !this.openProbes.has(id))
+        [target, highestUrgency] = [id, urgency];
     }
     return target;
   }
@@ -196,24 +206,24 @@ export class Probes {
     if (!this.host.neighbours().includes(target)) return;
     const now = this.host.monotonic();
     const endsAt = now + directMs + indirectMs;
-    const before = this.open.get(target);
-    if (before !== undefined && before.endsAt <= endsAt) return;
-    before?.cancel();
+    const existing = this.openProbes.get(target);
+    if (existing !== undefined && existing.endsAt <= endsAt) return;
+    existing?.cancel();
     this.roster.get(target)!.probedAt = now;
     const number = this.ping(target);
     const probe: Probe = {
       number,
       target,
-      at: now,
+      startedAt: now,
       endsAt,
       indirectMs,
       pendingHelpers: new Set(),
-      nacks: 0,
+      nackCount: 0,
       onTimeout: () => {},
-      dueAt: now,
+      phaseEndsAt: now,
       cancel: () => {},
     };
-    this.open.set(target, probe);
+    this.openProbes.set(target, probe);
     this.arm(probe, directMs, () => (indirectMs > 0 ? this.askOthers(probe) : this.giveUp(probe)));
   }
 
@@ -226,33 +236,33 @@ export class Probes {
       .neighbours()
       .filter((id) => id !== target && this.roster.get(id)?.state === 'alive')
       .toSorted((a, b) => lastContactAt(b) - lastContactAt(a))
-      .slice(0, HELPERS);
+      .slice(0, HELPER_COUNT);
     probe.pendingHelpers = new Set(helpers);
     for (const helper of helpers) this.sender.send(helper, { type: 'ask', number, target });
     this.arm(probe, indirectMs, () => this.giveUp(probe));
   }
 
-  private arm(probe: Probe, delay: Milliseconds, next: () => void): void {
-    probe.onTimeout = next;
-    probe.dueAt = this.host.monotonic() + delay;
-    probe.cancel = this.host.after(delay, next);
+  private arm(probe: Probe, delayMs: Milliseconds, onTimeout: () => void): void {
+    probe.onTimeout = onTimeout;
+    probe.phaseEndsAt = this.host.monotonic() + delayMs;
+    probe.cancel = this.host.after(delayMs, onTimeout);
   }
 
-  private giveUp({ target, at, indirectMs, pendingHelpers, nacks }: Probe): void {
-    this.open.delete(target);
-    if (indirectMs > 0) this.health.unanswered(pendingHelpers.size + nacks, nacks);
-    const ago = inSeconds(this.host.monotonic() - at);
-    this.onSilent(target, `asked ${ago} ago, and neither this node nor others that it asked had an answer`);
+  private giveUp({ target, startedAt, indirectMs, pendingHelpers, nackCount }: Probe): void {
+    this.openProbes.delete(target);
+    if (indirectMs > 0) this.health.probeFailed(pendingHelpers.size + nackCount, nackCount);
+    const elapsed = formatSeconds(this.host.monotonic() - startedAt);
+    this.onSilent(target, `asked ${elapsed} ago, and neither this node nor others that it asked had an answer`);
   }
 
   private close(probe: Probe): void {
     probe.cancel();
-    this.open.delete(probe.target);
-    this.health.answered();
+    this.openProbes.delete(probe.target);
+    this.health.probeSucceeded();
   }
 
   private find(number: number): Probe | undefined {
-    for (const probe of this.open.values()) if (probe.number === number) return probe;
+    for (const probe of this.openProbes.values()) if (probe.number === number) return probe;
     return undefined;
   }
 }
@@ -264,7 +274,7 @@ export const NACK_MS: Milliseconds = 350;
  * After this long, a helper forgets an indirect probe. A healthy asker gives up after half of this time, an unhealthy
  * one later.
  */
-const DROP_MS: Milliseconds = 1_400;
+const INDIRECT_PROBE_TTL_MS: Milliseconds = 1_400;
 
 /** Enough for a large mesh that asks about a dead node all at once. */
 const MAX_INDIRECT_PROBES = 64;
@@ -282,7 +292,7 @@ class IndirectProbes {
   private readonly host: Host<MembershipMessage>;
   private readonly sender: Sender;
   private readonly ping: (target: NodeId) => void;
-  private readonly open = new Set<IndirectProbe>();
+  private readonly openProbes = new Set<IndirectProbe>();
 
   constructor(host: Host<MembershipMessage>, sender: Sender, ping: (target: NodeId) => void) {
     this.host = host;
@@ -291,23 +301,23 @@ class IndirectProbes {
   }
 
   get size(): number {
-    return this.open.size;
+    return this.openProbes.size;
   }
 
-  run(asker: NodeId, number: number, target: NodeId): void {
+  start(asker: NodeId, number: number, target: NodeId): void {
     if (!this.host.neighbours().includes(target)) return this.sender.send(asker, { type: 'nack', number });
-    if (this.open.size === MAX_INDIRECT_PROBES) return;
+    if (this.openProbes.size === MAX_INDIRECT_PROBES) return;
     const indirectProbe: IndirectProbe = { asker, number, target, cancel: () => {} };
-    this.open.add(indirectProbe);
+    this.openProbes.add(indirectProbe);
     indirectProbe.cancel = this.host.after(NACK_MS, () => this.nack(indirectProbe));
     this.ping(target);
   }
 
-  heard(target: NodeId): void {
-    for (const indirectProbe of this.open) {
+  receiveSignOfLife(target: NodeId): void {
+    for (const indirectProbe of this.openProbes) {
       if (indirectProbe.target !== target) continue;
       indirectProbe.cancel();
-      this.open.delete(indirectProbe);
+      this.openProbes.delete(indirectProbe);
       this.sender.send(indirectProbe.asker, { type: 'ack', number: indirectProbe.number });
     }
   }
@@ -315,40 +325,42 @@ class IndirectProbes {
   /** Tells the asker that the target hasn't answered yet. An answer that comes later is still passed on. */
   private nack(indirectProbe: IndirectProbe): void {
     this.sender.send(indirectProbe.asker, { type: 'nack', number: indirectProbe.number });
-    indirectProbe.cancel = this.host.after(DROP_MS - NACK_MS, () => this.open.delete(indirectProbe));
+    indirectProbe.cancel = this.host.after(INDIRECT_PROBE_TTL_MS - NACK_MS, () =>
+      this.openProbes.delete(indirectProbe),
+    );
   }
 }
 
-/** As in Lifeguard: waits grow to nine times the usual. */
-export const MAX_SCORE = 8;
+/** The worst health score. As in Lifeguard, waits then last nine times as long as usual. */
+export const MAX_HEALTH_SCORE = 8;
 
 /** The score falls by one after this many ticks without a change. */
-const CALM_TICKS = 2;
+const RECOVERY_TICKS = 2;
 
 /**
- * Lifeguard's local health. A node that doesn't get what others get should doubt itself first, and wait longer before
- * it blames anyone.
+ * Lifeguard's local health. A node that misses replies, or whose timers are late, may be the faulty one itself. So it
+ * waits longer before it suspects another.
  */
-export class Health {
+export class LocalHealth {
   /** 0 is healthy. */
   score = 0;
-  /** Ticks since anything last changed it. */
-  private calmTicks = 0;
+  /** Ticks since the score last changed. */
+  private ticksSinceChange = 0;
 
   /** How many times longer than usual this node waits for answers. */
-  get stretch(): number {
+  get timeoutFactor(): number {
     return 1 + this.score;
   }
 
-  answered(): void {
+  probeSucceeded(): void {
     this.change(-1);
   }
 
   /**
    * A probe has failed. Nacks show that this node's links work, and each helper that sent no nack worsens its health.
    */
-  unanswered(helpers: number, nacks: number): void {
-    this.change(helpers === 0 ? 1 : helpers - nacks);
+  probeFailed(helperCount: number, nackCount: number): void {
+    this.change(helperCount === 0 ? 1 : helperCount - nackCount);
   }
 
   /**
@@ -356,8 +368,8 @@ export class Health {
    * lower its score.
    */
   tick(): void {
-    this.calmTicks += 1;
-    if (this.calmTicks >= CALM_TICKS) this.change(-1);
+    this.ticksSinceChange += 1;
+    if (this.ticksSinceChange >= RECOVERY_TICKS) this.change(-1);
   }
 
   /** A timer came late, or others suspected this node. */
@@ -366,7 +378,7 @@ export class Health {
   }
 
   private change(delta: number): void {
-    this.calmTicks = 0;
-    this.score = Math.min(MAX_SCORE, Math.max(0, this.score + delta));
+    this.ticksSinceChange = 0;
+    this.score = Math.min(MAX_HEALTH_SCORE, Math.max(0, this.score + delta));
   }
 }

@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import type { Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { Claim } from './messages.ts';
+import type { MemberClaim } from './messages.ts';
 
-/** A neighbour's opinion counts for this long. Accusations are repeated every second. */
-const HEARD_MS: Milliseconds = 3_000;
+/** A neighbour's opinion counts for this long. A neighbour repeats an accusation at least every two seconds. */
+const OPINION_TTL_MS: Milliseconds = 3_000;
 
 /**
  * How long a majority must call this node dead before it fences itself. A refutation takes a round trip, if anybody
@@ -13,25 +13,26 @@ const HEARD_MS: Milliseconds = 3_000;
  */
 const REFUTATION_MS: Milliseconds = 2_000;
 
-const CHECK_MS: Milliseconds = 250;
+const CHECK_EVERY_MS: Milliseconds = 250;
 
 /** Whether a neighbour's latest message called this node dead. */
 interface Opinion {
-  readonly dead: boolean;
-  readonly at: Milliseconds;
+  readonly saysDead: boolean;
+  readonly receivedAt: Milliseconds;
 }
 
 /**
- * A node that most others have declared dead may feel fine, because it still hears them while its own messages are
- * lost. But they keep telling it that it's dead, so it stops leading and writing. FENCE-1 to FENCE-4 are in README.md.
+ * Tells a node that most others have declared it dead, so that it stops leading and writing. Such a node may notice
+ * nothing wrong, because it still hears the others while its own messages are lost. But their failure detectors keep
+ * telling it that it's dead.
  */
 export class SelfFencing implements Protocol<never> {
   private readonly host: Host<never>;
   private readonly opinions = new Map<NodeId, Opinion>();
   private readonly listeners = new Set<(isDead: boolean) => void>();
   /** Since when a majority has called it dead; null while none does. */
-  private accusedAt: Milliseconds | null = null;
-  declaredDead = false;
+  private accusedSince: Milliseconds | null = null;
+  isDeclaredDead = false;
 
   constructor(host: Host<never>) {
     this.host = host;
@@ -45,14 +46,15 @@ export class SelfFencing implements Protocol<never> {
 
   /** Restarts the wait, because this node couldn't refute anything while it was paused. */
   resumed(): void {
-    this.accusedAt = null;
+    this.accusedSince = null;
   }
 
-  receiveClaims(from: NodeId, claims: readonly Claim[]): void {
+  /** Gets what a neighbour's failure detector has said about other nodes in its latest message. */
+  receiveClaims(from: NodeId, claims: readonly MemberClaim[]): void {
     const { self, incarnation } = this.host;
     const claim = claims.find(({ id }) => id === self);
-    const dead = claim?.state === 'dead' && claim.incarnation === incarnation;
-    this.opinions.set(from, { dead, at: this.host.monotonic() });
+    const saysDead = claim?.state === 'dead' && claim.incarnation === incarnation;
+    this.opinions.set(from, { saysDead, receivedAt: this.host.monotonic() });
   }
 
   onChange(listener: (isDead: boolean) => void): void {
@@ -60,7 +62,7 @@ export class SelfFencing implements Protocol<never> {
   }
 
   private checkSoon(): void {
-    this.host.after(CHECK_MS, () => {
+    this.host.after(CHECK_EVERY_MS, () => {
       this.check();
       this.checkSoon();
     });
@@ -68,16 +70,17 @@ export class SelfFencing implements Protocol<never> {
 
   private check(): void {
     const now = this.host.monotonic();
-    for (const [id, { at }] of this.opinions) if (now - at > HEARD_MS) this.opinions.delete(id);
+    for (const [id, { receivedAt }] of this.opinions) if (now - receivedAt > OPINION_TTL_MS) this.opinions.delete(id);
     if (this.opinions.size === 0) return;
-    const accusers = [...this.opinions.values()].filter(({ dead }) => dead).length;
-    const isAccused = 2 * accusers > this.opinions.size;
-    this.accusedAt = isAccused ? (this.accusedAt ?? now) : null;
-    const isDead = isAccused && (this.declaredDead || now - this.accusedAt! >= REFUTATION_MS);
-    if (isDead === this.declaredDead) return;
-    this.declaredDead = isDead;
+    const accuserCount = [...this.opinions.values()].filter(({ saysDead }) => saysDead).length;
+    const isAccused = 2 * accuserCount > this.opinions.size;
+    this.accusedSince = isAccused ? (this.accusedSince ?? now) : null;
+    const isDead = isAccused && (this.isDeclaredDead || now - this.accusedSince! >= REFUTATION_MS);
+    if (isDead === this.isDeclaredDead) return;
+    this.isDeclaredDead = isDead;
+    // The event reads: declared dead `by` so many neighbours, out `of` so many.
     this.host.record(isDead ? 'declared-dead' : 'declared-alive', {
-      by: accusers,
+      by: accuserCount,
       of: this.opinions.size,
     });
     for (const listener of this.listeners) listener(isDead);

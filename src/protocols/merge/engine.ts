@@ -3,10 +3,10 @@ import type { HybridTime } from '../../node/clocks/hybrid.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { decodeBody, encodedBytes } from '../../node/wire/frame.ts';
 import {
-  fieldOf,
-  integer,
+  fieldIdOf,
+  integerBetween,
   editIdSchema,
-  kindOf,
+  fieldKindOf,
   MAX_TYPED_LENGTH,
   type BoardAction,
   type Edit,
@@ -17,23 +17,26 @@ import {
 } from './edit.ts';
 
 /**
- * The contract of a merge engine: one replica of the board, with one rule for concurrent edits. The
- * log gives it each edit once, after everything its author had seen. All engines pass one suite
- * (`test/compliance/merge-engine.ts`). README.md has MERGE-1 to MERGE-10.
+ * The contract of a merge engine: one replica of the shared board, with one rule for concurrent edits. A board consists
+ * of fields: values, counters, sets, texts and lists. An engine is given each edit once, after all edits that its
+ * author had seen. All engines pass one test suite (`test/compliance/merge-engine.ts`).
  */
 
-/** A node's board can run these. Usually it runs two: last write wins, and one CRDT. */
-export const ENGINES = ['lww', 'lww-hybrid', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
-export type BoardEngineName = (typeof ENGINES)[number];
+/** The engines that a node can run. Usually it runs two: last write wins (`lww`), and one CRDT. */
+export const BOARD_ENGINES = ['lww', 'lww-hybrid', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
+export type BoardEngineName = (typeof BOARD_ENGINES)[number];
 
-/** The additional engines only run in a page that compares them (`replay.ts`), so they cost a class nothing. */
-export const ALL_ENGINES = [...ENGINES, 'lww-paragraph', 'yjs-read-write', 'loro'] as const;
+/** The three additional engines only run in a page that compares engines (`comparison/replay.ts`), never in a node. */
+export const ALL_ENGINES = [...BOARD_ENGINES, 'lww-paragraph', 'yjs-read-write', 'loro'] as const;
 export type EngineName = (typeof ALL_ENGINES)[number];
 
-/** What other replicas need besides the edit. */
+/** An engine's own encoding of an edit, such as a Yjs update. It's sent to other replicas along with the edit. */
 export type EngineOperation = Uint8Array;
 
-/** A value can be several concurrent ones. Fields that nobody has touched are missing. */
+/**
+ * What a board shows, by kind of field and then by key. A `value` field holds an array if it keeps several concurrent
+ * values. Fields that nobody has edited are missing.
+ */
 export interface BoardValue {
   readonly value: ReadonlyMap<string, Scalar | readonly Scalar[]>;
   readonly counter: ReadonlyMap<string, number>;
@@ -50,15 +53,17 @@ export interface Conflict {
 }
 
 /**
- * The smallest piece that an edit adds to the board, or removes. `index` counts the characters
- * typed; otherwise it's 0.
+ * Identifies the smallest piece that an edit adds to the board: one letter (UTF-16 unit), item, value or increment.
+ * Engines list a field's atoms, so that we can tell which edits have survived a merge.
  */
 export interface Atom {
+  /** The edit that added it. */
   readonly edit: EditId;
+  /** A letter's index in the text that this edit typed. 0 for all other atoms. */
   readonly index: number;
 }
 
-export const atomSchema = v.object({ edit: editIdSchema, index: integer(0, MAX_TYPED_LENGTH) });
+export const atomSchema = v.object({ edit: editIdSchema, index: integerBetween(0, MAX_TYPED_LENGTH) });
 
 /** A fixed order of atoms, which isn't their order on the board. */
 export function compareAtoms(a: Atom, b: Atom): number {
@@ -70,52 +75,57 @@ export function atomKey({ edit, index }: Atom): string {
   return `${edit} ${index}`;
 }
 
-/** Those of `had` that aren't among `has`, in their order. */
-export function missingFrom<Item extends Atom>(has: readonly Atom[], had: readonly Item[]): Item[] {
-  // An edit leaves most of a long text alone, and comparing objects is quick.
-  const same = new Set(has);
-  const changed = had.filter((atom) => !same.has(atom));
-  const here = new Set(changed.length > 0 ? has.map(atomKey) : []);
-  return changed.filter((atom) => !here.has(atomKey(atom)));
+/** The atoms of `before` that aren't in `after`, in their order. */
+export function missingFrom<Item extends Atom>(after: readonly Atom[], before: readonly Item[]): Item[] {
+  // An edit leaves most of a long text alone, so first rule out identical objects, which is quicker than comparing
+  // keys.
+  const afterObjects = new Set(after);
+  const candidates = before.filter((atom) => !afterObjects.has(atom));
+  const afterKeys = new Set(candidates.length > 0 ? after.map(atomKey) : []);
+  return candidates.filter((atom) => !afterKeys.has(atomKey(atom)));
 }
 
 /**
  * How a field has changed. An atom that is in both lists counts as unchanged. So an engine may list all atoms from
  * before the edit as removed, and all from after it as added: that's correct, but slow.
  */
-export interface Difference<Item extends Atom = Atom> {
+export interface FieldDifference<Item extends Atom = Atom> {
   /** In the order that they had on the board. */
   readonly removed: readonly Item[];
   readonly added: readonly Item[];
 }
 
-/** What a local edit has done. */
-export interface EditOutcome extends Difference {
+/** What a local edit has done. `operation` is null if it changed nothing. */
+export interface EditOutcome extends FieldDifference {
   readonly operation: EngineOperation | null;
 }
 
 /** What a field consists of now. */
-export interface Content {
+export interface FieldContent {
   /** All concurrent values, the numbers that a counter adds up, the items, or the parts of a text. */
   readonly contents: readonly unknown[];
   /**
    * An atom that appears twice is listed twice. An engine may compute the list lazily, so read it before the next edit.
    */
   readonly atoms: readonly Atom[];
-  /** Those of `atoms` that are kept, but not shown: the other places of an item that two people have moved. */
+  /**
+   * The `atoms` that are stored but not displayed. If two people move a list item at once, it has two places, and only
+   * one shows.
+   */
   readonly hidden?: readonly Atom[];
   /** If the engine keeps whole versions side by side, the atoms of each. */
   readonly versions?: readonly (readonly Atom[])[];
-  /** Groups of concurrent edits that compete. By default, these are the atoms of a value. */
-  readonly rivals?: readonly (readonly Atom[])[];
+  /** Groups of atoms from concurrent edits that conflict. By default, a `value` field's atoms are one group. */
+  readonly conflictGroups?: readonly (readonly Atom[])[];
 }
 
-export interface BoardField extends Content {
+export interface BoardField extends FieldContent {
   readonly kind: FieldKind;
   readonly key: string;
 }
 
-export interface EngineWorld {
+/** What an engine is told about the node that it runs on. */
+export interface EngineContext {
   readonly self: Replica;
   readonly wallClock: () => Milliseconds;
   /** In a replay: what the author's hybrid clock read at the edit that is being made, if that's known. */
@@ -124,8 +134,8 @@ export interface EngineWorld {
 
 export abstract class MergeEngine {
   abstract readonly name: EngineName;
-  /** Every field that an edit has changed, keyed by `fieldOf`. */
-  private readonly touched = new Map<string, Pick<BoardField, 'kind' | 'key'>>();
+  /** Every field that an edit has changed, keyed by its id (`fieldIdOf`). */
+  private readonly touchedFields = new Map<string, Pick<BoardField, 'kind' | 'key'>>();
 
   /**
    * Applies a local edit, and returns what the other replicas need to do the same. Null if it
@@ -142,7 +152,7 @@ export abstract class MergeEngine {
    * that run at every keystroke have a quicker way for texts.
    */
   applyWithDifference(edit: Edit): EditOutcome {
-    const atoms = () => this.read(fieldOf(edit.action), kindOf(edit.action)).atoms;
+    const atoms = () => this.read(fieldIdOf(edit.action), fieldKindOf(edit.action)).atoms;
     const removed = atoms();
     const operation = this.apply(edit);
     return { operation, removed, added: atoms() };
@@ -160,12 +170,13 @@ export abstract class MergeEngine {
 
   /** Every field ever touched, even empty ones, sorted. */
   fields(): readonly BoardField[] {
-    return this.sorted.map(([field, { kind, key }]) => ({ kind, key, ...this.read(field, kind) }));
+    return this.sortedFields.map(([field, { kind, key }]) => ({ kind, key, ...this.read(field, kind) }));
   }
 
   value(): BoardValue {
     const board = emptyBoard();
-    for (const [field, { kind, key }] of this.sorted) board[kind].set(key, shown(kind, this.read(field, kind)));
+    for (const [field, { kind, key }] of this.sortedFields)
+      board[kind].set(key, displayValueOf(kind, this.read(field, kind)));
     return board;
   }
 
@@ -174,35 +185,38 @@ export abstract class MergeEngine {
     return this.read(field, 'text').contents.join('').length;
   }
 
-  /** All letters or items that a text or list has ever had, in order. Only our CRDTs know them. */
-  everyPlace(_field: string): readonly Atom[] {
+  /**
+   * All letters or items that a text or list has ever had, including removed ones, in order. Only `CrdtEngine` knows
+   * them.
+   */
+  atomsWithTombstones(_field: string): readonly Atom[] {
     return [];
   }
 
   /** The size of everything visible: texts, items and values. */
   get contentBytes(): number {
-    return encodedBytes(this.sorted.map(([field, { kind }]) => this.shownAsText(field, kind)).join(''));
+    return encodedBytes(this.sortedFields.map(([field, { kind }]) => this.displayTextOf(field, kind)).join(''));
   }
 
   /** Whether `contentBytes` exceeds `bytes`. It only reads the texts if they're long enough to make a difference. */
   showsMoreThan(bytes: number): boolean {
-    const units = this.sorted.reduce(
+    const unitCount = this.sortedFields.reduce(
       (sum, [field, { kind }]) =>
-        sum + (kind === 'text' ? this.textLength(field) : this.shownAsText(field, kind).length),
+        sum + (kind === 'text' ? this.textLength(field) : this.displayTextOf(field, kind).length),
       0,
     );
-    return MAX_HEADER_BYTES + MAX_UNIT_BYTES * units > bytes && this.contentBytes > bytes;
+    return MAX_HEADER_BYTES + MAX_UNIT_BYTES * unitCount > bytes && this.contentBytes > bytes;
   }
 
   conflicts(): readonly Conflict[] {
-    return this.fields().flatMap(({ kind, key, atoms, rivals = kind === 'value' ? [atoms] : [] }) =>
-      rivals
+    return this.fields().flatMap(({ kind, key, atoms, conflictGroups = kind === 'value' ? [atoms] : [] }) =>
+      conflictGroups
         .filter(({ length }) => length > 1)
         .map((group) => ({ kind, key, between: group.map(({ edit }) => edit).sort() })),
     );
   }
 
-  /** Runs `receive` as one transaction, for libraries that would clean up after each edit. */
+  /** Runs a function that receives several edits as one transaction, so that a library only cleans up once. */
   inTransaction<Result>(receive: () => Result): Result {
     return receive();
   }
@@ -211,7 +225,7 @@ export abstract class MergeEngine {
    * How many removed letters and items it still keeps a trace of, to merge edits that come late. Null if it keeps its
    * whole history instead.
    */
-  get tombstones(): number | null {
+  get tombstoneCount(): number | null {
     return null;
   }
 
@@ -221,22 +235,22 @@ export abstract class MergeEngine {
   /** The size of the saved document. Only libraries have one: our own engines are rebuilt from edits. */
   savedBytes?(): number;
 
-  /** @param field from `fieldOf` */
-  abstract read(field: string, kind: FieldKind): Content;
+  /** @param field its id, from `fieldIdOf` */
+  abstract read(field: string, kind: FieldKind): FieldContent;
   protected abstract applyLocal(edit: Edit): EngineOperation | null;
   protected abstract applyRemote(edit: Edit, operation: EngineOperation): boolean;
 
-  private get sorted() {
-    return [...this.touched].sort(([a], [b]) => (a < b ? -1 : 1));
+  private get sortedFields() {
+    return [...this.touchedFields].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  private shownAsText(field: string, kind: FieldKind): string {
-    return [shown(kind, this.read(field, kind))].flat().join('');
+  private displayTextOf(field: string, kind: FieldKind): string {
+    return [displayValueOf(kind, this.read(field, kind))].flat().join('');
   }
 
   private touch(action: BoardAction): void {
-    const field = fieldOf(action);
-    if (!this.touched.has(field)) this.touched.set(field, { kind: kindOf(action), key: action.key });
+    const field = fieldIdOf(action);
+    if (!this.touchedFields.has(field)) this.touchedFields.set(field, { kind: fieldKindOf(action), key: action.key });
   }
 }
 
@@ -244,21 +258,21 @@ export abstract class MergeEngine {
 const MAX_HEADER_BYTES = 5;
 const MAX_UNIT_BYTES = 3;
 
-export const NOTHING: Content = { contents: [], atoms: [] };
+export const EMPTY_CONTENT: FieldContent = { contents: [], atoms: [] };
 
 export function emptyBoard() {
   return { value: new Map(), counter: new Map(), set: new Map(), text: new Map(), list: new Map() };
 }
 
 /** The value that people see for a field of this kind. */
-function shown(kind: FieldKind, { contents }: Content) {
+function displayValueOf(kind: FieldKind, { contents }: FieldContent) {
   switch (kind) {
     case 'value': {
       const values = contents.map((value) => (isScalar(value) ? value : null));
       return values.length === 1 ? values[0] : values.sort(compareScalars);
     }
     case 'counter':
-      return contents.reduce((sum: number, by) => sum + (Number(by) || 0), 0);
+      return contents.reduce((sum: number, increment) => sum + (Number(increment) || 0), 0);
     case 'set':
       return [...new Set(contents.map(String))].sort();
     case 'text':
@@ -268,26 +282,26 @@ function shown(kind: FieldKind, { contents }: Content) {
   }
 }
 
-/** Numbers before texts, and 9 before 10: the same order at all nodes. */
+/** Sorts by type (`TYPE_ORDER`), and then by value, so that all nodes list concurrent values alike. */
 function compareScalars(a: Scalar, b: Scalar): number {
   if (typeof a === 'number' && typeof b === 'number') return a - b;
-  const rank = (scalar: Scalar) => RANKS.indexOf(scalar === null ? 'null' : typeof scalar);
+  const rank = (scalar: Scalar) => TYPE_ORDER.indexOf(scalar === null ? 'null' : typeof scalar);
   return rank(a) - rank(b) || (String(a) < String(b) ? -1 : 1);
 }
 
-const RANKS = ['null', 'boolean', 'number', 'string'];
+const TYPE_ORDER = ['null', 'boolean', 'number', 'string'];
 
 function isScalar(value: unknown): value is Scalar {
-  return value === null || RANKS.includes(typeof value);
+  return value === null || TYPE_ORDER.includes(typeof value);
 }
 
 /**
  * Clamps an action's positions to the field, for libraries that only accept positions that exist. Null if there's
  * nothing to do.
  */
-export function fitted(action: BoardAction, engine: MergeEngine): BoardAction | null {
-  const [field, kind] = [fieldOf(action), kindOf(action)];
-  const { contents } = kind === 'set' || kind === 'list' ? engine.read(field, kind) : NOTHING;
+export function clampToField(action: BoardAction, engine: MergeEngine): BoardAction | null {
+  const [field, kind] = [fieldIdOf(action), fieldKindOf(action)];
+  const { contents } = kind === 'set' || kind === 'list' ? engine.read(field, kind) : EMPTY_CONTENT;
   const length = kind === 'text' ? engine.textLength(field) : contents.length;
   switch (action.do) {
     case 'remove':
@@ -308,10 +322,10 @@ export function fitted(action: BoardAction, engine: MergeEngine): BoardAction | 
   }
 }
 
-/** Reads what `encodeBody` has written, or returns null if it doesn't fit the schema. */
-export function readerOf<Content>(
-  schema: v.GenericSchema<unknown, Content>,
-): (operation: EngineOperation) => Content | null {
+/** Makes a function that decodes what `encodeBody` has written, and returns null if that doesn't fit the schema. */
+export function decoderOf<Decoded>(
+  schema: v.GenericSchema<unknown, Decoded>,
+): (operation: EngineOperation) => Decoded | null {
   return (operation) => {
     const body = decodeBody(operation);
     if (!body.ok) return null;

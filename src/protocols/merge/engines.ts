@@ -1,38 +1,45 @@
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import { CrdtEngine } from './crdt/crdt-engine.ts';
-import type { Effect } from './effect.ts';
-import type { EngineName, EngineWorld, MergeEngine } from './engine.ts';
+import type { EngineEffect } from './effect.ts';
+import type { EngineName, EngineContext, MergeEngine } from './engine.ts';
 import { GuardedEngine } from './guarded-engine.ts';
 import type { Edit } from './edit.ts';
 import { type EditRecord, effectOf, LedgerKeeper } from './comparison/ledger.ts';
 import { LastWriteWins } from './last-write-wins.ts';
 import { Siblings } from './siblings.ts';
 
-export type EngineFactory = (world: EngineWorld) => MergeEngine;
+/** Factories for our own merge engines, and `BoardEngine`, the wrapper in which a board runs any engine. */
+
+export type EngineFactory = (context: EngineContext) => MergeEngine;
 
 /** Our own engines that a board can run. They're small, so every node has their code. */
 export const OUR_ENGINES_BY_NAME = {
-  lww: (world) => new LastWriteWins('lww', world),
-  'lww-hybrid': (world) => new LastWriteWins('lww-hybrid', world),
+  lww: (context) => new LastWriteWins('lww', context),
+  'lww-hybrid': (context) => new LastWriteWins('lww-hybrid', context),
   siblings: () => new Siblings(),
   crdt: () => new CrdtEngine(),
 } satisfies { readonly [Name in EngineName]?: EngineFactory };
 
 export const OUR_ENGINES: readonly EngineFactory[] = Object.values(OUR_ENGINES_BY_NAME);
 
-/** An engine with its costs and its ledger. */
+/**
+ * Wraps a merge engine: it catches the engine's exceptions, measures its costs in time and bytes, and holds its ledger,
+ * which says of each edit whether it survived the merge.
+ */
 export class BoardEngine {
   readonly engine: GuardedEngine;
   /**
-   * The owner of this `BoardEngine` adds the records to the keeper, because an edit without an operation never reaches
-   * the engine.
+   * Keeps the ledger. Callers of `apply` and `receive` add each edit to it themselves, because an edit without an
+   * operation never reaches the engine.
    */
   readonly keeper: LedgerKeeper;
   private readonly now: () => Milliseconds;
-  private operations = 0;
+  private operationCount = 0;
   private totalMs: Milliseconds = 0;
-  private edits = 0;
+  /** Local edits that changed something. */
+  private editCount = 0;
+  /** The size of those local edits on the wire. */
   private editBytes = 0;
   private receivedBytes = 0;
 
@@ -49,61 +56,61 @@ export class BoardEngine {
 
   /** What the engine has cost at this node so far. */
   get costs() {
-    const { edits, editBytes, receivedBytes, contentBytes, engine, operations, totalMs } = this;
-    // The whole state. Engines that are rebuilt from edits have to keep them.
+    const { editCount, editBytes, receivedBytes, contentBytes, engine, operationCount, totalMs } = this;
+    // A library saves its own document. Our engines are rebuilt from the edits, so their state is all of the edits.
     const stateBytes = engine.savedBytes?.() ?? editBytes + receivedBytes;
     // Null until a browser’s coarse clock has measured any time.
-    const microsPerOperation = totalMs === 0 ? null : (totalMs * 1_000) / operations;
-    return { edits, editBytes, receivedBytes, stateBytes, contentBytes, microsPerOperation };
+    const microsPerOperation = totalMs === 0 ? null : (totalMs * 1_000) / operationCount;
+    return { edits: editCount, editBytes, receivedBytes, stateBytes, contentBytes, microsPerOperation };
   }
 
   get contentBytes(): number {
     return this.engine.contentBytes;
   }
 
-  apply(edit: Edit): Effect {
-    const { operation: bytes, removed, added } = this.timed(() => this.engine.applyWithDifference(edit));
-    if (bytes !== null) {
-      this.edits += 1;
-      this.editBytes += this.wireBytesOf(edit, bytes);
+  apply(edit: Edit): EngineEffect {
+    const { operation, removed, added } = this.timed(() => this.engine.applyWithDifference(edit));
+    if (operation !== null) {
+      this.editCount += 1;
+      this.editBytes += this.wireBytesOf(edit, operation);
     }
-    return { engine: this.name, ...effectOf(edit, bytes, removed, added) };
+    return { engine: this.name, ...effectOf(edit, operation, removed, added) };
   }
 
-  receive(edit: Edit, bytes: Uint8Array): boolean {
-    if (!this.timed(() => this.engine.receive(edit, bytes))) return false;
-    this.receivedBytes += this.wireBytesOf(edit, bytes);
+  receive(edit: Edit, operation: Uint8Array): boolean {
+    if (!this.timed(() => this.engine.receive(edit, operation))) return false;
+    this.receivedBytes += this.wireBytesOf(edit, operation);
     return true;
   }
 
-  /** Takes in edits that a log already has, for this engine and its ledger. */
+  /** Catches up with edits that the board had before this engine was added, and enters them in the ledger. */
   receiveAll(records: readonly EditRecord[]): void {
     this.inTransaction(() => {
       for (const record of records) {
         this.keeper.add(record);
-        for (const { engine, bytes } of record.effects)
-          if (engine === this.name && bytes !== null) this.receive(record.edit, bytes);
+        for (const { engine, operation } of record.effects)
+          if (engine === this.name && operation !== null) this.receive(record.edit, operation);
       }
     });
   }
 
-  /** What the engine does at the end of the transaction counts as part of its operations. */
+  /** The time that the engine takes to finish the transaction is added to the time of its operations. */
   inTransaction<Result>(receive: () => Result): Result {
-    let ended = 0;
+    let receivedAtMs = 0;
     const result = this.engine.inTransaction(() => {
       const result = receive();
-      ended = this.now();
+      receivedAtMs = this.now();
       return result;
     });
-    this.totalMs += this.now() - ended;
+    this.totalMs += this.now() - receivedAtMs;
     return result;
   }
 
-  private timed<Result>(act: () => Result): Result {
-    const began = this.now();
-    const result = act();
-    this.totalMs += this.now() - began;
-    this.operations += 1;
+  private timed<Result>(operate: () => Result): Result {
+    const startMs = this.now();
+    const result = operate();
+    this.totalMs += this.now() - startMs;
+    this.operationCount += 1;
     return result;
   }
 
@@ -111,8 +118,8 @@ export class BoardEngine {
    * The bytes that an edit takes on the wire. A library's operation is complete, but our own engines also need the
    * edit.
    */
-  private wireBytesOf({ author, number, wall, action }: Edit, bytes: Uint8Array): number {
-    const editBytes = this.engine.savedBytes ? 0 : encodedBytes([author, number, wall, action]);
-    return editBytes + bytes.length;
+  private wireBytesOf({ author, number, wallClockMs, action }: Edit, operation: Uint8Array): number {
+    const editBytes = this.engine.savedBytes ? 0 : encodedBytes([author, number, wallClockMs, action]);
+    return editBytes + operation.length;
   }
 }

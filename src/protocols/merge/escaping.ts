@@ -1,22 +1,25 @@
 import type { Atom } from './engine.ts';
-import { idOf, type BoardAction, type Edit, type EditId } from './edit.ts';
+import { editIdOf, type BoardAction, type Edit, type EditId } from './edit.ts';
 
 /**
- * People can write any string, but UTF-8 and the libraries can't carry every one. So strings are escaped on their way
- * in, and unescaped on their way out. Ordinary words stay as they are. README.md has MERGE-9 and MERGE-10.
+ * People can write any string, but UTF-8 and the CRDT libraries (Yjs, Automerge, Loro) can't carry every one. So
+ * strings are escaped on their way in, and unescaped on their way out. Ordinary words stay as they are.
  */
 
 /** Unicode keeps this noncharacter for a program's own use, so ordinary text doesn't have it. */
 const ESCAPE = '\uffff';
 
-/** UTF-8 has no bytes for half of a character, and a decoder drops a byte order mark at the beginning. */
+/**
+ * Matches `ESCAPE` itself, a lone surrogate, for which UTF-8 has no bytes, and a leading byte order mark, which a
+ * decoder would drop.
+ */
 const UNFIT_FOR_UTF8 = /\uffff|\p{Surrogate}|^\ufeff/u;
 
 /** Returns a function that escapes what UTF-8 can't carry, and whatever a library has `reserved`. */
 export function escaperOf(...reserved: readonly RegExp[]): (text: string) => string {
   const pattern = new RegExp([UNFIT_FOR_UTF8, ...reserved].map(({ source }) => source).join('|'), 'gu');
   const escapeUnit = (unit: string) => ESCAPE + unit.charCodeAt(0).toString(16).padStart(4, '0');
-  return (text) => text.replace(pattern, (found) => found.split('').map(escapeUnit).join(''));
+  return (text) => text.replace(pattern, (match) => match.split('').map(escapeUnit).join(''));
 }
 
 export const escaped = escaperOf();
@@ -26,7 +29,7 @@ export function unescaped(text: string): string {
   return text.replace(/\uffff([0-9a-f]{4})/g, (_, unit: string) => String.fromCharCode(parseInt(unit, 16)));
 }
 
-/** For a value that need not be a string. */
+/** Unescapes a string, and returns any other value as it is. */
 export function unescapedValue(value: unknown): unknown {
   return typeof value === 'string' ? unescaped(value) : value;
 }
@@ -40,40 +43,45 @@ export function mapStrings<Action extends object>(action: Action, change: (text:
   return Object.fromEntries(entries) as Action;
 }
 
-const STAND_IN = '\ufffd';
+/** Unicode's replacement character. In a library's text, it takes the place of each surrogate. */
+const PLACEHOLDER = '\ufffd';
 
-/** Without the flag `u`, this also finds the halves of a whole character. */
+/** Without the flag `u`, this matches both halves of a surrogate pair, as well as lone surrogates. */
 const SURROGATES = /[\ud800-\udfff]/g;
 
 /**
- * An action with its content as a library gets it. The key stays, because engines escape a field's whole name. An escape
- * in a shared text would shift its positions, so a text gets `StandIns` instead.
+ * An action with its strings escaped for a library. The key stays as it is, because engines escape a field's whole id.
+ * An escape in a shared text would shift its positions, so typed text gets placeholders instead.
  */
-export function forLibrary(action: BoardAction, escape = escaped): BoardAction {
-  if (action.do === 'type') return { ...action, text: action.text.replace(SURROGATES, STAND_IN) };
+export function escapeForLibrary(action: BoardAction, escape = escaped): BoardAction {
+  if (action.do === 'type') return { ...action, text: action.text.replace(SURROGATES, PLACEHOLDER) };
   return { ...mapStrings(action, escape), key: action.key };
 }
 
 /**
  * An edit can land between the two UTF-16 units of an emoji. Yjs would destroy both, Automerge would edit the next
- * character, and Loro would throw. So a library's text has a stand-in for each such unit, and this puts the units back.
+ * character, and Loro would throw. So a library's text has a placeholder for each surrogate, and this class puts the
+ * surrogates back.
  */
-export class StandIns {
-  /** What the edits with stand-ins have typed. */
-  private readonly typed = new Map<EditId, string>();
+export class SurrogatePlaceholders {
+  /** The original text of each edit that has typed a surrogate. */
+  private readonly textsByEdit = new Map<EditId, string>();
 
   remember(edit: Edit): void {
     const { action } = edit;
-    if (action.do === 'type' && action.text.search(SURROGATES) >= 0) this.typed.set(idOf(edit), action.text);
+    if (action.do === 'type' && action.text.search(SURROGATES) >= 0) this.textsByEdit.set(editIdOf(edit), action.text);
   }
 
-  /** @param atomsOf gives an atom for each unit of the text. It's only called if the text has a stand-in */
+  /**
+   * @param atomsOf says for each UTF-16 unit of the text which edit typed it, and at which index. It's only called if
+   * the text has a placeholder
+   */
   restored(text: string, atomsOf: () => readonly Atom[]): string {
-    if (!text.includes(STAND_IN)) return text;
+    if (!text.includes(PLACEHOLDER)) return text;
     const atoms = atomsOf();
-    return text.replaceAll(STAND_IN, (_, position: number) => {
+    return text.replaceAll(PLACEHOLDER, (_, position: number) => {
       const atom = atoms[position];
-      return (atom && this.typed.get(atom.edit)?.[atom.index]) ?? STAND_IN;
+      return (atom && this.textsByEdit.get(atom.edit)?.[atom.index]) ?? PLACEHOLDER;
     });
   }
 }

@@ -1,11 +1,11 @@
 import {
   emptyBoard,
   MergeEngine,
-  NOTHING,
+  EMPTY_CONTENT,
   type Atom,
   type BoardField,
   type BoardValue,
-  type Content,
+  type FieldContent,
   type EditOutcome,
   type EngineName,
   type EngineOperation,
@@ -16,14 +16,13 @@ import type { Edit, FieldKind } from './edit.ts';
 const MAX_REASON_LENGTH = 120;
 
 /**
- * Keeps an engine's exceptions away from the other engines and from the page. An engine that has thrown may be halfway
- * through an edit, so it's stopped: from then on it does nothing, and its board is empty. README.md has GUARD-1 and
- * GUARD-2.
+ * Wraps a merge engine, and keeps its exceptions away from the other engines and from the page. An engine that has
+ * thrown may be halfway through an edit, so it's stopped: from then on it does nothing, and its board is empty.
  */
 export class GuardedEngine extends MergeEngine {
   readonly name: EngineName;
   private readonly inner: MergeEngine;
-  private reason: string | null = null;
+  private failureReason: string | null = null;
 
   constructor(inner: MergeEngine) {
     super();
@@ -34,11 +33,11 @@ export class GuardedEngine extends MergeEngine {
 
   /** Why it was stopped, or null while it works. */
   get failure(): string | null {
-    return this.reason;
+    return this.failureReason;
   }
 
   stop(reason: string): void {
-    this.reason ??= reason.slice(0, MAX_REASON_LENGTH);
+    this.failureReason ??= reason.slice(0, MAX_REASON_LENGTH);
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
@@ -53,13 +52,13 @@ export class GuardedEngine extends MergeEngine {
     return this.guarded(() => this.inner.value()) ?? emptyBoard();
   }
 
-  override read(field: string, kind: FieldKind): Content {
-    // Copying the result also lists its atoms inside the guard. An engine may compute them lazily.
-    return this.guarded(() => ({ ...this.inner.read(field, kind) })) ?? NOTHING;
+  override read(field: string, kind: FieldKind): FieldContent {
+    // An engine may list the field's `atoms` in a lazy getter. Copying the result runs that getter inside the guard.
+    return this.guarded(() => ({ ...this.inner.read(field, kind) })) ?? EMPTY_CONTENT;
   }
 
-  override everyPlace(field: string): readonly Atom[] {
-    return this.guarded(() => this.inner.everyPlace(field)) ?? [];
+  override atomsWithTombstones(field: string): readonly Atom[] {
+    return this.guarded(() => this.inner.atomsWithTombstones(field)) ?? [];
   }
 
   override textLength(field: string): number {
@@ -74,12 +73,16 @@ export class GuardedEngine extends MergeEngine {
     return this.guarded(() => this.inner.showsMoreThan(bytes)) ?? false;
   }
 
-  override get tombstones(): number | null {
-    return this.guarded(() => this.inner.tombstones) ?? null;
+  override get tombstoneCount(): number | null {
+    return this.guarded(() => this.inner.tombstoneCount) ?? null;
   }
 
-  /** `receive` runs exactly once, whatever the engine does. If it throws, that isn't the engine's fault. */
+  /**
+   * `receive` runs exactly once, even if the engine is stopped or throws. An error of `receive` itself isn't the
+   * engine's fault, so it's rethrown and doesn't stop the engine.
+   */
   override inTransaction<Result>(receive: () => Result): Result {
+    // If the engine never calls back, this still runs `receive` below. Otherwise it's replaced by the outcome.
     let finish = receive;
     this.guarded(() =>
       this.inner.inTransaction(() => {
@@ -108,14 +111,14 @@ export class GuardedEngine extends MergeEngine {
     return this.guarded(() => this.inner.apply(edit)) ?? null;
   }
 
-  /** A stopped engine can't tell whether an operation is invalid, so it blames nobody. */
+  /** A stopped engine can't tell whether an operation is invalid, so it reports every operation as valid. */
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     return this.guarded(() => this.inner.receive(edit, operation)) ?? true;
   }
 
   /** Undefined if the engine is stopped, or throws now. */
   private guarded<Result>(use: () => Result): Result | undefined {
-    if (this.reason !== null) return undefined;
+    if (this.failureReason !== null) return undefined;
     try {
       return use();
     } catch (error) {

@@ -1,146 +1,163 @@
 import * as v from 'valibot';
 import { encodeBody } from '../../node/wire/frame.ts';
 import { placeSchema } from './crdt/crdt-engine.ts';
-import { type Element, Sequence } from './crdt/sequence.ts';
+import { type SequenceElement, Sequence } from './crdt/sequence.ts';
 import {
   atomSchema,
   MergeEngine,
-  readerOf,
+  decoderOf,
   type Atom,
-  type Content,
-  type EngineWorld,
+  type FieldContent,
+  type EngineContext,
   type EngineOperation,
 } from './engine.ts';
 import { escaped, unescaped } from './escaping.ts';
-import { fieldOf, idOf, kindOf, type BoardAction, type Edit, type FieldKind } from './edit.ts';
-import { compareStamps, LastWriteWins } from './last-write-wins.ts';
-import { carryOut, type Piece } from './whole-values.ts';
+import { fieldIdOf, editIdOf, fieldKindOf, type BoardAction, type Edit, type FieldKind } from './edit.ts';
+import { compareTimestamps, LastWriteWins } from './last-write-wins.ts';
+import { applyToPieces, type Piece } from './whole-values.ts';
 
-/** Letters that were typed together, and still stand together. Their text is escaped. */
-const runSchema = v.object({ ...atomSchema.entries, text: v.string() });
-type Run = v.InferOutput<typeof runSchema>;
+/** Consecutive letters of one edit, from the letter `index` on. `text` is escaped (`escaping.ts`). */
+const spanSchema = v.object({ ...atomSchema.entries, text: v.string() });
+type Span = v.InferOutput<typeof spanSchema>;
 
+/**
+ * This engine's operation. A paragraph's id names the edit that began it, and its index among that edit's new
+ * paragraphs.
+ */
 const changeSchema = v.strictObject({
   /** The new contents of paragraphs that exist. The first paragraph of a text has no id. */
-  writes: v.array(v.object({ id: v.nullable(atomSchema), runs: v.array(runSchema) })),
-  /** Paragraphs that this edit begins, one after the other. */
-  fresh: v.nullable(v.object({ place: placeSchema, contents: v.pipe(v.array(v.array(runSchema)), v.minLength(1)) })),
+  writes: v.array(v.object({ id: v.nullable(atomSchema), spans: v.array(spanSchema) })),
+  /**
+   * The new paragraphs that this edit begins: where the first one goes in the order of paragraphs, and their letters.
+   */
+  fresh: v.nullable(v.object({ place: placeSchema, contents: v.pipe(v.array(v.array(spanSchema)), v.minLength(1)) })),
 });
-type Change = v.InferOutput<typeof changeSchema>;
-const read = readerOf(changeSchema);
+type ParagraphChange = v.InferOutput<typeof changeSchema>;
+const decodeChange = decoderOf(changeSchema);
 
 /** A paragraph's latest write. Every paragraph but the first begins with its line break, and an erased one is empty. */
-interface Written {
+interface ParagraphWrite {
   readonly edit: Edit;
   readonly letters: readonly Piece[];
 }
 
-interface Text {
+interface ParagraphedText {
   /** The order of all paragraphs after the first. It's a CRDT, so two new paragraphs never replace each other. */
   readonly order: Sequence;
-  readonly latest: Map<Element | null, Written>;
+  /** By the paragraph's element in `order`, or by null for the first paragraph. */
+  readonly latestWrites: Map<SequenceElement | null, ParagraphWrite>;
 }
 
 /**
- * Last write wins for each paragraph of a text, as in many products for notes. People seldom write in one paragraph at
- * the same time, so this loses far less than one value for the whole text. README.md has PARAGRAPH-1 to PARAGRAPH-3.
+ * Last write wins for each paragraph of a text, as in many note-taking apps. People seldom write in one paragraph at
+ * the same time, so this loses far less than one value for the whole text.
  */
 export class LastWriteWinsByParagraph extends MergeEngine {
   readonly name = 'lww-paragraph';
   /** For all fields that aren't texts. */
-  private readonly whole: LastWriteWins;
-  private readonly texts = new Map<string, Text>();
+  private readonly otherFields: LastWriteWins;
+  private readonly texts = new Map<string, ParagraphedText>();
 
-  constructor(world: EngineWorld) {
+  constructor(context: EngineContext) {
     super();
-    this.whole = new LastWriteWins('lww', world);
+    this.otherFields = new LastWriteWins('lww', context);
   }
 
-  override get tombstones(): number {
-    const paragraphs = [...this.texts.values()].flatMap(({ latest }) => [...latest]);
-    return this.whole.tombstones + paragraphs.filter(([id, { letters }]) => id && letters.length === 0).length;
+  override get tombstoneCount(): number {
+    const paragraphs = [...this.texts.values()].flatMap(({ latestWrites }) => [...latestWrites]);
+    return (
+      this.otherFields.tombstoneCount + paragraphs.filter(([id, { letters }]) => id && letters.length === 0).length
+    );
   }
 
-  override read(field: string, kind: FieldKind): Content {
-    if (kind !== 'text') return this.whole.read(field, kind);
+  override read(field: string, kind: FieldKind): FieldContent {
+    if (kind !== 'text') return this.otherFields.read(field, kind);
     const atoms = this.paragraphsOf(field).flatMap(({ letters }) => letters);
     return { atoms, contents: atoms.map(({ content }) => content) };
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
     const { action } = edit;
-    if (action.do !== 'type' && action.do !== 'erase') return this.whole.apply(edit);
-    const change = this.changeBy(edit, action);
+    if (action.do !== 'type' && action.do !== 'erase') return this.otherFields.apply(edit);
+    const change = this.changeFor(edit, action);
     if (change === null) return null;
-    this.perform(edit, change);
+    this.applyChange(edit, change);
     return encodeBody(change);
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
-    if (kindOf(edit.action) !== 'text') return this.whole.receive(edit, operation);
-    const change = read(operation);
-    return change !== null && this.perform(edit, change);
+    if (fieldKindOf(edit.action) !== 'text') return this.otherFields.receive(edit, operation);
+    const change = decodeChange(operation);
+    return change !== null && this.applyChange(edit, change);
   }
 
   /** Joins the paragraphs that the edit touches, edits them as one text, and cuts that at its line breaks again. */
-  private changeBy(edit: Edit, action: Extract<BoardAction, { do: 'type' | 'erase' }>): Change | null {
-    const field = fieldOf(action);
+  private changeFor(edit: Edit, action: Extract<BoardAction, { do: 'type' | 'erase' }>): ParagraphChange | null {
+    const field = fieldIdOf(action);
     const paragraphs = this.paragraphsOf(field);
     const end = action.position + (action.do === 'erase' ? action.count : 0);
     // A position between two paragraphs is the end of the first.
-    const lastBefore = (position: number) =>
+    const paragraphIndexAt = (position: number) =>
       Math.max(
         0,
         paragraphs.findLastIndex(({ start, letters }) => start < position && letters.length > 0),
       );
-    const first = lastBefore(action.position);
-    const touched = paragraphs.slice(first, lastBefore(end) + 1);
+    const firstIndex = paragraphIndexAt(action.position);
+    const touched = paragraphs.slice(firstIndex, paragraphIndexAt(end) + 1);
     const before = touched.flatMap(({ letters }) => letters);
-    const after = carryOut({ ...action, position: action.position - touched[0]!.start }, idOf(edit), before);
+    const after = applyToPieces({ ...action, position: action.position - touched[0]!.start }, editIdOf(edit), before);
     if (after === before) return null;
 
-    const [own = [], ...others] = cutAtBreaks(after, first > 0);
+    const [firstParagraph = [], ...newParagraphs] = cutAtBreaks(after, firstIndex > 0);
     const writes = touched
-      .map(({ element, letters }, nth) => ({ element, was: letters, is: nth === 0 ? own : [] }))
-      .filter(({ was, is }) => was.length !== is.length || was.some((letter, at) => letter !== is[at]))
-      .map(({ element, is }) => ({ id: element?.id ?? null, runs: runsOf(is) }));
-    const place = this.textOf(field).order.placeAt(first);
-    return { writes, fresh: others.length === 0 ? null : { place, contents: others.map(runsOf) } };
+      .map(({ element, letters }, index) => ({
+        element,
+        oldLetters: letters,
+        newLetters: index === 0 ? firstParagraph : [],
+      }))
+      .filter(
+        ({ oldLetters, newLetters }) =>
+          oldLetters.length !== newLetters.length || oldLetters.some((letter, index) => letter !== newLetters[index]),
+      )
+      .map(({ element, newLetters }) => ({ id: element?.id ?? null, spans: spansOf(newLetters) }));
+    const place = this.textOf(field).order.placeAt(firstIndex);
+    return { writes, fresh: newParagraphs.length === 0 ? null : { place, contents: newParagraphs.map(spansOf) } };
   }
 
-  /** Returns false, without any effect, if it names a paragraph that doesn't exist. */
-  private perform(edit: Edit, { writes, fresh }: Change): boolean {
-    const { order, latest } = this.textOf(fieldOf(edit.action));
-    if (writes.some(({ id }) => id && !order.find(id)) || (fresh && !order.has(fresh.place))) return false;
-    const write = (element: Element | null, runs: readonly Run[]): void => {
-      const rival = latest.get(element)?.edit;
-      const wins = !rival || compareStamps({ edit, at: null }, { edit: rival, at: null }) > 0;
-      if (wins) latest.set(element, { edit, letters: lettersOf(runs) });
+  /** Applies a change. Returns false, without any effect, if the change names a paragraph that doesn't exist. */
+  private applyChange(edit: Edit, { writes, fresh }: ParagraphChange): boolean {
+    const { order, latestWrites } = this.textOf(fieldIdOf(edit.action));
+    if (writes.some(({ id }) => id && !order.find(id)) || (fresh && !order.hasPlace(fresh.place))) return false;
+    const write = (element: SequenceElement | null, spans: readonly Span[]): void => {
+      const currentEdit = latestWrites.get(element)?.edit;
+      const wins =
+        !currentEdit || compareTimestamps({ edit, hybridTime: null }, { edit: currentEdit, hybridTime: null }) > 0;
+      if (wins) latestWrites.set(element, { edit, letters: lettersOf(spans) });
     };
-    for (const { id, runs } of writes) write(id && order.find(id)!, runs);
+    for (const { id, spans } of writes) write(id && order.find(id)!, spans);
     if (fresh) {
       const elements = order.insert(
-        idOf(edit),
+        editIdOf(edit),
         fresh.place,
         fresh.contents.map(() => '\n'),
       );
-      for (const [nth, element] of elements.entries()) write(element, fresh.contents[nth]!);
+      for (const [index, element] of elements.entries()) write(element, fresh.contents[index]!);
     }
     return true;
   }
 
   private paragraphsOf(field: string) {
-    const { order, latest } = this.textOf(field);
+    const { order, latestWrites } = this.textOf(field);
     let end = 0;
     return [null, ...order.visible].map((element) => {
-      const letters = latest.get(element)?.letters ?? [];
+      const letters = latestWrites.get(element)?.letters ?? [];
       end += letters.length;
       return { element, letters, start: end - letters.length };
     });
   }
 
-  private textOf(field: string): Text {
-    const text = this.texts.get(field) ?? { order: new Sequence(), latest: new Map() };
+  private textOf(field: string): ParagraphedText {
+    const text = this.texts.get(field) ?? { order: new Sequence(), latestWrites: new Map() };
     this.texts.set(field, text);
     return text;
   }
@@ -149,27 +166,27 @@ export class LastWriteWinsByParagraph extends MergeEngine {
 /** @param hasOwnBreak whether the first letter is the line break that its paragraph began with */
 function cutAtBreaks(letters: readonly Piece[], hasOwnBreak: boolean): Piece[][] {
   const paragraphs: Piece[][] = [[]];
-  for (const [at, letter] of letters.entries()) {
-    if (letter.content === '\n' && !(hasOwnBreak && at === 0)) paragraphs.push([]);
+  for (const [index, letter] of letters.entries()) {
+    if (letter.content === '\n' && !(hasOwnBreak && index === 0)) paragraphs.push([]);
     paragraphs.at(-1)!.push(letter);
   }
   return paragraphs;
 }
 
-function runsOf(letters: readonly Piece[]): Run[] {
-  const runs: (Atom & { text: string })[] = [];
+function spansOf(letters: readonly Piece[]): Span[] {
+  const spans: (Atom & { text: string })[] = [];
   for (const { edit, index, content } of letters) {
-    const run = runs.at(-1);
-    if (run?.edit === edit && run.index + run.text.length === index) run.text += String(content);
-    else runs.push({ edit, index, text: String(content) });
+    const span = spans.at(-1);
+    if (span?.edit === edit && span.index + span.text.length === index) span.text += String(content);
+    else spans.push({ edit, index, text: String(content) });
   }
-  return runs.map((run) => ({ ...run, text: escaped(run.text) }));
+  return spans.map((span) => ({ ...span, text: escaped(span.text) }));
 }
 
-function lettersOf(runs: readonly Run[]): Piece[] {
-  return runs.flatMap(({ edit, index, text }) =>
+function lettersOf(spans: readonly Span[]): Piece[] {
+  return spans.flatMap(({ edit, index, text }) =>
     unescaped(text)
       .split('')
-      .map((content, nth) => ({ edit, index: index + nth, content })),
+      .map((content, offset) => ({ edit, index: index + offset, content })),
   );
 }

@@ -1,4 +1,4 @@
-import { atomKey, missingFrom, type Atom, type Difference } from './engine.ts';
+import { atomKey, missingFrom, type Atom, type FieldDifference } from './engine.ts';
 
 /**
  * An edit copies one chunk, and the list of chunks. With this length, both copies take about equally long in a text of
@@ -7,14 +7,15 @@ import { atomKey, missingFrom, type Atom, type Difference } from './engine.ts';
 const MAX_CHUNK_LENGTH = 128;
 
 /**
- * A list that never changes, cut into chunks. An edited rope shares all untouched chunks with the old one. So a
- * keystroke doesn't copy a whole text, and two versions of a text are compared without reading what they share.
+ * An immutable list of atoms (letters or items, each named by the edit that added it), cut into chunks. An edited rope
+ * shares all untouched chunks with the old one. So a keystroke doesn't copy a whole text, and two versions of a text
+ * are compared without reading what they share.
  */
 export class Rope<Item extends Atom> {
   /** No chunk is empty. */
   private readonly chunks: readonly (readonly Item[])[];
   readonly length: number;
-  /** If this is false, no atom is in it twice. */
+  /** Whether an atom may be in the rope twice, as after `concat`. */
   private readonly mayRepeat: boolean;
 
   private constructor(chunks: readonly (readonly Item[])[], length: number, mayRepeat: boolean) {
@@ -28,31 +29,31 @@ export class Rope<Item extends Atom> {
    * @param mayRepeat whether an atom can be among them twice
    */
   static of<Item extends Atom>(items: readonly Item[], mayRepeat = false): Rope<Item> {
-    return new Rope(inChunks(items), items.length, mayRepeat);
+    return new Rope(splitIntoChunks(items), items.length, mayRepeat);
   }
 
-  /** One rope after the other. */
+  /** Concatenates ropes. An atom that is in several of them is repeated. */
   static concat<Item extends Atom>(ropes: readonly Rope<Item>[]): Rope<Item> {
-    return Rope.of(joined(ropes.map((rope) => rope.toArray())), ropes.length > 0);
+    return Rope.of(concatChunks(ropes.map((rope) => rope.toArray())), ropes.length > 0);
   }
 
-  /** One rope after the other, but each atom only where it comes first. */
+  /** Concatenates ropes, but keeps only the first occurrence of each atom. */
   static union<Item extends Atom>([first = Rope.of<Item>([]), ...others]: readonly Rope<Item>[]): Rope<Item> {
-    const start = first.mayRepeat ? Rope.of(distinct(first.toArray())) : first;
-    const rest = others.flatMap((other) => {
-      const { removed, added } = other.differenceTo(start);
+    const base = first.mayRepeat ? Rope.of(distinct(first.toArray())) : first;
+    const additions = others.flatMap((other) => {
+      const { removed, added } = other.differenceTo(base);
       return missingFrom(added, removed);
     });
-    return start.spliced(start.length, 0, distinct(rest));
+    return base.spliced(base.length, 0, distinct(additions));
   }
 
   toArray(): Item[] {
-    return joined(this.chunks);
+    return concatChunks(this.chunks);
   }
 
   at(position: number): Item | undefined {
-    const { nth, start } = this.chunkAt(position);
-    return this.chunks[nth]?.[position - start];
+    const { chunkIndex, start } = this.chunkAt(position);
+    return this.chunks[chunkIndex]?.[position - start];
   }
 
   filter(isKept: (item: Item) => boolean): Rope<Item> {
@@ -63,51 +64,59 @@ export class Rope<Item extends Atom> {
   /**
    * Replaces `count` items. Positions past the end mean the end. Returns the same rope if there's nothing to do.
    *
-   * @param fresh atoms that aren't in it yet
+   * @param inserted atoms that aren't in the rope yet
    */
-  spliced(position: number, count: number, fresh: readonly Item[]): Rope<Item> {
+  spliced(position: number, count: number, inserted: readonly Item[]): Rope<Item> {
     const from = Math.min(position, this.length);
     const to = Math.min(position + count, this.length);
-    if (from === to && fresh.length === 0) return this;
+    if (from === to && inserted.length === 0) return this;
     const [first, last] = [this.chunkAt(from), this.chunkAt(to)];
-    const head = this.chunks[first.nth]?.slice(0, from - first.start) ?? [];
-    const tail = this.chunks[last.nth]?.slice(to - last.start) ?? [];
-    const chunks = this.chunks.toSpliced(first.nth, last.nth - first.nth + 1, ...inChunks(head.concat(fresh, tail)));
-    return new Rope(chunks, this.length - (to - from) + fresh.length, this.mayRepeat);
+    const head = this.chunks[first.chunkIndex]?.slice(0, from - first.start) ?? [];
+    const tail = this.chunks[last.chunkIndex]?.slice(to - last.start) ?? [];
+    const chunks = this.chunks.toSpliced(
+      first.chunkIndex,
+      last.chunkIndex - first.chunkIndex + 1,
+      ...splitIntoChunks(head.concat(inserted, tail)),
+    );
+    return new Rope(chunks, this.length - (to - from) + inserted.length, this.mayRepeat);
   }
 
-  differenceTo(other: Rope<Item>): Difference<Item> {
-    const [ours, theirs] = unshared(this.chunks, other.chunks);
-    const [removed, added] = unshared(joined(ours), joined(theirs));
+  differenceTo(other: Rope<Item>): FieldDifference<Item> {
+    const [oldChunks, newChunks] = withoutSharedObjects(this.chunks, other.chunks);
+    const [removed, added] = withoutSharedObjects(concatChunks(oldChunks), concatChunks(newChunks));
     if (!this.mayRepeat || removed.length === 0) return { removed, added };
-    // A removed atom may still be there a second time, in a chunk that both share.
+    // A removed atom may still be there a second time, in a chunk that both ropes share. Listing it as added too makes
+    // it count as unchanged.
     const edits = new Set(removed.map(({ edit }) => edit));
     return { removed, added: added.concat(other.toArray().filter(({ edit }) => edits.has(edit))) };
   }
 
-  /** The chunk with this position, or else the last one, and the position at which it starts. */
-  private chunkAt(position: number): { readonly nth: number; readonly start: number } {
+  /**
+   * The index of the chunk with this position, or else of the last chunk, and the position at which that chunk starts.
+   */
+  private chunkAt(position: number): { readonly chunkIndex: number; readonly start: number } {
     const { chunks } = this;
-    let [nth, start] = [0, 0];
-    while (nth < chunks.length - 1 && start + chunks[nth]!.length <= position) start += chunks[nth++]!.length;
-    return { nth, start };
+    let [chunkIndex, start] = [0, 0];
+    while (chunkIndex < chunks.length - 1 && start + chunks[chunkIndex]!.length <= position)
+      start += chunks[chunkIndex++]!.length;
+    return { chunkIndex, start };
   }
 }
 
 /** Cuts items into chunks of equal length, so that a chunk that overflows leaves room in both halves. */
-function inChunks<Item>(items: readonly Item[]): (readonly Item[])[] {
+function splitIntoChunks<Item>(items: readonly Item[]): (readonly Item[])[] {
   const count = Math.ceil(items.length / MAX_CHUNK_LENGTH);
   if (count === 1) return [items];
-  const startOf = (nth: number) => Math.floor((nth * items.length) / count);
-  return Array.from({ length: count }, (_, nth) => items.slice(startOf(nth), startOf(nth + 1)));
+  const startOf = (chunkIndex: number) => Math.floor((chunkIndex * items.length) / count);
+  return Array.from({ length: count }, (_, chunkIndex) => items.slice(startOf(chunkIndex), startOf(chunkIndex + 1)));
 }
 
 /** Concatenates chunks. This is many times faster than `flat`. */
-export function joined<Item>(chunks: readonly (readonly Item[])[]): Item[] {
+export function concatChunks<Item>(chunks: readonly (readonly Item[])[]): Item[] {
   return ([] as Item[]).concat(...chunks);
 }
 
-/** Both lists without the objects that both begin with, and those that both end with. */
+/** Returns both lists without their common prefix and common suffix. Objects are compared by identity. */
 export function withoutCommonEnds<Part>(a: readonly Part[], b: readonly Part[]): [Part[], Part[]] {
   const shortest = Math.min(a.length, b.length);
   let [head, tail] = [0, 0];
@@ -117,7 +126,7 @@ export function withoutCommonEnds<Part>(a: readonly Part[], b: readonly Part[]):
 }
 
 /** Both lists without the objects that are in both. */
-function unshared<Part>(a: readonly Part[], b: readonly Part[]): [Part[], Part[]] {
+function withoutSharedObjects<Part>(a: readonly Part[], b: readonly Part[]): [Part[], Part[]] {
   // Most edits leave both ends alone, and skipping these is quicker than putting them into sets.
   const [restOfA, restOfB] = withoutCommonEnds(a, b);
   if (restOfA.length === 0 || restOfB.length === 0) return [restOfA, restOfB];

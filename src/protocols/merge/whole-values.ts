@@ -1,14 +1,21 @@
 import * as v from 'valibot';
 import { MAX_LOGICAL, MAX_PHYSICAL, type HybridClock, type HybridTime } from '../../node/clocks/hybrid.ts';
 import { encodeBody } from '../../node/wire/frame.ts';
-import { MergeEngine, readerOf, type Atom, type Content, type EngineOperation, type EditOutcome } from './engine.ts';
 import {
-  fieldOf,
-  idOf,
-  integer,
+  MergeEngine,
+  decoderOf,
+  type Atom,
+  type FieldContent,
+  type EngineOperation,
+  type EditOutcome,
+} from './engine.ts';
+import {
+  fieldIdOf,
+  editIdOf,
+  integerBetween,
   editIdSchema,
-  kindOf,
-  knowsId,
+  fieldKindOf,
+  hasSeenId,
   MAX_POSITION,
   MAX_REPLICAS,
   type BoardAction,
@@ -20,7 +27,12 @@ import {
 import { Rope } from './rope.ts';
 
 /**
- * A UTF-16 unit of a text, an increment of a counter, an item of a list or set, or a whole value.
+ * The base of the engines that treat a whole text, list or counter as one value, which an edit reads, changes and
+ * writes back. Each such write makes a new version of the field.
+ */
+
+/**
+ * One letter (UTF-16 unit), increment, item or value, with its content. As an `Atom`, it names the edit that added it.
  */
 export interface Piece extends Atom {
   readonly content: Scalar;
@@ -28,49 +40,46 @@ export interface Piece extends Atom {
 export type Pieces = readonly Piece[];
 
 /** A write, and the whole value that it made. */
-export interface Version {
+export interface FieldVersion {
   readonly id: EditId;
   readonly edit: Edit;
   /** The write's hybrid time. Null in engines without a hybrid clock: the wall clock's time is in the edit. */
-  readonly at: HybridTime | null;
+  readonly hybridTime: HybridTime | null;
   readonly pieces: Rope<Piece>;
 }
 
-const read = readerOf(
+const decodeOperation = decoderOf(
   v.object({
-    /** The writes that this write has read, and replaces. */
+    /** The ids of the versions that this write has read, and writes over. */
     over: v.pipe(v.array(editIdSchema), v.maxLength(MAX_REPLICAS)),
-    at: v.nullable(v.object({ physical: integer(0, MAX_PHYSICAL), logical: integer(0, MAX_LOGICAL) })),
+    /** The write's hybrid time, in an engine with a hybrid clock. */
+    at: v.nullable(v.object({ physical: integerBetween(0, MAX_PHYSICAL), logical: integerBetween(0, MAX_LOGICAL) })),
   }),
 );
 
-/**
- * What `lww` and `siblings` have in common: to both, a text or a counter is one value that is read,
- * changed and written back. They differ in which versions they keep. README.md has WHOLE-1 to
- * WHOLE-4.
- */
+/** What last write wins and siblings have in common. They differ in which versions they keep. */
 export abstract class WholeValues extends MergeEngine {
   private readonly clock: Pick<HybridClock, 'tick' | 'receive'> | null;
-  private readonly versions = new Versions();
-  /** The current versions of each field, as `keep` has chosen them. */
-  protected readonly kept = new Map<string, readonly Version[]>();
+  private readonly history = new VersionHistory();
+  /** By field id: the current versions, as `survivors` has chosen them. */
+  protected readonly currentVersions = new Map<string, readonly FieldVersion[]>();
 
   constructor(clock: Pick<HybridClock, 'tick' | 'receive'> | null) {
     super();
     this.clock = clock;
   }
 
-  /** The versions that stay when `fresh` arrives. Every replica must return them in the same order. */
-  protected abstract keep(versions: readonly Version[], fresh: Version): readonly Version[];
+  /** The versions that stay when `incoming` arrives. Every replica must return them in the same order. */
+  protected abstract survivors(versions: readonly FieldVersion[], incoming: FieldVersion): readonly FieldVersion[];
 
   /** Whether edits of this kind read the field before they write it. */
-  protected abstract reads(kind: FieldKind): boolean;
+  protected abstract readsBeforeWriting(kind: FieldKind): boolean;
 
-  protected keptOf(field: string): readonly Version[] {
-    return this.kept.get(field) ?? [];
+  protected currentVersionsOf(field: string): readonly FieldVersion[] {
+    return this.currentVersions.get(field) ?? [];
   }
 
-  override read(field: string, kind: FieldKind): Content {
+  override read(field: string, kind: FieldKind): FieldContent {
     const atoms = this.piecesOf(field, kind).toArray();
     return { atoms, contents: atoms.map(({ content }) => content) };
   }
@@ -80,7 +89,7 @@ export abstract class WholeValues extends MergeEngine {
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    const pieces = () => this.piecesOf(fieldOf(edit.action), kindOf(edit.action));
+    const pieces = () => this.piecesOf(fieldIdOf(edit.action), fieldKindOf(edit.action));
     const before = pieces();
     const operation = this.apply(edit);
     return { operation, ...before.differenceTo(pieces()) };
@@ -88,47 +97,50 @@ export abstract class WholeValues extends MergeEngine {
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
     const { action } = edit;
-    const [field, kind] = [fieldOf(action), kindOf(action)];
+    const [field, kind] = [fieldIdOf(action), fieldKindOf(action)];
     const before = this.piecesOf(field, kind);
-    if (this.reads(kind) && edited(action, idOf(edit), before) === before) return null;
-    const over = this.reads(kind) ? this.keptOf(field).map(({ id }) => id) : [];
-    const at = this.clock && this.clock.tick();
-    this.write(edit, over, at);
-    return encodeBody({ over, at });
+    if (this.readsBeforeWriting(kind) && applyToRope(action, editIdOf(edit), before) === before) return null;
+    const baseIds = this.readsBeforeWriting(kind) ? this.currentVersionsOf(field).map(({ id }) => id) : [];
+    const hybridTime = this.clock && this.clock.tick();
+    this.write(edit, baseIds, hybridTime);
+    return encodeBody({ over: baseIds, at: hybridTime });
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
-    const content = read(operation);
-    if (content === null || (content.at === null) !== (this.clock === null)) return false;
-    if (!this.write(edit, content.over, content.at)) return false;
-    if (content.at !== null) this.clock!.receive(content.at);
+    const decoded = decodeOperation(operation);
+    if (decoded === null || (decoded.at === null) !== (this.clock === null)) return false;
+    if (!this.write(edit, decoded.over, decoded.at)) return false;
+    if (decoded.at !== null) this.clock!.receive(decoded.at);
     return true;
   }
 
   private piecesOf(field: string, kind: FieldKind): Rope<Piece> {
-    return unite(
+    return joinVersions(
       kind,
-      this.keptOf(field).map(({ pieces }) => pieces),
+      this.currentVersionsOf(field).map(({ pieces }) => pieces),
     );
   }
 
-  private write(edit: Edit, over: readonly EditId[], at: HybridTime | null): boolean {
-    if (!this.versions.add(edit, over)) return false;
-    const [id, field] = [idOf(edit), fieldOf(edit.action)];
-    this.kept.set(field, this.keep(this.keptOf(field), { id, edit, at, pieces: this.versions.of(id) }));
+  private write(edit: Edit, baseIds: readonly EditId[], hybridTime: HybridTime | null): boolean {
+    if (!this.history.add(edit, baseIds)) return false;
+    const [id, field] = [editIdOf(edit), fieldIdOf(edit.action)];
+    this.currentVersions.set(
+      field,
+      this.survivors(this.currentVersionsOf(field), { id, edit, hybridTime, pieces: this.history.valueWrittenBy(id) }),
+    );
     return true;
   }
 }
 
-/** Applies an edit. Returns the same pieces if there's nothing to do. */
-export function carryOut(action: BoardAction, editId: EditId, before: Pieces): Pieces {
+/** Applies an action to a field's pieces. Returns the same array if there's nothing to do. */
+export function applyToPieces(action: BoardAction, editId: EditId, before: Pieces): Pieces {
   const rope = Rope.of(before, true);
-  const after = edited(action, editId, rope);
+  const after = applyToRope(action, editId, rope);
   return after === rope ? before : after.toArray();
 }
 
-/** `carryOut` for a rope. */
-function edited(action: BoardAction, editId: EditId, before: Rope<Piece>): Rope<Piece> {
+/** `applyToPieces` for a rope. */
+function applyToRope(action: BoardAction, editId: EditId, before: Rope<Piece>): Rope<Piece> {
   const piece = (content: Scalar, index = 0): Piece => ({ edit: editId, index, content });
   switch (action.do) {
     case 'set':
@@ -160,14 +172,14 @@ function edited(action: BoardAction, editId: EditId, before: Rope<Piece>): Rope<
 }
 
 /**
- * Joined texts repeat what they share, and double with every new conflict: thirty people typing at
- * once would fill a computer's memory within seconds. So in texts longer than this, a page or two,
- * each letter is shown once.
+ * Concurrent versions of a text are displayed one after the other, so they repeat what they share, and double with
+ * every new conflict: thirty people typing at once would fill a computer's memory within seconds. So in texts longer
+ * than this, a page or two, each letter is displayed once.
  */
 export const MAX_DOUBLED_LENGTH = 4_000;
 
-/** Unites all versions of a field. Nothing is left out. */
-function unite(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<Piece> {
+/** Joins the concurrent versions of a field into what a reader sees. Nothing is left out. */
+function joinVersions(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<Piece> {
   if (versions.length === 1) return versions[0]!;
   const length = versions.reduce((sum, version) => sum + version.length, 0);
   return kind === 'text' && length <= MAX_DOUBLED_LENGTH ? Rope.concat(versions) : Rope.union(versions);
@@ -177,58 +189,60 @@ function unite(kind: FieldKind, versions: readonly Rope<Piece>[]): Rope<Piece> {
  * How many versions are cached. Most writes read some replica's newest version, and this leaves one or two for each
  * replica in a class of thirty.
  */
-const MAX_CACHED = 64;
+const MAX_CACHED_VERSIONS = 64;
 
-interface Write {
+interface VersionRecipe {
   readonly action: BoardAction;
-  readonly over: readonly EditId[];
-  readonly nth: number;
+  /** The ids of the versions that it has read. */
+  readonly baseIds: readonly EditId[];
+  readonly arrivalIndex: number;
 }
 
 /**
  * Rebuilds a write's whole value from the versions it read and what it did to them. So a letter
  * typed into a long text takes a few bytes on the wire. Recent versions are cached.
  */
-export class Versions {
-  private readonly writes = new Map<EditId, Write>();
+export class VersionHistory {
+  private readonly recipes = new Map<EditId, VersionRecipe>();
   /** The cached versions. The least recently used comes first. */
-  private readonly kept = new Map<EditId, Rope<Piece>>();
+  private readonly cache = new Map<EditId, Rope<Piece>>();
 
-  add(edit: Edit, over: readonly EditId[]): boolean {
+  /** Returns false, without any effect, unless all `baseIds` are writes of the same field that the author had seen. */
+  add(edit: Edit, baseIds: readonly EditId[]): boolean {
     const { action, seen } = edit;
-    const isRead = (id: EditId) => {
-      const read = this.writes.get(id)?.action;
-      return read !== undefined && fieldOf(read) === fieldOf(action) && knowsId(seen, id);
+    const isValidBase = (id: EditId) => {
+      const baseAction = this.recipes.get(id)?.action;
+      return baseAction !== undefined && fieldIdOf(baseAction) === fieldIdOf(action) && hasSeenId(seen, id);
     };
-    if (!over.every(isRead)) return false;
-    this.writes.set(idOf(edit), { action, over, nth: this.writes.size });
+    if (!baseIds.every(isValidBase)) return false;
+    this.recipes.set(editIdOf(edit), { action, baseIds, arrivalIndex: this.recipes.size });
     return true;
   }
 
-  of(id: EditId): Rope<Piece> {
-    const version = this.kept.get(id) ?? this.rebuild(id);
-    this.kept.delete(id);
-    this.kept.set(id, version);
-    if (this.kept.size > MAX_CACHED) this.kept.delete(this.kept.keys().next().value!);
+  valueWrittenBy(id: EditId): Rope<Piece> {
+    const version = this.cache.get(id) ?? this.rebuild(id);
+    this.cache.delete(id);
+    this.cache.set(id, version);
+    if (this.cache.size > MAX_CACHED_VERSIONS) this.cache.delete(this.cache.keys().next().value!);
     return version;
   }
 
   private rebuild(id: EditId): Rope<Piece> {
-    const lacking = new Set([id]);
+    const uncachedIds = new Set([id]);
     // The loop also visits ids added during it.
-    for (const each of lacking)
-      for (const read of this.writes.get(each)!.over) if (!this.kept.has(read)) lacking.add(read);
-    const steps = Array.from(lacking, (each) => ({ id: each, ...this.writes.get(each)! }));
-    steps.sort((a, b) => a.nth - b.nth);
+    for (const writeId of uncachedIds)
+      for (const baseId of this.recipes.get(writeId)!.baseIds) if (!this.cache.has(baseId)) uncachedIds.add(baseId);
+    const writes = Array.from(uncachedIds, (writeId) => ({ id: writeId, ...this.recipes.get(writeId)! }));
+    writes.sort((a, b) => a.arrivalIndex - b.arrivalIndex);
     /** Versions are freed after their last use, so a long history doesn't fill the memory. */
     const lastReader = new Map<EditId, EditId>();
-    for (const { id: reader, over } of steps) for (const read of over) lastReader.set(read, reader);
-    const made = new Map<EditId, Rope<Piece>>();
-    for (const { id: step, action, over } of steps) {
-      const read = over.map((each) => (this.kept.get(each) ?? made.get(each))!);
-      made.set(step, edited(action, step, unite(kindOf(action), read)));
-      for (const each of over) if (lastReader.get(each) === step) made.delete(each);
+    for (const { id: reader, baseIds } of writes) for (const baseId of baseIds) lastReader.set(baseId, reader);
+    const rebuilt = new Map<EditId, Rope<Piece>>();
+    for (const { id: writeId, action, baseIds } of writes) {
+      const bases = baseIds.map((baseId) => (this.cache.get(baseId) ?? rebuilt.get(baseId))!);
+      rebuilt.set(writeId, applyToRope(action, writeId, joinVersions(fieldKindOf(action), bases)));
+      for (const baseId of baseIds) if (lastReader.get(baseId) === writeId) rebuilt.delete(baseId);
     }
-    return made.get(id)!;
+    return rebuilt.get(id)!;
   }
 }

@@ -1,6 +1,6 @@
 import type { EngineName } from './engine.ts';
 
-/** What pages and labs call the ways of merging. */
+/** The names and descriptions that pages show for each merge engine. */
 
 interface EngineWords {
   readonly name: string;
@@ -8,8 +8,8 @@ interface EngineWords {
   readonly subject: string;
   /** Its rule for two concurrent writes of the same value. */
   readonly rule: string;
-  /** Why a write is gone, in a few words. */
-  readonly why: string;
+  /** Why this engine has lost a write, in a few words. */
+  readonly lossReason: string;
 }
 
 /** Tells a student or teacher that an engine has thrown. */
@@ -22,54 +22,54 @@ export const ENGINE_WORDS: { readonly [Name in EngineName]: EngineWords } = {
     name: 'Last write wins',
     subject: '‘The last write wins’',
     rule: 'The write with the later time of day stays.',
-    why: 'the later clock won',
+    lossReason: 'the later clock won',
   },
   'lww-hybrid': {
     name: 'LWW, hybrid clock',
     subject: 'LWW with hybrid clocks',
     rule: 'The same, by a clock that never falls behind what it has heard.',
-    why: 'the later stamp won',
+    lossReason: 'the later stamp won',
   },
   siblings: {
     name: 'Siblings',
     subject: 'Siblings',
     rule: 'Both stay, side by side, until somebody chooses.',
-    why: 'gone',
+    lossReason: 'gone',
   },
   crdt: {
     name: 'Our CRDTs',
     subject: 'Our own CRDTs',
     rule: 'Counters add up, sets and texts keep everything, both values stay.',
-    why: 'gone',
+    lossReason: 'gone',
   },
   yjs: {
     name: 'Yjs',
     subject: 'Yjs',
     rule: 'Counters add up, and texts and lists keep everything. Of two values, it chooses one.',
-    why: 'the higher client id won',
+    lossReason: 'the higher client id won',
   },
   automerge: {
     name: 'Automerge',
     subject: 'Automerge',
     rule: 'Texts and lists keep everything, both values stay.',
-    why: 'gone',
+    lossReason: 'gone',
   },
   'lww-paragraph': {
     name: 'LWW by paragraph',
     subject: 'LWW by paragraph',
     rule: 'The later write of each paragraph stays.',
-    why: 'the later clock won',
+    lossReason: 'the later clock won',
   },
   'yjs-read-write': {
     name: 'Yjs, read and write',
     subject: 'Yjs with one shared number',
     rule: 'A common mistake: everybody reads a counter, adds to it, and writes it back.',
-    why: 'the higher client id won',
+    lossReason: 'the higher client id won',
   },
   loro: {
     name: 'Loro',
     subject: 'Loro',
     rule: 'Counters add up, texts keep everything, and lists can move an item. Of two values, it chooses one.',
-    why: 'the later Lamport time won',
+    lossReason: 'the later Lamport time won',
   },
 };

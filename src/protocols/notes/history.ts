@@ -1,26 +1,31 @@
 import * as v from 'valibot';
 import { shortened } from '../../node/trace/shortened.ts';
-import { tickOf } from '../../node/trace/timeline.ts';
-import type { NoteEvent } from '../../node/trace/trace-index.ts';
+import { tickOf } from '../../node/trace/node-history.ts';
+import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { MAX_CAPACITY } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
-import { MAX_COUNT, type Counts } from './notes.ts';
+import { MAX_CLOCK_COUNT, type NoteVector } from './notes.ts';
 
-/** The notes of a class, as an observer knows them from the nodes' own events. The clocks are the writers' own. */
+/**
+ * Rebuilds the notes (short messages) that students have written, and who read them, from the events that their nodes
+ * recorded. It's for an observer, such as the teacher's page. The clocks are those that the writers reported.
+ */
 
 export interface WrittenNote {
-  /** Its writer and its number. */
+  /** Identifies the note: its author's id, and the author's own entry in `vector`. */
   readonly key: string;
-  readonly by: NodeId;
+  readonly author: NodeId;
   /** Null for everybody. */
   readonly to: NodeId | null;
   readonly text: string;
-  readonly vector: Counts;
+  readonly vector: NoteVector;
   readonly lamport: number;
-  readonly wall: Milliseconds;
+  /** The author's wall clock, which may be wrong. */
+  readonly wallClockMs: Milliseconds;
+  /** When it was really written, by the trace's clock. */
   readonly at: Milliseconds;
-  /** Orders the events of one node. */
+  /** The place of the writing among its node's events. A later event has a higher tick. */
   readonly tick: number;
   /** When each node first read it. */
   readonly readers: ReadonlyMap<NodeId, { readonly at: Milliseconds; readonly tick: number }>;
@@ -32,39 +37,60 @@ export interface WrittenNote {
  */
 export const MAX_NOTES_PER_WRITER = 200;
 
-/** Events come from other tabs, which may report anything. */
-const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_COUNT));
+/** An entry of a vector as text: a node id of ten characters, a colon, up to nine digits, and a space. */
+const MAX_ENTRY_LENGTH = 21;
+
+// Events come from other tabs, which may report anything.
+const countSchema = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_CLOCK_COUNT));
 const wroteSchema = v.object({
   to: v.nullable(nodeIdSchema),
   text: v.string(),
-  vector: v.pipe(v.string(), v.maxLength(21 * MAX_CAPACITY), v.regex(/^\w{10}:\d{1,9}( \w{10}:\d{1,9})*$/)),
-  lamport: count,
+  vector: v.pipe(
+    v.string(),
+    v.maxLength(MAX_ENTRY_LENGTH * MAX_CAPACITY),
+    v.regex(/^\w{10}:\d{1,9}( \w{10}:\d{1,9})*$/),
+  ),
+  lamport: countSchema,
 });
-const readSchema = v.object({ from: nodeIdSchema, number: count });
+const readSchema = v.object({ from: nodeIdSchema, number: countSchema });
 
-/** What `historyOf` needs of an event. A lab can give it its own events in this form. */
-export type ClockEvent = Pick<NoteEvent, 'node' | 'incarnation' | 'sequence' | 'at' | 'wall' | 'kind' | 'detail'>;
+/** What `writtenNotesOf` needs of an event. A lab can give it its own events in this form. */
+export type ClockEvent = Pick<
+  Annotation,
+  'node' | 'incarnation' | 'sequence' | 'at' | 'wallClockMs' | 'kind' | 'detail'
+>;
 
 /**
  * @param events sorted by time
- * @param edition null for that of the latest event, as in a recording
+ * @param edition goes up each time the teacher resets the clocks. Null means the latest event's, as for a recording
  * @returns each writer's latest notes, in the order in which they were written
  */
-export function historyOf(events: readonly ClockEvent[], edition: number | null): WrittenNote[] {
-  const wanted = edition ?? events.at(-1)?.detail['edition'];
-  const current = events.filter(({ detail }) => detail['edition'] === wanted);
+export function writtenNotesOf(events: readonly ClockEvent[], edition: number | null): WrittenNote[] {
+  const wantedEdition = edition ?? events.at(-1)?.detail['edition'];
+  const editionEvents = events.filter(({ detail }) => detail['edition'] === wantedEdition);
   const notes = new Map<string, WrittenNote & { readers: Map<NodeId, { at: Milliseconds; tick: number }> }>();
-  for (const event of latestWritings(current)) {
-    const { node: by, detail, wall, at } = event;
+  for (const event of latestWriteEvents(editionEvents)) {
+    const { node: author, detail, wallClockMs, at } = event;
     if (!v.is(wroteSchema, detail)) continue;
     const { to, lamport } = detail;
     const text = shortened(detail.text);
-    const vector = countsOf(detail.vector);
-    const key = `${by} ${vector[by]}`;
-    if (!vector[by] || notes.has(key)) continue;
-    notes.set(key, { key, by, to, text, vector, lamport, wall, at, tick: tickOf(event), readers: new Map() });
+    const vector = parseVector(detail.vector);
+    const key = `${author} ${vector[author]}`;
+    if (!vector[author] || notes.has(key)) continue;
+    notes.set(key, {
+      key,
+      author,
+      to,
+      text,
+      vector,
+      lamport,
+      wallClockMs,
+      at,
+      tick: tickOf(event),
+      readers: new Map(),
+    });
   }
-  for (const event of current) {
+  for (const event of editionEvents) {
     const { node, kind, detail, at } = event;
     if (kind !== 'read' || !v.is(readSchema, detail)) continue;
     const readers = notes.get(`${detail.from} ${detail.number}`)?.readers;
@@ -74,7 +100,8 @@ export function historyOf(events: readonly ClockEvent[], edition: number | null)
   return [...notes.values()];
 }
 
-function latestWritings(events: readonly ClockEvent[]): ClockEvent[] {
+/** Each node's latest `MAX_NOTES_PER_WRITER` events of writing a note, in their order. */
+function latestWriteEvents(events: readonly ClockEvent[]): ClockEvent[] {
   const counts = new Map<NodeId, number>();
   const latestFirst = events.toReversed().filter(({ node, kind }) => {
     if (kind !== 'wrote') return false;
@@ -84,18 +111,21 @@ function latestWritings(events: readonly ClockEvent[]): ClockEvent[] {
   return latestFirst.reverse();
 }
 
-function countsOf(text: string): Counts {
+function parseVector(text: string): NoteVector {
   const entries = text.split(' ').map((entry) => entry.split(':'));
   return Object.fromEntries(entries.map(([id, count]) => [id!, Number(count)]));
 }
 
 export type CausalRelation = 'before' | 'after' | 'concurrent';
 
-/** For two different notes. One happened before the other if none of its entries is larger. */
-export function causalRelation(a: Counts, b: Counts): CausalRelation {
-  const isAtMost = (one: Counts, other: Counts) =>
+/**
+ * How the note with vector `a` relates to another note with vector `b`. It came before if none of its entries is
+ * larger.
+ */
+export function causalRelation(a: NoteVector, b: NoteVector): CausalRelation {
+  const isAtMost = (one: NoteVector, other: NoteVector) =>
     Object.entries(one).every(([id, count]) => count <= (other[id] ?? 0));
-  const [aFirst, bFirst] = [isAtMost(a, b), isAtMost(b, a)];
-  if (aFirst === bFirst) return 'concurrent';
-  return aFirst ? 'before' : 'after';
+  const [isABeforeB, isBBeforeA] = [isAtMost(a, b), isAtMost(b, a)];
+  if (isABeforeB === isBBeforeA) return 'concurrent';
+  return isABeforeB ? 'before' : 'after';
 }

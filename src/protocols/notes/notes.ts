@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_EDITION } from '../../room/choices.ts';
+import { MAX_EDITION } from '../../room/protocol-options.ts';
 import type { Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, NodeId } from '../../node/vocabulary.ts';
@@ -8,44 +8,48 @@ import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
 import type { Delivery, Gossip } from '../gossip/gossip.ts';
 
 /**
- * Vector clocks and Lamport clocks as in the textbook. The only events are the notes that people write:
+ * Vector clocks and Lamport clocks as in the textbook. The only events are notes, the short messages that students
+ * write to each other:
  *
  *     to write a note:  add 1 to your own entry, and send the vector along
  *     to read one:      take the larger number in each entry
- *
- * README.md has NOTES-1 to NOTES-6.
  */
 
-/** For each node, how many of its notes are known. A node that isn't in it has 0. */
-export type Counts = { readonly [node: string]: number };
+/** A vector clock: for each node, how many of its notes are known. A node without an entry has 0. */
+export type NoteVector = { readonly [node: string]: number };
 
 /** Only a lying node reaches this count. A Lamport clock stops here, so that its node can still write valid notes. */
-export const MAX_COUNT = 999_999_999;
+export const MAX_CLOCK_COUNT = 999_999_999;
 
 /** How many characters of a note are recorded for observers. */
-const NOTED_LENGTH = 60;
+const MAX_RECORDED_LENGTH = 60;
 
-const upTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
+const integerUpTo = (limit: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(limit));
 
 const entryKeySchema: v.GenericSchema<string, string> = nodeIdSchema;
 
 const clocksSchema = v.object({
-  edition: upTo(MAX_EDITION),
-  vector: v.pipe(v.record(entryKeySchema, upTo(MAX_COUNT)), v.maxEntries(MAX_CAPACITY)),
-  lamport: upTo(MAX_COUNT),
+  edition: integerUpTo(MAX_EDITION),
+  vector: v.pipe(v.record(entryKeySchema, integerUpTo(MAX_CLOCK_COUNT)), v.maxEntries(MAX_CAPACITY)),
+  lamport: integerUpTo(MAX_CLOCK_COUNT),
 });
+/** What travels with a note: its writer's clocks, and its recipient, or null for everybody. */
 const stampSchema = v.object({ ...clocksSchema.entries, to: v.nullable(nodeIdSchema) });
 
 export interface NoteClocks {
+  /** Goes up each time the teacher resets the clocks. Notes of another edition don't change them. */
   readonly edition: number;
-  readonly vector: Counts;
+  readonly vector: NoteVector;
   readonly lamport: number;
 }
 
 const INITIAL_CLOCKS: NoteClocks = { edition: 0, vector: {}, lamport: 0 };
 
-/** The clocks count what a person did, so they're kept with the node's identity, and not on its disk. */
-export interface ClockMemory {
+/**
+ * Where the clocks are saved. They count what a person did, so they're kept with the node's identity, and not on its
+ * disk, which the teacher can wipe.
+ */
+export interface ClockStorage {
   load(): unknown;
   /** Saves at once. */
   save(clocks: NoteClocks): void;
@@ -54,7 +58,7 @@ export interface ClockMemory {
 export interface Note extends Pick<Delivery, 'id' | 'from' | 'payload'> {
   /** Null for everybody. */
   readonly to: NodeId | null;
-  readonly vector: Counts;
+  readonly vector: NoteVector;
 }
 
 export class Notes implements Protocol<never> {
@@ -63,15 +67,15 @@ export class Notes implements Protocol<never> {
   onNote = (_note: Note): void => {};
   private readonly host: Host<never>;
   private readonly gossip: Gossip;
-  private readonly memory: ClockMemory;
+  private readonly storage: ClockStorage;
 
-  constructor(host: Host<never>, gossip: Gossip, memory: ClockMemory) {
+  constructor(host: Host<never>, gossip: Gossip, storage: ClockStorage) {
     this.host = host;
     this.gossip = gossip;
-    this.memory = memory;
-    const saved = memory.load();
+    this.storage = storage;
+    const saved = storage.load();
     this.clocks = v.is(clocksSchema, saved) ? saved : INITIAL_CLOCKS;
-    gossip.onDeliver((delivery) => this.delivered(delivery));
+    gossip.onDeliver((delivery) => this.handleDelivery(delivery));
   }
 
   start(): void {}
@@ -80,8 +84,8 @@ export class Notes implements Protocol<never> {
   receive(): void {}
 
   /** Sets the clocks back to 0, unless they have this edition or a later one already. */
-  turnTo(edition: number): void {
-    if (edition > this.clocks.edition) this.set({ ...INITIAL_CLOCKS, edition });
+  advanceToEdition(edition: number): void {
+    if (edition > this.clocks.edition) this.setClocks({ ...INITIAL_CLOCKS, edition });
   }
 
   /**
@@ -92,26 +96,26 @@ export class Notes implements Protocol<never> {
     const { self } = this.host;
     const { edition } = this.clocks;
     const vector = { ...this.clocks.vector, [self]: (this.clocks.vector[self] ?? 0) + 1 };
-    const lamport = Math.min(this.clocks.lamport + 1, MAX_COUNT);
-    const sent = this.gossip.broadcast(payload, { edition, vector, lamport, to });
-    // Saving the clocks now is early enough: the note only leaves at the end of this step, so a reload can't reuse its
-    // number.
-    this.set({ edition, vector, lamport });
-    const text = (typeof payload === 'string' ? payload : JSON.stringify(payload)).slice(0, NOTED_LENGTH);
-    this.host.record('wrote', { edition, to, text, vector: countsAsText(vector), lamport });
-    return sent;
+    const lamport = Math.min(this.clocks.lamport + 1, MAX_CLOCK_COUNT);
+    const receipt = this.gossip.broadcast(payload, { edition, vector, lamport, to });
+    // Saving the clocks now is early enough: the host only sends the note after this handler has returned, so a reload
+    // can't reuse its number.
+    this.setClocks({ edition, vector, lamport });
+    const text = (typeof payload === 'string' ? payload : JSON.stringify(payload)).slice(0, MAX_RECORDED_LENGTH);
+    this.host.record('wrote', { edition, to, text, vector: vectorAsText(vector), lamport });
+    return receipt;
   }
 
-  private delivered({ id, from, payload, stamp: sent }: Delivery): void {
+  private handleDelivery({ id, from, payload, stamp: uncheckedStamp }: Delivery): void {
     const { self } = this.host;
-    const stamp = v.is(stampSchema, sent) ? sent : null;
+    const stamp = v.is(stampSchema, uncheckedStamp) ? uncheckedStamp : null;
     const to = stamp?.to ?? null;
     if (to !== null && to !== self && from !== self) return;
-    if (from !== self && stamp?.edition === this.clocks.edition) this.read(from, stamp);
+    if (from !== self && stamp?.edition === this.clocks.edition) this.mergeClocks(from, stamp);
     this.onNote({ id, from, payload, to, vector: stamp?.vector ?? {} });
   }
 
-  private read(from: NodeId, stamp: NoteClocks): void {
+  private mergeClocks(from: NodeId, stamp: NoteClocks): void {
     const { edition, lamport } = this.clocks;
     const vector = { ...this.clocks.vector };
     // One entry stays free for this node.
@@ -121,29 +125,32 @@ export class Notes implements Protocol<never> {
       if (id === this.host.self || count <= (vector[id] ?? 0)) continue;
       if (id in vector || freeEntries-- > 0) vector[id] = count;
     }
-    this.set({ edition, vector, lamport: Math.max(lamport, stamp.lamport) });
+    this.setClocks({ edition, vector, lamport: Math.max(lamport, stamp.lamport) });
     this.host.record('read', { edition, from, number: stamp.vector[from] ?? 0 });
   }
 
-  private set(clocks: NoteClocks): void {
+  private setClocks(clocks: NoteClocks): void {
     this.clocks = clocks;
-    this.memory.save(clocks);
+    this.storage.save(clocks);
   }
 }
 
-/** A vector as a text such as 'a1b2c3d4e5:2 f6g7h8j9k0:1', because the details of an event are flat. */
-export function countsAsText(counts: Counts): string {
-  return Object.entries(counts)
+/**
+ * A vector as a text such as 'a1b2c3d4e5:2 f6g7h8j9k0:1', because an annotation in the trace can't hold nested objects.
+ */
+export function vectorAsText(vector: NoteVector): string {
+  return Object.entries(vector)
     .map((entry) => entry.join(':'))
     .join(' ');
 }
 
-export function notesOver(gossip: Gossip, memory: ClockMemory): ProtocolDefinition<never, Notes> {
+export function notesProtocolOver(gossip: Gossip, storage: ClockStorage): ProtocolDefinition<never, Notes> {
   return {
     name: 'notes',
     version: 1,
     schema: v.never(),
+    // The reliable, ordered data channel. It isn't used, because gossip carries the notes.
     lane: 'stream',
-    create: (host) => new Notes(host, gossip, memory),
+    create: (host) => new Notes(host, gossip, storage),
   };
 }

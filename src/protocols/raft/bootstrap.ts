@@ -4,11 +4,11 @@ import { type RaftContext, FOUNDERS_TURN_MS } from './context.ts';
 /** How long a node waits for all neighbours to answer. After that, half of them are enough. */
 const ALL_ANSWERS_MS: Milliseconds = 1_000;
 
-/** After this long, a node of a small class founds a configuration, whoever has answered. */
+/** After this long, a node of a small class founds a configuration, however few have answered. */
 const MAX_SEEK_MS: Milliseconds = 4_000;
 
-/** How long the founders of a large class wait until all of them are linked. */
-const GATHER_MS: Milliseconds = 15_000;
+/** How long a founder of a large class waits for all other founders to answer. After that, half of them are enough. */
+const ALL_FOUNDERS_MS: Milliseconds = 15_000;
 
 /** How many calls may wait for a configuration. It stops a loop that somebody has typed into the console. */
 const MAX_WAITING_CALLS = 256;
@@ -20,7 +20,9 @@ interface Seeking {
 }
 
 /**
- * Gets a node its first configuration (CONFIG-6). A class has none until somebody needs one.
+ * Gets a node its first Raft configuration (a set of members, with a log). A class has none until somebody uses the
+ * store. Then a node asks its neighbours, and if none has one, it founds one: it creates it by itself. In a class that
+ * is too large for a full mesh, only a few nodes may do so, the founders.
  *
  *     idle ── a call needs a configuration ──► seeking ── a neighbour has one, or this node founds it ──► idle
  *
@@ -38,13 +40,17 @@ export class Bootstrap {
     return this.state.name === 'seeking';
   }
 
-  /** @returns false if too many calls are waiting already */
-  whenKnown(call: () => void): boolean {
+  /**
+   * Runs `call` as soon as the node has a configuration.
+   *
+   * @returns false if too many calls are waiting already
+   */
+  whenConfigured(call: () => void): boolean {
     const { context, state } = this;
     if (context.configuration !== null) call();
     else if (state.name === 'idle') {
       this.state = { name: 'seeking', since: context.host.monotonic(), waitingCalls: [call] };
-      context.askAround();
+      context.askAllWhoLeads();
     } else if (state.waitingCalls.length < MAX_WAITING_CALLS) state.waitingCalls.push(call);
     else return false;
     return true;
@@ -52,7 +58,7 @@ export class Bootstrap {
 
   /** Starts seeking a configuration, even if no call of this node is waiting for one. */
   start(): void {
-    if (!this.isSeeking) this.whenKnown(() => {});
+    if (!this.isSeeking) this.whenConfigured(() => {});
   }
 
   /** Runs the waiting calls, because the node has a configuration now. */
@@ -66,7 +72,7 @@ export class Bootstrap {
   foundIfDue(): void {
     const { context, state } = this;
     if (context.configuration !== null || state.name !== 'seeking') return;
-    const waitedMs = (context.host.monotonic() - state.since) / context.slowness;
+    const waitedMs = (context.host.monotonic() - state.since) / context.timeoutFactor;
     const founders = context.founders();
     if (founders === null) this.foundInSmallClass(waitedMs);
     else this.foundInLargeClass(founders, waitedMs);
@@ -74,8 +80,8 @@ export class Bootstrap {
 
   private foundInSmallClass(waitedMs: Milliseconds): void {
     const neighbours = this.context.host.neighbours();
-    const needed = waitedMs < ALL_ANSWERS_MS ? Math.max(1, neighbours.length) : neighbours.length / 2;
-    if (this.knowOfNone(neighbours, needed) || waitedMs >= MAX_SEEK_MS) this.context.found();
+    const minAnswers = waitedMs < ALL_ANSWERS_MS ? Math.max(1, neighbours.length) : neighbours.length / 2;
+    if (this.haveNoConfiguration(neighbours, minAnswers) || waitedMs >= MAX_SEEK_MS) this.context.foundConfiguration();
   }
 
   /**
@@ -87,13 +93,14 @@ export class Bootstrap {
     if (!founders.includes(self)) return;
     const turnAfterMs = founders.indexOf(self) * FOUNDERS_TURN_MS;
     const others = founders.filter((id) => id !== self);
-    const needed = waitedMs < GATHER_MS + turnAfterMs ? others.length : founders.length / 2;
-    if (waitedMs >= turnAfterMs && this.knowOfNone(others, needed)) this.context.found(MAX_SEEK_MS);
+    const minAnswers = waitedMs < ALL_FOUNDERS_MS + turnAfterMs ? others.length : founders.length / 2;
+    if (waitedMs >= turnAfterMs && this.haveNoConfiguration(others, minAnswers))
+      this.context.foundConfiguration(MAX_SEEK_MS);
   }
 
-  /** Whether at least `needed` of these nodes have answered, and none of them is in a configuration. */
-  private knowOfNone(ids: readonly NodeId[], needed: number): boolean {
-    const answers = ids.flatMap((id) => this.context.questions.statusOf(id) ?? []);
-    return answers.length >= needed && answers.every(({ configuration }) => configuration === null);
+  /** Whether at least `minAnswers` of these nodes have answered, and none of them is in a configuration. */
+  private haveNoConfiguration(ids: readonly NodeId[], minAnswers: number): boolean {
+    const statuses = ids.flatMap((id) => this.context.rpc.statusOf(id) ?? []);
+    return statuses.length >= minAnswers && statuses.every(({ configuration }) => configuration === null);
   }
 }

@@ -1,25 +1,30 @@
-import { isLaterEpoch, isNewer } from '../../room/versioned-choice.ts';
+import { isLaterEpoch, isNewer } from '../../room/founding.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { hashOf, isSame } from './configuration.ts';
-import { type RaftContext, FRESH_MS } from './context.ts';
-import { type Configuration, type ConfigurationId, nodeOf } from './messages.ts';
+import { configurationHash, isSameConfiguration } from './configuration.ts';
+import { type RaftContext, STATUS_TTL_MS } from './context.ts';
+import { type Configuration, type ConfigurationId, nodeIdIn } from './messages.ts';
 import { majorityOf } from './roles.ts';
 import type { Takeover } from './takeover.ts';
 
 /** Without a leader for this long, a node follows anybody who has a newer configuration. */
-export const LEADERLESS_MS: Milliseconds = 10_000;
+export const FOLLOW_ANYBODY_AFTER_MS: Milliseconds = 10_000;
 
 /** A configuration contains the whole store, so two nodes exchange one this often at most. */
 const EXCHANGE_EVERY_MS: Milliseconds = 200;
 
-/** The leader usually announces a new configuration soon. If it doesn't, a node asks around, backing off exponentially. */
+/**
+ * The leader usually announces a new configuration soon. If it doesn't, a node asks its neighbours after this long, and
+ * backs off exponentially.
+ */
 const FIRST_VERIFY_MS: Milliseconds = 300;
 const MAX_VERIFY_MS: Milliseconds = 2_400;
 
 /**
- * Decides whether to follow others into another configuration (CONFIG-5). Anybody can claim that there's a newer one.
+ * Decides whether to follow other nodes into another Raft configuration (a fixed set of members, with a log). Anybody
+ * can claim that there's a newer one, so the claim alone isn't enough. A lineage is a chain of configurations that each
+ * began the next through its log, and `epoch` counts them.
  *
- *     settled ── a claim that it can't believe yet ──► verifying ── it asks around ──► settled
+ *     settled ── a claim that it can't believe yet ──► verifying ── it asks its neighbours ──► settled
  *
  * Invariant: as long as a node has a leader, it only moves within its lineage if that leader or a majority of the
  * members has moved. It only moves to another lineage for the same reasons, or if more of its neighbours are there.
@@ -29,6 +34,7 @@ export class CatchUp {
   private readonly takeover: Takeover;
   private state: 'settled' | 'verifying' = 'settled';
   private verifyAfterMs = FIRST_VERIFY_MS;
+  /** When this node last compared configurations with each other node. */
   private readonly exchangedAt = new Map<NodeId, Milliseconds>();
 
   constructor(context: RaftContext, takeover: Takeover) {
@@ -40,39 +46,39 @@ export class CatchUp {
     this.verifyAfterMs = FIRST_VERIFY_MS;
   }
 
-  /** A message has shown that its sender is in another configuration. The one who is behind gets the other's. */
-  compareWith(from: NodeId, theirs: ConfigurationId | null): void {
-    const { configuration, host, questions, answerWithinMs } = this.context;
+  /** A message has shown that its sender is in another configuration. The node that is behind gets the newer one. */
+  compareWith(from: NodeId, peerConfiguration: ConfigurationId | null): void {
+    const { configuration, host, rpc, replyTimeoutMs } = this.context;
     const now = host.monotonic();
     const sinceExchangeMs = now - (this.exchangedAt.get(from) ?? -Infinity);
-    if (theirs === null || sinceExchangeMs < EXCHANGE_EVERY_MS * (configuration?.slowdown ?? 1)) return;
+    if (peerConfiguration === null || sinceExchangeMs < EXCHANGE_EVERY_MS * (configuration?.slowdown ?? 1)) return;
     this.exchangedAt.set(from, now);
-    if (this.mayFollow(from, theirs))
-      questions.ask(
+    if (this.mayFollow(from, peerConfiguration))
+      rpc.ask(
         from,
         { what: 'configuration' },
         ({ configuration }) => configuration && this.consider(from, configuration),
-        answerWithinMs,
+        replyTimeoutMs,
       );
-    else if (configuration !== null && isNewer(configuration, theirs)) questions.announce(from, configuration);
+    else if (configuration !== null && isNewer(configuration, peerConfiguration)) rpc.announce(from, configuration);
     else this.verifyNewConfiguration();
   }
 
-  /** A node has sent a whole configuration. */
+  /** Another node has sent a whole configuration. This node adopts it if it may, and otherwise asks its neighbours. */
   consider(from: NodeId, next: Configuration): void {
     // All neighbours send the same one, and hashing it takes a while. So the cheap check comes first.
-    if (isSame(next, this.context.configuration) || next.hash !== hashOf(next)) return;
+    if (isSameConfiguration(next, this.context.configuration) || next.hash !== configurationHash(next)) return;
     if (this.mayFollow(from, next)) this.context.adopt(next);
     else this.verifyNewConfiguration();
   }
 
   /**
-   * The members that this node follows into a new configuration. In a large class, a learner only has links to a few
-   * members.
+   * The members whose move to a new configuration convinces this node, if most of them have moved. A non-voting node of
+   * a large class has links to only a few members, so it goes by those.
    */
-  get witnesses(): readonly NodeId[] {
+  get trustedMembers(): readonly NodeId[] {
     const { configuration, member, host } = this.context;
-    const members = configuration?.members.map(nodeOf) ?? [];
+    const members = configuration?.members.map(nodeIdIn) ?? [];
     const linked = members.filter((id) => host.neighbours().includes(id));
     return member === null && linked.length >= 2 ? linked : members;
   }
@@ -82,44 +88,46 @@ export class CatchUp {
     this.state = 'verifying';
     const { context } = this;
     const { configuration } = context;
-    context.host.after(this.verifyAfterMs * context.slowness, () => {
+    context.host.after(this.verifyAfterMs * context.timeoutFactor, () => {
       this.state = 'settled';
       if (configuration !== context.configuration) return;
       this.verifyAfterMs = Math.min(MAX_VERIFY_MS, 2 * this.verifyAfterMs);
-      context.askAround();
+      context.askAllWhoLeads();
     });
   }
 
   private mayFollow(from: NodeId, next: ConfigurationId): boolean {
     const { context, takeover } = this;
-    const own = context.configuration;
-    if (own === null) return true;
-    const isLater = isNewer(next, own);
+    const current = context.configuration;
+    if (current === null) return true;
+    const isLater = isNewer(next, current);
     if (isLater) {
-      const wasOrdered = next.by.id === takeover.order?.by.id && context.leader === null;
-      if (wasOrdered || takeover.expectsRepair || context.leaderlessMs >= LEADERLESS_MS) return true;
-      if (from === context.state().leader || this.haveWitnessesMovedTo(next.lineage, own)) return true;
+      // A node without a leader follows at once if somebody has pressed ‘Re-elect’ for that configuration's first
+      // leader, if the teacher has removed a node, or if it has waited very long.
+      const isRequestedLeader = next.by.id === takeover.order?.by.id && context.leader === null;
+      if (isRequestedLeader || takeover.expectsRepair || context.leaderlessMs >= FOLLOW_ANYBODY_AFTER_MS) return true;
+      if (from === context.state().leader || this.hasMajorityMovedTo(next.lineage, current)) return true;
     }
-    if (next.lineage === own.lineage) return false;
+    if (next.lineage === current.lineage) return false;
     const { self, neighbours } = context.host;
-    const lineages = [self, ...neighbours()].map((id) => this.configurationOf(id)?.lineage ?? own.lineage);
-    const there = lineages.filter((lineage) => lineage === next.lineage).length;
-    const here = lineages.filter((lineage) => lineage === own.lineage).length;
-    return there > here || (there === here && isLater);
+    const lineages = [self, ...neighbours()].map((id) => this.reportedConfiguration(id)?.lineage ?? current.lineage);
+    const countThere = lineages.filter((lineage) => lineage === next.lineage).length;
+    const countHere = lineages.filter((lineage) => lineage === current.lineage).length;
+    return countThere > countHere || (countThere === countHere && isLater);
   }
 
-  private haveWitnessesMovedTo(lineage: string, own: ConfigurationId): boolean {
-    const { witnesses } = this;
-    const moved = witnesses.filter((id) => {
-      const theirs = this.configurationOf(id);
-      return theirs?.lineage === lineage && isLaterEpoch(theirs.epoch, own.epoch);
+  private hasMajorityMovedTo(lineage: string, current: ConfigurationId): boolean {
+    const { trustedMembers } = this;
+    const moved = trustedMembers.filter((id) => {
+      const peerConfiguration = this.reportedConfiguration(id);
+      return peerConfiguration?.lineage === lineage && isLaterEpoch(peerConfiguration.epoch, current.epoch);
     });
-    return moved.length >= majorityOf(witnesses.length);
+    return moved.length >= majorityOf(trustedMembers.length);
   }
 
   /** Null if that node has none, or hasn't said so lately. */
-  private configurationOf(id: NodeId): ConfigurationId | null {
-    const { questions, slowness } = this.context;
-    return questions.silentMs(id) < FRESH_MS * slowness ? questions.statusOf(id)!.configuration : null;
+  private reportedConfiguration(id: NodeId): ConfigurationId | null {
+    const { rpc, timeoutFactor } = this.context;
+    return rpc.silentMs(id) < STATUS_TTL_MS * timeoutFactor ? rpc.statusOf(id)!.configuration : null;
   }
 }

@@ -2,16 +2,21 @@ import type { Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Tree } from '../store/tree.ts';
 import type { RaftMember } from './member.ts';
-import type { Configuration, ElectionMessage } from './messages.ts';
-import type { ElectionState, RaftNotes } from './notes.ts';
-import type { Questions } from './questions.ts';
+import type { Configuration, RaftMessage } from './messages.ts';
+import type { ElectionState, RaftAnnotations } from './annotations.ts';
+import type { Rpc } from './rpc.ts';
 
-/** What the parts of `reconfigurable-raft.ts` know of their node, and what they can ask it to do. */
+/**
+ * What the state machines around Raft (bootstrap, catch-up, reconfiguration and so on) know of their node, and what
+ * they can ask it to do. `ReconfigurableRaft` implements it. A configuration is a fixed set of members with a log of
+ * its own. To found one is to create it from one node's copy of the store, and not through an earlier one's log.
+ */
 export interface RaftContext {
-  readonly host: Host<ElectionMessage>;
+  readonly host: Host<RaftMessage>;
+  /** The replicated state machine: this node's copy of the store. */
   readonly tree: Tree;
-  readonly questions: Questions;
-  readonly notes: RaftNotes;
+  readonly rpc: Rpc;
+  readonly annotations: RaftAnnotations;
 
   /** Null until the node has founded the first configuration, or heard of one. */
   readonly configuration: Configuration | null;
@@ -20,55 +25,62 @@ export interface RaftContext {
   readonly members: readonly NodeId[];
   /** This node's Raft. Null unless it's a member of the configuration. */
   readonly member: RaftMember | null;
-  /** The leader that this node hears, directly or through others. */
+  /** The leader, if this node has had recent news of it, directly or through others. */
   readonly leader: NodeId | null;
-  /** For how long this node has heard of no leader, divided by `slowness`. */
+  /** For how long this node has had no news of a leader, divided by `timeoutFactor`. */
   readonly leaderlessMs: Milliseconds;
   state(): ElectionState;
 
-  /** The teacher's choice: how many times slower elections run, so that people can follow them. */
+  /** How many times slower the teacher has made elections, so that people can follow them. */
   readonly slowMotion: number;
-  /** Every timeout is multiplied by this: slow motion, times the slowdown of the configuration. */
-  readonly slowness: number;
-  /** How much longer this node waits for others, because it runs late itself. */
+  /**
+   * Every timeout is multiplied by this: `slowMotion`, times the slowdown that is fixed in the current configuration.
+   */
+  readonly timeoutFactor: number;
+  /** Extra time that this node gives others while its own timers fire late, which shows that the machine is busy. */
   readonly graceMs: Milliseconds;
-  /** How long to wait for the answer to a question. */
-  readonly answerWithinMs: Milliseconds;
+  /** How long to wait for the reply to an RPC. */
+  readonly replyTimeoutMs: Milliseconds;
 
-  /** What the failure detector says, which may be wrong. */
+  /** Whether the failure detector has declared that node dead. It may be wrong. */
   isDead(id: NodeId): boolean;
   /** Neither suspected nor declared dead. */
   isAlive(id: NodeId): boolean;
   maxMembers(): number;
-  /** How many times slower the next configuration should run, for the size of the class. */
+  /**
+   * How many times slower the next configuration should run. It grows with the class, whose nodes share one network.
+   */
   slowdown(): number;
-  /** In a large class, only these nodes may found the first configuration. All nodes find the same, in the same order. */
+  /**
+   * The nodes that may found the first configuration of a class that is too large for a full mesh. Every node computes
+   * the same list. Null in a smaller class, where any node may.
+   */
   founders(): readonly NodeId[] | null;
 
   /** Asks a node who leads. That also tells each of the two which configuration the other is in. */
-  askWho(id: NodeId): void;
-  /** Asks all nodes that may know. */
-  askAround(): void;
+  askWhoLeads(id: NodeId): void;
+  /** Asks all neighbours who leads, and also the members and the leader that it has no link to. */
+  askAllWhoLeads(): void;
   /**
-   * Starts a new lineage from this node's own copy of the store, without the old configuration's majority.
+   * Founds a configuration from this node's own copy of the store, without the old configuration's majority.
    *
    * @param maxSilenceMs nodes that have been silent for longer don't become members
    */
-  found(maxSilenceMs?: Milliseconds): void;
+  foundConfiguration(maxSilenceMs?: Milliseconds): void;
   /** Moves on to a configuration that others have begun. */
   adopt(next: Configuration): void;
 }
 
-// Timeouts that several parts share. Each is multiplied by `slowness`.
+// Timeouts that several of those state machines share. Each is multiplied by `timeoutFactor`.
 
-/** A node that has been silent for this long may be gone. This timeout is for when waiting longer is risky. */
+/** A node that has been silent for this long may be gone. It's used where a longer wait could cost the majority. */
 export const SHORT_SILENCE_MS: Milliseconds = 1_000;
 
 /** If nobody has been elected after this long, a majority of the members is probably gone. */
-export const STUCK_MS: Milliseconds = 3_000;
+export const STALLED_ELECTION_MS: Milliseconds = 3_000;
 
 /** After this long, what a node's latest message said about it is out of date. */
-export const FRESH_MS: Milliseconds = 5_000;
+export const STATUS_TTL_MS: Milliseconds = 5_000;
 
 /** If several nodes could found a configuration, they take turns, each this long after the one before. */
 export const FOUNDERS_TURN_MS: Milliseconds = 1_000;

@@ -2,13 +2,15 @@ import type { Cancel } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /**
- * The contract between a Raft and the node that runs it. `raft.ts` implements it, and so does a student's Raft.
- * Students' code uses these names, so they can't change.
+ * The contract between an implementation of Raft and the node that runs it. `raft.ts` implements it, and so do students
+ * in the project build-raft. Their code uses these names, so they can't change.
  */
 
+/** A client's operation on the replicated key-value store. */
 export interface Command {
-  /** A retried command has the same number. */
+  /** The client's id. */
   readonly client: string;
+  /** The client's sequence number. A retried command has the same one, so that it takes effect once. */
   readonly number: number;
   readonly does: 'get' | 'put' | 'append';
   readonly key: string;
@@ -20,7 +22,10 @@ export interface Entry {
   readonly command: Command;
 }
 
-/** Figure 2 of the paper: each question, and its answer. */
+/**
+ * Each RPC as [request, reply]. `vote` and `append` are RequestVote and AppendEntries of the paper's figure 2, where
+ * `yes` is called voteGranted or success, and `commit` is leaderCommit.
+ */
 export interface Messages {
   vote: [
     { readonly term: number; readonly lastIndex: number; readonly lastTerm: number },
@@ -36,17 +41,21 @@ export interface Messages {
     },
     { readonly term: number; readonly yes: boolean },
   ];
-  /** From a client. If it isn't done, the client asks `leader` next, or anybody if that's null. */
+  /**
+   * A client's request. `done` says that the command was applied, and `value` is what a `get` has read. Otherwise the
+   * client retries at `leader`, or at any node if that's null.
+   */
   command: [Command, { readonly done: boolean; readonly value: string; readonly leader: NodeId | null }];
 }
 
-/** Entries are counted from 1. */
+/** The state that survives a crash. Log indexes begin at 1, so entry 1 is `log[0]`. */
 export interface Persisted {
   readonly term: number;
   readonly votedFor: NodeId | null;
   readonly log: readonly Entry[];
 }
 
+/** All that a Raft can ask of its node: time, randomness, messages and the disk. */
 export interface Host {
   readonly self: NodeId;
   /** All members of the configuration, this node included. */
@@ -56,18 +65,21 @@ export interface Host {
   random(): number;
   monotonic(): Milliseconds;
   after(delayMs: Milliseconds, callback: () => void): Cancel;
-  /** What this node has saved, even before a crash. */
+  /** The state that this node has saved, in this incarnation or before a crash. */
   readonly persisted: Partial<Persisted>;
   /** Messages that are sent afterwards wait until this is on disk. */
   persist(changes: Partial<Persisted>): void;
-  /** The answer may come late, or never. */
+  /** Sends an RPC. The answer may come late, or never. */
   ask<M extends 'vote' | 'append'>(
     to: NodeId,
     type: M,
     body: Messages[M][0],
     onAnswer: (answer: Messages[M][1]) => void,
   ): void;
-  /** Which entry it applies: its index, and `${client}/${number}`. */
+  /**
+   * Tells the host that this node has begun or ceased to lead (`leads`), or that it's applying an entry. `applied` is
+   * that entry's index, and `command` is `${client}/${number}` of its command.
+   */
   report(news: { readonly leads?: boolean; readonly applied?: number; readonly command?: string }): void;
 }
 

@@ -2,6 +2,11 @@ import * as v from 'valibot';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 
+/**
+ * Checks Raft's safety properties while a class runs, from the events that its members record in the trace. Each
+ * configuration (a fixed set of members, with a log of its own) is checked by itself.
+ */
+
 /** How many configurations are remembered. A lesson has some dozens. */
 export const MAX_CONFIGURATIONS = 64;
 
@@ -23,19 +28,27 @@ export interface RaftViolation {
   readonly describe: (nameOf: NameOf) => string;
   /** The result of `describe`, with node ids in place of names. */
   readonly text: string;
-  /** The events that contradict each other, the one that was heard first before the other. */
+  /** The two events that contradict each other, in the order in which they reached the checker. */
   readonly events: readonly [TraceEvent, TraceEvent];
 }
 
-function violation(rule: RaftRule, events: RaftViolation['events'], describeWith: Claim['describe']): RaftViolation {
+function violation(
+  rule: RaftRule,
+  events: RaftViolation['events'],
+  describeWith: RaftClaim['describe'],
+): RaftViolation {
   const describe = (nameOf: NameOf) => describeWith(nameOf(events[0].node), nameOf(events[1].node));
   return { rule, events, describe, text: describe((node) => node) };
 }
 
 const count = v.number();
 
-/** Members make these notes about themselves. Each schema picks only the fields that the checks need. */
-const noteSchema = v.variant('kind', [
+/**
+ * The events that members record about themselves. Each schema picks only the fields that the checks need. `log` covers
+ * the entries `from` to `to`, `digest` is a hash of the log up to the last of them, and `state` is a hash of the state
+ * machine.
+ */
+const annotationSchema = v.variant('kind', [
   v.object({ kind: v.literal('members'), voters: v.string(), entriesBefore: count }),
   v.object({ kind: v.literal('role'), role: v.string(), term: count }),
   v.object({ kind: v.literal('vote'), term: count, for: v.string() }),
@@ -44,48 +57,50 @@ const noteSchema = v.variant('kind', [
   v.object({ kind: v.literal('applied'), index: count, state: count }),
 ]);
 
+/** `diskIncarnation` is the incarnation in which the node's disk was new. With a new disk, it's another member. */
 const memberSchema = v.object({ configuration: v.string(), diskIncarnation: count });
 
-type RaftNote = v.InferOutput<typeof noteSchema> & v.InferOutput<typeof memberSchema> & { readonly event: TraceEvent };
+type RaftAnnotation = v.InferOutput<typeof annotationSchema> &
+  v.InferOutput<typeof memberSchema> & { readonly event: TraceEvent };
 
-/** Parses a Raft member's note. Null for any other event, and for an invalid note: events come from other nodes. */
-export function raftNoteOf(event: TraceEvent): RaftNote | null {
-  if (event.type !== 'note' || event.protocol !== 'election') return null;
+/** Parses an event of a Raft member. Null for any other event, and for an invalid one: events come from other nodes. */
+export function parseRaftAnnotation(event: TraceEvent): RaftAnnotation | null {
+  if (event.type !== 'annotation' || event.protocol !== 'election') return null;
   const { kind, detail } = event;
-  const [note, member] = [v.safeParse(noteSchema, { ...detail, kind }), v.safeParse(memberSchema, detail)];
-  return note.success && member.success ? { ...note.output, ...member.output, event } : null;
+  const [annotation, member] = [v.safeParse(annotationSchema, { ...detail, kind }), v.safeParse(memberSchema, detail)];
+  return annotation.success && member.success ? { ...annotation.output, ...member.output, event } : null;
 }
 
 /** A statement by a member. All claims with the same rule and subject must have the same value. */
-interface Claim {
+interface RaftClaim {
   readonly rule: RaftRule;
   readonly subject: string;
   readonly value: string | number;
   readonly describe: (first: string, second: string) => string;
 }
 
-function claimsOf(note: RaftNote): Claim[] {
-  const member = `${note.event.node}.${note.diskIncarnation}`;
-  switch (note.kind) {
+function claimsOf(annotation: RaftAnnotation): RaftClaim[] {
+  const member = `${annotation.event.node}.${annotation.diskIncarnation}`;
+  switch (annotation.kind) {
     case 'role': {
-      const { term, role } = note;
+      const { term, role } = annotation;
       const describe = (a: string, b: string) => `two leaders in term ${term}: ${a}, ${b}`;
       return role === 'leader' ? [{ rule: 'one leader a term', subject: `${term}`, value: member, describe }] : [];
     }
     case 'vote': {
-      const { term, for: value } = note;
+      const { term, for: value } = annotation;
       const describe = (name: string) => `${name} voted twice in term ${term}`;
       return [{ rule: 'one vote a term', subject: `${member} ${term}`, value, describe }];
     }
     case 'log':
-      return [sameLog(note.to, note)];
+      return [logMatchClaim(annotation.to, annotation)];
     case 'committed': {
-      const { index, digest: value } = note;
+      const { index, digest: value } = annotation;
       const describe = (a: string, b: string) => `${a} and ${b} have committed different entries up to ${index}`;
-      return [sameLog(index, note), { rule: 'the committed stays', subject: `${index}`, value, describe }];
+      return [logMatchClaim(index, annotation), { rule: 'the committed stays', subject: `${index}`, value, describe }];
     }
     case 'applied': {
-      const { index, state: value } = note;
+      const { index, state: value } = annotation;
       const describe = (a: string, b: string) => `the state machines of ${a} and ${b} differ after entry ${index}`;
       return [{ rule: 'state machines agree', subject: `${index}`, value, describe }];
     }
@@ -94,20 +109,23 @@ function claimsOf(note: RaftNote): Claim[] {
   }
 }
 
-function sameLog(index: number, { term, digest: value }: { readonly term: number; readonly digest: number }): Claim {
+function logMatchClaim(
+  index: number,
+  { term, digest: value }: { readonly term: number; readonly digest: number },
+): RaftClaim {
   const describe = (a: string, b: string) => `the logs of ${a} and ${b} differ before entry ${index} of term ${term}`;
   return { rule: 'logs match', subject: `${index} ${term}`, value, describe };
 }
 
 interface ConfigurationRecord {
   /** The first claim about each subject, to compare later ones with. */
-  readonly claims: Map<string, { readonly value: Claim['value']; readonly event: TraceEvent; isDisputed: boolean }>;
+  readonly claims: Map<string, { readonly value: RaftClaim['value']; readonly event: TraceEvent; isDisputed: boolean }>;
   readonly members: Map<string, MemberHistory>;
 }
 
 /**
- * Checks the reports of each configuration's members: INV-1 to INV-7 in README.md. Events of one node come in order,
- * those of several in any order.
+ * Finds violations of the `RaftRule`s. Events of one node come in order, and those of several in any order. Late or
+ * missing events cause no false alarm.
  */
 export class RaftInvariants {
   private readonly configurations = new Map<string, ConfigurationRecord>();
@@ -118,19 +136,19 @@ export class RaftInvariants {
   }
 
   add(event: TraceEvent): readonly RaftViolation[] {
-    const note = raftNoteOf(event);
-    if (note === null) return [];
-    const configuration = getOrCreate(this.configurations, note.configuration, MAX_CONFIGURATIONS, () => ({
+    const annotation = parseRaftAnnotation(event);
+    if (annotation === null) return [];
+    const configuration = getOrCreate(this.configurations, annotation.configuration, MAX_CONFIGURATIONS, () => ({
       claims: new Map(),
       members: new Map(),
     }));
     const history = getOrCreate(
       configuration.members,
-      `${event.node}.${note.diskIncarnation}`,
+      `${event.node}.${annotation.diskIncarnation}`,
       this.maxClaims,
       () => new MemberHistory(),
     );
-    const disputed = claimsOf(note).flatMap(({ rule, subject, value, describe }) => {
+    const disputed = claimsOf(annotation).flatMap(({ rule, subject, value, describe }) => {
       const first = getOrCreate(configuration.claims, `${rule} ${subject}`, this.maxClaims, () => ({
         value,
         event,
@@ -140,71 +158,77 @@ export class RaftInvariants {
       first.isDisputed = true;
       return [violation(rule, [first.event, event], describe)];
     });
-    return [...disputed, ...history.add(note)];
+    return [...disputed, ...history.add(annotation)];
   }
 }
 
 /** Gets a value, or creates it. If there are too many, the oldest is forgotten. */
 function getOrCreate<Value>(map: Map<string, Value>, key: string, limit: number, create: () => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
+  const existing = map.get(key);
+  if (existing !== undefined) return existing;
   if (map.size >= limit) map.delete(map.keys().next().value!);
   const value = create();
   map.set(key, value);
   return value;
 }
 
-/** One member's claims over all its incarnations. It has kept its disk, so all of them still hold. */
+/** What one member has reported, across its restarts. It has kept its disk, so it must never take any of that back. */
 class MemberHistory {
-  private last = { incarnation: 0, sequence: 0 };
+  private lastEvent = { incarnation: 0, sequence: 0 };
   /** Whether the member is still reporting the entries that it has found on its disk. */
   private isStarting = true;
-  /** The last entry that it has found on its disk; null if an event was missed. */
+  /** The index of the last entry that the member has found on its disk. Null if an event was missed. */
   private lastIndexOnDisk: number | null = null;
-  private term: { readonly term: number; readonly event: TraceEvent } | null = null;
-  private committed: { readonly index: number; readonly event: TraceEvent } | null = null;
+  private highestTerm: { readonly term: number; readonly event: TraceEvent } | null = null;
+  private highestCommit: { readonly index: number; readonly event: TraceEvent } | null = null;
 
   /** Late events are ignored. */
-  add(note: RaftNote): RaftViolation[] {
-    const { event } = note;
-    const { last, term, committed } = this;
-    const isNewIncarnation = event.incarnation > last.incarnation;
-    if (!isNewIncarnation && (event.incarnation < last.incarnation || event.sequence <= last.sequence)) return [];
+  add(annotation: RaftAnnotation): RaftViolation[] {
+    const { event } = annotation;
+    const { lastEvent, highestTerm, highestCommit } = this;
+    const isNewIncarnation = event.incarnation > lastEvent.incarnation;
+    if (!isNewIncarnation && (event.incarnation < lastEvent.incarnation || event.sequence <= lastEvent.sequence))
+      return [];
     if (isNewIncarnation) this.isStarting = true;
-    if (isNewIncarnation || event.sequence !== last.sequence + 1) this.lastIndexOnDisk = null;
-    this.last = event;
+    if (isNewIncarnation || event.sequence !== lastEvent.sequence + 1) this.lastIndexOnDisk = null;
+    this.lastEvent = event;
     const { isStarting, lastIndexOnDisk } = this;
     const retraction = (rule: RaftRule, before: TraceEvent, text: string) => [
       violation(rule, [before, event], (name) => `${name} ${text}`),
     ];
 
-    if (note.kind === 'members') {
-      [this.isStarting, this.lastIndexOnDisk] = [true, note.entriesBefore];
+    if (annotation.kind === 'members') {
+      [this.isStarting, this.lastIndexOnDisk] = [true, annotation.entriesBefore];
       return [];
     }
-    if (note.kind === 'log') {
-      if (isStarting) this.lastIndexOnDisk = note.from - 1 === lastIndexOnDisk ? note.to : null;
-      if (isStarting || committed === null || note.from > committed.index) return [];
-      const text = `has replaced entry ${note.from}, after it had said that entry ${committed.index} is committed`;
-      return retraction('the committed stays', committed.event, text);
+    if (annotation.kind === 'log') {
+      if (isStarting) this.lastIndexOnDisk = annotation.from - 1 === lastIndexOnDisk ? annotation.to : null;
+      if (isStarting || highestCommit === null || annotation.from > highestCommit.index) return [];
+      const text = `has replaced entry ${annotation.from}, after it had said that entry ${highestCommit.index} is committed`;
+      return retraction('the committed stays', highestCommit.event, text);
     }
     this.isStarting = false;
-    if (note.kind === 'committed' && note.index > (committed?.index ?? 0)) this.committed = note;
-    // Its first role in an incarnation comes after everything that it found on its disk.
+    if (annotation.kind === 'committed' && annotation.index > (highestCommit?.index ?? 0))
+      this.highestCommit = annotation;
+    // A member reports its first role after all entries that it has found on its disk, so its log is known by now.
     if (
-      note.kind === 'role' &&
+      annotation.kind === 'role' &&
       isStarting &&
       lastIndexOnDisk !== null &&
-      committed !== null &&
-      lastIndexOnDisk < committed.index
+      highestCommit !== null &&
+      lastIndexOnDisk < highestCommit.index
     ) {
-      const text = `came back without entry ${committed.index}, which it had said to be committed`;
-      return retraction('the committed stays', committed.event, text);
+      const text = `came back without entry ${highestCommit.index}, which it had said to be committed`;
+      return retraction('the committed stays', highestCommit.event, text);
     }
     // Only a member counts terms itself. A learner repeats what it hears.
-    if (note.kind !== 'vote' && (note.kind !== 'role' || note.role === 'learner')) return [];
-    if (term === null || note.term > term.term) this.term = note;
-    if (term === null || note.term >= term.term) return [];
-    return retraction('terms do not fall', term.event, `went back from term ${term.term} to term ${note.term}`);
+    if (annotation.kind !== 'vote' && (annotation.kind !== 'role' || annotation.role === 'learner')) return [];
+    if (highestTerm === null || annotation.term > highestTerm.term) this.highestTerm = annotation;
+    if (highestTerm === null || annotation.term >= highestTerm.term) return [];
+    return retraction(
+      'terms do not fall',
+      highestTerm.event,
+      `went back from term ${highestTerm.term} to term ${annotation.term}`,
+    );
   }
 }

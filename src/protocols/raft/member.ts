@@ -1,74 +1,84 @@
 import * as v from 'valibot';
-import { configurationNameOf } from '../../room/versioned-choice.ts';
+import { configurationNameOf } from '../../room/founding.ts';
 import type { Cancel, Host as NodeHost } from '../../node/runtime/host.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
-import { commandSchema as storeCommandSchema, type Reply, type StoreCommand } from '../store/commands.ts';
-import { digestOf, type Tree } from '../store/tree.ts';
+import { commandSchema as storeCommandSchema, type StoreReply, type StoreCommand } from '../store/commands.ts';
+import { checksumOf, type Tree } from '../store/tree.ts';
 import type { Command, Entry, Host, Messages, Persisted, Player, Raft } from './contract.ts';
 import {
   configurationSchema,
   MAX_ENTRIES,
   membersSchema,
-  nodeOf,
+  nodeIdIn,
   type RaftReply,
-  type ElectionMessage,
+  type RaftMessage,
   type Configuration,
-  type QuestionOf,
+  type RequestOf,
 } from './messages.ts';
-import type { RaftNotes } from './notes.ts';
-import type { Questions } from './questions.ts';
+import type { RaftAnnotations } from './annotations.ts';
+import type { Rpc } from './rpc.ts';
 import type { RaftRole } from './roles.ts';
 
-/** After this many elections that nobody has won, timeouts don't double any more. */
+/** The election timeout doubles after each election that nobody has won, up to this many times. */
 const MAX_DOUBLINGS = 3;
 
 /**
- * The paper's shortest election timeout. A timer of this length gets all of `graceMs`. A shorter one gets a
+ * The paper's shortest election timeout. A timer of this length is extended by all of `graceMs`. A shorter one gets a
  * proportional part, because a student's Raft may count many short ticks for one timeout.
  */
-const FULL_GRACE_FROM_MS: Milliseconds = 150;
+const FULL_GRACE_TIMEOUT_MS: Milliseconds = 150;
 
-/** For this long after it has heard its leader, a member ignores candidates, however short their timeouts are. */
-const HEARS_LEADER_MS: Milliseconds = 450;
+/**
+ * For this long after a message from its leader, a member ignores candidates (leader stickiness, section 4.2.3 of
+ * Raft's dissertation).
+ */
+const LEADER_STICKINESS_MS: Milliseconds = 450;
 
-/** A leader counts as one while a majority has answered within this time. */
-const QUORUM_MS: Milliseconds = 500;
+/** A leader only counts as the leader while a majority has answered it within this time (etcd's CheckQuorum). */
+const CHECK_QUORUM_MS: Milliseconds = 500;
 
 /**
  * How long a member waits for an answer. On a busy machine or a bad network, answers may take seconds, and they still
  * count.
  */
-const ANSWER_MS: Milliseconds = 5_000;
+const RPC_TIMEOUT_MS: Milliseconds = 5_000;
 
 /** With this many entries, the leader begins the next configuration, which has a new log. */
-export const LONG_LOG = 1_000;
+export const RECONFIGURE_AT_LENGTH = 1_000;
 
 /**
- * A log may exceed `LONG_LOG` by the stop signs of many leaders in a row. A member refuses to save a longer log, so
- * nobody can fill its disk.
+ * A log may exceed `RECONFIGURE_AT_LENGTH` by the stop signs of many leaders in a row. A member refuses to save a
+ * longer log, so nobody can fill its disk.
  */
-export const MAX_LOG_LENGTH = LONG_LOG + 250;
+export const MAX_LOG_LENGTH = RECONFIGURE_AT_LENGTH + 250;
 
-/** The largest command has two values. The 50 entries that `raft.ts` sends together still fit into a frame. */
+/**
+ * Enough for a compare-and-set with two of the largest values. The 50 entries that `raft.ts` sends together still fit
+ * into one message.
+ */
 export const MAX_ENTRY_BYTES = 18 * 1024;
 
 /**
- * How far ahead of a member's own term another may be. A node that's cut off needs a week of failed elections to get
- * there, and a liar needs billions of messages to use up the whole numbers.
+ * How far a received term may be ahead of a member's own. A node that's cut off needs a week of failed elections to get
+ * there, and a Byzantine node needs billions of messages to use up all safe integers.
  */
 export const MAX_TERM_JUMP = 1_000_000;
 
+/** `next` lists the members of the next configuration, and `by` is the node that is to lead it first. */
 const stopSignSchema = v.object({
   next: membersSchema,
   by: configurationSchema.entries.by,
   slowdown: configurationSchema.entries.slowdown,
-  /** The next configuration begins a lineage of its own, which nodes in any other successor of this one can join. */
+  /**
+   * Whether the next configuration begins a new chain of configurations. If a faulty Raft has given this one two
+   * successors, the nodes in the other one can then join.
+   */
   newLineage: v.boolean(),
 });
 const entryContentSchema = v.union([storeCommandSchema, stopSignSchema]);
 
-/** Null for an entry that can't be parsed: a leader could have put anything into the log. */
+/** Null for an empty entry, and for one that can't be parsed: a leader could have put anything into the log. */
 function parseEntry({ command }: Entry): StoreCommand | StopSign | null {
   try {
     const { success, output } = v.safeParse(entryContentSchema, JSON.parse(command.value));
@@ -83,125 +93,137 @@ const commandIn = (entry: Entry): StoreCommand | null => {
   return content !== null && 'operation' in content ? content : null;
 };
 
-/** A log entry on the disk. `of` is the key of the configuration that it belongs to. */
+/** A log entry on the disk, with the key of the configuration that it belongs to. */
 interface StoredEntry {
-  readonly of: string;
+  readonly configuration: string;
   readonly entry: Entry;
 }
 
-/** The last entry that counts in a configuration's log. It names the next configuration's members and first leader. */
+/**
+ * The entry that ends a configuration's log, and names the next configuration's members and first leader (Lamport,
+ * Malkhi and Zhou, 'Reconfiguring a State Machine'). Entries after it are ignored.
+ */
 export type StopSign = v.InferOutput<typeof stopSignSchema>;
 
 export interface RaftMemberOptions {
-  readonly host: NodeHost<ElectionMessage>;
-  readonly questions: Questions;
+  readonly host: NodeHost<RaftMessage>;
+  readonly rpc: Rpc;
+  /** The replicated state machine: this node's copy of the store. */
   readonly tree: Tree;
-  readonly notes: RaftNotes;
+  readonly annotations: RaftAnnotations;
+  /** The implementation to run: `raft.ts`, or one that a student has written. */
   readonly raft: Raft;
-  readonly slowness: () => number;
-  /** How much longer it waits for its leader, because it runs late itself. */
+  /** Every timeout is multiplied by this. */
+  readonly timeoutFactor: () => number;
+  /**
+   * Extra time that this node gives its leader while its own timers fire late, which shows that the machine is busy.
+   */
   readonly graceMs: () => Milliseconds;
   /** Called when a stop sign is applied. The tree then has the state that the next configuration begins with. */
   readonly onStopSign: (stopSign: StopSign, term: number) => void;
   readonly onLeadershipChange: (leads: boolean) => void;
-  /** Entries that the tree has executed were replaced, which takes a liar or a wrong Raft. */
+  /**
+   * Called if entries that the tree has applied are replaced. Only a Byzantine node or a faulty Raft can cause that.
+   */
   readonly onDiverged: () => void;
 }
 
 /**
- * Runs one configuration's Raft on this node: it gives it a disk, timers and messages, and applies its entries to the
- * tree.
+ * Runs Raft on this node for one configuration, which is a fixed set of members with a log of its own. This class gives
+ * the Raft a disk, timers and messages, and applies its committed entries to the store's tree.
  *
- * A node that was cut off comes back with a high term, which would end the term of a leader that everybody else hears.
- * So as long as a member hears its leader, or leads, it ignores candidates with a higher term.
+ * A node that was cut off comes back with a high term, which would depose a leader that everybody else can reach. So a
+ * member ignores candidates with a higher term as long as it leads, or gets its leader's heartbeats.
  */
 export class RaftMember {
   role: RaftRole = 'follower';
   leader: NodeId | null = null;
   term = 0;
-  applied = 0;
+  lastApplied = 0;
   private readonly options: RaftMemberOptions;
   /** Stored with each log entry, to tell it from the entries of earlier configurations. */
   private readonly configurationKey: string;
   private readonly members: readonly NodeId[];
+  /** How many log entries all earlier configurations had. Indexes in the trace count them too. */
   private readonly entriesBefore: number;
   private handlers!: Player;
   private persisted: Persisted = { term: 0, votedFor: null, log: [] };
   /** For each entry, a hash of the log up to that entry. */
   private digests: number[] = [];
-  private heardLeaderAt: Milliseconds;
+  private leaderContactAt: Milliseconds;
   /** The last term that had a leader, as far as this member knows. */
   private lastTermWithLeader = 0;
-  private readonly answeredAt = new Map<NodeId, Milliseconds>();
-  /** For each of this node's open proposals, the tree's reply. Null until the entry has been applied. */
-  private readonly replies = new Map<string, Reply | null>();
+  /** When each member last replied to this one. */
+  private readonly repliedAt = new Map<NodeId, Milliseconds>();
+  /** The tree's reply to each open proposal of this node, by `client/number`. Null until the entry is applied. */
+  private readonly replies = new Map<string, StoreReply | null>();
   private proposalCount = 0;
-  private votes = 0;
-  private isOver = false;
+  private voteCount = 0;
+  private isStopped = false;
 
-  /** @param isFirst whether it stands for election at once, without waiting for a timeout */
-  constructor(configuration: Configuration, options: RaftMemberOptions, isFirst: boolean) {
+  /** @param isFirstLeader whether this node stands for election at once, without waiting for a timeout */
+  constructor(configuration: Configuration, options: RaftMemberOptions, isFirstLeader: boolean) {
     this.options = options;
     this.configurationKey = `${configurationNameOf(configuration)} ${configuration.hash}`;
-    this.members = configuration.members.map(nodeOf);
+    this.members = configuration.members.map(nodeIdIn);
     this.entriesBefore = configuration.entriesBefore;
-    this.heardLeaderAt = this.now;
+    this.leaderContactAt = this.now;
     this.load(configuration.term);
     this.lastTermWithLeader = this.term;
-    this.handlers = options.raft(this.makeHost(isFirst));
+    this.handlers = options.raft(this.makeHost(isFirstLeader));
   }
 
   start(): void {
     this.handlers.start?.();
   }
 
-  end(): void {
-    this.isOver = true;
+  stop(): void {
+    this.isStopped = true;
   }
 
   get votedFor(): NodeId | null {
     return this.persisted.votedFor;
   }
 
-  get length(): number {
+  get logLength(): number {
     return this.persisted.log.length;
   }
 
   /** The commands in the log that this member hasn't applied. Some of them may be committed without its knowledge. */
-  uncommitted(): StoreCommand[] {
-    return this.persisted.log.slice(this.applied).flatMap((entry) => commandIn(entry) ?? []);
+  unappliedCommands(): StoreCommand[] {
+    return this.persisted.log.slice(this.lastApplied).flatMap((entry) => commandIn(entry) ?? []);
   }
 
-  /** The applied commands after this index, for a learner. Null stands for an entry that is no command. */
+  /** The applied commands after this index, for a non-voting node. Null stands for an entry that is no command. */
   committedAfter(index: number): (StoreCommand | null)[] {
-    return this.persisted.log.slice(index, Math.min(this.applied, index + MAX_ENTRIES)).map(commandIn);
+    return this.persisted.log.slice(index, Math.min(this.lastApplied, index + MAX_ENTRIES)).map(commandIn);
   }
 
   /** Whether it leads, and a majority still answers it. */
   get isLeader(): boolean {
     if (this.role !== 'leader') return false;
-    const since = this.now - QUORUM_MS * this.options.slowness();
-    const responsive = this.members.filter((id) => id === this.self || (this.answeredAt.get(id) ?? -Infinity) > since);
+    const since = this.now - CHECK_QUORUM_MS * this.options.timeoutFactor();
+    const responsive = this.members.filter((id) => id === this.self || (this.repliedAt.get(id) ?? -Infinity) > since);
     return responsive.length > this.members.length / 2;
   }
 
   /** The leader, if this node has heard from it so recently that nobody else can have been elected. */
-  get heardLeader(): NodeId | null {
+  get recentLeader(): NodeId | null {
     if (this.role === 'leader') return this.isLeader ? this.self : null;
-    return this.now - this.heardLeaderAt < HEARS_LEADER_MS * this.options.slowness() ? this.leader : null;
+    return this.now - this.leaderContactAt < LEADER_STICKINESS_MS * this.options.timeoutFactor() ? this.leader : null;
   }
 
   get leaderlessMs(): Milliseconds {
-    return this.isLeader ? 0 : this.now - this.heardLeaderAt;
+    return this.isLeader ? 0 : this.now - this.leaderContactAt;
   }
 
-  handleRequest(from: NodeId, question: QuestionOf<'vote' | 'append'>, answer: (answer: RaftReply) => void): void {
-    const { what, ...body } = question;
+  handleRequest(from: NodeId, request: RequestOf<'vote' | 'append'>, answer: (answer: RaftReply) => void): void {
+    const { what, ...body } = request;
     const { term } = body;
-    if (!this.isCredible(term) || (question.what === 'append' && !maySave(question))) return;
-    if (what === 'vote' && term > this.term && this.heardLeader !== null) return;
+    if (!this.isCredibleTerm(term) || (request.what === 'append' && !isWithinLimits(request))) return;
+    if (what === 'vote' && term > this.term && this.recentLeader !== null) return;
     const reply = (result: Messages['vote' | 'append'][1]) => {
-      if (this.isOver) return;
+      if (this.isStopped) return;
       if (what === 'append' && result.term === term && from !== this.self) this.follow(from);
       answer({ to: what, ...result });
     };
@@ -212,7 +234,7 @@ export class RaftMember {
    * Proposing null adds an empty entry, which commits all entries before it. `onEnd` gets null if the command had no
    * effect, or if its outcome is unknown.
    */
-  propose(command: StoreCommand | StopSign | null, onEnd: (reply: Reply | null) => void = () => {}): void {
+  propose(command: StoreCommand | StopSign | null, onEnd: (reply: StoreReply | null) => void = () => {}): void {
     const client = `${this.self}.${this.options.host.incarnation}`;
     const number = (this.proposalCount += 1);
     const key = `${client}/${number}`;
@@ -233,7 +255,7 @@ export class RaftMember {
     return this.options.host.monotonic();
   }
 
-  private isCredible(term: number): boolean {
+  private isCredibleTerm(term: number): boolean {
     return term <= this.term + MAX_TERM_JUMP;
   }
 
@@ -241,49 +263,49 @@ export class RaftMember {
     this.lastTermWithLeader = this.term;
     this.role = 'follower';
     this.leader = leader;
-    this.heardLeaderAt = this.now;
+    this.leaderContactAt = this.now;
   }
 
-  private makeHost(isFirst: boolean): Host {
-    const { host, notes, slowness } = this.options;
+  private makeHost(isFirstLeader: boolean): Host {
+    const { host, annotations, timeoutFactor } = this.options;
     const { members } = this;
     return {
       self: host.self,
       group: members,
       others: members.filter((id) => id !== host.self),
       persisted: this.persisted,
-      persist: (changes) => this.isOver || this.persist({ ...this.persisted, ...changes }),
+      persist: (changes) => this.isStopped || this.persist({ ...this.persisted, ...changes }),
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (delayMs, callback) => {
-        const waitMs = isFirst ? 0 : delayMs * slowness();
-        const extraMs = isFirst ? 0 : this.extraPatienceMs(delayMs);
-        isFirst = false;
+        const waitMs = isFirstLeader ? 0 : delayMs * timeoutFactor();
+        const extraMs = isFirstLeader ? 0 : this.extraTimeoutMs(delayMs);
+        isFirstLeader = false;
         return this.setTimer(waitMs, extraMs, callback);
       },
       ask: this.ask,
       report: ({ leads, applied }) => {
-        if (this.isOver) return;
+        if (this.isStopped) return;
         if (applied !== undefined) this.execute(applied);
         if (leads === undefined) return;
         this.role = leads ? 'leader' : 'follower';
         this.leader = leads ? host.self : null;
         if (leads) this.lastTermWithLeader = this.term;
-        if (leads) notes.setElectionTimeout(0);
+        if (leads) annotations.setElectionTimeout(0);
         this.options.onLeadershipChange(leads);
       },
     };
   }
 
   /**
-   * After each election that nobody has won, the next one gets twice as long. A node that runs late itself also gives
-   * the others more time.
+   * How much longer than `delayMs` an election timeout lasts: exponential backoff after elections that nobody has won,
+   * plus the grace period of a busy machine.
    */
-  private extraPatienceMs(delayMs: Milliseconds): Milliseconds {
-    const { slowness, graceMs } = this.options;
+  private extraTimeoutMs(delayMs: Milliseconds): Milliseconds {
+    const { timeoutFactor, graceMs } = this.options;
     const failedElections = Math.max(0, this.term - this.lastTermWithLeader - 1);
-    const backoffMs = delayMs * slowness() * (2 ** Math.min(failedElections, MAX_DOUBLINGS) - 1);
-    return backoffMs + graceMs() * Math.min(1, delayMs / FULL_GRACE_FROM_MS);
+    const backoffMs = delayMs * timeoutFactor() * (2 ** Math.min(failedElections, MAX_DOUBLINGS) - 1);
+    return backoffMs + graceMs() * Math.min(1, delayMs / FULL_GRACE_TIMEOUT_MS);
   }
 
   /**
@@ -292,61 +314,68 @@ export class RaftMember {
    * reports that it leads, so the role is checked again when the time is up.
    */
   private setTimer(waitMs: Milliseconds, extraMs: Milliseconds, callback: () => void): Cancel {
-    const { host, notes } = this.options;
-    const wasLeader = this.role === 'leader';
-    if (!wasLeader) notes.setElectionTimeout(waitMs + extraMs);
+    const { host, annotations } = this.options;
+    const wasLeaderAtStart = this.role === 'leader';
+    if (!wasLeaderAtStart) annotations.setElectionTimeout(waitMs + extraMs);
     const fire = () => {
-      if (this.isOver) return;
+      if (this.isStopped) return;
       callback();
-      notes.roleMayHaveChanged();
+      annotations.roleMayHaveChanged();
     };
     let cancel = host.after(waitMs, () => {
-      if (wasLeader || this.role === 'leader' || extraMs === 0) fire();
+      if (wasLeaderAtStart || this.role === 'leader' || extraMs === 0) fire();
       else cancel = host.after(extraMs, fire);
     });
     return () => cancel();
   }
 
   private readonly ask: Host['ask'] = (to, type, body, onAnswer) => {
-    if (this.isOver) return;
-    const { questions, slowness } = this.options;
-    const question = { what: type, ...body } as QuestionOf<'vote' | 'append'>;
-    const answered = ({ term, yes }: Messages['vote' | 'append'][1]) => {
-      if (this.isOver || !this.isCredible(term)) return;
-      if (term <= this.term) this.answeredAt.set(to, this.now);
+    if (this.isStopped) return;
+    const { rpc, timeoutFactor } = this.options;
+    const request = { what: type, ...body } as RequestOf<'vote' | 'append'>;
+    const onReply = ({ term, yes }: Messages['vote' | 'append'][1]) => {
+      if (this.isStopped || !this.isCredibleTerm(term)) return;
+      if (term <= this.term) this.repliedAt.set(to, this.now);
       if (type === 'vote' && yes && term === this.term && to !== this.self) this.countVote();
       onAnswer({ term, yes });
     };
-    // Others would take such a message for garbage, and stop listening to this node.
-    if (question.what === 'append' && question.entries.length > MAX_ENTRIES) return;
+    // Such a message would fail its schema, and the others would stop listening to this node.
+    if (request.what === 'append' && request.entries.length > MAX_ENTRIES) return;
     if (type === 'vote') this.becameCandidate(body.term);
-    questions.ask(to, question, answered, ANSWER_MS * slowness());
+    rpc.ask(to, request, onReply, RPC_TIMEOUT_MS * timeoutFactor());
   };
 
   private becameCandidate(term: number): void {
     // A student's Raft may go on asking for votes when the election is decided.
     if (term < this.term || (term === this.term && this.leader !== null)) return;
-    if (this.role === 'candidate' && term === this.term && this.votes > 0) return;
-    [this.role, this.leader, this.votes] = ['candidate', null, 0];
+    if (this.role === 'candidate' && term === this.term && this.voteCount > 0) return;
+    [this.role, this.leader, this.voteCount] = ['candidate', null, 0];
     this.countVote();
   }
 
   private countVote(): void {
-    this.votes += 1;
-    const { term, votes } = this;
-    this.options.notes.add('count', { term, pre: false, granted: votes, refused: 0, voters: this.members.length });
+    this.voteCount += 1;
+    const { term, voteCount } = this;
+    // The tally for the teacher's page. This Raft has no pre-vote (`pre`), and refusals aren't counted.
+    this.options.annotations.add('count', {
+      term,
+      pre: false,
+      granted: voteCount,
+      refused: 0,
+      voters: this.members.length,
+    });
   }
 
   private execute(index: number): void {
-    const { tree, notes, onStopSign } = this.options;
+    const { tree, annotations, onStopSign } = this.options;
     const entry = this.persisted.log[index - 1];
-    // A student's Raft may be wrong.
-    if (entry === undefined || index !== this.applied + 1)
+    // A student's Raft may be faulty, and skip an entry or apply one that it doesn't have.
+    if (entry === undefined || index !== this.lastApplied + 1)
       throw new Error(
-        `It applied entry ${index}, but had ${this.persisted.log.length} in its log, and ${this.applied} applied.`,
+        `It applied entry ${index}, but had ${this.persisted.log.length} in its log, and ${this.lastApplied} applied.`,
       );
     const { term, command } = entry;
-    this.applied = index;
+    this.lastApplied = index;
     const content = parseEntry(entry);
     if (content !== null && 'operation' in content) {
       const reply = tree.apply(content);
@@ -354,25 +383,29 @@ export class RaftMember {
       if (this.replies.has(key)) this.replies.set(key, reply);
     }
     const globalIndex = this.entriesBefore + index;
-    notes.add('committed', { index: globalIndex, term, digest: this.digests[index - 1]! });
-    notes.add('applied', { index: globalIndex, state: tree.digest });
+    annotations.add('committed', { index: globalIndex, term, digest: this.digests[index - 1]! });
+    annotations.add('applied', { index: globalIndex, state: tree.digest });
     if (content !== null && 'next' in content) onStopSign(content, term);
   }
 
   // The disk
 
-  /** @param term the configuration's first term */
+  /**
+   * Reads the log, whose entries have the keys `e1`, `e2` and so on, and the vote.
+   *
+   * @param term the term that the configuration starts from, which counts if no vote is stored
+   */
   private load(term: number): void {
     const { disk } = this.options.host;
     const log: Entry[] = [];
     // Further entries are of an earlier configuration. They get overwritten, because deleting a long log is too slow.
     for (;;) {
       const stored = disk.get(`e${log.length + 1}`) as unknown as StoredEntry | undefined;
-      if (stored?.of !== this.configurationKey) break;
+      if (stored?.configuration !== this.configurationKey) break;
       log.push(stored.entry);
     }
     const vote = (disk.get('vote') as Pick<Persisted, 'term' | 'votedFor'> | undefined) ?? { term, votedFor: null };
-    this.noteLog(log, 0);
+    this.recordLog(log, 0);
     this.persisted = { ...vote, log };
     this.term = vote.term;
   }
@@ -380,41 +413,46 @@ export class RaftMember {
   private persist({ term, votedFor, log }: Persisted): void {
     const { persisted } = this;
     const { disk } = this.options.host;
-    const differs = log.findIndex((entry, i) => entry !== persisted.log[i]);
-    const first = differs === -1 ? log.length : differs;
+    const firstDifference = log.findIndex((entry, i) => entry !== persisted.log[i]);
+    const start = firstDifference === -1 ? log.length : firstDifference;
     // Only a student's Raft can fail these checks. It's stopped, and nothing is saved.
-    if (!this.isCredible(term)) throw new Error(`It jumped from term ${this.term} to term ${term}.`);
-    if (!maySave({ term: term + MAX_TERM_JUMP, prevIndex: first, entries: log.slice(first) }))
+    if (!this.isCredibleTerm(term)) throw new Error(`It jumped from term ${this.term} to term ${term}.`);
+    if (!isWithinLimits({ term: term + MAX_TERM_JUMP, prevIndex: start, entries: log.slice(start) }))
       throw new Error('It saved a log that is too long, or an entry that is too large or from a future term.');
-    if (first < this.applied) this.options.onDiverged();
+    if (start < this.lastApplied) this.options.onDiverged();
     for (let i = log.length; i < persisted.log.length; i++) disk.delete(`e${i + 1}`);
-    for (let i = first; i < log.length; i++)
-      disk.put(`e${i + 1}`, { of: this.configurationKey, entry: log[i] as unknown as Json });
+    for (let i = start; i < log.length; i++)
+      disk.put(`e${i + 1}`, { configuration: this.configurationKey, entry: log[i] as unknown as Json });
     if (term !== persisted.term || votedFor !== persisted.votedFor) {
       disk.put('vote', { term, votedFor });
-      if (votedFor !== null) this.options.notes.add('vote', { term, for: votedFor });
+      if (votedFor !== null) this.options.annotations.add('vote', { term, for: votedFor });
     }
-    if (term !== persisted.term) [this.role, this.leader, this.votes] = ['follower', null, 0];
+    if (term !== persisted.term) [this.role, this.leader, this.voteCount] = ['follower', null, 0];
     this.term = term;
     this.persisted = { term, votedFor, log: [...log] };
-    if (first < log.length || log.length < persisted.log.length) this.noteLog(log, first);
+    if (start < log.length || log.length < persisted.log.length) this.recordLog(log, start);
   }
 
-  /** Records one event for each run of consecutive entries with the same term. */
-  private noteLog(log: readonly Entry[], first: number): void {
-    this.digests.length = first;
-    for (const { term, command } of log.slice(first))
-      this.digests.push(digestOf([this.digests.at(-1) ?? 0, term, command.value]));
-    for (let from = first + 1, to = from; from <= log.length; from = to) {
+  /** Updates the digests from `log[start]` on, and records those entries in the trace: one event for each term. */
+  private recordLog(log: readonly Entry[], start: number): void {
+    this.digests.length = start;
+    for (const { term, command } of log.slice(start))
+      this.digests.push(checksumOf([this.digests.at(-1) ?? 0, term, command.value]));
+    for (let from = start + 1, to = from; from <= log.length; from = to) {
       const { term } = log[from - 1]!;
       while (log[to - 1]?.term === term) to += 1;
       const [first, last] = [from, to - 1].map((index) => this.entriesBefore + index);
-      this.options.notes.add('log', { from: first!, to: last!, term, digest: this.digests[to - 2]! });
+      this.options.annotations.add('log', { from: first!, to: last!, term, digest: this.digests[to - 2]! });
     }
   }
 }
 
-function maySave({ term, prevIndex, entries }: Pick<Messages['append'][0], 'term' | 'prevIndex' | 'entries'>): boolean {
+/** Whether these entries keep the log within its limits, and none is of a term after `term`. */
+function isWithinLimits({
+  term,
+  prevIndex,
+  entries,
+}: Pick<Messages['append'][0], 'term' | 'prevIndex' | 'entries'>): boolean {
   const fits = (entry: Entry) => entry.term <= term && encodedBytes(entry) <= MAX_ENTRY_BYTES;
   return prevIndex + entries.length <= MAX_LOG_LENGTH && entries.every(fits);
 }

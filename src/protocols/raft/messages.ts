@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { MAX_SLOWDOWN } from '../../room/choices.ts';
-import { versionedChoiceSchema } from '../../room/versioned-choice.ts';
+import { MAX_SLOWDOWN } from '../../room/protocol-options.ts';
+import { foundingSchema } from '../../room/founding.ts';
 import { NODE_ID_LENGTH, type Incarnation, type NodeId } from '../../node/vocabulary.ts';
 import { bytesUpTo, jsonSchema, MAX_PROOF_BYTES } from '../../node/wire/schema.ts';
 import { incarnationSchema, nodeIdSchema } from '../../node/wire/signaling-messages.ts';
@@ -12,14 +12,20 @@ import {
 } from '../store/commands.ts';
 import { snapshotSchema } from '../store/tree.ts';
 
+/**
+ * The messages of Raft, and the configurations that they carry. A configuration is a fixed set of members with a log of
+ * its own. When the members must change, its log ends, and the next configuration begins.
+ */
+
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 /**
  * A member's name: its node, and the incarnation in which its disk was new. A node that loses its disk has forgotten
  * its votes, so it counts as another member.
  */
-export const memberOf = (id: NodeId, diskIncarnation: Incarnation): string => `${id}.${diskIncarnation}`;
-export const nodeOf = (of: string): NodeId => of.slice(0, NODE_ID_LENGTH) as NodeId;
+export const memberName = (id: NodeId, diskIncarnation: Incarnation): string => `${id}.${diskIncarnation}`;
+/** The node id at the start of a member's name, or of any other `id.incarnation`. */
+export const nodeIdIn = (name: string): NodeId => name.slice(0, NODE_ID_LENGTH) as NodeId;
 
 /** More members would make each write slower. A class is unlikely to lose half of this many at once. */
 export const MAX_MEMBERS = 25;
@@ -27,21 +33,22 @@ export const membersSchema = v.pipe(
   v.array(nodeIncarnationSchema),
   v.minLength(1),
   v.maxLength(MAX_MEMBERS),
-  v.check((members) => new Set(members.map(nodeOf)).size === members.length, 'a node is a member twice'),
+  v.check((members) => new Set(members.map(nodeIdIn)).size === members.length, 'a node is a member twice'),
 );
 
-/** A configuration begins with a term and an index up to this, far below the highest number that JavaScript can add 1 to. */
+/** The highest term and log index that a configuration may start from. It's far below `MAX_SAFE_INTEGER`. */
 export const MAX_CARRIED_OVER = 2 ** 40;
-const carriedOver = v.pipe(count, v.maxValue(MAX_CARRIED_OVER));
+const startingCount = v.pipe(count, v.maxValue(MAX_CARRIED_OVER));
 
-/** `hash` covers its members, slowdown, term and first state, so nobody can pass on another state in its name. */
+/** Identifies a configuration. `epoch` counts configurations, and `by` is the node that is to lead this one first. */
 export const configurationIdSchema = v.object({
-  ...versionedChoiceSchema.entries,
+  ...foundingSchema.entries,
   /**
-   * The name of its first ancestor: that configuration's epoch and founder. The field `by` is something else: the node
-   * that is to lead this configuration first.
+   * Names the chain of configurations that this one belongs to, each begun by the log of the one before. It's the epoch
+   * and first leader of the chain's first configuration.
    */
   lineage: v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/)),
+  /** Covers the members, slowdown, term and state, so nobody can pass on another state under this id. */
   hash: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
 });
 export type ConfigurationId = v.InferOutput<typeof configurationIdSchema>;
@@ -49,15 +56,18 @@ export type ConfigurationId = v.InferOutput<typeof configurationIdSchema>;
 export const configurationSchema = v.object({
   ...configurationIdSchema.entries,
   members: membersSchema,
+  /** The state of the store before the first entry of this configuration's log. Null for an empty store. */
   state: v.nullable(snapshotSchema),
-  /** How many times slower it is for the size of its class. Leases are only safe if all members agree on that. */
+  /** Multiplies its timeouts, to suit the size of the class. Leases are only safe if all members agree on it. */
   slowdown: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_SLOWDOWN)),
-  /** The term and the index go on rising from one configuration to the next. */
-  term: carriedOver,
-  entriesBefore: carriedOver,
+  /** The term that it starts from. Terms go on rising from one configuration to the next. */
+  term: startingCount,
+  /** How many log entries all earlier configurations had. */
+  entriesBefore: startingCount,
 });
 export type Configuration = v.InferOutput<typeof configurationSchema>;
 
+/** `Command` of `contract.ts`. The store's own command travels as JSON in `value`. */
 export const commandSchema = v.object({
   client: v.string(),
   number: count,
@@ -66,9 +76,11 @@ export const commandSchema = v.object({
   value: v.string(),
 });
 export const entrySchema = v.object({ term: count, command: commandSchema });
+/** The most log entries in one message. */
 export const MAX_ENTRIES = 256;
 
-const questionSchema = v.variant('what', [
+/** `what` is the kind of request. `vote` and `append` are Raft's RequestVote and AppendEntries. */
+const requestSchema = v.variant('what', [
   v.object({ what: v.literal('vote'), term: count, lastIndex: count, lastTerm: count }),
   v.object({
     what: v.literal('append'),
@@ -78,25 +90,30 @@ const questionSchema = v.variant('what', [
     entries: v.pipe(v.array(entrySchema), v.maxLength(MAX_ENTRIES)),
     commit: count,
   }),
-  /** A client's command. It doesn't name its client, because the leader derives that from the sender. */
+  /** A client's command, with its sequence number. The leader takes the client's name from the sender. */
   v.object({ what: v.literal('command'), number: count, operation: operationSchema }),
-  /** Who leads? I'm here, and have followed the log up to this entry. */
+  /**
+   * Asks who leads, and shows that the sender is alive. `applied` is the last log index that the sender has applied. It
+   * `wants` only to know, or to be the next leader, or the class to get its first configuration.
+   */
   v.object({ what: v.literal('who'), applied: count, wants: v.picklist(['to know', 'to lead', 'a configuration']) }),
-  /** I'm in another configuration. What is yours? */
+  /** Asks for the receiver's whole configuration, because the sender is in another one. */
   v.object({ what: v.literal('configuration') }),
 ]);
-export type RaftRequest = v.InferOutput<typeof questionSchema>;
-export type QuestionOf<What extends RaftRequest['what']> = Extract<RaftRequest, { what: What }>;
+export type RaftRequest = v.InferOutput<typeof requestSchema>;
+export type RequestOf<What extends RaftRequest['what']> = Extract<RaftRequest, { what: What }>;
 
 const leader = v.nullable(nodeIdSchema);
-const answerSchema = v.variant('to', [
+/** `to` is the kind of request that is answered. `yes` is Raft's voteGranted or success. */
+const replySchema = v.variant('to', [
   v.object({ to: v.picklist(['vote', 'append']), term: count, yes: v.boolean() }),
-  /** Without a reply, the command hasn't taken effect, but it still may. */
-  v.object({ to: v.literal('command'), reply: v.nullable(replySchemaOf(jsonSchema)), leader }),
+  /** Without a result, the command hasn't taken effect, but it still may. */
+  v.object({ to: v.literal('command'), result: v.nullable(replySchemaOf(jsonSchema)), leader }),
   v.object({
     to: v.literal('who'),
     leader,
     term: count,
+    /** Whether the sender itself is the leader, and takes commands. */
     leads: v.boolean(),
     /**
      * If the sender is a member: the committed commands after the asker's `applied` entry. Null stands for an entry
@@ -106,42 +123,50 @@ const answerSchema = v.variant('to', [
   }),
   v.object({ to: v.literal('configuration'), configuration: v.nullable(configurationSchema) }),
 ]);
-export type RaftReply = v.InferOutput<typeof answerSchema>;
-export type AnswerTo<What> = Extract<RaftReply, { to: What }>;
+export type RaftReply = v.InferOutput<typeof replySchema>;
+export type ReplyTo<What> = Extract<RaftReply, { to: What }>;
 
 /**
  * Every message says this about its sender: its configuration, the incarnation in which its disk was new, and its
  * current incarnation.
  */
-const status = {
+const senderStatus = {
   configuration: v.nullable(configurationIdSchema),
   diskIncarnation: incarnationSchema,
   incarnation: incarnationSchema,
-  /** The node may soon stop, like a phone in a pocket. */
-  mayStop: v.boolean(),
+  /** The node may be suspended at any moment, like a phone whose page is hidden. It makes a poor member. */
+  maySuspend: v.boolean(),
 };
 
-const askSchema = v.object({ type: v.literal('ask'), ...status, number: count, question: questionSchema });
-const answerToSchema = v.object({ type: v.literal('answer'), ...status, number: count, answer: answerSchema });
+/** A reply repeats the `number` of its request. */
+const requestMessageSchema = v.object({
+  type: v.literal('ask'),
+  ...senderStatus,
+  number: count,
+  request: requestSchema,
+});
+const replyMessageSchema = v.object({ type: v.literal('answer'), ...senderStatus, number: count, reply: replySchema });
 
 export const messageSchema = v.variant('type', [
-  askSchema,
-  answerToSchema,
-  /** The sender has begun the next configuration, or the receiver is behind. */
-  v.object({ type: v.literal('begin'), ...status, next: configurationSchema }),
-  /** In a large class, a member passes messages between two nodes that have no link. */
+  requestMessageSchema,
+  replyMessageSchema,
+  /** Announces a configuration, because the sender has just begun it, or because the receiver is in an older one. */
+  v.object({ type: v.literal('begin'), ...senderStatus, next: configurationSchema }),
+  /** In a class that is too large for a full mesh, a member relays messages between two nodes that have no link. */
   v.object({
     type: v.literal('pass'),
     from: nodeIdSchema,
     to: nodeIdSchema,
     /** The message as JSON, exactly as its sender has authenticated it. */
-    said: v.string(),
+    json: v.string(),
+    /** The sender's message authentication code of `json`, which only the final receiver can check. */
     proof: bytesUpTo(MAX_PROOF_BYTES),
   }),
 ]);
-export const passedSchema = v.variant('type', [askSchema, answerToSchema]);
-export type ElectionMessage = v.InferOutput<typeof messageSchema>;
-export type Ask = Extract<ElectionMessage, { type: 'ask' }>;
-export type Passed = Extract<ElectionMessage, { type: 'pass' }>;
-export type DirectMessage = Exclude<ElectionMessage, Passed>;
-export type Status = Pick<DirectMessage, keyof typeof status>;
+/** The messages that may be relayed. */
+export const relayableSchema = v.variant('type', [requestMessageSchema, replyMessageSchema]);
+export type RaftMessage = v.InferOutput<typeof messageSchema>;
+export type RequestMessage = Extract<RaftMessage, { type: 'ask' }>;
+export type RelayMessage = Extract<RaftMessage, { type: 'pass' }>;
+export type DirectMessage = Exclude<RaftMessage, RelayMessage>;
+export type SenderStatus = Pick<DirectMessage, keyof typeof senderStatus>;

@@ -3,8 +3,9 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Command, Entry, Host, Messages, Player } from './contract.ts';
 
 /**
- * Raft, with the names of figure 2 in its paper. Students build the same, and their class runs on it. Its nodes never
- * change, and its log only grows. `reconfigurable-raft.ts` does everything else.
+ * Raft: leader election and log replication, with the names of figure 2 in its paper (Ongaro and Ousterhout, 2014).
+ * Students write the same in a project, and this is its model solution. The set of nodes never changes, and the log is
+ * never compacted: `reconfigurable-raft.ts` adds both.
  *
  * It keeps the invariants of figure 3:
  * - Each term has one leader at most.
@@ -61,7 +62,7 @@ export default function raft(host: Host): Player {
 
   const resetElectionTimer = () => setTimer(MIN_ELECTION_TIMEOUT_MS * (1 + host.random()), becomeCandidate);
 
-  /** @param newLeader null if none is known */
+  /** Becomes or stays a follower, and restarts the election timeout. `newLeader` is null if no leader is known. */
   const follow = (newLeader: NodeId | null) => {
     if (leader === self) host.report({ leads: false });
     leader = newLeader;
@@ -115,7 +116,7 @@ export default function raft(host: Host): Player {
     for (const id of others) sendAppendEntries(id, inFlight.has(id) ? 0 : MAX_ENTRIES_PER_REQUEST);
   };
 
-  /** New entries wait until half of the followers have replied, and then go out together. */
+  /** Batches new entries: they wait until at most half of the followers have a request in flight. */
   const sendNewEntries = () => {
     if (inFlight.size > others.length / 2) return;
     for (const id of others) if (!inFlight.has(id) && matchIndex.get(id)! < log.length) sendAppendEntries(id);
@@ -129,7 +130,7 @@ export default function raft(host: Host): Player {
     const prevIndex = nextIndex.get(id)! - 1;
     const entries = log.slice(prevIndex, prevIndex + maxEntries);
     host.ask(id, 'append', { term, prevIndex, prevTerm: termAt(prevIndex), entries, commit: commitIndex }, (reply) => {
-      // After this reply, it's no use waiting for one to an earlier request.
+      // A reply to this request also ends the wait for any earlier one, which may have been lost.
       if (inFlight.get(id)! <= number) inFlight.delete(id);
       observeTerm(reply.term);
       if (currentTerm !== term || leader !== self) return;
@@ -171,7 +172,7 @@ export default function raft(host: Host): Player {
   const store = new Map<string, string>();
   /** For each client, its latest command and the result. A retry gets the same result again. */
   const sessions = new Map<string, { number: number; value: string }>();
-  /** By the index of the entry that they wait for. */
+  /** The clients that await a reply, by the log index of their command. */
   const waitingClients = new Map<number, { term: number; answer: (answer: Messages['command'][1]) => void }>();
 
   const execute = ({ client, number, does, key, value }: Command): string => {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { RoomChoices } from '../../room/choices.ts';
-import { configurationNameOf, isLaterEpoch, nextEpoch } from '../../room/versioned-choice.ts';
+import type { ProtocolOptions } from '../../room/protocol-options.ts';
+import { configurationNameOf, isLaterEpoch, nextEpoch } from '../../room/founding.ts';
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -8,55 +8,60 @@ import type { Tree } from '../store/tree.ts';
 import { Bootstrap } from './bootstrap.ts';
 import { CatchUp } from './catch-up.ts';
 import { ClientRequests } from './client-requests.ts';
-import { carriedOver, idOf, isSame, withHash } from './configuration.ts';
+import { carryOver, configurationIdOf, isSameConfiguration, withHash } from './configuration.ts';
 import { type RaftContext, SHORT_SILENCE_MS } from './context.ts';
 import type { Raft } from './contract.ts';
 import { Learner } from './learner.ts';
 import { RaftMember, type RaftMemberOptions, type StopSign } from './member.ts';
 import {
   type RaftReply,
-  type AnswerTo,
-  type Ask,
+  type ReplyTo,
+  type RequestMessage,
   type Configuration,
   configurationSchema,
-  type ElectionMessage,
+  type RaftMessage,
   MAX_MEMBERS,
-  memberOf,
+  memberName,
   messageSchema,
-  nodeOf,
-  type QuestionOf,
+  nodeIdIn,
+  type RequestOf,
 } from './messages.ts';
-import { type ElectionPicture, type ElectionState, RaftNotes } from './notes.ts';
-import { ANSWER_MS, Questions } from './questions.ts';
-import ourRaft from './raft.ts';
+import { type ElectionView, type ElectionState, RaftAnnotations } from './annotations.ts';
+import { REPLY_TIMEOUT_MS, Rpc } from './rpc.ts';
+import builtInRaft from './raft.ts';
 import { Reconfiguration } from './reconfiguration.ts';
 import { Takeover } from './takeover.ts';
 
 /**
- * Runs Raft in a class whose nodes come and go. A configuration's members never change. Instead, the last entry of its
- * log is a stop sign, which names the next configuration. README.md has an example, and lists the parts.
+ * Runs Raft in a class whose nodes come and go. A configuration is a fixed set of members with a log of its own. The
+ * last entry of that log is a stop sign, which names the next configuration (Lamport, Malkhi and Zhou, 'Reconfiguring a
+ * State Machine'). Nodes that aren't members are learners: they follow the log without a vote.
+ *
+ * A node can also found a configuration: it creates one from its own copy of the store, without any majority. That
+ * begins a new lineage, which is a chain of configurations that follow each other by stop signs.
  *
  * Invariants:
- * - The node is in one configuration at a time, and has saved it before it says anything there.
+ * - The node is in one configuration at a time, and has saved it before it sends any message there.
  * - It never votes in a configuration that it has left, because it has forgotten its votes there.
  */
 
-/** As often as a leader's heartbeat. */
+/** The period of `tick`. It's the same as that of a leader's heartbeats. */
 const TICK_MS: Milliseconds = 150;
 
 /** How often a node without a configuration asks for one. */
 const SEEK_EVERY_TICKS = 10;
 
-/** How often a learner of a large class asks for new entries, times the slowdown. The members have many to answer. */
+/** How often a learner of a large class asks for new entries, before the slowdown. The members have many to answer. */
 const LEARN_EVERY_TICKS = 4;
 
 /**
- * If this node's timers fire late, the machine is busy, and so are probably the others. A request and its reply can each
- * be held up at the sender, in the network and at the receiver, which makes six such delays.
+ * The grace period is this many times as long as this node's timers are late. Late timers show that the machine is
+ * busy, and so are probably the others. A request and its reply can each be held up at the sender, in the network and
+ * at the receiver, which makes six such delays.
  */
 const LAG_FACTOR = 6;
 
-/** A timer that is later than this shows that the node was paused, and not that the machine is busy. */
+/** The longest grace period. A longer delay shows that the node was paused, and not that the machine is busy. */
 const MAX_GRACE_MS: Milliseconds = 2_000;
 
 /** The share of the grace period that is left after a punctual tick. */
@@ -65,26 +70,26 @@ const GRACE_DECAY = 0.95;
 const MAX_REMEMBERED_LINEAGES = 32;
 const MAX_PROBLEM_LENGTH = 300;
 
-export type ElectionChoices = Pick<RoomChoices, 'election' | 'electionSlowness'>;
+export type ElectionOptions = Pick<ProtocolOptions, 'election' | 'electionSlowness'>;
 
 /** For each lineage, the last epoch in which this node was a member. */
-type LeftConfigurations = readonly (readonly [lineage: string, epoch: number])[];
+type LastEpochs = readonly (readonly [lineage: string, epoch: number])[];
 
-/** `RaftContext` explains the fields that it shares with its parts. */
-export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContext {
-  // The node replaces these with what its other services know.
+/** The public fields are documented in `RaftContext` (`context.ts`), through which the helper classes use them. */
+export class ReconfigurableRaft implements Protocol<RaftMessage>, RaftContext {
+  // `consensus.ts` replaces these defaults with what the failure detector and the overlay know.
   isDead: RaftContext['isDead'] = () => false;
   isAlive: RaftContext['isAlive'] = (id) => this.host.neighbours().includes(id);
   maxMembers = () => MAX_MEMBERS;
   slowdown = () => 1;
   founders: RaftContext['founders'] = () => null;
-  /** Whether this node may soon stop, like a phone in a pocket. */
-  mayStop = () => false;
+  /** Whether this node may be suspended at any moment, like a phone whose page is hidden. */
+  maySuspend = () => false;
 
-  readonly host: Host<ElectionMessage>;
+  readonly host: Host<RaftMessage>;
   readonly tree: Tree;
-  readonly notes: RaftNotes;
-  readonly questions: Questions;
+  readonly annotations: RaftAnnotations;
+  readonly rpc: Rpc;
   configuration: Configuration | null = null;
   member: RaftMember | null = null;
   enteredAt: Milliseconds = 0;
@@ -98,27 +103,27 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
   private readonly requests = new ClientRequests(this, this.reconfiguration);
   /** Null exactly if `configuration` is null. */
   private learner: Learner | null = null;
-  private raft: Raft = ourRaft;
+  private raft: Raft = builtInRaft;
   /** The incarnation in which this node's disk was new. It's 0 until the node has started. */
   private diskIncarnation = 0;
-  private ticks = 0;
+  private tickCount = 0;
 
-  constructor(host: Host<ElectionMessage>, tree: Tree) {
+  constructor(host: Host<RaftMessage>, tree: Tree) {
     this.host = host;
     this.tree = tree;
-    this.notes = new RaftNotes(host, () => ({
+    this.annotations = new RaftAnnotations(host, () => ({
       configuration: this.configuration,
       diskIncarnation: this.diskIncarnation,
       state: this.state(),
     }));
     const ownStatus = () => ({
-      configuration: idOf(this.configuration),
+      configuration: configurationIdOf(this.configuration),
       diskIncarnation: this.diskIncarnation,
       incarnation: host.incarnation,
-      mayStop: this.mayStop(),
+      maySuspend: this.maySuspend(),
     });
     const isLivingMember = (id: NodeId) => this.members.includes(id) && !this.isDead(id);
-    this.questions = new Questions(host, ownStatus, (from, message) => this.receive(from, message), isLivingMember);
+    this.rpc = new Rpc(host, ownStatus, (from, message) => this.receive(from, message), isLivingMember);
     tree.listeners.push(() => this.requests.recheckWatches());
   }
 
@@ -132,46 +137,54 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
   }
 
   stop(): void {
-    this.member?.end();
+    this.member?.stop();
   }
 
-  // What people and other services ask for
+  // Calls from pages, the console and other protocols
 
-  /** Applies the teacher's choices. The node that `election` names is to lead next. */
-  use({ election, electionSlowness }: ElectionChoices): void {
+  /** Applies the teacher's options. The node that `election` names is to lead next. */
+  setOptions({ election, electionSlowness }: ElectionOptions): void {
     this.takeover.order = election;
     const hasNewSpeed = this.slowMotion !== electionSlowness;
     this.slowMotion = electionSlowness;
     // Timers that already run would go on at the old speed.
     if (hasNewSpeed) this.stepDown();
+    // Before `start`, there is nothing to act on yet.
     if (this.diskIncarnation > 0) this.takeover.advance();
   }
 
-  /** ‘Re-elect’: this node wants to lead the next configuration, or a new one if nobody can be elected any more. */
+  /** Somebody has pressed ‘Re-elect’. This node asks to lead the next configuration, or founds one if nobody leads. */
   elect(): void {
     this.takeover.request();
   }
 
-  /** The teacher has removed a node or a student's Raft, and these are the other nodes (CONFIG-12). */
+  /**
+   * The teacher has removed a node, or switched off a student's Raft. If that leaves the class without a leader, one
+   * node founds a new configuration.
+   *
+   * @param others the other nodes that are still in the room
+   */
   afterRemoval(others: readonly NodeId[]): void {
     this.takeover.afterRemoval(others);
   }
 
   /** Runs `call` once the node is in a configuration. @returns false if too many calls are waiting already */
-  whenKnown(call: () => void): boolean {
-    return this.bootstrap.whenKnown(call);
+  whenConfigured(call: () => void): boolean {
+    return this.bootstrap.whenConfigured(call);
   }
 
-  /** Changes to a student's Raft, or back to ours. They all have the same messages, and the same state on disk. */
-  play(raft: Raft = ourRaft): void {
+  /**
+   * Switches to a Raft that a student has written, or back to `raft.ts`. All have the same messages and disk format.
+   */
+  useRaft(raft: Raft = builtInRaft): void {
     this.raft = raft;
     this.stepDown();
   }
 
-  /** Records that a student's Raft has failed, and goes back to ours. */
-  giveUp(problem: string): void {
+  /** Records that a student's Raft has failed, and goes back to `raft.ts`. */
+  abandonStudentRaft(problem: string): void {
     this.host.record('gave up', { problem: problem.slice(0, MAX_PROBLEM_LENGTH) });
-    this.play();
+    this.useRaft();
   }
 
   /** Restarts this node's Raft from the disk, as a follower. */
@@ -180,30 +193,30 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
   }
 
   onChange(listener: () => void): Cancel {
-    return this.notes.onChange(listener);
+    return this.annotations.onChange(listener);
   }
 
   // What this node knows
 
   get members(): readonly NodeId[] {
-    return this.configuration?.members.map(nodeOf) ?? [];
+    return this.configuration?.members.map(nodeIdIn) ?? [];
   }
 
   get leader(): NodeId | null {
-    if (this.member !== null) return this.member.heardLeader;
+    if (this.member !== null) return this.member.recentLeader;
     return this.learner?.state === 'following' ? this.learner.lastKnownLeader : null;
   }
 
   get leaderlessMs(): Milliseconds {
-    return (this.member?.leaderlessMs ?? this.learner?.silentMs ?? Infinity) / this.slowness;
+    return (this.member?.leaderlessMs ?? this.learner?.silentMs ?? Infinity) / this.timeoutFactor;
   }
 
-  get slowness(): number {
+  get timeoutFactor(): number {
     return this.slowMotion * (this.configuration?.slowdown ?? 1);
   }
 
-  get answerWithinMs(): Milliseconds {
-    return ANSWER_MS * (this.configuration?.slowdown ?? this.slowdown());
+  get replyTimeoutMs(): Milliseconds {
+    return REPLY_TIMEOUT_MS * (this.configuration?.slowdown ?? this.slowdown());
   }
 
   state(): ElectionState {
@@ -217,84 +230,84 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
     return { algorithm: 'raft', role, leader, term };
   }
 
-  picture(): ElectionPicture | null {
-    const { configuration, member, notes } = this;
+  view(): ElectionView | null {
+    const { configuration, member, annotations } = this;
     const state = this.state();
     // A learner has no election timeout that would make it forget a silent leader.
     const leader = member === null ? this.leader : state.leader;
-    return configuration && { ...state, leader, votedFor: member?.votedFor ?? null, timer: notes.timer };
+    return configuration && { ...state, leader, votedFor: member?.votedFor ?? null, timer: annotations.timer };
   }
 
   // The three ways into a configuration
 
   /** @param maxSilenceMs nodes that have been silent for longer don't become members */
-  found(maxSilenceMs = SHORT_SILENCE_MS): void {
+  foundConfiguration(maxSilenceMs = SHORT_SILENCE_MS): void {
     const { host, configuration, tree, member } = this;
     // Apply the uncommitted commands too, because the lost majority may have committed them.
-    for (const command of member?.uncommitted() ?? []) tree.apply(command);
-    this.reconfiguration.ledPredecessor = false;
+    for (const command of member?.unappliedCommands() ?? []) tree.apply(command);
+    this.reconfiguration.wasPreviousLeader = false;
     const by = { id: host.self, incarnation: host.incarnation };
     const epoch = nextEpoch(configuration?.epoch ?? 0);
     const next = withHash({
       epoch,
       by,
       lineage: configurationNameOf({ epoch, by }),
-      term: carriedOver(this.state().term + 1),
-      entriesBefore: carriedOver((configuration?.entriesBefore ?? 0) + (member?.length ?? 0)),
+      term: carryOver(this.state().term + 1),
+      entriesBefore: carryOver((configuration?.entriesBefore ?? 0) + (member?.logLength ?? 0)),
       members: this.reconfiguration.chooseMembers(maxSilenceMs),
       slowdown: this.slowdown(),
       state: tree.snapshot(),
     });
-    this.moveTo(next, { announces: true });
+    this.moveTo(next, { shouldAnnounce: true });
   }
 
   /** Every member that applies the stop sign works out the same successor. */
-  private succeed({ next: members, by, slowdown, newLineage }: StopSign, lastTerm: number): void {
+  private enterSuccessor({ next: members, by, slowdown, newLineage }: StopSign, lastTerm: number): void {
     const stopped = this.configuration!;
     const member = this.member!;
-    const hasLed = member.role === 'leader';
-    this.reconfiguration.ledPredecessor = hasLed;
+    const wasLeader = member.role === 'leader';
+    this.reconfiguration.wasPreviousLeader = wasLeader;
     const epoch = nextEpoch(stopped.epoch);
     const next = withHash({
       epoch,
       by,
       lineage: newLineage ? configurationNameOf({ epoch, by }) : stopped.lineage,
-      term: carriedOver(lastTerm),
-      entriesBefore: carriedOver(stopped.entriesBefore + member.applied),
+      term: carryOver(lastTerm),
+      entriesBefore: carryOver(stopped.entriesBefore + member.lastApplied),
       members: [...members],
       slowdown,
       state: this.tree.snapshot(),
     });
-    this.moveTo(next, { announces: hasLed || by.id === this.host.self });
+    this.moveTo(next, { shouldAnnounce: wasLeader || by.id === this.host.self });
   }
 
   adopt(next: Configuration): void {
-    this.moveTo(next, { announces: false });
+    this.moveTo(next, { shouldAnnounce: false });
   }
 
-  private moveTo(next: Configuration, { announces }: { readonly announces: boolean }): void {
+  private moveTo(next: Configuration, { shouldAnnounce }: { readonly shouldAnnounce: boolean }): void {
     const { disk, self, neighbours } = this.host;
     disk.delete('vote');
     if (this.member !== null) {
       const { lineage, epoch } = this.configuration!;
-      const others = this.leftConfigurations.filter(([other]) => other !== lineage);
+      const others = this.lastEpochs.filter(([other]) => other !== lineage);
       disk.put('left', [...others.slice(1 - MAX_REMEMBERED_LINEAGES), [lineage, epoch]]);
     }
     disk.put('configuration', next as unknown as Json);
     this.enter(next, next.by.id === self);
-    if (announces) for (const id of neighbours()) this.questions.announce(id, next);
+    if (shouldAnnounce) for (const id of neighbours()) this.rpc.announce(id, next);
     this.bootstrap.finish();
   }
 
-  private get leftConfigurations(): LeftConfigurations {
-    return (this.host.disk.get('left') as LeftConfigurations | undefined) ?? [];
+  private get lastEpochs(): LastEpochs {
+    return (this.host.disk.get('left') as LastEpochs | undefined) ?? [];
   }
 
   /** @param isFirstLeader whether this node is to lead it first, in which case it stands for election at once */
   private enter(configuration: Configuration, isFirstLeader: boolean): void {
-    const { host, tree, notes } = this;
+    const { host, tree, annotations } = this;
     const { epoch, lineage, by, members, entriesBefore, term } = configuration;
-    this.member?.end();
+    this.member?.stop();
     this.member = null;
     this.configuration = configuration;
     this.enteredAt = host.monotonic();
@@ -304,30 +317,28 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
     if (by.id === host.self) this.takeover.state = 'idle';
     tree.restore(configuration.state);
     host.record('election', { algorithm: 'raft', epoch, by: by.id, incarnation: by.incarnation });
-    notes.add('snapshot', { index: entriesBefore, term });
-    const hasLeft = this.leftConfigurations.some(
-      ([other, lastEpoch]) => other === lineage && !isLaterEpoch(epoch, lastEpoch),
-    );
-    if (members.includes(memberOf(host.self, this.diskIncarnation)) && !hasLeft) {
-      notes.add('members', { voters: members.map(nodeOf).join(' '), learners: 0, entriesBefore });
+    annotations.add('snapshot', { index: entriesBefore, term });
+    const hasLeft = this.lastEpochs.some(([other, lastEpoch]) => other === lineage && !isLaterEpoch(epoch, lastEpoch));
+    if (members.includes(memberName(host.self, this.diskIncarnation)) && !hasLeft) {
+      annotations.add('members', { voters: members.map(nodeIdIn).join(' '), learners: 0, entriesBefore });
       this.member = new RaftMember(configuration, this.memberOptions(isFirstLeader), isFirstLeader);
     }
-    notes.setElectionTimeout(0);
-    notes.roleMayHaveChanged();
+    annotations.setElectionTimeout(0);
+    annotations.roleMayHaveChanged();
     this.member?.start();
   }
 
   private memberOptions(isFirstLeader: boolean): RaftMemberOptions {
-    const { host, questions, tree, notes, raft, reconfiguration } = this;
+    const { host, rpc, tree, annotations, raft, reconfiguration } = this;
     return {
       host,
-      questions,
+      rpc,
       tree,
-      notes,
+      annotations,
       raft,
-      slowness: () => this.slowness,
+      timeoutFactor: () => this.timeoutFactor,
       graceMs: () => this.graceMs,
-      onStopSign: (stopSign, term) => this.succeed(stopSign, term),
+      onStopSign: (stopSign, term) => this.enterSuccessor(stopSign, term),
       onLeadershipChange: (leads) => {
         this.requests.forgetProposals();
         if (leads) reconfiguration.startLeading(isFirstLeader);
@@ -343,37 +354,38 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
 
   // Messages
 
-  receive(from: NodeId, message: ElectionMessage): void {
-    if (message.type === 'pass') return this.questions.receiveRelayed(from, message);
-    this.questions.noteMessage(from, message);
+  receive(from: NodeId, message: RaftMessage): void {
+    if (message.type === 'pass') return this.rpc.receiveRelayed(from, message);
+    this.rpc.noteMessage(from, message);
     if (message.type === 'begin') this.catchUp.consider(from, message.next);
-    else if (!isSame(message.configuration, this.configuration)) this.catchUp.compareWith(from, message.configuration);
+    else if (!isSameConfiguration(message.configuration, this.configuration))
+      this.catchUp.compareWith(from, message.configuration);
     if (message.type === 'ask') this.answer(from, message);
-    this.notes.roleMayHaveChanged();
+    this.annotations.roleMayHaveChanged();
   }
 
-  private answer(from: NodeId, ask: Ask): void {
+  private answer(from: NodeId, message: RequestMessage): void {
     const { configuration, member, leader } = this;
     const { takesCommands } = this.reconfiguration;
-    const { question } = ask;
-    const reply = (answer: RaftReply) => this.questions.answer(from, ask, answer);
-    switch (question.what) {
+    const { request } = message;
+    const reply = (answer: RaftReply) => this.rpc.answer(from, message, answer);
+    switch (request.what) {
       case 'vote':
       case 'append':
         if (
-          isSame(ask.configuration, configuration) &&
-          configuration?.members.includes(memberOf(from, ask.diskIncarnation))
+          isSameConfiguration(message.configuration, configuration) &&
+          configuration?.members.includes(memberName(from, message.diskIncarnation))
         )
-          member?.handleRequest(from, question, reply);
+          member?.handleRequest(from, request, reply);
         return;
       case 'command':
-        return this.requests.handle(from, ask, question);
+        return this.requests.handle(from, message, request);
       case 'who': {
-        if (question.wants === 'a configuration' && this.founders()?.includes(this.host.self)) this.bootstrap.start();
-        const commands = member?.committedAfter(question.applied) ?? [];
+        if (request.wants === 'a configuration' && this.founders()?.includes(this.host.self)) this.bootstrap.start();
+        const commands = member?.committedAfter(request.applied) ?? [];
         reply({ to: 'who', leader, term: this.state().term, leads: takesCommands, commands });
-        if (question.wants === 'to lead' && takesCommands)
-          this.reconfiguration.stopIfNeeded(undefined, { id: from, incarnation: ask.incarnation });
+        if (request.wants === 'to lead' && takesCommands)
+          this.reconfiguration.stopIfNeeded(undefined, { id: from, incarnation: message.incarnation });
         return;
       }
       case 'configuration':
@@ -381,87 +393,97 @@ export class ReconfigurableRaft implements Protocol<ElectionMessage>, RaftContex
     }
   }
 
-  /** @param onLeads is called if that node leads, with the time since which it has known that this node is here */
-  askWho(id: NodeId, onLeads?: (since: Milliseconds) => void): void {
+  /**
+   * Asks a node who leads. A learner also gets new log entries in the reply.
+   *
+   * @param onLeads is called if that node is the leader. It gets the time at which the request was sent, so the leader
+   * has heard from this node since then
+   */
+  askWhoLeads(id: NodeId, onLeads?: (since: Milliseconds) => void): void {
     const { learner } = this;
     const askedAt = this.host.monotonic();
-    const applied = (this.member ?? learner)?.applied ?? 0;
-    const onAnswer = (answer: AnswerTo<'who'>) => {
+    const applied = (this.member ?? learner)?.lastApplied ?? 0;
+    const onAnswer = (answer: ReplyTo<'who'>) => {
       if (learner === null) return this.bootstrap.foundIfDue();
       if (learner !== this.learner || !learner.isCredible(id, answer)) return;
       if (answer.leads) onLeads?.(askedAt);
-      learner.take(answer, applied);
+      learner.accept(answer, applied);
     };
-    this.questions.ask(id, { what: 'who', applied, wants: this.wants() }, onAnswer, this.answerWithinMs);
+    this.rpc.ask(id, { what: 'who', applied, wants: this.whoPurpose() }, onAnswer, this.replyTimeoutMs);
   }
 
-  private wants(): QuestionOf<'who'>['wants'] {
-    // There's nothing to lead until the founders have made a configuration, so that request comes first.
+  private whoPurpose(): RequestOf<'who'>['wants'] {
+    // A node that wants to lead needs a configuration first, so that request takes precedence.
     if (this.bootstrap.isSeeking) return 'a configuration';
     return this.takeover.state === 'idle' ? 'to know' : 'to lead';
   }
 
-  askAround(): void {
+  askAllWhoLeads(): void {
     const { self, neighbours } = this.host;
-    const ids = new Set([...neighbours(), ...this.catchUp.witnesses, this.state().leader ?? self]);
-    for (const id of ids) if (id !== self) this.askWho(id);
+    const ids = new Set([...neighbours(), ...this.catchUp.trustedMembers, this.state().leader ?? self]);
+    for (const id of ids) if (id !== self) this.askWhoLeads(id);
   }
 
   neighbourUp(id: NodeId): void {
-    this.askWho(id);
+    this.askWhoLeads(id);
   }
 
   // Periodic work
 
   private tick(): void {
     const { host, leader, bootstrap, takeover, reconfiguration, requests } = this;
-    this.ticks += 1;
+    this.tickCount += 1;
     const dueAt = host.monotonic() + TICK_MS;
     host.after(TICK_MS, () => {
       const lateMs = host.monotonic() - dueAt;
       this.graceMs = Math.max(GRACE_DECAY * this.graceMs, Math.min(MAX_GRACE_MS, LAG_FACTOR * lateMs));
       this.tick();
     });
-    this.notes.roleMayHaveChanged();
+    this.annotations.roleMayHaveChanged();
     requests.recheckWatches();
-    if (bootstrap.isSeeking && this.ticks % SEEK_EVERY_TICKS === 0) this.askAround();
+    if (bootstrap.isSeeking && this.tickCount % SEEK_EVERY_TICKS === 0) this.askAllWhoLeads();
     bootstrap.foundIfDue();
     takeover.advance();
     takeover.repairIfLeaderless();
     if (reconfiguration.takesCommands) {
       requests.expireLeases();
-      // One of those entries may have ended the configuration.
+      // Expiring leases adds log entries, after which this node may no longer take commands.
       if (reconfiguration.takesCommands) reconfiguration.stopIfNeeded();
-    } else if (this.ticks % this.ticksBetweenQuestions() === 0) this.askSomebodyWho(leader);
+    } else if (this.tickCount % this.ticksBetweenPolls() === 0) this.pollForLeader(leader);
   }
 
-  private ticksBetweenQuestions(): number {
+  private ticksBetweenPolls(): number {
     const { configuration, leader, member } = this;
     if (configuration === null) return SEEK_EVERY_TICKS;
     if (member !== null && leader !== null) return Infinity;
+    // A slowdown of 1 means a small class. In a large one, a node with a lease asks twice as often, to renew it in
+    // time.
     if (configuration.slowdown === 1 || leader === null) return configuration.slowdown;
     return (configuration.slowdown * LEARN_EVERY_TICKS) / (this.hasLease ? 2 : 1);
   }
 
-  /** By asking, learners follow the log and renew their leases. For a lease, the leader itself must hear them. */
-  private askSomebodyWho(leader: NodeId | null): void {
+  /**
+   * By asking who leads, learners follow the log and renew their leases. Only a request to the leader renews a lease.
+   */
+  private pollForLeader(leader: NodeId | null): void {
     const neighbours = this.host.neighbours();
-    if (leader !== null && (neighbours.includes(leader) || this.hasLease)) return this.askWho(leader);
+    if (leader !== null && (neighbours.includes(leader) || this.hasLease)) return this.askWhoLeads(leader);
     // Ask a member, unless this node has heard of no leader for a while. Then any neighbour will do.
     const isLost = this.leaderlessMs >= SHORT_SILENCE_MS;
-    const informed = neighbours.filter((id) => isLost || this.members.includes(id));
-    const id = informed[Math.floor(this.host.random() * informed.length)];
-    if (id !== undefined) this.askWho(id);
+    const askable = neighbours.filter((id) => isLost || this.members.includes(id));
+    const id = askable[Math.floor(this.host.random() * askable.length)];
+    if (id !== undefined) this.askWhoLeads(id);
   }
 
+  /** Whether this node owns an ephemeral entry of the store, such as a lock. */
   private get hasLease(): boolean {
-    return [...this.tree.owners().keys()].map(nodeOf).includes(this.host.self);
+    return [...this.tree.leasesByOwner().keys()].map(nodeIdIn).includes(this.host.self);
   }
 }
 
-export const raftOver = (tree: Tree): ProtocolDefinition<ElectionMessage, ReconfigurableRaft> => ({
+export const raftProtocol = (tree: Tree): ProtocolDefinition<RaftMessage, ReconfigurableRaft> => ({
   name: 'election',
-  version: 12,
+  version: 13,
   lane: 'stream',
   schema: messageSchema,
   create: (host) => new ReconfigurableRaft(host, tree),

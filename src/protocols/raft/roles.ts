@@ -1,4 +1,7 @@
-/** What pages need to know of Raft, without Raft itself. */
+/**
+ * Raft's roles, in a file of their own so that pages can import them without loading Raft. A learner follows the log,
+ * but has no vote.
+ */
 
 export const ROLES = ['follower', 'candidate', 'leader', 'learner'] as const;
 export type RaftRole = (typeof ROLES)[number];

@@ -4,11 +4,11 @@ import type { Node } from '../../node/runtime/node.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { copyJson, jsonSchema } from '../../node/wire/schema.ts';
-import { raftOver, type ReconfigurableRaft } from '../raft/reconfigurable-raft.ts';
-import type { AnswerTo } from '../raft/messages.ts';
-import type { ElectionState } from '../raft/notes.ts';
+import { raftProtocol, type ReconfigurableRaft } from '../raft/reconfigurable-raft.ts';
+import type { ReplyTo } from '../raft/messages.ts';
+import type { ElectionState } from '../raft/annotations.ts';
 import {
-  isDone,
+  isOk,
   isPath,
   isValue,
   keyPath,
@@ -17,22 +17,27 @@ import {
   UNKNOWN,
   type KvOutcome,
   type RefusalReason,
-  type Reply,
+  type StoreReply,
   type StoreOperation,
 } from './commands.ts';
-import { Holdings } from './holdings.ts';
+import { HoldingsReporter } from './holdings.ts';
 import { Tree, WRITE_WINDOW, type EntryView } from './tree.ts';
+
+/**
+ * The client of the replicated store, which every node runs. It finds Raft's leader, retries, and numbers its writes so
+ * that each takes effect once. The store is a tree like ZooKeeper's, and keys are entries under `/kv`.
+ */
 
 export type OnEnd = (outcome: KvOutcome) => void;
 
 /** How long a call may take: enough for two elections in a row, and for the calls that had to wait for them. */
-export const TIMEOUT_MS: Milliseconds = 5_000;
+export const CALL_TIMEOUT_MS: Milliseconds = 5_000;
 
 /** How many calls may be open at once. It stops a loop that somebody has typed into the console. */
-export const MAX_OPEN = 256;
+export const MAX_OPEN_CALLS = 256;
 
 /** Without an answer by then, a message was lost or the leader is gone. */
-const ATTEMPT_MS: Milliseconds = 400;
+const ATTEMPT_TIMEOUT_MS: Milliseconds = 400;
 
 /** The delay before a retry, if the node that was asked knew no leader. */
 const RETRY_MS: Milliseconds = 100;
@@ -41,7 +46,7 @@ const RETRY_MS: Milliseconds = 100;
 const REDIRECT_MS: Milliseconds = 5;
 
 /** By default, how long an ephemeral entry outlives its silent node. */
-export const LEASE_MS: Milliseconds = 3_000;
+export const DEFAULT_LEASE_MS: Milliseconds = 3_000;
 
 export interface CreateOptions {
   /** The entry is removed when this incarnation of its node ends. */
@@ -59,19 +64,22 @@ interface Call {
    */
   number: number;
   /** How many attempts have had no answer, and so may still take effect. */
-  unsettled: number;
-  cancel: Cancel;
+  unansweredAttempts: number;
+  /** Cancels the call's timeout. */
+  cancelTimeout: Cancel;
 }
 
 /**
- * A node's calls to the tree that its class shares. Its writes go one after another, each with a number, so that it
- * takes effect only once. Each `onEnd` is called once, after the call has returned.
+ * A node's calls to the store. Its writes go one after another, each with a sequence number. Each `onEnd` is called
+ * once, after the call has returned.
  */
 export class Kv implements Protocol<never> {
+  /** This node's own copy of the store. It may be behind. */
   readonly stateMachine: Tree;
-  readonly tree = treeOver(this, false);
+  /** Calls that work on paths, as in ZooKeeper. */
+  readonly tree = createTreeClient(this, false);
   /** The same calls without a timeout: they retry until there's a leader. */
-  readonly patientTree = treeOver(this, true);
+  readonly retryingTree = createTreeClient(this, true);
   isDeclaredDead: () => boolean = () => false;
   readonly host: Host<never>;
   private readonly raft: ReconfigurableRaft;
@@ -84,7 +92,7 @@ export class Kv implements Protocol<never> {
     this.host = host;
     this.stateMachine = machine;
     this.raft = raft;
-    new Holdings(machine, host);
+    new HoldingsReporter(machine, host);
   }
 
   start(): void {}
@@ -92,18 +100,18 @@ export class Kv implements Protocol<never> {
   receive(): void {}
 
   get(key: string, onEnd: OnEnd): void {
-    this.do({ kind: 'look', path: keyPath(key) }, (end) =>
-      onEnd(isDone(end) ? { ok: true, value: lookOf(end)?.value ?? null } : end),
+    this.execute({ kind: 'look', path: keyPath(key) }, (outcome) =>
+      onEnd(isOk(outcome) ? { ok: true, value: entryIn(outcome)?.value ?? null } : outcome),
     );
   }
 
   put(key: string, value: Json, onEnd: OnEnd): void {
-    this.do({ kind: 'put', path: keyPath(key), value }, onEnd);
+    this.execute({ kind: 'put', path: keyPath(key), value }, onEnd);
   }
 
   /** Compare-and-set: writes `to` only if the key holds `from`. Null stands for a missing key. */
   cas(key: string, from: Json, to: Json, onEnd: OnEnd): void {
-    this.do({ kind: 'put', path: keyPath(key), value: to, from }, onEnd);
+    this.execute({ kind: 'put', path: keyPath(key), value: to, from }, onEnd);
   }
 
   delete(key: string, onEnd: OnEnd): void {
@@ -111,17 +119,19 @@ export class Kv implements Protocol<never> {
   }
 
   /**
-   * @param isPatient retries until it's done, however long that takes
+   * Runs any operation. A `look` is a read, and all others are writes.
+   *
+   * @param retriesForever whether it retries until it's done, however long that takes
    * @returns a function that cancels a read. A write can't be cancelled
    */
-  do(operation: StoreOperation, onEnd: OnEnd, isPatient = false): Cancel {
-    const refusalReason = this.reasonToRefuse(operation, isPatient);
+  execute(operation: StoreOperation, onEnd: OnEnd, retriesForever = false): Cancel {
+    const refusalReason = this.reasonToRefuse(operation, retriesForever);
     if (refusalReason !== null) return this.host.after(0, () => onEnd(refusal(refusalReason)));
     // The caller may change its object while the call waits.
     const copy = copyJson(operation as Json) as StoreOperation;
-    const call: Call = { operation: copy, onEnd, number: 0, unsettled: 0, cancel: () => {} };
-    const giveUp = () => this.end(call, call.unsettled > 0 ? UNKNOWN : refusal('no-leader'));
-    if (!isPatient) call.cancel = this.after(TIMEOUT_MS, giveUp);
+    const call: Call = { operation: copy, onEnd, number: 0, unansweredAttempts: 0, cancelTimeout: () => {} };
+    const giveUp = () => this.end(call, call.unansweredAttempts > 0 ? UNKNOWN : refusal('no-leader'));
+    if (!retriesForever) call.cancelTimeout = this.after(CALL_TIMEOUT_MS, giveUp);
     this.calls.add(call);
     if (copy.kind !== 'look') {
       this.writeNext();
@@ -132,9 +142,9 @@ export class Kv implements Protocol<never> {
     return () => this.calls.delete(call);
   }
 
-  private reasonToRefuse(operation: StoreOperation, isPatient: boolean): RefusalReason | null {
-    if (this.calls.size >= MAX_OPEN) return 'busy';
-    if (!isPatient && operation.kind !== 'look' && this.isDeclaredDead()) return 'declared-dead';
+  private reasonToRefuse(operation: StoreOperation, retriesForever: boolean): RefusalReason | null {
+    if (this.calls.size >= MAX_OPEN_CALLS) return 'busy';
+    if (!retriesForever && operation.kind !== 'look' && this.isDeclaredDead()) return 'declared-dead';
     const path = 'path' in operation ? operation.path : '/';
     const isNumbered = operation.kind === 'create' && operation.numbered;
     if (!isPath(isNumbered && typeof path === 'string' ? numberedPath(path, 0) : path))
@@ -154,43 +164,43 @@ export class Kv implements Protocol<never> {
   private attempt(call: Call): void {
     if (!this.calls.has(call)) return;
     const { host, raft, leaderHint } = this;
-    const all = [host.self, ...host.neighbours()];
-    const to = leaderHint ?? raft.leader ?? all[Math.floor(host.random() * all.length)]!;
+    const nodes = [host.self, ...host.neighbours()];
+    const to = leaderHint ?? raft.leader ?? nodes[Math.floor(host.random() * nodes.length)]!;
     this.leaderHint = null;
     let isWaiting = true;
     const retryIn = (ms: Milliseconds) => {
       if (isWaiting) this.after(ms, () => this.attempt(call));
       isWaiting = false;
     };
-    const answered = ({ reply, leader }: AnswerTo<'command'>) => {
-      call.unsettled -= 1;
-      if (reply !== null && isReplyTo(operation, reply)) return this.end(call, outcomeOf(reply));
+    const onReply = ({ result, leader }: ReplyTo<'command'>) => {
+      call.unansweredAttempts -= 1;
+      if (result !== null && isReplyTo(operation, result)) return this.end(call, outcomeOf(result));
       // A reply of the wrong kind means that somebody forged a write with this number. Skip far ahead, and retry.
-      if (reply !== null && number > 0 && number === call.number && this.calls.has(call))
+      if (result !== null && number > 0 && number === call.number && this.calls.has(call))
         call.number = this.lastWriteNumber += WRITE_WINDOW;
       this.leaderHint = leader === to ? null : leader;
       retryIn(this.leaderHint === null ? RETRY_MS : REDIRECT_MS);
     };
-    call.unsettled += 1;
-    this.after(ATTEMPT_MS, () => retryIn(REDIRECT_MS));
+    call.unansweredAttempts += 1;
+    this.after(ATTEMPT_TIMEOUT_MS, () => retryIn(REDIRECT_MS));
     const { number, operation } = call;
-    raft.questions.ask(to, { what: 'command', number, operation }, answered, TIMEOUT_MS * raft.slowness);
+    raft.rpc.ask(to, { what: 'command', number, operation }, onReply, CALL_TIMEOUT_MS * raft.timeoutFactor);
   }
 
   private end(call: Call, outcome: KvOutcome): void {
     if (!this.calls.delete(call)) return;
-    call.cancel();
+    call.cancelTimeout();
     this.writeNext();
     call.onEnd(outcome);
   }
 
-  /** A timer that is slowed down by the same factor as elections. */
-  after(delay: Milliseconds, callback: () => void): Cancel {
-    return this.host.after(delay * this.raft.slowness, callback);
+  /** A timer that is stretched by the same factor as Raft's timeouts, in slow motion and in a large class. */
+  after(delayMs: Milliseconds, callback: () => void): Cancel {
+    return this.host.after(delayMs * this.raft.timeoutFactor, callback);
   }
 }
 
-const lookSchema = v.nullable(
+const entryViewSchema = v.nullable(
   v.object({
     value: jsonSchema,
     version: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
@@ -199,53 +209,55 @@ const lookSchema = v.nullable(
 );
 
 /**
- * Whether a reply fits this operation. Callers rely on the type of its value, and an open write is never superseded.
+ * Whether a reply fits this operation. Callers rely on the type of its value. An honest leader never calls an open
+ * write superseded, because a node has only one under way.
  */
-function isReplyTo({ kind }: StoreOperation, reply: Reply): boolean {
+function isReplyTo({ kind }: StoreOperation, reply: StoreReply): boolean {
   if (!reply.ok) return reply.reason !== 'superseded';
-  if (kind === 'look') return v.is(lookSchema, reply.value);
+  if (kind === 'look') return v.is(entryViewSchema, reply.value);
   if (kind === 'create') return isPath(reply.value);
   return kind === 'guard' ? Number.isSafeInteger(reply.value) : reply.value === null;
 }
 
-function outcomeOf(reply: Reply): KvOutcome {
+function outcomeOf(reply: StoreReply): KvOutcome {
   if (!reply.ok) return refusal(reply.reason);
   return reply.value === null ? { ok: true } : reply;
 }
 
 /** The entry that a `look` has found. Null if there is none, or if the call has failed. */
-export const lookOf = (end: KvOutcome): EntryView | null =>
-  isDone(end) ? ((end.value ?? null) as EntryView | null) : null;
+export const entryIn = (outcome: KvOutcome): EntryView | null =>
+  isOk(outcome) ? ((outcome.value ?? null) as EntryView | null) : null;
 
-export type TreeClient = ReturnType<typeof treeOver>;
+export type TreeClient = ReturnType<typeof createTreeClient>;
 
-function treeOver(kv: Kv, isPatient: boolean) {
+function createTreeClient(kv: Kv, retriesForever: boolean) {
   const client = {
     /** Creates an entry. The outcome's value is its path, which includes its number if it's `numbered`. */
     create(path: string, value: Json, options: CreateOptions, onEnd: OnEnd): void {
-      const { ephemeral = false, numbered = false, leaseMs = LEASE_MS } = options;
+      const { ephemeral = false, numbered = false, leaseMs = DEFAULT_LEASE_MS } = options;
       const owner = ephemeral ? `${kv.host.self}.${kv.host.incarnation}` : null;
-      kv.do({ kind: 'create', path, value, owner, leaseMs, numbered }, onEnd, isPatient);
+      kv.execute({ kind: 'create', path, value, owner, leaseMs, numbered }, onEnd, retriesForever);
     },
 
-    set: (path: string, value: Json, onEnd: OnEnd) => kv.do({ kind: 'set', path, value }, onEnd, isPatient),
+    set: (path: string, value: Json, onEnd: OnEnd) => kv.execute({ kind: 'set', path, value }, onEnd, retriesForever),
 
     /** @param deep with everything under it */
-    remove: (path: string, deep: boolean, onEnd: OnEnd) => kv.do({ kind: 'remove', path, deep }, onEnd, isPatient),
+    remove: (path: string, deep: boolean, onEnd: OnEnd) =>
+      kv.execute({ kind: 'remove', path, deep }, onEnd, retriesForever),
 
-    /** Reads an entry. `lookOf` gets it from the outcome. */
-    look: (path: string, onEnd: OnEnd) => kv.do({ kind: 'look', path }, onEnd, isPatient),
+    /** Reads an entry. `entryIn` gets it from the outcome. */
+    look: (path: string, onEnd: OnEnd) => kv.execute({ kind: 'look', path }, onEnd, retriesForever),
 
     get: (path: string, onEnd: OnEnd) => lookUpField(path, ({ value }) => value, onEnd),
 
     /** The outcome's value is the names of the entries directly under this one. */
     children: (path: string, onEnd: OnEnd) => lookUpField(path, ({ children }) => [...children], onEnd),
 
-    /** Calls back once, as soon as the version differs from this one. A missing place has version 0. */
+    /** Calls back once, as soon as the entry's version differs from this one. A missing entry has version 0. */
     watch(path: string, version: number, onChange: () => void): Cancel {
-      const watch = () => kv.do({ kind: 'look', path, known: version }, ended, true);
-      const ended = (end: KvOutcome) => {
-        if (isDone(end)) onChange();
+      const watch = () => kv.execute({ kind: 'look', path, known: version }, onOutcome, true);
+      const onOutcome = (outcome: KvOutcome) => {
+        if (isOk(outcome)) onChange();
         else cancel = kv.after(RETRY_MS, () => (cancel = watch()));
       };
       let cancel = watch();
@@ -253,30 +265,33 @@ function treeOver(kv: Kv, isPatient: boolean) {
     },
 
     /** Calls `onEnd` once the entry has changed, or the list of entries under it. */
-    changed(path: string, onEnd: OnEnd): void {
-      const watch = (end: KvOutcome) => client.watch(path, lookOf(end)?.version ?? 0, () => onEnd({ ok: true }));
-      kv.do({ kind: 'look', path }, (end) => (isDone(end) ? watch(end) : onEnd(end)), true);
+    watchOnce(path: string, onEnd: OnEnd): void {
+      const watch = (outcome: KvOutcome) =>
+        client.watch(path, entryIn(outcome)?.version ?? 0, () => onEnd({ ok: true }));
+      kv.execute({ kind: 'look', path }, (outcome) => (isOk(outcome) ? watch(outcome) : onEnd(outcome)), true);
     },
   };
 
-  const lookUpField = (path: string, pick: (look: EntryView) => Json, onEnd: OnEnd) =>
-    client.look(path, (end) => {
-      const look = lookOf(end);
-      if (look !== null) onEnd({ ok: true, value: pick(look) });
-      else onEnd(isDone(end) ? refusal('no-place') : end);
+  const lookUpField = (path: string, pick: (entry: EntryView) => Json, onEnd: OnEnd) =>
+    client.look(path, (outcome) => {
+      const entry = entryIn(outcome);
+      if (entry !== null) onEnd({ ok: true, value: pick(entry) });
+      else onEnd(isOk(outcome) ? refusal('no-place') : outcome);
     });
   return client;
 }
 
 export interface RaftStore {
+  /** This node's Raft. */
   readonly elections: ReconfigurableRaft;
   readonly kv: Kv;
+  /** Asks for this node to become the leader. The only algorithm is 'raft'. */
   readonly elect: (algorithm: string) => Promise<ElectionState>;
-  /** Runs a call of a person or a page. If the class has no configuration yet, this node founds one first. */
-  readonly call: <End>(act: (onEnd: (end: End) => void) => void) => Promise<End>;
+  /** Runs a call from a page or the console, once Raft is set up. If no node has set it up yet, this call does. */
+  readonly call: <Outcome>(startCall: (onEnd: (end: Outcome) => void) => void) => Promise<Outcome>;
 }
 
-const kvOver = (tree: Tree, raft: ReconfigurableRaft): ProtocolDefinition<never, Kv> => ({
+const kvProtocol = (tree: Tree, raft: ReconfigurableRaft): ProtocolDefinition<never, Kv> => ({
   name: 'kv',
   version: 4,
   lane: 'stream',
@@ -289,18 +304,18 @@ const kvOver = (tree: Tree, raft: ReconfigurableRaft): ProtocolDefinition<never,
 export const addRaftStore = (node: Node): RaftStore =>
   node.extend(() => {
     const tree = new Tree();
-    const elections = node.add(raftOver(tree));
-    const kv = node.add(kvOver(tree, elections));
-    const call: RaftStore['call'] = <End>(act: (onEnd: (end: End) => void) => void) =>
-      new Promise<End>((resolve) => {
-        const end = (outcome: End) => {
+    const elections = node.add(raftProtocol(tree));
+    const kv = node.add(kvProtocol(tree, elections));
+    const call: RaftStore['call'] = <Outcome>(startCall: (onEnd: (end: Outcome) => void) => void) =>
+      new Promise<Outcome>((resolve) => {
+        const end = (outcome: Outcome) => {
           cancel();
           resolve(outcome);
         };
-        // Its node may crash before the answer comes.
-        const cancel = node.onEnd(() => end(UNKNOWN as End));
-        // Every call may end with a refusal.
-        if (!node.step(() => elections.whenKnown(() => act(end)))) end(refusal('busy') as End);
+        // If the node crashes before the reply comes, the outcome is unknown.
+        const cancel = node.onEnd(() => end(UNKNOWN as Outcome));
+        // The cast is safe, because every kind of outcome includes a refusal.
+        if (!node.step(() => elections.whenConfigured(() => startCall(end)))) end(refusal('busy') as Outcome);
       });
     const elect = async (algorithm: string) => {
       if (algorithm !== 'raft') throw new RangeError(`The class elects by 'raft' alone, not by '${algorithm}'.`);

@@ -4,23 +4,28 @@ import { isNodeId, type Json } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import { isJson, isWellFormed, MAX_JSON_DEPTH } from '../../node/wire/schema.ts';
 
+/**
+ * The operations of the replicated store, with their limits and results. The store is a tree of small values, like
+ * ZooKeeper's, and each write is an entry of Raft's log.
+ */
+
 export const MAX_PATH_LENGTH = 256;
 export const MAX_VALUE_BYTES = 4 * 1024;
-const PART = /^[^/\p{Cc}]{1,128}$/u;
+const PATH_SEGMENT = /^[^/\p{Cc}]{1,128}$/u;
 
 export function isPath(path: unknown): path is string {
   if (typeof path !== 'string' || path.length > MAX_PATH_LENGTH || !isWellFormed(path)) return false;
-  const [before, ...parts] = path.split('/');
-  return before === '' && (path === '/' || parts.every((part) => PART.test(part)));
+  const [beforeRoot, ...parts] = path.split('/');
+  return beforeRoot === '' && (path === '/' || parts.every((part) => PATH_SEGMENT.test(part)));
 }
 
 /**
- * A configuration's first state nests each value five levels deeper, and a lock adds one more. The whole must stay
- * within the depth that a disk accepts.
+ * A snapshot of the store, as Raft saves it, nests each value five levels deeper, and a lock adds one more. The whole
+ * must stay within the depth that a disk accepts.
  */
 export const MAX_VALUE_DEPTH = MAX_JSON_DEPTH - 6;
 
-/** In the log a value is text, which can be several times as long: `false` has five letters, and one byte. */
+/** In the log a value is JSON, which can be several times as long as MessagePack: `false` takes five bytes, not one. */
 const MAX_VALUE_TEXT_BYTES = 2 * MAX_VALUE_BYTES;
 
 export const isValue = (value: unknown): value is Json =>
@@ -29,18 +34,20 @@ export const isValue = (value: unknown): value is Json =>
   encodedBytes(value) <= MAX_VALUE_BYTES &&
   encodedBytes(JSON.stringify(value)) <= MAX_VALUE_TEXT_BYTES;
 
-/** With ten digits, names sort like their numbers. */
-export const MAX_NUMBERED = 9_999_999_999;
+/**
+ * The highest number of a numbered entry (a sequential znode in ZooKeeper). With ten digits, names sort like numbers.
+ */
+export const MAX_ENTRY_NUMBER = 9_999_999_999;
 
 export const numberedPath = (path: string, number: number): string => path + String(number).padStart(10, '0');
 
 /** Reads what `numberedPath` wrote. */
-export const numberIn = (path: string): number => Number(path.slice(-10));
+export const entryNumberIn = (path: string): number => Number(path.slice(-10));
 
 /** A key is an entry under `/kv`. It may contain slashes, which the name of an entry can't. */
 export const keyPath = (key: string): string =>
   `/kv/${typeof key === 'string' ? key.replaceAll('%', '%25').replaceAll('/', '%2F') : ''}`;
-export const keyIn = (name: string): string => name.replaceAll('%2F', '/').replaceAll('%25', '%');
+export const keyOfEntry = (name: string): string => name.replaceAll('%2F', '/').replaceAll('%25', '%');
 
 export const pathSchema = v.custom<string>(isPath, 'not a path');
 const path = pathSchema;
@@ -57,25 +64,31 @@ const owner = nodeIncarnationSchema;
 export const clientSchema = v.pipe(v.string(), v.maxLength(64), v.regex(/^[\w.]*$/));
 
 export const operationSchema = v.variant('kind', [
-  /** With `known`, the request only ends once the entry has another version, and doesn't say which. */
+  /**
+   * A read. With `known`, the version that the client has seen, it's a watch: the reply only comes once the entry has
+   * another version, and carries no value.
+   */
   v.object({ kind: v.literal('look'), path, known: v.optional(count) }),
   v.object({
     kind: v.literal('create'),
     path,
     value,
+    /** Whether a rising number is appended to the name. */
     numbered: v.boolean(),
-    /** The entry is removed when this incarnation ends, or has been silent for `leaseMs`. */
+    /** For an ephemeral entry: it's removed when this incarnation ends, or has been silent for `leaseMs`. */
     owner: v.nullable(owner),
     leaseMs: count,
   }),
+  /** Changes the value of an entry that exists. */
   v.object({ kind: v.literal('set'), path, value }),
   /**
-   * Writes a value, or removes the entry if the value is null. With `from`, it's a compare-and-set, in which null
-   * stands for a missing entry.
+   * Writes a value, or removes the entry if the value is null. With `from`, the expected value, it's a compare-and-set,
+   * in which null stands for a missing entry.
    */
   v.object({ kind: v.literal('put'), path, value, from: v.optional(value) }),
+  /** With `deep`, everything under the entry is removed too. */
   v.object({ kind: v.literal('remove'), path, deep: v.boolean() }),
-  /** Removes the owner's entries whose leases are no longer than its silence. */
+  /** Only the leader proposes this. It removes the owner's ephemeral entries whose lease is at most `silentMs`. */
   v.object({ kind: v.literal('expire'), owner, silentMs: count }),
   /** A fenced write: sets a lock's value, unless a higher token than this one has held the lock. */
   v.object({ kind: v.literal('guard'), path, value, token: count }),
@@ -111,9 +124,11 @@ export function replySchemaOf<Value extends Json>(valueSchema: v.GenericSchema<u
   ]);
 }
 
-export type Reply =
+/** What the state machine answers to a command. */
+export type StoreReply =
   { readonly ok: true; readonly value: Json } | { readonly ok: false; readonly reason: RefusalReason };
 
+/** How a call has ended, as its caller sees it. */
 export type KvOutcome =
   /** A read has a `value`. */
   | { readonly ok: true; readonly value?: Json }
@@ -122,8 +137,8 @@ export type KvOutcome =
   /** The call may still take effect. */
   | { readonly unknown: true };
 
-export const isDone = (end: object): end is { readonly ok: true; readonly value?: Json } =>
-  'ok' in end && end.ok === true;
+export const isOk = (outcome: object): outcome is { readonly ok: true; readonly value?: Json } =>
+  'ok' in outcome && outcome.ok === true;
 
 export const refusal = (reason: RefusalReason) => ({ ok: false, reason, why: REFUSAL_TEXTS[reason] }) as const;
 

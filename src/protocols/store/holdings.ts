@@ -1,7 +1,7 @@
 import type { Host } from '../../node/runtime/host.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import { keyIn } from './commands.ts';
-import { digestOf, type Tree } from './tree.ts';
+import { keyOfEntry } from './commands.ts';
+import { checksumOf, type Tree } from './tree.ts';
 
 export const MAX_REPORTED_KEYS = 12;
 
@@ -10,26 +10,36 @@ export const REPORTED_CHARACTERS = 60;
 
 export const REPORT_EVERY_MS: Milliseconds = 100;
 
-/** Notes what this node's copy of the store holds, key by key: KV-18 to KV-20 in README.md. */
-export class Holdings {
+/**
+ * Records in the trace what this node's copy of the key-value store holds, so that the teacher's page can show how the
+ * copies differ. Each `holds` event has a key, the start of its value as `text`, a checksum (`sum`), and the number of
+ * `keys` in the store.
+ */
+export class HoldingsReporter {
   constructor(tree: Tree, host: Pick<Host<never>, 'after' | 'record' | 'incarnation'>) {
-    const reported = new Map<string, string | null>();
-    let isWaiting = false;
+    /** By entry name: the JSON that was last reported, or null for a deleted key. */
+    const lastReported = new Map<string, string | null>();
+    let isScheduled = false;
     const report = () => {
-      isWaiting = false;
+      isScheduled = false;
       const names = tree.childrenOf('/kv');
-      for (const name of new Set([...reported.keys(), ...names])) {
+      for (const name of new Set([...lastReported.keys(), ...names])) {
         const value = tree.get(`/kv/${name}`);
         const text = value === null ? null : JSON.stringify(value);
-        if (reported.get(name) === text || (!reported.has(name) && reported.size >= MAX_REPORTED_KEYS)) continue;
-        reported.set(name, text);
-        const shown = { key: keyIn(name), text: text?.slice(0, REPORTED_CHARACTERS) ?? null, sum: digestOf(text) };
-        host.record('holds', { ...shown, keys: names.length, incarnation: host.incarnation });
+        if (lastReported.get(name) === text || (!lastReported.has(name) && lastReported.size >= MAX_REPORTED_KEYS))
+          continue;
+        lastReported.set(name, text);
+        const summary = {
+          key: keyOfEntry(name),
+          text: text?.slice(0, REPORTED_CHARACTERS) ?? null,
+          sum: checksumOf(text),
+        };
+        host.record('holds', { ...summary, keys: names.length, incarnation: host.incarnation });
       }
     };
     tree.listeners.push((path) => {
-      if (isWaiting || (path !== null && !path.startsWith('/kv/'))) return;
-      isWaiting = true;
+      if (isScheduled || (path !== null && !path.startsWith('/kv/'))) return;
+      isScheduled = true;
       host.after(REPORT_EVERY_MS, report);
     });
   }

@@ -3,29 +3,29 @@ import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { ReconfigurableRaft } from '../raft/reconfigurable-raft.ts';
-import { nodeOf } from '../raft/messages.ts';
-import { lookOf, TIMEOUT_MS, type Kv } from './client.ts';
-import { isDone, numberedPath, numberIn, refusal } from './commands.ts';
+import { nodeIdIn } from '../raft/messages.ts';
+import { entryIn, CALL_TIMEOUT_MS, type Kv } from './client.ts';
+import { isOk, numberedPath, entryNumberIn, refusal } from './commands.ts';
 
 /** Three renewals must fit into a lease, on a slow network too. */
 const MIN_LEASE_MS: Milliseconds = 500;
 const RENEW_EVERY_MS: Milliseconds = 150;
 
 /** The longest lease, and the longest wait. Nobody in a lesson waits longer for the lock of a tab that was closed. */
-const MAX_MS: Milliseconds = 60_000;
+const MAX_DURATION_MS: Milliseconds = 60_000;
 
 export const MAX_LOCKS = 64;
-const NAME = /^[^/\p{Cc}]{1,64}$/u;
+const LOCK_NAME = /^[^/\p{Cc}]{1,64}$/u;
 
-type Refused = { readonly ok: false; readonly reason: string; readonly why: string };
+type LockRefusal = { readonly ok: false; readonly reason: string; readonly why: string };
 
-/** As in `KvOutcome`, what is unknown may still happen. */
-type Failed = Refused | { readonly unknown: true };
+/** A refused call had no effect. An `unknown` one got no reply, and may still take effect. */
+type LockFailure = LockRefusal | { readonly unknown: true };
 
-export type AcquireOutcome = { readonly ok: true; readonly token: number } | Failed;
-export type ReleaseOutcome = { readonly ok: true } | Failed;
+export type AcquireOutcome = { readonly ok: true; readonly token: number } | LockFailure;
+export type ReleaseOutcome = { readonly ok: true } | LockFailure;
 
-interface Answer {
+interface FencingResult {
   readonly token: number;
   /** The highest token that has held the lock. */
   readonly newest: number;
@@ -33,17 +33,17 @@ interface Answer {
   readonly unchecked: { readonly ok: true };
 }
 
-/** A write that is refused for its stale token has the fields of `Answer`, too. */
-export type WriteOutcome = ({ readonly ok: true } & Answer) | (Failed & Partial<Answer>);
+/** A write that is refused for its stale token has the fields of `FencingResult`, too. */
+export type FencedWriteOutcome = ({ readonly ok: true } & FencingResult) | (LockFailure & Partial<FencingResult>);
 
 export interface AcquireOptions {
   readonly leaseMs?: Milliseconds;
   readonly waitMs?: Milliseconds;
 }
 
-const refused = (reason: string, why: string): Refused => ({ ok: false, reason, why });
-const NOT_HELD = refused('not-held', 'This node doesn’t hold the lock with this token.');
-const TOO_SLOW = refused('too-slow', 'The lease was over before the answer came. Ask for a longer one.');
+const lockRefusal = (reason: string, why: string): LockRefusal => ({ ok: false, reason, why });
+const NOT_HELD = lockRefusal('not-held', 'This node doesn’t hold the lock with this token.');
+const TOO_SLOW = lockRefusal('too-slow', 'The lease was over before the answer came. Ask for a longer one.');
 
 interface HeldLock {
   readonly token: number;
@@ -51,21 +51,21 @@ interface HeldLock {
 }
 
 /**
- * A lock is a queue of numbered, ephemeral entries, and the node that is first holds it. The entry's number is the
- * fencing token. LOCK-1 to LOCK-11 are in README.md.
+ * Distributed locks with leases and fencing tokens, by ZooKeeper's recipe. A lock is a queue of numbered, ephemeral
+ * entries in the store, and the node that is first holds it. The entry's number plus 1 is the fencing token.
  */
 export class Lock implements Protocol<never> {
   readonly host: Host<never>;
   private readonly kv: Kv;
   private readonly raft: ReconfigurableRaft;
   /** By the lock's name: the function that ends the `acquire` that is waiting for it. */
-  private readonly waiting = new Map<string, (outcome: AcquireOutcome) => void>();
-  private readonly locks = new Map<string, HeldLock>();
+  private readonly pendingAcquires = new Map<string, (outcome: AcquireOutcome) => void>();
+  private readonly heldLocks = new Map<string, HeldLock>();
   /**
-   * All leases count from this time, by this node's monotonic clock. The leader is known to have heard from this node
-   * since then.
+   * All of this node's leases count from this time, by its monotonic clock. The leader is known to have heard from this
+   * node since then.
    */
-  private leasesRunFrom: Milliseconds = -Infinity;
+  private leaseStartAt: Milliseconds = -Infinity;
 
   constructor(host: Host<never>, kv: Kv, raft: ReconfigurableRaft) {
     this.host = host;
@@ -79,15 +79,15 @@ export class Lock implements Protocol<never> {
 
   receive(): void {}
 
-  /** `onEnd` is called once, after this has returned, if this node lives long enough. */
+  /** Waits for the lock. `onEnd` is called once, and never before this has returned, unless the node crashes first. */
   acquire(name: string, options: AcquireOptions, onEnd: (outcome: AcquireOutcome) => void): void {
-    const { host, kv, waiting } = this;
+    const { host, kv, pendingAcquires } = this;
     const { leaseMs = 5_000, waitMs = 10_000 } = options;
     const rejection = this.reasonToRefuse(name, leaseMs, waitMs);
     if (rejection !== null) return void host.after(0, () => onEnd(rejection));
-    const tree = kv.patientTree;
-    const path = pathOf(name);
-    const lateAt = this.now + waitMs;
+    const tree = kv.retryingTree;
+    const path = lockPath(name);
+    const giveUpAt = this.now + waitMs;
     /** The fencing token; 0 until this call has a place in the queue. */
     let token = 0;
     let isOver = false;
@@ -96,34 +96,39 @@ export class Lock implements Protocol<never> {
       if (isOver) return;
       isOver = true;
       stopWatching();
-      waiting.delete(name);
+      pendingAcquires.delete(name);
       for (const cancel of timers) cancel();
-      if (!isDone(outcome) && token > 0) this.leaveQueue(name, token);
+      if (!isOk(outcome) && token > 0) this.leaveQueue(name, token);
       onEnd(outcome);
     };
-    waiting.set(name, end);
+    pendingAcquires.set(name, end);
 
     const checkQueue = (): void => {
       if (isOver || token === 0) return;
-      const since = this.now;
-      tree.look(path, (found) => {
+      const askedAt = this.now;
+      tree.look(path, (queueOutcome) => {
         if (isOver) return;
-        const queue = (lookOf(found)?.children ?? []).map(tokenOf);
-        const at = queue.indexOf(token);
-        if (at === -1 || (at === 0 && this.now >= since + leaseMs)) return end(TOO_SLOW);
-        if (at === 0) {
-          this.extendLeases(since);
-          this.locks.set(name, { token, leaseMs });
+        const queue = (entryIn(queueOutcome)?.children ?? []).map(tokenIn);
+        const position = queue.indexOf(token);
+        if (position === -1 || (position === 0 && this.now >= askedAt + leaseMs)) return end(TOO_SLOW);
+        if (position === 0) {
+          this.extendLeases(askedAt);
+          this.heldLocks.set(name, { token, leaseMs });
           host.record('held', { name, token, leaseMs });
           return end({ ok: true, token });
         }
-        const [first] = queue as [number];
-        if (this.now >= lateAt)
-          return end(refused('held', `${this.holder(name, first) ?? 'Somebody'} holds the lock with token ${first}.`));
+        const [holderToken] = queue as [number];
+        if (this.now >= giveUpAt)
+          return end(
+            lockRefusal(
+              'held',
+              `${this.holderOf(name, holderToken) ?? 'Somebody'} holds the lock with token ${holderToken}.`,
+            ),
+          );
         // Only the next in the queue is woken, not everybody.
-        const predecessor = queuePathOf(name, queue[at - 1]!);
-        tree.look(predecessor, (there) => {
-          const version = lookOf(there)?.version;
+        const predecessor = queueEntryPath(name, queue[position - 1]!);
+        tree.look(predecessor, (predecessorOutcome) => {
+          const version = entryIn(predecessorOutcome)?.version;
           if (version === undefined) checkQueue();
           else if (!isOver) stopWatching = tree.watch(predecessor, version, checkQueue);
         });
@@ -131,13 +136,14 @@ export class Lock implements Protocol<never> {
     };
     const timers = [
       host.after(waitMs, checkQueue),
-      host.after(waitMs + TIMEOUT_MS * this.raft.slowness, () => end(refusal('no-leader'))),
+      host.after(waitMs + CALL_TIMEOUT_MS * this.raft.timeoutFactor, () => end(refusal('no-leader'))),
     ];
 
+    // If the entry can't be created, its parents may be missing. So this creates them, and tries again.
     const enqueue = (): void =>
       tree.create(`${path}/n-`, null, { ephemeral: true, numbered: true, leaseMs }, (created) => {
-        if (isDone(created)) {
-          token = tokenOf(created.value as string);
+        if (isOk(created)) {
+          token = tokenIn(created.value as string);
           if (isOver) this.leaveQueue(name, token);
           else checkQueue();
         } else if (!isOver) tree.create('/locks', null, {}, () => tree.create(path, null, {}, enqueue));
@@ -146,30 +152,30 @@ export class Lock implements Protocol<never> {
   }
 
   /**
-   * The write goes out even if the lease is over. A pause of any length may come between reading the clock and writing,
-   * so only the token can protect the value.
+   * Writes the value that the lock guards. The write goes out even if the lease is over: a pause of any length may come
+   * between reading the clock and writing, so only the token can protect the value.
    */
-  write(name: string, token: number, value: Json, onEnd: (outcome: WriteOutcome) => void): void {
-    this.kv.do({ kind: 'guard', path: pathOf(name), token, value }, (end) => {
-      if (!('ok' in end)) return onEnd(end);
-      if (!end.ok && (end.reason === 'no-place' || end.reason === 'bad-path'))
-        return onEnd(refused('bad-token', 'Nobody has had this token yet. Acquire the lock first.'));
-      if (!end.ok) return onEnd(end);
-      const newest = end.value as number;
-      const taken = token === newest;
-      this.host.record('written', { name, token, newest, taken });
-      const answer = { token, newest, unchecked: { ok: true } } as const;
+  write(name: string, token: number, value: Json, onEnd: (outcome: FencedWriteOutcome) => void): void {
+    this.kv.execute({ kind: 'guard', path: lockPath(name), token, value }, (outcome) => {
+      if (!('ok' in outcome)) return onEnd(outcome);
+      if (!outcome.ok && (outcome.reason === 'no-place' || outcome.reason === 'bad-path'))
+        return onEnd(lockRefusal('bad-token', 'Nobody has had this token yet. Acquire the lock first.'));
+      if (!outcome.ok) return onEnd(outcome);
+      const newest = outcome.value as number;
+      const isAccepted = token === newest;
+      this.host.record('written', { name, token, newest, taken: isAccepted });
+      const fencing = { token, newest, unchecked: { ok: true } } as const;
       const why = `Token ${token} is stale: the lock has been given away with token ${newest}.`;
-      onEnd(taken ? { ok: true, ...answer } : { ...refused('stale-token', why), ...answer });
+      onEnd(isAccepted ? { ok: true, ...fencing } : { ...lockRefusal('stale-token', why), ...fencing });
     });
   }
 
   release(name: string, token: number, onEnd: (outcome: ReleaseOutcome) => void): void {
-    if (this.held(name)?.token !== token) return void this.host.after(0, () => onEnd(NOT_HELD));
-    this.locks.delete(name);
+    if (this.unexpiredLock(name)?.token !== token) return void this.host.after(0, () => onEnd(NOT_HELD));
+    this.heldLocks.delete(name);
     this.host.record('released', { name, token });
     let isLate = false;
-    const cancel = this.host.after(TIMEOUT_MS * this.raft.slowness, () => {
+    const cancel = this.host.after(CALL_TIMEOUT_MS * this.raft.timeoutFactor, () => {
       isLate = true;
       onEnd({ unknown: true });
     });
@@ -179,76 +185,82 @@ export class Lock implements Protocol<never> {
     });
   }
 
-  /** The lock in this node's copy of the tree, and whether this node believes that it holds it. */
+  /**
+   * The lock, according to this node's copy of the store. `unchecked` is the value that a storage without fencing would
+   * have. `held` is this node's token, if it believes that it holds the lock, and `leftMs` the rest of its lease.
+   */
   state(name: string) {
     const { stateMachine } = this.kv;
-    const [first] = stateMachine.childrenOf(pathOf(name));
-    const token = first === undefined ? 0 : tokenOf(first);
-    const guarded = stateMachine.get(pathOf(name)) as { readonly value: Json; readonly unchecked: Json } | null;
+    const [first] = stateMachine.childrenOf(lockPath(name));
+    const token = first === undefined ? 0 : tokenIn(first);
+    const guarded = stateMachine.get(lockPath(name)) as { readonly value: Json; readonly unchecked: Json } | null;
     const { value, unchecked } = guarded ?? { value: null, unchecked: null };
-    const lock = this.held(name);
+    const lock = this.unexpiredLock(name);
     const leftMs = lock === null ? 0 : this.expiryOf(lock) - this.now;
-    return { name, holder: this.holder(name, token), token, value, unchecked, held: lock?.token ?? null, leftMs };
+    return { name, holder: this.holderOf(name, token), token, value, unchecked, held: lock?.token ?? null, leftMs };
   }
 
-  /** A node that was paused checks its leases before it does anything else. */
+  /** Drops the locks whose lease is over. It's called after a pause, and before anything that depends on a lease. */
   resumed(): void {
-    for (const name of this.locks.keys()) if (this.held(name) === null) this.lose(name, 'expired');
+    for (const name of this.heldLocks.keys()) if (this.unexpiredLock(name) === null) this.lose(name, 'expired');
   }
 
-  /** The other nodes will give this node's locks away, so it drops them. */
-  declaredDead(): void {
-    for (const name of this.locks.keys()) this.lose(name, 'declared-dead');
-    for (const end of this.waiting.values()) end(refusal('declared-dead'));
+  /**
+   * Most nodes have declared this one dead, and will give its locks away. So it drops them, and stops waiting for any.
+   */
+  dropAllLocks(): void {
+    for (const name of this.heldLocks.keys()) this.lose(name, 'declared-dead');
+    for (const end of this.pendingAcquires.values()) end(refusal('declared-dead'));
   }
 
-  private reasonToRefuse(name: unknown, leaseMs: Milliseconds, waitMs: Milliseconds): Refused | null {
-    if (typeof name !== 'string' || !NAME.test(name))
-      return refused('bad-name', 'The name of a lock is text of 1 to 64 characters, without /.');
-    if (!(leaseMs >= MIN_LEASE_MS && leaseMs <= MAX_MS && waitMs >= 0 && waitMs <= MAX_MS))
-      return refused('bad-lease', 'A lease lasts 500 to 60,000 ms. Wait for up to 60,000 ms.');
+  private reasonToRefuse(name: unknown, leaseMs: Milliseconds, waitMs: Milliseconds): LockRefusal | null {
+    if (typeof name !== 'string' || !LOCK_NAME.test(name))
+      return lockRefusal('bad-name', 'The name of a lock is text of 1 to 64 characters, without /.');
+    if (!(leaseMs >= MIN_LEASE_MS && leaseMs <= MAX_DURATION_MS && waitMs >= 0 && waitMs <= MAX_DURATION_MS))
+      return lockRefusal('bad-lease', 'A lease lasts 500 to 60,000 ms. Wait for up to 60,000 ms.');
     this.resumed();
     if (this.kv.isDeclaredDead()) return refusal('declared-dead');
-    if (this.waiting.has(name) || this.locks.has(name))
-      return refused('yours', 'This node holds the lock or waits for it already.');
-    if (this.waiting.size + this.locks.size < MAX_LOCKS) return null;
-    return refused('busy', 'This node has too many locks. Release some of them first.');
+    if (this.pendingAcquires.has(name) || this.heldLocks.has(name))
+      return lockRefusal('yours', 'This node holds the lock or waits for it already.');
+    if (this.pendingAcquires.size + this.heldLocks.size < MAX_LOCKS) return null;
+    return lockRefusal('busy', 'This node has too many locks. Release some of them first.');
   }
 
-  /** While this node has locks, the leader must hear that it's here. */
+  /** Renews the leases. Any request that reaches Raft's leader does that, so this node just asks it who leads. */
   private renew(): void {
     this.resumed();
     const { leader } = this.raft;
-    if (this.locks.size > 0 && leader !== null) this.raft.askWho(leader, (since) => this.extendLeases(since));
+    if (this.heldLocks.size > 0 && leader !== null)
+      this.raft.askWhoLeads(leader, (askedAt) => this.extendLeases(askedAt));
     this.host.after(RENEW_EVERY_MS, () => this.renew());
   }
 
   /** Extends all leases. A lock that has expired stays lost. */
-  private extendLeases(since: Milliseconds): void {
+  private extendLeases(askedAt: Milliseconds): void {
     this.resumed();
-    this.leasesRunFrom = Math.max(this.leasesRunFrom, since);
+    this.leaseStartAt = Math.max(this.leaseStartAt, askedAt);
   }
 
   private lose(name: string, why: 'expired' | 'declared-dead'): void {
-    const { token } = this.locks.get(name)!;
+    const { token } = this.heldLocks.get(name)!;
     this.host.record('lost', { name, token, why });
-    this.locks.delete(name);
+    this.heldLocks.delete(name);
     this.leaveQueue(name, token);
   }
 
   /** Leaves a lock's queue, so that the next in line gets it. */
   private leaveQueue(name: string, token: number, onEnd = () => {}): void {
-    this.kv.patientTree.remove(queuePathOf(name, token), false, onEnd);
+    this.kv.retryingTree.remove(queueEntryPath(name, token), false, onEnd);
   }
 
   /** The node that has this token, according to this node's copy of the tree. */
-  private holder(name: string, token: number): NodeId | null {
-    const owner = this.kv.stateMachine.at(queuePathOf(name, token))?.owner ?? null;
-    return owner === null ? null : nodeOf(owner);
+  private holderOf(name: string, token: number): NodeId | null {
+    const owner = this.kv.stateMachine.entryAt(queueEntryPath(name, token))?.owner ?? null;
+    return owner === null ? null : nodeIdIn(owner);
   }
 
-  private held(name: string): HeldLock | null {
-    const lock = this.locks.get(name);
+  private unexpiredLock(name: string): HeldLock | null {
+    const lock = this.heldLocks.get(name);
     return lock && this.now < this.expiryOf(lock) ? lock : null;
   }
 
@@ -258,15 +270,16 @@ export class Lock implements Protocol<never> {
   }
 
   private expiryOf({ leaseMs }: HeldLock): Milliseconds {
-    return this.leasesRunFrom + leaseMs;
+    return this.leaseStartAt + leaseMs;
   }
 }
 
-const pathOf = (name: string) => `/locks/${name}`;
-const queuePathOf = (name: string, token: number) => numberedPath(`${pathOf(name)}/n-`, token - 1);
-const tokenOf = (place: string) => numberIn(place) + 1;
+const lockPath = (name: string) => `/locks/${name}`;
+const queueEntryPath = (name: string, token: number) => numberedPath(`${lockPath(name)}/n-`, token - 1);
+/** Entries are numbered from 0, and tokens from 1. */
+const tokenIn = (entryName: string) => entryNumberIn(entryName) + 1;
 
-export const lockOver = (kv: Kv, raft: ReconfigurableRaft): ProtocolDefinition<never, Lock> => ({
+export const lockProtocol = (kv: Kv, raft: ReconfigurableRaft): ProtocolDefinition<never, Lock> => ({
   name: 'lock',
   version: 3,
   lane: 'stream',

@@ -5,44 +5,44 @@ import { isJson, isWellFormed } from '../../node/wire/schema.ts';
 import {
   clientSchema,
   isPath,
-  MAX_NUMBERED,
+  MAX_ENTRY_NUMBER,
   MAX_VALUE_DEPTH,
   nodeIncarnationSchema,
   numberedPath,
-  numberIn,
+  entryNumberIn,
   pathSchema,
   replySchemaOf,
-  type Reply,
+  type StoreReply,
   type StoreCommand,
   type StoreOperation,
 } from './commands.ts';
 
 export const MAX_TREE_ENTRIES = 1_000;
 
-/** A configuration's first state contains the whole tree, and must fit into one message. */
+/** Raft sends a snapshot of the whole tree whenever its members change, and that must fit into one message. */
 export const MAX_TREE_BYTES = 512 * 1024;
 
 /** For how many clients the last reply is kept: enough for a class of thirty that has opened each tab eight times. */
 export const MAX_CLIENTS = 256;
 
 /**
- * No copy of a write arrives after this many later ones of its client. A number that is further behind counts as new,
- * so a leader that lies about a client's last number can't shut it out.
+ * How far behind a client's last sequence number a write still counts as a duplicate. No real duplicate is later than
+ * that. A lower number counts as new, so a leader that lies about a client's last number can't shut it out.
  */
 export const WRITE_WINDOW = 2 ** 20;
 
 /** Versions are only compared for equality, so after this one comes 1 again. */
 const MAX_VERSION = 2 ** 48;
 
-/** Like a znode of ZooKeeper. Snapshots call these `places`. */
+/** Like a znode of ZooKeeper. */
 interface TreeEntry {
   readonly value: Json;
   /** The node and incarnation that an ephemeral entry belongs to. Null for a lasting entry. */
   readonly owner: string | null;
   readonly leaseMs: Milliseconds;
-  /** Rises whenever the place changes, or what is directly under it. */
+  /** Changes whenever the entry's value does, or an entry directly under it is created or removed. */
   readonly version: number;
-  /** How many numbered places were created under it. */
+  /** How many numbered entries were created under it, which is also the number of the next one. */
   readonly numbers: number;
 }
 
@@ -53,69 +53,72 @@ export interface EntryView {
   readonly children: readonly string[];
 }
 
+/** A client's latest write, for deduplication: its sequence number, and the reply that a retry gets again. */
 interface LastReply {
   readonly number: number;
-  readonly reply: Reply;
+  readonly reply: StoreReply;
 }
 
 const upTo = (max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(max));
 const count = upTo(Number.MAX_SAFE_INTEGER);
 
-/** A hash covers the snapshot's text, so its fields are in the same order here and wherever a place is made. */
-const placeSchema = v.object({
-  // `guard` wraps a value in one more level.
+/** Raft hashes a snapshot's JSON, so these fields are in the same order here and wherever an entry is made. */
+const entrySchema = v.object({
+  // A fenced write wraps its value in one more level.
   value: v.custom<Json>((value) => isJson(value, MAX_VALUE_DEPTH + 1) && isWellFormed(value), 'not a place’s value'),
   owner: v.nullable(nodeIncarnationSchema),
   leaseMs: count,
   version: upTo(MAX_VERSION),
-  numbers: upTo(MAX_NUMBERED),
+  numbers: upTo(MAX_ENTRY_NUMBER),
 });
 
 /** A write is answered with a path, a token or nothing. */
-const answeredSchema = v.object({ number: count, reply: replySchemaOf(v.union([v.null(), pathSchema, count])) });
+const lastReplySchema = v.object({ number: count, reply: replySchemaOf(v.union([v.null(), pathSchema, count])) });
 
 /**
  * No sequence of commands takes a tree outside of this schema. So a tree can safely start from any snapshot that passes
  * it.
  */
 export const snapshotSchema = v.object({
+  /** All entries, each with its path. */
   places: v.pipe(
-    v.array(v.tuple([pathSchema, placeSchema])),
+    v.array(v.tuple([pathSchema, entrySchema])),
     v.maxLength(MAX_TREE_ENTRIES),
-    v.check((places) => bytesOf(places) <= MAX_TREE_BYTES, 'too many bytes'),
+    v.check((places) => totalBytes(places) <= MAX_TREE_BYTES, 'too many bytes'),
     v.check((places) => new Map(places).get('/')?.owner === null, 'no lasting root'),
   ),
-  clients: v.pipe(v.array(v.tuple([clientSchema, answeredSchema])), v.maxLength(MAX_CLIENTS)),
+  clients: v.pipe(v.array(v.tuple([clientSchema, lastReplySchema])), v.maxLength(MAX_CLIENTS)),
   changes: upTo(MAX_VERSION),
   digest: upTo(2 ** 32 - 1),
 });
-export type Snapshot = v.InferOutput<typeof snapshotSchema>;
+export type TreeSnapshot = v.InferOutput<typeof snapshotSchema>;
 
 const EMPTY_ENTRY: TreeEntry = { value: null, owner: null, leaseMs: 0, version: 0, numbers: 0 };
-const EMPTY: Snapshot = { places: [['/', EMPTY_ENTRY]], clients: [], changes: 0, digest: 0 };
-const DONE: Reply = { ok: true, value: null };
+const EMPTY: TreeSnapshot = { places: [['/', EMPTY_ENTRY]], clients: [], changes: 0, digest: 0 };
+const DONE: StoreReply = { ok: true, value: null };
 
-/** The state machine: a tree of small values, as in ZooKeeper. */
+/** The state machine that Raft replicates: a tree of small values, as in ZooKeeper. Every node has a copy. */
 export class Tree {
   /** Called after every change with its path, or with null if everything may have changed. */
   readonly listeners: ((path: string | null) => void)[] = [];
-  /** Equal histories have equal digests. */
+  /** A running hash of all writes. Copies that have applied the same ones have the same digest. */
   digest = 0;
-  private places = new Map<string, TreeEntry>(EMPTY.places);
+  private entries = new Map<string, TreeEntry>(EMPTY.places);
+  /** By client, the least recently used first. */
   private clients = new Map<string, LastReply>();
   /** Counts all changes. It's the version of the entry that changed last. */
-  private changes = 0;
+  private changeCount = 0;
   private bytes = 0;
 
   /** Executes each command once, however often it's in the log. */
-  apply({ client, number, operation }: StoreCommand): Reply {
-    // A read changes nothing, and its client no longer waits for an earlier answer.
+  apply({ client, number, operation }: StoreCommand): StoreReply {
+    // A `look` is a read. It changes nothing, so it needs no deduplication.
     if (operation.kind === 'look') return { ok: true, value: this.look(operation.path) as unknown as Json };
-    const before = this.replyTo({ client, number, operation });
-    if (before !== null) return before;
+    const earlierReply = this.replyTo({ client, number, operation });
+    if (earlierReply !== null) return earlierReply;
     const reply = this.execute(operation);
-    this.digest = digestOf([this.digest, operation as Json, reply as Json]);
-    // Only the leader asks for this, and it never retries.
+    this.digest = checksumOf([this.digest, operation as Json, reply as Json]);
+    // Only the leader proposes an expiry, and it never retries, so the reply needn't be kept.
     if (operation.kind === 'expire') return reply;
     this.clients.delete(client);
     this.clients.set(client, { number, reply });
@@ -124,146 +127,154 @@ export class Tree {
   }
 
   /** The reply for a write that has been executed already. Null for any other command. */
-  replyTo({ client, number, operation }: StoreCommand): Reply | null {
-    const newest = operation.kind === 'look' || operation.kind === 'expire' ? undefined : this.clients.get(client);
-    if (newest === undefined || number > newest.number || number <= newest.number - WRITE_WINDOW) return null;
-    return number === newest.number ? newest.reply : refuse('superseded');
+  replyTo({ client, number, operation }: StoreCommand): StoreReply | null {
+    const lastWrite = operation.kind === 'look' || operation.kind === 'expire' ? undefined : this.clients.get(client);
+    if (lastWrite === undefined || number > lastWrite.number || number <= lastWrite.number - WRITE_WINDOW) return null;
+    return number === lastWrite.number ? lastWrite.reply : refuse('superseded');
   }
 
-  snapshot(): Snapshot {
-    const { places, clients, changes, digest } = this;
-    return { places: [...places], clients: [...clients], changes, digest } as Snapshot;
+  snapshot(): TreeSnapshot {
+    const { entries, clients, changeCount, digest } = this;
+    return { places: [...entries], clients: [...clients], changes: changeCount, digest } as TreeSnapshot;
   }
 
   /** @param snapshot null for an empty tree */
-  restore(snapshot: Snapshot | null): void {
+  restore(snapshot: TreeSnapshot | null): void {
     const { places, clients, changes, digest } = snapshot ?? EMPTY;
-    this.places = new Map(places);
+    this.entries = new Map(places);
     this.clients = new Map(clients);
-    this.changes = changes;
+    this.changeCount = changes;
     this.digest = digest;
-    this.bytes = bytesOf([...this.places]);
+    this.bytes = totalBytes([...this.entries]);
     for (const listener of this.listeners) listener(null);
   }
 
   get(path: string): Json {
-    return this.places.get(path)?.value ?? null;
+    return this.entries.get(path)?.value ?? null;
   }
 
   look(path: string): EntryView | null {
-    const place = this.places.get(path);
-    return place === undefined ? null : { value: place.value, version: place.version, children: this.childrenOf(path) };
+    const entry = this.entries.get(path);
+    return entry === undefined ? null : { value: entry.value, version: entry.version, children: this.childrenOf(path) };
   }
 
-  at(path: string): TreeEntry | undefined {
-    return this.places.get(path);
+  entryAt(path: string): TreeEntry | undefined {
+    return this.entries.get(path);
   }
 
   /** The owners of ephemeral entries, each with its shortest lease. */
-  owners(): ReadonlyMap<string, Milliseconds> {
+  leasesByOwner(): ReadonlyMap<string, Milliseconds> {
     const owners = new Map<string, Milliseconds>();
-    for (const { owner, leaseMs } of this.places.values())
+    for (const { owner, leaseMs } of this.entries.values())
       if (owner !== null) owners.set(owner, Math.min(leaseMs, owners.get(owner) ?? Infinity));
     return owners;
   }
 
   /** The names of the entries directly under this path, sorted. */
   childrenOf(path: string): string[] {
-    const start = path === '/' ? path : `${path}/`;
-    const below = [...this.places.keys()].filter((each) => each.startsWith(start));
-    const names = below.map((each) => each.slice(start.length));
+    const prefix = path === '/' ? path : `${path}/`;
+    const descendants = [...this.entries.keys()].filter((each) => each.startsWith(prefix));
+    const names = descendants.map((each) => each.slice(prefix.length));
     return names.filter((name) => name !== '' && !name.includes('/')).sort();
   }
 
-  private execute(operation: Exclude<StoreOperation, { kind: 'look' }>): Reply {
+  private execute(operation: Exclude<StoreOperation, { kind: 'look' }>): StoreReply {
     switch (operation.kind) {
       case 'create':
         return this.create(operation);
       case 'set':
-        return this.places.has(operation.path) ? this.set(operation.path, operation.value) : refuse('no-place');
+        return this.entries.has(operation.path) ? this.set(operation.path, operation.value) : refuse('no-place');
       case 'put': {
         const { path, value, from } = operation;
-        if (from !== undefined && !isSame(this.get(path), from)) return refuse('no-match');
+        if (from !== undefined && !isEqualJson(this.get(path), from)) return refuse('no-match');
         if (value !== null) return this.set(path, value);
         if (path === '/') return refuse('no-place');
         this.remove(path);
         return DONE;
       }
       case 'remove':
-        if (operation.path === '/' || !this.places.has(operation.path)) return refuse('no-place');
+        if (operation.path === '/' || !this.entries.has(operation.path)) return refuse('no-place');
         if (!operation.deep && this.childrenOf(operation.path).length > 0) return refuse('not-empty');
         this.remove(operation.path);
         return DONE;
       case 'expire': {
-        for (const [path, { owner, leaseMs }] of [...this.places])
+        for (const [path, { owner, leaseMs }] of [...this.entries])
           if (owner === operation.owner && leaseMs <= operation.silentMs) this.remove(path);
         return DONE;
       }
       case 'guard':
-        return this.guard(operation);
+        return this.fencedWrite(operation);
     }
   }
 
-  /** A token is stale once somebody with a higher number has been first in the queue. */
-  private guard({ path, token, value }: StoreOperation & { kind: 'guard' }): Reply {
-    const place = this.places.get(path);
+  /**
+   * A fenced write to the lock at `path`, whose children are its queue. A token is stale once a higher one has been
+   * first in that queue, and then `value` stays. `unchecked` takes every write, to show what would happen without
+   * fencing. The reply is the newest token.
+   */
+  private fencedWrite({ path, token, value }: StoreOperation & { kind: 'guard' }): StoreReply {
+    const entry = this.entries.get(path);
     const [first] = this.childrenOf(path);
-    const newest = first === undefined ? (place?.numbers ?? 0) : numberIn(first) + 1;
-    // `newest` is NaN if the first name isn't numbered.
-    if (place === undefined || !(token >= 1 && token <= newest && Number.isSafeInteger(newest)))
+    const newestToken = first === undefined ? (entry?.numbers ?? 0) : entryNumberIn(first) + 1;
+    // `newestToken` is NaN if the first name isn't numbered.
+    if (entry === undefined || !(token >= 1 && token <= newestToken && Number.isSafeInteger(newestToken)))
       return refuse('no-place');
-    const before = place.value as { readonly value?: Json } | null;
-    const guarded = token === newest ? value : (before?.value ?? null);
+    const before = entry.value as { readonly value?: Json } | null;
+    const guarded = token === newestToken ? value : (before?.value ?? null);
     const reply = this.set(path, { value: guarded, unchecked: value });
-    return reply.ok ? { ok: true, value: newest } : reply;
+    return reply.ok ? { ok: true, value: newestToken } : reply;
   }
 
-  private create(operation: StoreOperation & { kind: 'create' }): Reply {
+  private create(operation: StoreOperation & { kind: 'create' }): StoreReply {
     const { value, owner, leaseMs, numbered } = operation;
-    const above = parentOf(operation.path);
-    const parent = this.places.get(above);
-    // There is nothing under an ephemeral place, since it would lose its parent.
+    const parentPath = parentOf(operation.path);
+    const parent = this.entries.get(parentPath);
+    // An ephemeral entry can't have children, since they would lose their parent.
     if (parent === undefined || parent.owner !== null) return refuse('no-place');
-    if (numbered && parent.numbers === MAX_NUMBERED) return refuse('full');
+    if (numbered && parent.numbers === MAX_ENTRY_NUMBER) return refuse('full');
     const path = numbered ? numberedPath(operation.path, parent.numbers) : operation.path;
     if (!isPath(path)) return refuse('bad-path');
-    if (this.places.has(path)) return refuse('exists');
+    if (this.entries.has(path)) return refuse('exists');
     const reply = this.set(path, value, { ...EMPTY_ENTRY, owner, leaseMs });
     if (!reply.ok) return reply;
-    this.places.set(above, { ...parent, version: this.changes, numbers: parent.numbers + (numbered ? 1 : 0) });
-    this.notify(above);
+    this.entries.set(parentPath, {
+      ...parent,
+      version: this.changeCount,
+      numbers: parent.numbers + (numbered ? 1 : 0),
+    });
+    this.notify(parentPath);
     return { ok: true, value: path };
   }
 
-  private set(path: string, value: Json, place = this.places.get(path) ?? EMPTY_ENTRY): Reply {
-    const before = this.places.get(path);
-    const growth = sizeOf(path, value) - (before ? sizeOf(path, before.value) : 0);
+  private set(path: string, value: Json, entry = this.entries.get(path) ?? EMPTY_ENTRY): StoreReply {
+    const before = this.entries.get(path);
+    const growth = entryBytes(path, value) - (before ? entryBytes(path, before.value) : 0);
     if (growth > 0 && this.bytes + growth > MAX_TREE_BYTES) return refuse('full');
-    if (before === undefined && this.places.size >= MAX_TREE_ENTRIES) return refuse('full');
+    if (before === undefined && this.entries.size >= MAX_TREE_ENTRIES) return refuse('full');
     this.bytes += growth;
-    this.places.set(path, { ...place, value, version: this.nextVersion() });
+    this.entries.set(path, { ...entry, value, version: this.nextVersion() });
     this.notify(path);
     return DONE;
   }
 
   private remove(path: string): void {
-    const gone = [...this.places].filter(([at]) => at === path || at.startsWith(`${path}/`));
-    if (gone.length === 0) return;
+    const removed = [...this.entries].filter(([entryPath]) => entryPath === path || entryPath.startsWith(`${path}/`));
+    if (removed.length === 0) return;
     this.nextVersion();
-    for (const [at, { value }] of gone) {
-      this.bytes -= sizeOf(at, value);
-      this.places.delete(at);
-      this.notify(at);
+    for (const [entryPath, { value }] of removed) {
+      this.bytes -= entryBytes(entryPath, value);
+      this.entries.delete(entryPath);
+      this.notify(entryPath);
     }
-    const above = parentOf(path);
-    const parent = this.places.get(above);
-    if (parent !== undefined) this.places.set(above, { ...parent, version: this.changes });
-    this.notify(above);
+    const parentPath = parentOf(path);
+    const parent = this.entries.get(parentPath);
+    if (parent !== undefined) this.entries.set(parentPath, { ...parent, version: this.changeCount });
+    this.notify(parentPath);
   }
 
   private nextVersion(): number {
-    this.changes = (this.changes % MAX_VERSION) + 1;
-    return this.changes;
+    this.changeCount = (this.changeCount % MAX_VERSION) + 1;
+    return this.changeCount;
   }
 
   private notify(path: string): void {
@@ -271,19 +282,21 @@ export class Tree {
   }
 }
 
-const refuse = (reason: (Reply & { ok: false })['reason']): Reply => ({ ok: false, reason });
+const refuse = (reason: (StoreReply & { ok: false })['reason']): StoreReply => ({ ok: false, reason });
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
-const sizeOf = (path: string, value: Json): number => encodedBytes([path, value]);
+const entryBytes = (path: string, value: Json): number => encodedBytes([path, value]);
 
-function bytesOf(places: readonly (readonly [string, Pick<TreeEntry, 'value'>])[]): number {
-  return places.reduce((sum, [path, { value }]) => sum + sizeOf(path, value), 0);
+function totalBytes(places: readonly (readonly [string, Pick<TreeEntry, 'value'>])[]): number {
+  return places.reduce((sum, [path, { value }]) => sum + entryBytes(path, value), 0);
 }
 
-export const digestOf = (content: Json): number => crc32(encodeBody(content));
+export const checksumOf = (content: Json): number => crc32(encodeBody(content));
 
-function isSame(a: Json, b: Json): boolean {
+function isEqualJson(a: Json, b: Json): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
   const [left, right] = [Object.entries(a), new Map(Object.entries(b))];
-  const isEqual = left.length === right.size && Array.isArray(a) === Array.isArray(b);
-  return isEqual && left.every(([key, item]) => right.has(key) && isSame(item as Json, right.get(key) as Json));
+  const hasSameShape = left.length === right.size && Array.isArray(a) === Array.isArray(b);
+  return (
+    hasSameShape && left.every(([key, item]) => right.has(key) && isEqualJson(item as Json, right.get(key) as Json))
+  );
 }

@@ -3,11 +3,11 @@ import {
   ASSUMED_DRIFT_PPM,
   type Drift,
   DriftMeter,
-  type Estimate,
-  measure,
+  type OffsetEstimate,
+  measureOffset,
   MS_A_DAY_PER_PPM,
   PARTS_PER_MILLION,
-  type Sample,
+  type OffsetSample,
   SyncFilter,
   WINDOW_SAMPLES,
 } from '../../node/clocks/clock-sync.ts';
@@ -15,9 +15,12 @@ import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
-/** Measures the offset and drift of each neighbour's clocks, as NTP does. It never sets a clock. */
+/**
+ * Measures the offset and drift of each neighbour's wall clock and monotonic clock, as NTP does: a node asks, and the
+ * neighbour answers with its clock readings. It never sets a clock. The formulas are in `clock-sync.ts`.
+ */
 
-/** The range of JavaScript's dates: sums of such times stay finite. */
+/** The range of JavaScript's dates. A reported time must be within it, so that sums of such times stay finite. */
 export const MAX_TIME_MS = 8.64e15;
 
 const time = v.pipe(v.number(), v.minValue(-MAX_TIME_MS), v.maxValue(MAX_TIME_MS));
@@ -31,7 +34,7 @@ const timeSyncSchema = v.variant('type', [
   v.object({ type: v.literal('ask'), number }),
   /** The sender's wall clock was set, so earlier measurements of it are void. */
   v.object({ type: v.literal('set') }),
-  v.object({ type: v.literal('answer'), number, monotonic: readings, wall: readings }),
+  v.object({ type: v.literal('answer'), number, monotonic: readings, wallClock: readings }),
 ]);
 type TimeSyncMessage = v.InferOutput<typeof timeSyncSchema>;
 type TimeSyncAnswer = Extract<TimeSyncMessage, { readonly type: 'answer' }>;
@@ -39,31 +42,29 @@ type TimeSyncAnswer = Extract<TimeSyncMessage, { readonly type: 'answer' }>;
 /** The time between questions while a neighbour's clocks aren't known yet. */
 export const PERIOD_MS: Milliseconds = 1_000;
 
-/**
- * The limit for all neighbours together. While a class joins, each tab of a crowded machine is busy with new links, and
- * messages between tabs aren't cheap.
- */
+/** The most questions a second, to all neighbours together. While a class joins, its tabs are busy with new links. */
 export const MAX_ASKS_PER_SECOND = 2;
 
-/** A neighbour counts as known after this many answers, although its filter only fills up later. */
+/** A neighbour's clocks count as known after this many answers, which is half of the clock filter's window. */
 const KNOWN_AFTER_ANSWERS = WINDOW_SAMPLES / 2;
 
 /**
  * Once a node knows all its neighbours' clocks, it only asks one of them this often, whatever the size of the class.
  */
-export const KNOWN_EVERY_MS: Milliseconds = 4_000;
+export const STEADY_PERIOD_MS: Milliseconds = 4_000;
 
+/** Waits are longer by up to this share, so that nodes don't fall into step. */
 const JITTER = 0.1;
 
 export class TimeSync implements Protocol<TimeSyncMessage> {
-  /** How many times longer than usual it waits between questions. */
+  /** How many times longer than usual this node waits between questions, because the class is large. */
   slowdown: () => number = () => 1;
   private readonly host: Host<TimeSyncMessage>;
   private readonly peers = new Map<NodeId, PeerClocks>();
   /** This node's own wall clock, compared with its monotonic clock. There's no delay, so there's no error. */
-  private readonly ownWall = new ComparedClock();
-  private questions = 0;
-  private cancelAsking: Cancel = () => {};
+  private readonly ownWallClock = new ComparedClock();
+  private questionCount = 0;
+  private cancelAskTimer: Cancel = () => {};
 
   constructor(host: Host<TimeSyncMessage>) {
     this.host = host;
@@ -76,46 +77,52 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   receive(from: NodeId, message: TimeSyncMessage): void {
     const { host } = this;
     const monotonic = host.monotonic();
-    const wall = host.wallClock();
+    const wallClockMs = host.wallClock();
     if (message.type === 'answer') return this.learn(from, message, monotonic);
     if (message.type === 'set') return this.peers.get(from)?.restartCount();
     host.send(from, {
       type: 'answer',
       number: message.number,
       monotonic: { received: monotonic, answered: host.monotonic() },
-      wall: { received: wall, answered: host.wallClock() },
+      wallClock: { received: wallClockMs, answered: host.wallClock() },
     });
   }
 
   neighbourUp(id: NodeId): void {
-    const wasQuiet = [...this.peers.keys()].every((known) => this.knows(known));
+    const wereAllKnown = [...this.peers.keys()].every((peerId) => this.hasEnoughSamples(peerId));
     this.peers.set(id, new PeerClocks());
-    if (!wasQuiet) return;
-    this.cancelAsking();
+    if (!wereAllKnown) return;
+    this.cancelAskTimer();
     this.askNextSoon();
   }
 
+  /** Forgets the peer's measurements, because it may restart with other clocks. */
   neighbourDown(id: NodeId): void {
     this.peers.delete(id);
   }
 
   /**
-   * Peers' clocks are measured by this node's monotonic clock, and only here compared with its wall clock. So if that
-   * one is set, no sample is spoilt. Undefined before the peer's first answer.
+   * The estimates of a peer's two clocks. Undefined before its first answer. Both are measured by this node's monotonic
+   * clock, and only here compared with its wall clock. So setting this node's wall clock spoils no sample.
    */
   view(id: NodeId) {
     const peer = this.peers.get(id);
     const now = this.host.monotonic();
-    const wall = peer?.wall.filter.best(now);
+    const wallClock = peer?.wallClock.filter.best(now);
     const monotonic = peer?.monotonic.filter.best(now);
-    if (!peer || !wall || !monotonic) return undefined;
-    const offset = wall.offset - (this.host.wallClock() - now);
-    const ownDrift = this.ownWall.meter.drift();
+    if (!peer || !wallClock || !monotonic) return undefined;
+    const offset = wallClock.offset - (this.host.wallClock() - now);
+    const ownDrift = this.ownWallClock.meter.drift();
     return {
       id,
-      delayMs: wall.delay,
-      samples: peer.wall.filter.size,
-      wall: viewClock(peer.wall, { ...wall, offset }, ownDrift && peer.wall.meter.drift(), ownDrift?.ppm),
+      delayMs: wallClock.delay,
+      samples: peer.wallClock.filter.size,
+      wallClock: viewClock(
+        peer.wallClock,
+        { ...wallClock, offset },
+        ownDrift && peer.wallClock.meter.drift(),
+        ownDrift?.ppm,
+      ),
       monotonic: viewClock(peer.monotonic, monotonic, peer.monotonic.meter.drift()),
     };
   }
@@ -126,105 +133,109 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
 
   private askNextSoon(): void {
     const { host } = this;
-    const unknown = [...this.peers.keys()].filter((id) => !this.knows(id)).length;
-    const gap = unknown === 0 ? KNOWN_EVERY_MS : PERIOD_MS / Math.min(unknown, MAX_ASKS_PER_SECOND);
-    this.cancelAsking = host.after(gap * this.slowdown() * (1 + JITTER * host.random()), () => {
-      this.compareOwn();
+    const unknownCount = [...this.peers.keys()].filter((id) => !this.hasEnoughSamples(id)).length;
+    const gapMs = unknownCount === 0 ? STEADY_PERIOD_MS : PERIOD_MS / Math.min(unknownCount, MAX_ASKS_PER_SECOND);
+    this.cancelAskTimer = host.after(gapMs * this.slowdown() * (1 + JITTER * host.random()), () => {
+      this.checkOwnWallClock();
       this.askNext();
       this.askNextSoon();
     });
   }
 
-  private compareOwn(): void {
+  /** Samples this node's own wall clock. If it has jumped, the neighbours are told to measure it again. */
+  private checkOwnWallClock(): void {
     const at = this.host.monotonic();
-    const jump = this.ownWall.add({ at, offset: this.host.wallClock() - at, delay: 0, error: 0 });
-    if (jump === null) return;
+    const jumpMs = this.ownWallClock.add({ at, offset: this.host.wallClock() - at, delay: 0, error: 0 });
+    if (jumpMs === null) return;
     for (const id of this.host.neighbours()) this.host.send(id, { type: 'set' });
   }
 
-  private knows(id: NodeId): boolean {
-    return this.peers.get(id)!.answers >= KNOWN_AFTER_ANSWERS;
+  private hasEnoughSamples(id: NodeId): boolean {
+    return this.peers.get(id)!.answerCount >= KNOWN_AFTER_ANSWERS;
   }
 
   /** Neighbours with too few samples come first, and among them the one that has waited longest. */
   private askNext(): void {
     const now = this.host.monotonic();
-    const waiting = [...this.peers].filter(([, peer]) => peer.mayAsk(now));
-    const unknown = waiting.filter(([id]) => !this.knows(id));
-    const [first, ...others] = unknown.length > 0 ? unknown : waiting;
+    const askable = [...this.peers].filter(([, peer]) => peer.mayAsk(now));
+    const unknown = askable.filter(([id]) => !this.hasEnoughSamples(id));
+    const [first, ...others] = unknown.length > 0 ? unknown : askable;
     if (first === undefined) return;
     const [id, peer] = others.reduce((a, b) => (b[1].askedAt < a[1].askedAt ? b : a), first);
-    this.questions += 1;
-    peer.ask(this.questions, now);
-    this.host.send(id, { type: 'ask', number: this.questions });
+    this.questionCount += 1;
+    peer.ask(this.questionCount, now);
+    this.host.send(id, { type: 'ask', number: this.questionCount });
   }
 
-  private learn(from: NodeId, answer: TimeSyncAnswer, heard: Milliseconds): void {
+  private learn(from: NodeId, answer: TimeSyncAnswer, receivedAt: Milliseconds): void {
     const peer = this.peers.get(from);
-    const jumps = peer?.answered(answer, heard) ?? null;
+    const jumps = peer?.addAnswer(answer, receivedAt) ?? null;
     if (peer === undefined || jumps === null) return;
     for (const [clock, byMs] of Object.entries(jumps)) {
       if (byMs !== null) this.host.record('jump', { peer: from, clock, byMs });
     }
-    const { wall, delayMs } = this.view(from)!;
-    const { offsetMs, errorMs } = wall;
+    const { wallClock, delayMs } = this.view(from)!;
+    const { offsetMs, errorMs } = wallClock;
     this.host.record('offset', { peer: from, offsetMs, errorMs, delayMs });
   }
 }
 
 export const timeSync: ProtocolDefinition<TimeSyncMessage, TimeSync> = {
   name: 'timesync',
-  version: 2,
+  version: 3,
   schema: timeSyncSchema,
   lane: 'datagram',
   create: (host) => new TimeSync(host),
 };
 
-/** Longer than any delay of a lesson; a question that was lost blocks the next one for this long. */
+/** How long a node waits for an answer. A question that was lost blocks the next one to that peer for this long. */
 export const ANSWER_TIMEOUT_MS: Milliseconds = 3_000;
 
+/** The measurements of one peer's clocks, and the open question to it. */
 class PeerClocks {
-  readonly wall = new ComparedClock();
+  readonly wallClock = new ComparedClock();
   readonly monotonic = new ComparedClock();
   /** Answers since one of its clocks was last set. */
-  answers = 0;
+  answerCount = 0;
   askedAt: Milliseconds = -Infinity;
-  private open: { readonly number: number; readonly asked: Milliseconds } | null = null;
+  private openQuestion: { readonly number: number; readonly asked: Milliseconds } | null = null;
 
   /** False while a question is open and hasn't timed out, because on a slow link its answer may still come. */
   mayAsk(now: Milliseconds): boolean {
-    return this.open === null || now - this.open.asked >= ANSWER_TIMEOUT_MS;
+    return this.openQuestion === null || now - this.openQuestion.asked >= ANSWER_TIMEOUT_MS;
   }
 
   ask(number: number, now: Milliseconds): void {
-    this.open = { number, asked: now };
+    this.openQuestion = { number, asked: now };
     this.askedAt = now;
   }
 
   restartCount(): void {
-    this.answers = 0;
+    this.answerCount = 0;
   }
 
   /**
    * @returns how far each of its clocks has jumped since the last answer, or null for one that hasn't. Null as a whole
    * if this answers no open question, or contains impossible times.
    */
-  answered({ number, wall, monotonic }: TimeSyncAnswer, heard: Milliseconds) {
-    if (this.open?.number !== number) return null;
-    const { asked } = this.open;
-    this.open = null;
-    const ofWall = measure({ asked, ...wall, heard }, ASSUMED_DRIFT_PPM);
-    const ofMonotonic = measure({ asked, ...monotonic, heard }, ASSUMED_DRIFT_PPM);
-    if (ofWall === null || ofMonotonic === null) return null;
-    const jumps = { wall: this.wall.add(ofWall), monotonic: this.monotonic.add(ofMonotonic) };
+  addAnswer({ number, wallClock, monotonic }: TimeSyncAnswer, receivedAt: Milliseconds) {
+    if (this.openQuestion?.number !== number) return null;
+    const { asked } = this.openQuestion;
+    this.openQuestion = null;
+    const ofWallClock = measureOffset({ asked, ...wallClock, heard: receivedAt }, ASSUMED_DRIFT_PPM);
+    const ofMonotonic = measureOffset({ asked, ...monotonic, heard: receivedAt }, ASSUMED_DRIFT_PPM);
+    if (ofWallClock === null || ofMonotonic === null) return null;
+    // The keys name the clocks in the trace, where people read them.
+    const jumps = { wall: this.wallClock.add(ofWallClock), monotonic: this.monotonic.add(ofMonotonic) };
     const isSteady = jumps.wall === null && jumps.monotonic === null;
-    this.answers = isSteady ? this.answers + 1 : 1;
+    this.answerCount = isSteady ? this.answerCount + 1 : 1;
     return jumps;
   }
 }
 
 /**
- * A clock that changes faster was set. With one question a second and no delay, this detects jumps of 10 ms and more.
+ * If a clock seems to drift faster than this, somebody has set it. With one question a second and no delay, this
+ * detects jumps of 10 ms and more.
  */
 export const MAX_CREDIBLE_DRIFT_PPM = 10_000;
 
@@ -233,30 +244,31 @@ class ComparedClock {
   readonly filter = new SyncFilter(ASSUMED_DRIFT_PPM);
   readonly meter = new DriftMeter();
 
-  /** By how much the clock jumped since the sample before this one, or null if it did not. */
-  add(sample: Sample): Milliseconds | null {
-    const jump = this.jumpTo(sample);
-    if (jump !== null) {
+  /** Adds a sample. Returns by how much the clock has jumped since the one before, or null if it hasn't. */
+  add(sample: OffsetSample): Milliseconds | null {
+    const jumpMs = this.detectJump(sample);
+    if (jumpMs !== null) {
       this.filter.clear();
       this.meter.clear();
     }
     this.filter.add(sample);
     this.meter.add(sample);
-    return jump;
+    return jumpMs;
   }
 
   /** False once a clock is known to drift more than `ASSUMED_DRIFT_PPM`. The error bounds may then be wrong. */
   get asAssumed(): boolean {
     const drift = this.meter.drift();
+    // The drift is relative, and each of the two clocks may be off by the assumed amount.
     return drift === null || Math.abs(drift.ppm) - drift.errorPpm <= 2 * ASSUMED_DRIFT_PPM;
   }
 
-  private jumpTo({ at, offset, error }: Sample): Milliseconds | null {
-    const before = this.filter.newest;
-    if (before === undefined) return null;
-    const change = offset - before.offset;
-    const drifted = (at - before.at) * MAX_CREDIBLE_DRIFT_PPM * PARTS_PER_MILLION;
-    return Math.abs(change) > error + before.error + drifted ? change : null;
+  private detectJump({ at, offset, error }: OffsetSample): Milliseconds | null {
+    const previous = this.filter.newest;
+    if (previous === undefined) return null;
+    const change = offset - previous.offset;
+    const maxDriftMs = (at - previous.at) * MAX_CREDIBLE_DRIFT_PPM * PARTS_PER_MILLION;
+    return Math.abs(change) > error + previous.error + maxDriftMs ? change : null;
   }
 }
 
@@ -265,9 +277,9 @@ export type ClockView = ReturnType<typeof viewClock>;
 /**
  * Compares one clock of a peer with the same clock of this node.
  *
- * @param ownPpm how much faster this node's own clock runs
+ * @param ownPpm how much faster that clock of this node runs than its monotonic clock, in parts per million
  */
-function viewClock({ asAssumed }: ComparedClock, { offset, error }: Estimate, drift: Drift | null, ownPpm = 0) {
+function viewClock({ asAssumed }: ComparedClock, { offset, error }: OffsetEstimate, drift: Drift | null, ownPpm = 0) {
   const driftPpm = drift && drift.ppm - ownPpm;
   return {
     /** How far the peer's clock is ahead. */

@@ -1,4 +1,4 @@
-/** Short, easy to tell apart when called across a room, and known from schoolbooks in many languages. */
+/** The default names of nodes. They're short, easy to tell apart when called across a room, and widely known. */
 export const ANIMALS = `
   Otter Heron Lynx Mole Wren Newt Ibex Tern Badger Crane Dingo Eagle Falcon Gecko Hare Iguana
   Jackal Koala Lemur Marten Ocelot Panda Quail Raven Seal Tapir Urchin Viper Walrus Yak Zebra
@@ -9,5 +9,5 @@ export const ANIMALS = `
   .trim()
   .split(/\s+/);
 
-/** Whether this is one of the names that tabs are given. */
+/** Whether this is a default name, with or without a number: ‘Otter’ or ‘Otter 2’. */
 export const isAnimal = (name: string): boolean => ANIMALS.includes(name.replace(/ \d+$/, ''));

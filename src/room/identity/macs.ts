@@ -11,14 +11,17 @@ import type { TicketSigner } from './tickets.ts';
 /** A MAC is shorter than a signature, so a proof's length shows which of the two it is. */
 const MAC_BYTES = 32;
 
-/** Enough for all nodes of a lecture, and for some that have left. */
+/** Enough for all nodes of the largest class, and for some that have left. */
 const MAX_SHARED_KEYS = 256;
 
 const KEY_PURPOSE = utf8ToBytes('netsplit mac');
 
 /**
  * Message authentication codes (MACs) between two nodes, as in PBFT. Both derive the same key from their own secret key
- * and the other's public key, with X25519 and HKDF. Only the store needs this, so tabs load it with the store.
+ * and the other's public key, with X25519 and HKDF. Only the replicated store needs this, so tabs load it with the
+ * store.
+ *
+ * A proof is the sender's ticket (its public key, certified by the server), followed by a MAC or a signature.
  */
 export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
   readonly #self: NodeId;
@@ -33,7 +36,9 @@ export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
     this.#signer = signer;
   }
 
-  /** Until this node has seen the other's public key, it has to sign. */
+  /**
+   * Returns a proof for one receiver. It has a signature instead of a MAC until this node has seen the receiver's key.
+   */
   authenticate(to: NodeId, text: string): Uint8Array {
     const key = this.#sharedKeys.get(to);
     if (key === undefined) return this.#signer.sign(addressed(to, text));
@@ -41,17 +46,17 @@ export class Macs implements Pick<Signer, 'authenticate' | 'hasAuthenticated'> {
   }
 
   hasAuthenticated(id: NodeId, text: string, proof: Uint8Array): boolean {
-    const opened = this.#signer.open(id, proof);
-    if (opened === null) return false;
-    const key = this.#sharedKeys.get(id) ?? this.#agreeWith(id, opened.publicKey);
+    const ticket = this.#signer.splitTicket(id, proof);
+    if (ticket === null) return false;
+    const key = this.#sharedKeys.get(id) ?? this.#deriveKey(id, ticket.publicKey);
     if (key === null) return false;
-    const said = addressed(this.#self, text);
-    if (opened.rest.length !== MAC_BYTES) return this.#signer.hasSigned(id, said, proof);
-    return equalBytes(macOf(key, said), opened.rest);
+    const addressedText = addressed(this.#self, text);
+    if (ticket.rest.length !== MAC_BYTES) return this.#signer.hasSigned(id, addressedText, proof);
+    return equalBytes(macOf(key, addressedText), ticket.rest);
   }
 
-  /** Null if the library refuses that public key. */
-  #agreeWith(id: NodeId, publicKey: Uint8Array): Uint8Array | null {
+  /** Derives and caches the key that this node shares with another. Null if the public key is invalid. */
+  #deriveKey(id: NodeId, publicKey: Uint8Array): Uint8Array | null {
     let secret: Uint8Array;
     try {
       secret = x25519.getSharedSecret(this.#secretKey, ed25519.utils.toMontgomery(publicKey));

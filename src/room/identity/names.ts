@@ -1,12 +1,13 @@
-import { withFewMarks } from '../../node/trace/marks.ts';
+import { withFewMarks } from '../../node/trace/combining-marks.ts';
 import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
 
 /**
- * The names of nodes. People must be able to tell them apart, in any script, and only the teacher may be called that.
+ * Which names a node may have. People must be able to tell names apart, in any script, and no student may be called
+ * ‘teacher’.
  */
 
 /** The name for somebody whose own name isn't allowed. */
-const FALLBACK = 'Student';
+const FALLBACK_NAME = 'Student';
 
 /** Characters that are drawn as nothing. Some of them count as letters. */
 const INVISIBLE = /\p{Default_Ignorable_Code_Point}/gu;
@@ -22,17 +23,17 @@ const LOOK_ALIKES = [
   ['r', /г/g],
 ] as const;
 
-/** Removes what joins emoji, changes the direction of the text or piles up on a letter, because no name can have it. */
+/** Removes what no name may have: control and format characters, and combining marks that pile up on one letter. */
 export function cleanName(typed: string): string {
   return withFewMarks(typed.replace(CONTROLS, '')).trim();
 }
 
 /** @returns why a node can't have this name among these others, or null */
 export function problemWithName(name: string, others: Iterable<string>): 'bad-name' | 'name-taken' | null {
-  if (!/[\p{L}\p{N}]/u.test(name.replace(INVISIBLE, '')) || claimsToTeach(name)) return 'bad-name';
+  if (!/[\p{L}\p{N}]/u.test(name.replace(INVISIBLE, '')) || looksLikeTeacher(name)) return 'bad-name';
   if (withFewMarks(name) !== name) return 'bad-name';
-  const own = comparable(name);
-  for (const other of others) if (comparable(other) === own) return 'name-taken';
+  const key = comparisonKeyOf(name);
+  for (const other of others) if (comparisonKeyOf(other) === key) return 'name-taken';
   return null;
 }
 
@@ -40,32 +41,34 @@ export function problemWithName(name: string, others: Iterable<string>): 'bad-na
 export function freeName(wanted: string, others: readonly string[]): string {
   const problem = problemWithName(wanted, others);
   if (problem === null) return wanted;
-  if (problem === 'bad-name') return freeName(FALLBACK, others);
+  if (problem === 'bad-name') return freeName(FALLBACK_NAME, others);
   // Shortening a name to fit its number can turn it into ‘teacher’, which isn't allowed.
-  return withNumber(wanted, others) ?? withNumber(FALLBACK, others)!;
+  return withNumber(wanted, others) ?? withNumber(FALLBACK_NAME, others)!;
 }
 
 /**
- * The wanted name with the lowest free number. Each of the others takes one number at most, so this only fails if no
- * node may have such a name.
+ * The wanted name with the lowest free number. Each other node takes one number at most, so this only returns undefined
+ * if the numbered names aren't allowed at all.
  */
 function withNumber(wanted: string, others: readonly string[]): string | undefined {
-  const taken = new Set(others.map(comparable));
+  const taken = new Set(others.map(comparisonKeyOf));
   const stem = [...wanted.replace(/ \d+$/, '')];
   for (let number = 2; number <= others.length + 2; number++) {
     while (`${stem.join('')} ${number}`.length > MAX_NAME_LENGTH) stem.pop();
     const name = `${stem.join('')} ${number}`;
-    if (!taken.has(comparable(name)) && problemWithName(name, []) === null) return name;
+    if (!taken.has(comparisonKeyOf(name)) && problemWithName(name, []) === null) return name;
   }
   return undefined;
 }
 
-/** The same for names that look the same, whatever their case, their spaces, and the way their accents are written. */
-function comparable(name: string): string {
+/**
+ * A key that is equal for names that look alike, whatever their case, their spaces, and the encoding of their accents.
+ */
+function comparisonKeyOf(name: string): string {
   return name.normalize('NFKC').replace(INVISIBLE, '').replace(/\s/g, '').toLowerCase();
 }
 
-function claimsToTeach(name: string): boolean {
+function looksLikeTeacher(name: string): boolean {
   let plain = name.normalize('NFKD').replace(INVISIBLE, '').replace(/\p{M}/gu, '').toLowerCase();
   for (const [letter, lookAlikes] of LOOK_ALIKES) plain = plain.replace(lookAlikes, letter);
   const words = plain.replace(/[^a-z]+/g, ' ').trim();

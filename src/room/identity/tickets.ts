@@ -5,7 +5,7 @@ import type { NodeId, RoomCode } from '../../node/vocabulary.ts';
 import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
 
 /**
- * Ties an id to its key, and the key to a room:
+ * Tickets are certificates that tie a node's id to its key, and the key to a room:
  *
  * 1. A tab that enters signs a challenge, so the server knows that it has the key of its id.
  * 2. The server admits only one key for each id, and signs that key. The key with this signature is the tab's ticket.
@@ -17,21 +17,24 @@ import { fromBase64, toBase64 } from '../../node/wire/base64.ts';
 
 const TICKET_BYTES = PUBLIC_KEY_BYTES + SIGNATURE_BYTES;
 
-/** Tickets that needn't be checked again: a lecture, and some who have left. */
-const MAX_CHECKED_TICKETS = 256;
+/** How many verified tickets are cached: enough for the largest class, and for some nodes that have left. */
+const MAX_VERIFIED_TICKETS = 256;
 
-/** The server chooses each socket's id at random, so a signature of this is worthless on any other connection. */
+/**
+ * The text that an entering tab signs. Sockets' ids are random, so its signature is worthless on any other connection.
+ */
 export function challengeOf(room: RoomCode, socketId: string): string {
   return `enter ${room} on ${socketId}`;
 }
 
-function admissionOf(publicKey: Uint8Array): string {
+/** The text that the server signs to admit a key. */
+function admissionTextOf(publicKey: Uint8Array): string {
   return `admit ${toBase64(publicKey)}`;
 }
 
 /** @param issuer the room's own keys, which only the server uses */
 export function issueTicket(issuer: KeyPair, publicKey: Uint8Array): string {
-  return toBase64(concatBytes(publicKey, issuer.sign(admissionOf(publicKey))));
+  return toBase64(concatBytes(publicKey, issuer.sign(admissionTextOf(publicKey))));
 }
 
 /** Checks what the tabs of a room have signed. It knows no secret. */
@@ -39,7 +42,8 @@ export class TicketVerifier implements Pick<Signer, 'hasSigned'> {
   /** The public key of the room's server, in base64. */
   readonly issuerKey: string;
   readonly #issuerKey: Uint8Array;
-  readonly #checked = new Map<NodeId, string>();
+  /** Each node's ticket in base64, once it has been verified. */
+  readonly #verifiedTickets = new Map<NodeId, string>();
 
   constructor(issuerKey: string) {
     this.issuerKey = issuerKey;
@@ -47,20 +51,22 @@ export class TicketVerifier implements Pick<Signer, 'hasSigned'> {
   }
 
   hasSigned(id: NodeId, text: string, proof: Uint8Array): boolean {
-    const opened = this.open(id, proof);
-    return opened !== null && isSignedWith(opened.publicKey, text, opened.rest);
+    const ticket = this.splitTicket(id, proof);
+    return ticket !== null && isSignedWith(ticket.publicKey, text, ticket.rest);
   }
 
-  /** Null unless these bytes begin with that node's ticket. Never throws. */
-  open(id: NodeId, bytes: Uint8Array): { readonly publicKey: Uint8Array; readonly rest: Uint8Array } | null {
+  /** Verifies the ticket at the start of these bytes, and splits it off. Null unless it's that node's. Never throws. */
+  splitTicket(id: NodeId, bytes: Uint8Array): { readonly publicKey: Uint8Array; readonly rest: Uint8Array } | null {
     const ticket = bytes.subarray(0, TICKET_BYTES);
     const publicKey = ticket.subarray(0, PUBLIC_KEY_BYTES);
     const text = toBase64(ticket);
-    if (this.#checked.get(id) !== text) {
+    if (this.#verifiedTickets.get(id) !== text) {
       const signature = ticket.subarray(PUBLIC_KEY_BYTES);
-      if (idOfKey(publicKey) !== id || !isSignedWith(this.#issuerKey, admissionOf(publicKey), signature)) return null;
-      this.#checked.set(id, text);
-      if (this.#checked.size > MAX_CHECKED_TICKETS) this.#checked.delete(this.#checked.keys().next().value!);
+      if (idOfKey(publicKey) !== id || !isSignedWith(this.#issuerKey, admissionTextOf(publicKey), signature))
+        return null;
+      this.#verifiedTickets.set(id, text);
+      if (this.#verifiedTickets.size > MAX_VERIFIED_TICKETS)
+        this.#verifiedTickets.delete(this.#verifiedTickets.keys().next().value!);
     }
     return { publicKey, rest: bytes.subarray(TICKET_BYTES) };
   }

@@ -1,22 +1,25 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
-import type { RoomChoices } from '../choices.ts';
+import type { ProtocolOptions } from '../protocol-options.ts';
 import { isLabOpen, LAB_IS_OPEN_TEXT, MAX_PULLED_AT_ONCE, type Pull, PULL_MS } from './pulled-plugs.ts';
 
-/** When a student may pull a classmate's plug. Only the server decides that. README.md has PULL-1 to PULL-7. */
+/**
+ * When a student may pull a classmate's plug, which disconnects the classmate's node for `PULL_MS`. These limits
+ * prevent bullying, and only the server applies them.
+ */
 
 /** The least time between two pulls by one student. It's longer than a pull, so nobody holds two plugs. */
-export const PULLER_WAITS_MS: Milliseconds = 30_000;
+export const PULLER_COOLDOWN_MS: Milliseconds = 30_000;
 
 /** The least time between two pulls of one node's plug, so that the node has a minute to catch up and take part. */
-export const VICTIM_RESTS_MS: Milliseconds = PULL_MS + 60_000;
+export const VICTIM_COOLDOWN_MS: Milliseconds = PULL_MS + 60_000;
 
 /**
- * The most pulls of one node within `PULLS_REMEMBERED_MS`. So however many tabs gang up on it, it's unplugged for no
+ * The most pulls of one node within `PULL_WINDOW_MS`. So however many tabs gang up on it, it's unplugged for no
  * more than a tenth of the time.
  */
-export const MAX_PULLS_OF_A_VICTIM = 3;
-export const PULLS_REMEMBERED_MS: Milliseconds = 600_000;
+export const MAX_PULLS_PER_VICTIM = 3;
+export const PULL_WINDOW_MS: Milliseconds = 600_000;
 
 /** In a small class, no more than this share is pulled at once, so that a majority is left. */
 const MAX_PULLED_SHARE = 1 / 3;
@@ -24,15 +27,16 @@ const MAX_PULLED_SHARE = 1 / 3;
 export interface PullRequest {
   readonly puller: { readonly id: NodeId; readonly joinedAt: Milliseconds };
   readonly victim: { readonly id: NodeId; readonly name: string; readonly plugged: boolean };
-  readonly choices: RoomChoices;
+  /** The options that the teacher has set for the room. */
+  readonly choices: ProtocolOptions;
   readonly classSize: number;
   /** The plugs that are out now. */
   readonly current: readonly Pull[];
-  /** All pulls of the last PULLS_REMEMBERED_MS, the oldest first. */
+  /** All pulls of the last `PULL_WINDOW_MS`, the oldest first. */
   readonly recent: readonly Pull[];
 }
 
-/** Null if the plug may be pulled. */
+/** Why this pull is refused. Null if it's allowed. */
 export function objectionToPull(request: PullRequest, now: Milliseconds): Refusal | null {
   const { puller, victim, choices, classSize, current, recent } = request;
   const notAllowed = (message: string): Refusal => ({ code: 'not-allowed', message });
@@ -47,21 +51,21 @@ export function objectionToPull(request: PullRequest, now: Milliseconds): Refusa
   if (!victim.plugged || current.some(({ id }) => id === victim.id))
     return notAllowed(`${victim.name} is unplugged already.`);
 
-  const suffered = recent.filter(({ id }) => id === victim.id);
-  if (suffered.length >= MAX_PULLS_OF_A_VICTIM)
+  const victimsPulls = recent.filter(({ id }) => id === victim.id);
+  if (victimsPulls.length >= MAX_PULLS_PER_VICTIM)
     return tooSoon(
-      `${victim.name} has been unplugged ${suffered.length} times.`,
-      suffered[0]!.at + PULLS_REMEMBERED_MS,
+      `${victim.name} has been unplugged ${victimsPulls.length} times.`,
+      victimsPulls[0]!.at + PULL_WINDOW_MS,
     );
-  const restsUntil = (suffered.at(-1)?.at ?? -Infinity) + VICTIM_RESTS_MS;
-  if (now < restsUntil) return tooSoon(`${victim.name} was unplugged a moment ago.`, restsUntil);
+  const protectedUntil = (victimsPulls.at(-1)?.at ?? -Infinity) + VICTIM_COOLDOWN_MS;
+  if (now < protectedUntil) return tooSoon(`${victim.name} was unplugged a moment ago.`, protectedUntil);
 
-  const fresh = recent.filter(({ at }) => now < at + PULLER_WAITS_MS);
-  const own = fresh.findLast(({ by }) => by === puller.id);
-  if (own) return tooSoon('You’ve just pulled a plug.', own.at + PULLER_WAITS_MS);
+  const pullsInCooldown = recent.filter(({ at }) => now < at + PULLER_COOLDOWN_MS);
+  const ownPull = pullsInCooldown.findLast(({ by }) => by === puller.id);
+  if (ownPull) return tooSoon('You’ve just pulled a plug.', ownPull.at + PULLER_COOLDOWN_MS);
   // A new tab may belong to the student who has just pulled a plug, so it waits as long as they do.
-  const beforeJoining = fresh.findLast(({ at }) => at < puller.joinedAt);
-  if (beforeJoining) return tooSoon('You’ve only just joined.', beforeJoining.at + PULLER_WAITS_MS);
+  const pullBeforeJoining = pullsInCooldown.findLast(({ at }) => at < puller.joinedAt);
+  if (pullBeforeJoining) return tooSoon('You’ve only just joined.', pullBeforeJoining.at + PULLER_COOLDOWN_MS);
 
   const maxPulled = Math.max(1, Math.min(MAX_PULLED_AT_ONCE, Math.floor(classSize * MAX_PULLED_SHARE)));
   if (current.length >= maxPulled) return tooSoon('Enough plugs are out for now.', current[0]!.at + PULL_MS);

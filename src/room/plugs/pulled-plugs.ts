@@ -2,9 +2,12 @@ import * as v from 'valibot';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '../../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
-import type { RoomChoices } from '../choices.ts';
+import type { ProtocolOptions } from '../protocol-options.ts';
 
-/** A plug that a student has pulled, as every tab knows it. `pull-rules.ts` says when they may. */
+/**
+ * A student can pull a classmate's plug, which disconnects the classmate's node for a while. This file has what every
+ * tab knows of such a pull, and `pull-rules.ts` says when one is allowed.
+ */
 
 /** How long a pulled plug stays out: long enough for the class to notice, and to elect another leader. */
 export const PULL_MS: Milliseconds = 20_000;
@@ -13,18 +16,20 @@ export const PULL_MS: Milliseconds = 20_000;
 export const MAX_PULLED_AT_ONCE = 4;
 
 export const pullSchema = v.object({
+  /** The node that is unplugged. */
   id: nodeIdSchema,
+  /** The node whose student pulled the plug. */
   by: nodeIdSchema,
   /** The puller's name at the time of the pull, so that a student can't hide by leaving, or by taking another name. */
   byName: v.pipe(v.string(), v.maxLength(MAX_NAME_LENGTH)),
-  /** By the server's clock, since 1970. */
+  /** When the plug was pulled, by the server's clock, in milliseconds since 1970. */
   at: v.number(),
 });
 export type Pull = v.InferOutput<typeof pullSchema>;
 
 /** While a lab is open, students may cause no faults, because those would distort the lab's measurements. */
-export const isLabOpen = ({ lesson }: RoomChoices): boolean => Boolean(lesson?.lab);
+export const isLabOpen = ({ lesson: activity }: ProtocolOptions): boolean => Boolean(activity?.lab);
 
-export const mayPull = (choices: RoomChoices): boolean => choices.studentsMayUnplug && !isLabOpen(choices);
+export const mayPull = (choices: ProtocolOptions): boolean => choices.studentsMayUnplug && !isLabOpen(choices);
 
 export const LAB_IS_OPEN_TEXT = 'While a lab is open, the network belongs to the lab. Try again afterwards.';

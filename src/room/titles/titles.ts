@@ -1,19 +1,20 @@
 import { type LinkRule, effectiveRule } from '../../node/network/link-rule.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
-import { withChoices, WATCH_TITLES, type RoomChoices, type SomeChoices } from '../choices.ts';
+import { withOptions, SERVICE_TITLES, type ProtocolOptions, type SomeOptions } from '../protocol-options.ts';
 import { MAX_TITLE_LENGTH } from '../room-schemas.ts';
-import type { NetworkChange, RoomState } from '../room-state.ts';
-import { aheadOrBack, type NameOf, short, span } from './node-titles.ts';
+import type { RoomChange, RoomState } from '../room-state.ts';
+import { aheadOrBack, type NameOf, roundedText, durationText } from './node-titles.ts';
 
 /**
- * Describes the teacher's changes, for pages, traces and recordings. The teacher is the subject.
+ * Gives each change of the room's state a title, for pages, traces and recordings. A title is a phrase whose subject is
+ * the teacher, such as ‘cuts Otter → Heron’.
  */
 
 /** A title lists the sizes of up to this many groups. If there are more, it only says how many. */
 const MAX_LISTED_GROUPS = 8;
 
-/** @param before the state before the change, which only `restore` needs */
-export function titleOfChange(change: NetworkChange, before: RoomState, nameOf: NameOf): string {
+/** @param before the state before the change */
+export function titleOfChange(change: RoomChange, before: RoomState, nameOf: NameOf): string {
   switch (change.do) {
     case 'links':
       return clip(titleOfLinks(change.rules, nameOf));
@@ -24,11 +25,11 @@ export function titleOfChange(change: NetworkChange, before: RoomState, nameOf: 
     case 'node':
       return clip(titleOfCondition(change.condition, nameOf));
     case 'choose':
-      return titleOfChoices(change.choices, before.choices);
+      return titleOfOptions(change.choices, before.choices);
     case 'refound':
       return clip(`gives up the lost Raft group: ${nameOf(change.by.id)} founds a new one`);
     case 'restore':
-      // After a student's pull or a step of a lab, the title is no longer that of the change that is undone.
+      // If a student or a lab has changed the state since, `before.title` doesn't describe the change that is undone.
       return before.editedIn === before.version ? titleOfRestore(before.title) : 'takes back an earlier change';
   }
 }
@@ -38,10 +39,11 @@ function titleOfLinks(rules: readonly LinkRule[], nameOf: NameOf): string {
   const [first] = verbs;
   const verb = verbs.size === 1 ? first! : 'changes';
   const directions = new Map(rules.map(({ from, to }) => [`${from}${to}`, { from, to }]));
-  const [one, other] = [...directions.values()] as [LinkRule, LinkRule?];
-  const [from, to] = [nameOf(one.from), nameOf(one.to)];
-  if (!other) return `${verb} ${from} → ${to}`;
-  if (directions.size === 2 && other.from === one.to && other.to === one.from) return `${verb} ${from} ⇄ ${to}`;
+  const [firstDirection, secondDirection] = [...directions.values()] as [LinkRule, LinkRule?];
+  const [from, to] = [nameOf(firstDirection.from), nameOf(firstDirection.to)];
+  if (!secondDirection) return `${verb} ${from} → ${to}`;
+  if (directions.size === 2 && secondDirection.from === firstDirection.to && secondDirection.to === firstDirection.from)
+    return `${verb} ${from} ⇄ ${to}`;
   return `${verb} ${directions.size} directions`;
 }
 
@@ -52,37 +54,39 @@ function verbOf(rule: LinkRule): string {
   if (blackhole) return 'silences';
   if (latencyMs !== undefined || bytesPerSecond !== undefined) return 'slows';
   if (loss !== undefined) return 'thins';
+  // `rest` always has `from` and `to`. Any further field is another fault.
   return Object.keys(rest).length > 2 ? 'disturbs' : 'clears';
 }
 
-type Partition = Extract<NetworkChange, { do: 'partition' }>;
+type Partition = Extract<RoomChange, { do: 'partition' }>;
 
-function titleOfPartition(all: Partition['groups'], style: Partition['style']): string {
-  const groups = all.map((group) => new Set(group)).filter(({ size }) => size > 0);
+function titleOfPartition(allGroups: Partition['groups'], style: Partition['style']): string {
+  const groups = allGroups.map((group) => new Set(group)).filter(({ size }) => size > 0);
   const silently = style === 'blackhole' ? ' silently' : '';
-  const nodes = new Set(all.flat()).size;
-  const places = groups.reduce((sum, { size }) => sum + size, 0);
-  if (groups.length < 2) return `joins ${nodes} nodes again`;
-  if (groups.length > MAX_LISTED_GROUPS) return `splits ${nodes} nodes into ${groups.length} groups${silently}`;
+  const nodeCount = new Set(allGroups.flat()).size;
+  const membershipCount = groups.reduce((sum, { size }) => sum + size, 0);
+  if (groups.length < 2) return `joins ${nodeCount} nodes again`;
+  if (groups.length > MAX_LISTED_GROUPS) return `splits ${nodeCount} nodes into ${groups.length} groups${silently}`;
   const sizes = groups.map(({ size }) => size).join(' | ');
-  return `splits ${sizes}${places > nodes ? ' with a bridge' : ''}${silently}`;
+  // A node that is in two groups is a bridge between them.
+  return `splits ${sizes}${membershipCount > nodeCount ? ' with a bridge' : ''}${silently}`;
 }
 
 function titleOfCondition({ id, ...fields }: NodeCondition, nameOf: NameOf): string {
   const name = nameOf(id);
   const parts = Object.entries(fields).flatMap(([field, value]) =>
-    value === undefined ? [] : PHRASES[field as keyof typeof PHRASES](name, value as never),
+    value === undefined ? [] : CONDITION_TITLES[field as keyof typeof CONDITION_TITLES](name, value as never),
   );
   return parts.length === 0 ? `leaves ${name} as it is` : parts.join(', ');
 }
 
-const PHRASES: {
+const CONDITION_TITLES: {
   readonly [Field in Exclude<keyof NodeCondition, 'id'>]-?: (
     name: string,
     value: NonNullable<NodeCondition[Field]>,
   ) => string;
 } = {
-  unplugged: (name, out) => (out ? `unplugs ${name}` : `plugs ${name} in again`),
+  unplugged: (name, isUnplugged) => (isUnplugged ? `unplugs ${name}` : `plugs ${name} in again`),
   wallOffsetMs: (name, ms) =>
     ms === 0 ? `sets the clock of ${name} right` : `sets the clock of ${name} ${aheadOrBack(ms)}`,
   driftPpm: (name, ppm) => {
@@ -93,32 +97,32 @@ const PHRASES: {
     share === 0 ? `lets ${name} send all again` : `loses ${percent(share)} of what ${name} sends`,
   receiveOmission: (name, share) =>
     share === 0 ? `lets ${name} hear all again` : `loses ${percent(share)} of what reaches ${name}`,
-  slowMs: (name, ms) => (ms === 0 ? `lets ${name} work at full speed` : `slows ${name} by ${span(ms)} a frame`),
+  slowMs: (name, ms) => (ms === 0 ? `lets ${name} work at full speed` : `slows ${name} by ${durationText(ms)} a frame`),
 };
 
-/** Only mentions choices that changed. */
-function titleOfChoices(choices: SomeChoices, before: RoomChoices): string {
-  const now = withChoices(before, choices);
-  const phrases = (Object.keys(choices) as (keyof RoomChoices)[])
-    .filter((choice) => choices[choice] !== undefined && choices[choice] !== before[choice])
-    .map((choice) => CHOICE_TITLES[choice](now));
+/** Only mentions the options that have changed. */
+function titleOfOptions(changes: SomeOptions, before: ProtocolOptions): string {
+  const options = withOptions(before, changes);
+  const phrases = (Object.keys(changes) as (keyof ProtocolOptions)[])
+    .filter((option) => changes[option] !== undefined && changes[option] !== before[option])
+    .map((option) => OPTION_TITLES[option](options));
   const distinct = [...new Set(phrases)];
   return distinct.length === 0 ? 'leaves the protocols as they are' : clip(distinct.join(', '));
 }
 
-/** A title for each phase of a lesson. They're short, because the time diagram only has room for a few words. */
-const LESSON_AT = {
+/** A title for each phase of an open lab. They're short, because the time diagram only has room for a few words. */
+const PHASE_TITLES = {
   ask: 'asks the question',
   answers: 'shows the answers',
   play: 'next step of the lab',
   result: 'the lab is over',
 } as const;
 
-const CHOICE_TITLES: {
-  readonly [Choice in keyof RoomChoices]: (now: RoomChoices) => string;
+const OPTION_TITLES: {
+  readonly [Option in keyof ProtocolOptions]: (options: ProtocolOptions) => string;
 } = {
-  lesson: ({ lesson }) => (lesson?.lab ? LESSON_AT[lesson.phase] : 'closes the lab'),
-  watching: ({ watching }) => (watching ? `puts ‘${WATCH_TITLES[watching]}’ on the phones` : 'clears the phones'),
+  lesson: ({ lesson: activity }) => (activity?.lab ? PHASE_TITLES[activity.phase] : 'closes the lab'),
+  watching: ({ watching }) => (watching ? `puts ‘${SERVICE_TITLES[watching]}’ on the phones` : 'clears the phones'),
   exercise: ({ exercise }) => (exercise ? `shows the ${exercise.kind}` : 'clears the phones'),
   studentsMayUnplug: ({ studentsMayUnplug }) =>
     studentsMayUnplug ? 'lets students unplug each other' : 'stops students unplugging each other',
@@ -127,7 +131,7 @@ const CHOICE_TITLES: {
   hidden: () => 'changes which words are hidden',
   boardScene: ({ boardScene }) => (boardScene?.wall ? 'keeps the sides apart' : 'next step on the board'),
   fanout: ({ fanout }) => `lets each node tell a rumour to ${fanout}`,
-  roundMs: ({ roundMs }) => `lets a rumour take ${span(roundMs)} for a hop`,
+  roundMs: ({ roundMs }) => `lets a rumour take ${durationText(roundMs)} for a hop`,
   rumourEdition: () => 'makes everybody forget the rumour',
   notesEdition: () => 'sets the vector clocks back',
   fullMeshUpTo: ({ fullMeshUpTo }) => `links all to all up to ${fullMeshUpTo} nodes`,
@@ -143,27 +147,27 @@ const CHOICE_TITLES: {
     raft === null ? 'runs the store on the class’s own Raft' : `runs the store on ${raft.by}’s Raft`,
 };
 
-const TAKES_BACK = 'takes back: ';
+const UNDO_PREFIX = 'takes back: ';
 
 /** The title of a second undo in a row. The usual title would only describe the first undo. */
 const SECOND_UNDO_TITLE = 'takes back one change more';
 
-function titleOfRestore(undone: string): string {
-  if (undone.startsWith(TAKES_BACK) || undone === SECOND_UNDO_TITLE) return SECOND_UNDO_TITLE;
-  return clip(TAKES_BACK + undone);
+function titleOfRestore(undoneTitle: string): string {
+  if (undoneTitle.startsWith(UNDO_PREFIX) || undoneTitle === SECOND_UNDO_TITLE) return SECOND_UNDO_TITLE;
+  return clip(UNDO_PREFIX + undoneTitle);
 }
 
-const percent = (share: number) => `${short(share * 100)}%`;
+const percent = (share: number) => `${roundedText(share * 100)}%`;
 
 /**
  * Shortens a title to its limit. It never cuts a character in half, because students' names can have any characters.
  */
 function clip(title: string): string {
   if (title.length <= MAX_TITLE_LENGTH) return title;
-  let kept = '';
+  let clipped = '';
   for (const character of title) {
-    if (kept.length + character.length >= MAX_TITLE_LENGTH) break;
-    kept += character;
+    if (clipped.length + character.length >= MAX_TITLE_LENGTH) break;
+    clipped += character;
   }
-  return `${kept}…`;
+  return `${clipped}…`;
 }

@@ -1,6 +1,8 @@
 import type { Vector } from '../../node/clocks/vector-clock.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 
+/** Checks a history of broadcasts for causal delivery, with vector clocks. */
+
 export interface CheckedBroadcast {
   readonly id: string;
   readonly from: NodeId;
@@ -37,20 +39,20 @@ export function checkCausalDelivery({ broadcasts, deliveries }: CausalHistory): 
   const violations: CausalViolation[] = [];
   for (const [node, ids] of deliveries) {
     const everDelivered = new Set(ids);
-    const delivered = new Set<string>();
+    const deliveredSoFar = new Set<string>();
     for (const id of ids) {
       const message = byId.get(id);
       if (message === undefined) {
         violations.push({ violation: 'delivered but never sent', node, message: id });
         continue;
       }
-      if (delivered.has(id)) {
+      if (deliveredSoFar.has(id)) {
         violations.push({ violation: 'delivered twice', node, message: id });
         continue;
       }
-      delivered.add(id);
+      deliveredSoFar.add(id);
       for (const cause of broadcasts) {
-        if (delivered.has(cause.id) || !happenedBefore(cause, message)) continue;
+        if (deliveredSoFar.has(cause.id) || !happenedBefore(cause, message)) continue;
         const violation = everDelivered.has(cause.id) ? 'effect before cause' : 'effect without cause';
         violations.push({ violation, node, message: id, cause: cause.id });
       }
@@ -60,10 +62,10 @@ export function checkCausalDelivery({ broadcasts, deliveries }: CausalHistory): 
 }
 
 /**
- * Comparing the entry of the cause's sender is enough: a node that knows of one of the sender's events also knows of
- * all its earlier ones.
+ * It's enough to compare the vectors' entries for the sender of `cause`: a node that knows of one of that sender's
+ * events also knows of all its earlier ones.
  */
 function happenedBefore(cause: CheckedBroadcast, message: CheckedBroadcast): boolean {
-  const sent = cause.vector.get(cause.from) ?? Infinity;
-  return (message.vector.get(cause.from) ?? 0) >= sent && cause.id !== message.id;
+  const causeCounter = cause.vector.get(cause.from) ?? Infinity;
+  return (message.vector.get(cause.from) ?? 0) >= causeCounter && cause.id !== message.id;
 }

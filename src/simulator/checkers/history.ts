@@ -11,19 +11,21 @@
  * - `unknown`: the client got no reply. It may have taken effect at any time since its call, may still do so,
  *   or never will. A timeout is `unknown`, never `fail`.
  */
-export type Outcome = 'ok' | 'fail' | 'unknown';
+export type OperationOutcome = 'ok' | 'fail' | 'unknown';
 
 export interface Operation<Action> {
+  /** The client that called it. 'Process' is Jepsen's word. */
   readonly process: string;
+  /** What the client asked for and, for a read, what it got. */
   readonly action: Action;
-  readonly outcome: Outcome;
+  readonly outcome: OperationOutcome;
   /** When it was called: a time, or a line in a file. All operations of a history use the same unit. */
   readonly calledAt: number;
   /** When its client learned the outcome, in the same unit. `Infinity` if and only if it's unknown. */
   readonly returnedAt: number;
 }
 
-/** In any order, because each operation has its times. */
+/** The operations may be in any order, because each has its times. */
 export type History<Action> = readonly Operation<Action>[];
 
 /**

@@ -2,12 +2,20 @@ import { type History, type Operation, prefixUntil } from './history.ts';
 import type { Model } from './models.ts';
 import { type DeadEnd, MemoryBudget, searchOrder } from './search.ts';
 
+/**
+ * A linearizability checker, like Jepsen's Knossos, or Porcupine. It splits a history into independent partitions, such
+ * as keys, looks for a valid order of each with `search.ts`, and explains the earliest violation.
+ */
+
 /** The proof that a history isn't linearizable. */
 export interface Witness<State, Action> {
   readonly partition: string;
-  /** Up to the return before this one, the history is linearizable. */
+  /** The history is linearizable until just before this operation returns, and not from then on. */
   readonly breaksAt: Operation<Action>;
-  /** An order of this partition's operations that gets as far into the shortest broken prefix as any order can. */
+  /**
+   * The longest valid order that was found for this partition's operations, in the history up to the return of
+   * `breaksAt`.
+   */
   readonly order: readonly Operation<Action>[];
   /** The model's state after `order`. */
   readonly state: State;
@@ -23,12 +31,15 @@ export type LinearizabilityResult<State, Action> =
   | { readonly verdict: 'not linearizable'; readonly witness: Witness<State, Action> }
   | { readonly verdict: 'undecided'; readonly partition: string };
 
-/** Enough memory for two million configurations, or a minute of searching. Real histories need a thousandth of it. */
+/**
+ * The limit for the search's memoised configurations (a set of ordered operations, with the state that it leads to).
+ * It's enough for two million, or a minute of searching. Real histories need a thousandth of it.
+ */
 export const MAX_MEMO_BYTES = 512 * 1024 * 1024;
 
 /**
- * Could one machine that serves one client at a time have given these replies? Deciding that is NP-complete.
- * `undecided` says nothing about the history.
+ * Could one machine that serves one client at a time have given these replies? Deciding that is NP-complete, so the
+ * verdict is `undecided` if the search runs out of memory.
  */
 export function checkLinearizability<State, Action>(
   history: History<Action>,
@@ -36,103 +47,110 @@ export function checkLinearizability<State, Action>(
   maxMemoBytes: number = MAX_MEMO_BYTES,
 ): LinearizabilityResult<State, Action> {
   let witness: Witness<State, Action> | undefined;
-  let undecided: string | undefined;
-  for (const [partition, operations] of partitions(history, model)) {
+  let undecidedPartition: string | undefined;
+  for (const [partition, operations] of groupByPartition(history, model)) {
     // From now on, only an earlier violation matters.
     const relevant = witness === undefined ? operations : prefixUntil(operations, witness.breaksAt.returnedAt);
     const result = searchOrder(relevant, model, new MemoryBudget(maxMemoBytes));
-    if (result.found === 'nothing yet') undecided ??= partition;
+    if (result.found === 'nothing yet') undecidedPartition ??= partition;
     if (result.found !== 'dead end') continue;
-    const found = shortestPrefix(relevant, model, result.deadEnd, maxMemoBytes);
-    if (witness === undefined || found.breaksAt.returnedAt < witness.breaksAt.returnedAt) {
-      witness = { partition, ...found };
+    const prefixWitness = shortestPrefix(relevant, model, result.deadEnd, maxMemoBytes);
+    if (witness === undefined || prefixWitness.breaksAt.returnedAt < witness.breaksAt.returnedAt) {
+      witness = { partition, ...prefixWitness };
     }
   }
   if (witness !== undefined) return { verdict: 'not linearizable', witness };
-  if (undecided !== undefined) return { verdict: 'undecided', partition: undecided };
+  if (undecidedPartition !== undefined) return { verdict: 'undecided', partition: undecidedPartition };
   return { verdict: 'linearizable' };
 }
 
-function partitions<State, Action>(
+function groupByPartition<State, Action>(
   history: History<Action>,
   model: Model<State, Action>,
 ): Map<string, Operation<Action>[]> {
   const byPartition = new Map<string, Operation<Action>[]>();
   for (const operation of history) {
     const partition = model.partition(operation);
-    const members = byPartition.get(partition);
-    if (members === undefined) byPartition.set(partition, [operation]);
-    else members.push(operation);
+    const partitionOperations = byPartition.get(partition);
+    if (partitionOperations === undefined) byPartition.set(partition, [operation]);
+    else partitionOperations.push(operation);
   }
   return byPartition;
 }
 
 /**
- * Everything before the return that blocked the whole history could be ordered, so no prefix that ends earlier is
- * broken. The one that ends there usually is. But a prefix knows less about open operations, so it may allow what the
- * whole history rules out. A broken prefix stays broken as it grows, so a binary search finds the shortest one.
+ * Finds the shortest prefix of the history that isn't linearizable, given the dead end of the whole history's search.
+ *
+ * That search could order everything before the return of the blocked operation, so no shorter prefix is broken. The
+ * prefix that ends with this return usually is. But in a prefix, operations that return later have an unknown outcome,
+ * so it may allow what the whole history rules out. A broken prefix stays broken as it grows, so a binary search finds
+ * the shortest.
  */
 function shortestPrefix<State, Action>(
   history: History<Action>,
   model: Model<State, Action>,
-  whole: DeadEnd<State, Action>,
+  wholeDeadEnd: DeadEnd<State, Action>,
   maxMemoBytes: number,
 ): Omit<Witness<State, Action>, 'partition'> {
   const candidates = history
-    .filter(({ returnedAt }) => returnedAt >= whole.blocked.returnedAt && returnedAt < Infinity)
+    .filter(({ returnedAt }) => returnedAt >= wholeDeadEnd.blocked.returnedAt && returnedAt < Infinity)
     .sort((a, b) => a.returnedAt - b.returnedAt);
-  let best = { breaksAt: candidates.at(-1)!, deadEnd: whole };
-  let from = 0;
-  let to = candidates.length - 1;
-  // The first guess is nearly always right.
-  for (let guess = 0; from < to; guess = (from + to) >> 1) {
+  let best = { breaksAt: candidates.at(-1)!, deadEnd: wholeDeadEnd };
+  let low = 0;
+  let high = candidates.length - 1;
+  // The earliest candidate is nearly always the right one, so it is tried first.
+  for (let guess = 0; low < high; guess = (low + high) >> 1) {
     const breaksAt = candidates[guess]!;
     const prefix = prefixUntil(history, breaksAt.returnedAt);
     const result = searchOrder(prefix, model, new MemoryBudget(maxMemoBytes));
     if (result.found === 'dead end') {
       best = { breaksAt, deadEnd: result.deadEnd };
-      to = guess;
+      high = guess;
     } else {
-      from = guess + 1;
+      low = guess + 1;
     }
   }
   const { blocked, order, state } = best.deadEnd;
-  const endsWithIt = blocked.returnedAt === best.breaksAt.returnedAt;
-  return { breaksAt: endsWithIt ? blocked : best.breaksAt, order, state, unexplained: blocked };
+  const endsWithBlocked = blocked.returnedAt === best.breaksAt.returnedAt;
+  return { breaksAt: endsWithBlocked ? blocked : best.breaksAt, order, state, unexplained: blocked };
 }
 
-const SHOWN_OPERATIONS = 5;
+const MAX_LISTED_OPERATIONS = 5;
 
-/** @param where puts an instant of the history into words, such as 'line 12' */
+/**
+ * Describes a violation for people.
+ *
+ * @param formatInstant puts an instant of the history into words, such as 'line 12'
+ */
 export function explain<State, Action>(
   witness: Witness<State, Action>,
   model: Model<State, Action>,
-  where: (instant: number) => string,
+  formatInstant: (instant: number) => string,
 ): string {
   const { breaksAt, unexplained, order, state, partition } = witness;
-  const name = (operation: Operation<Action>) => {
+  const describe = (operation: Operation<Action>) => {
     const { process, calledAt, returnedAt } = operation;
-    const end = returnedAt === Infinity ? 'still open' : `answered at ${where(returnedAt)}`;
-    return `process ${process}: ${model.describe(operation)} (asked at ${where(calledAt)}, ${end})`;
+    const end = returnedAt === Infinity ? 'still open' : `answered at ${formatInstant(returnedAt)}`;
+    return `process ${process}: ${model.describe(operation)} (asked at ${formatInstant(calledAt)}, ${end})`;
   };
-  const lines = [`It breaks at ${where(breaksAt.returnedAt)}, with ${name(breaksAt)}.`];
+  const lines = [`It breaks at ${formatInstant(breaksAt.returnedAt)}, with ${describe(breaksAt)}.`];
   if (unexplained !== breaksAt) {
-    lines.push(`Had it taken effect, it could have explained ${name(unexplained)}. Now nothing does.`);
+    lines.push(`Had it taken effect, it could have explained ${describe(unexplained)}. Now nothing does.`);
   }
   if (order.length > 0) {
-    const shown = order.slice(-SHOWN_OPERATIONS);
+    const listed = order.slice(-MAX_LISTED_OPERATIONS);
     lines.push(
-      `What was answered before fits into one order. The longest has ${count(order.length)}${order.length > shown.length ? ' and ends with' : ''}:`,
-      ...shown.map((operation) => `  ${name(operation)}`),
+      `What was answered before fits into one order. The longest has ${formatOperationCount(order.length)}${order.length > listed.length ? ' and ends with' : ''}:`,
+      ...listed.map((operation) => `  ${describe(operation)}`),
     );
   }
-  const then = order.length > 0 ? 'After that' : 'At the beginning';
+  const opening = order.length > 0 ? 'After that' : 'At the beginning';
   lines.push(
-    `${then} ${model.describeState(state, partition)}, so ${unexplained === breaksAt ? 'this answer' : 'that answer'} does not fit there, and no other order has a place for it either.`,
+    `${opening} ${model.describeState(state, partition)}, so ${unexplained === breaksAt ? 'this answer' : 'that answer'} does not fit there, and no other order has a place for it either.`,
   );
   return lines.join('\n');
 }
 
-function count(operations: number): string {
-  return operations === 1 ? '1 operation' : `${operations} operations`;
+function formatOperationCount(operationCount: number): string {
+  return operationCount === 1 ? '1 operation' : `${operationCount} operations`;
 }

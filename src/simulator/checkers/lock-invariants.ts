@@ -5,22 +5,27 @@ interface LockViolation {
   readonly text: string;
 }
 
-/** Checks the events of the protocol `lock`, in order. The trace may lack some events. */
+/**
+ * Checks the fencing tokens of the distributed lock: each holder's token is higher than the last one's, and the storage
+ * accepts no write with an old token. It reads the annotations, which are the events that the protocol `lock` records
+ * in the trace. They must be added in order, but some may be missing.
+ */
 export class LockInvariants {
-  /** The token of each lock’s last holder. */
-  private readonly newest = new Map<unknown, number>();
+  /** The highest token that a holder of each lock has had, by the lock's name. */
+  private readonly highestTokens = new Map<unknown, number>();
 
   add(event: TraceEvent): readonly LockViolation[] {
-    if (event.type !== 'note' || event.protocol !== 'lock') return [];
+    if (event.type !== 'annotation' || event.protocol !== 'lock') return [];
     const { node, kind, detail } = event;
     const { name } = detail;
     const token = Number(detail['token']);
+    // `taken` says whether the storage accepted the write, and `newest` is the highest token that it has seen.
     if (kind === 'written' && detail['taken'] === true && token < Number(detail['newest']))
       return [{ rule: 'no stale token is taken', text: `${node} writes to ${name} with ${token}` }];
     if (kind !== 'held') return [];
-    const before = this.newest.get(name) ?? 0;
-    this.newest.set(name, Math.max(before, token));
-    if (token > before) return [];
-    return [{ rule: 'tokens only rise', text: `${node} holds ${name} with ${token} after ${before}` }];
+    const previousToken = this.highestTokens.get(name) ?? 0;
+    this.highestTokens.set(name, Math.max(previousToken, token));
+    if (token > previousToken) return [];
+    return [{ rule: 'tokens only rise', text: `${node} holds ${name} with ${token} after ${previousToken}` }];
   }
 }

@@ -1,33 +1,43 @@
 import type { Operation } from './history.ts';
 
-/** A service on one machine that never fails and serves one client at a time. */
+/** Sequential specifications for the linearizability checker: registers, and a key-value store. */
+
+/** How a service would behave on one machine that never fails and serves one client at a time. */
 export interface Model<State, Action> {
   readonly initial: State;
-  /** `undefined` if `operation` couldn't have had its outcome in `state`. An unknown outcome is always possible. */
+  /**
+   * The state after the operation. `undefined` if the operation couldn't have had its outcome in `state`. An unknown
+   * outcome is always possible.
+   */
   step(state: State, operation: Operation<Action>): State | undefined;
   /** Whether the operation never changes the state, whatever its outcome. */
   isObservation(operation: Operation<Action>): boolean;
   /** Whether the operation is possible in every state, and always leaves the same one. */
   overwrites(operation: Operation<Action>): boolean;
-  /** The same text for two states exactly if no operation can ever tell them apart. */
-  identity(state: State): string;
-  /** Operations in different partitions never affect each other. */
+  /** A key for memoising: two states have the same key exactly if no operation can ever tell them apart. */
+  stateKey(state: State): string;
+  /**
+   * The name of the operation's partition, such as its key. Operations in different partitions never affect each other.
+   */
   partition(operation: Operation<Action>): string;
-  /** Completes 'process 3 …'. */
+  /** The operation in words, such as 'write "1" to the register'. */
   describe(operation: Operation<Action>): string;
-  /** Completes 'then …'. */
+  /** The state in words, such as 'the register holds nil'. */
   describeState(state: State, partition: string): string;
 }
 
-/** `null` is nil, as in a register that was never written. */
-export type Cell = string | null;
+/** A cell is a register, or one key of a store. `null` is Jepsen's nil, as in a register that was never written. */
+export type CellValue = string | null;
 
-/** The `value` of a read is its result, and is missing while it's open. */
+/**
+ * An operation on a cell. The `value` of a read is its result, and is missing until the read has returned. `cas` is
+ * compare-and-set.
+ */
 export type CellAction = { readonly key: string } & (
-  | { readonly kind: 'read'; readonly value?: Cell }
-  | { readonly kind: 'write'; readonly value: Cell }
+  | { readonly kind: 'read'; readonly value?: CellValue }
+  | { readonly kind: 'write'; readonly value: CellValue }
   | { readonly kind: 'append'; readonly value: string }
-  | { readonly kind: 'cas'; readonly from: Cell; readonly to: Cell }
+  | { readonly kind: 'cas'; readonly from: CellValue; readonly to: CellValue }
   | { readonly kind: 'delete' }
 );
 
@@ -39,21 +49,25 @@ export const registerModel = cellModel(null, (key) =>
 /** Each key holds the empty text at the start, and again after it was deleted. */
 export const keyValueModel = cellModel('', (key) => `key ${JSON.stringify(key)}`);
 
-function cellModel(initial: Cell, nameOf: (key: string) => string): Model<Cell, CellAction> {
+function cellModel(initial: CellValue, describeCell: (key: string) => string): Model<CellValue, CellAction> {
   return {
     initial,
     step: (state, operation) => stepCell(initial, state, operation),
     isObservation: ({ action, outcome }) => outcome === 'fail' || action.kind === 'read',
     overwrites: ({ action, outcome }) => outcome !== 'fail' && (action.kind === 'write' || action.kind === 'delete'),
     // The '=' distinguishes nil from the text 'nil'.
-    identity: (state) => (state === null ? 'nil' : `=${state}`),
+    stateKey: (state) => (state === null ? 'nil' : `=${state}`),
     partition: ({ action }) => action.key,
-    describe: (operation) => `${describeAction(operation)} ${nameOf(operation.action.key)}`,
-    describeState: (state, key) => `${nameOf(key)} holds ${show(state)}`,
+    describe: (operation) => `${describeAction(operation)} ${describeCell(operation.action.key)}`,
+    describeState: (state, key) => `${describeCell(key)} holds ${formatValue(state)}`,
   };
 }
 
-function stepCell(initial: Cell, state: Cell, { action, outcome }: Operation<CellAction>): Cell | undefined {
+function stepCell(
+  initial: CellValue,
+  state: CellValue,
+  { action, outcome }: Operation<CellAction>,
+): CellValue | undefined {
   // A failed compare-and-set saw another value. Other failures say nothing about the state.
   if (outcome === 'fail') return action.kind === 'cas' && state === action.from ? undefined : state;
   switch (action.kind) {
@@ -75,24 +89,24 @@ function describeAction({ action, outcome }: Operation<CellAction>): string {
   const suffix = outcome === 'ok' ? '' : outcome === 'fail' ? ' (refused)' : ' (outcome unknown)';
   switch (action.kind) {
     case 'read':
-      return action.value === undefined ? `read${suffix} of` : `read ${show(action.value)} from`;
+      return action.value === undefined ? `read${suffix} of` : `read ${formatValue(action.value)} from`;
     case 'write':
-      return `write ${show(action.value)}${suffix} to`;
+      return `write ${formatValue(action.value)}${suffix} to`;
     case 'append':
-      return `append ${show(action.value)}${suffix} to`;
+      return `append ${formatValue(action.value)}${suffix} to`;
     case 'cas':
-      return `compare-and-set from ${show(action.from)} to ${show(action.to)}${suffix} of`;
+      return `compare-and-set from ${formatValue(action.from)} to ${formatValue(action.to)}${suffix} of`;
     case 'delete':
       return `delete${suffix} of`;
   }
 }
 
 /** Appends make texts long, so only the end of a text is shown, which has the latest appends. */
-const SHOWN_CHARACTERS = 60;
+const MAX_PRINTED_CHARACTERS = 60;
 
-function show(value: Cell): string {
+function formatValue(value: CellValue): string {
   if (value === null) return 'nil';
-  return value.length <= SHOWN_CHARACTERS
+  return value.length <= MAX_PRINTED_CHARACTERS
     ? JSON.stringify(value)
-    : `…${JSON.stringify(value.slice(-SHOWN_CHARACTERS))}`;
+    : `…${JSON.stringify(value.slice(-MAX_PRINTED_CHARACTERS))}`;
 }

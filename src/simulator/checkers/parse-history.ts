@@ -1,106 +1,114 @@
 import type { History, Operation } from './history.ts';
-import type { Cell, CellAction } from './models.ts';
+import type { CellValue, CellAction } from './models.ts';
 import {
   type Edn,
   type HistoryLine,
   isKeyword,
-  KEY_VALUE,
-  Malformed,
+  KEY_VALUE_VOCABULARY,
+  MalformedHistoryError,
   readHistoryLine,
-  REGISTER,
-  type Vocabulary,
-} from './write-history.ts';
+  REGISTER_VOCABULARY,
+  type HistoryVocabulary,
+} from './history-format.ts';
 
-/** The times of the operations are line numbers, from 1. */
+/**
+ * Reads a history file in Jepsen's format. Each line is a client's call or its result, written in EDN, Clojure's data
+ * notation. This file pairs them up into operations, and `history-format.ts` reads the single lines.
+ */
+
+/** An operation's `calledAt` and `returnedAt` are line numbers, from 1. */
 export type ParsedHistory =
   | { readonly ok: true; readonly history: History<CellAction> }
   | { readonly ok: false; readonly line: number; readonly problem: string };
 
 export function parseRegisterHistory(text: string): ParsedHistory {
-  return parseHistory(text, REGISTER);
+  return parseHistory(text, REGISTER_VOCABULARY);
 }
 
 export function parseKeyValueHistory(text: string): ParsedHistory {
-  return parseHistory(text, KEY_VALUE);
+  return parseHistory(text, KEY_VALUE_VOCABULARY);
 }
 
-function parseHistory(text: string, vocabulary: Vocabulary): ParsedHistory {
-  const pairing = new Pairing(vocabulary);
+function parseHistory(text: string, vocabulary: HistoryVocabulary): ParsedHistory {
+  const pairer = new OperationPairer(vocabulary);
   const lines = text.split('\n');
   for (const [i, line] of lines.entries()) {
     try {
-      const read = readHistoryLine(line);
-      if (read !== undefined) pairing.take(read, i + 1);
+      const parsedLine = readHistoryLine(line);
+      if (parsedLine !== undefined) pairer.addLine(parsedLine, i + 1);
     } catch (error) {
-      if (!(error instanceof Malformed)) throw error;
+      if (!(error instanceof MalformedHistoryError)) throw error;
       return { ok: false, line: i + 1, problem: error.message };
     }
   }
-  const history = pairing.finish();
+  const history = pairer.finish();
   if (history.length > 0) return { ok: true, history };
   return { ok: false, line: lines.length, problem: 'The file ends, and no operation was in it.' };
 }
 
 /** A call that has no result yet. `f` is Jepsen's field for the kind of operation, such as `read`. */
-interface Open {
+interface OpenCall {
   readonly action: CellAction;
   readonly f: string;
   readonly calledAt: number;
 }
 
 /** Matches each result with its call. A process does one thing at a time. */
-class Pairing {
-  private readonly vocabulary: Vocabulary;
+class OperationPairer {
+  private readonly vocabulary: HistoryVocabulary;
   private readonly operations: Operation<CellAction>[] = [];
-  private readonly open = new Map<string, Open>();
+  private readonly openCalls = new Map<string, OpenCall>();
 
-  constructor(vocabulary: Vocabulary) {
+  constructor(vocabulary: HistoryVocabulary) {
     this.vocabulary = vocabulary;
   }
 
-  take(line: HistoryLine, number: number): void {
+  addLine(line: HistoryLine, lineNumber: number): void {
     const { process, f } = line;
-    const open = this.open.get(process);
+    const open = this.openCalls.get(process);
     if (line.type === 'invoke') {
       if (open !== undefined) {
-        throw new Malformed(
+        throw new MalformedHistoryError(
           `Process ${process} asks again before it has heard of what it asked in line ${open.calledAt}.`,
         );
       }
-      this.open.set(process, { action: this.actionOf(line), f, calledAt: number });
+      this.openCalls.set(process, { action: this.parseAction(line), f, calledAt: lineNumber });
       return;
     }
-    if (open === undefined) throw new Malformed(`Process ${process} is told what it never asked.`);
+    if (open === undefined) throw new MalformedHistoryError(`Process ${process} is told what it never asked.`);
     if (f !== open.f) {
-      throw new Malformed(`Process ${process} is told of :${f}, but in line ${open.calledAt} it asked for :${open.f}.`);
+      throw new MalformedHistoryError(
+        `Process ${process} is told of :${f}, but in line ${open.calledAt} it asked for :${open.f}.`,
+      );
     }
-    this.open.delete(process);
-    this.close(line, open, number);
+    this.openCalls.delete(process);
+    this.addResult(line, open, lineNumber);
   }
 
-  /** Operations without a result may have happened. */
+  /** Returns the history. Calls that never got a result have an unknown outcome. */
   finish(): History<CellAction> {
-    for (const [process, open] of this.open) this.addUnknown(process, open);
+    for (const [process, open] of this.openCalls) this.addUnknown(process, open);
     return this.operations;
   }
 
-  private close(line: HistoryLine, open: Open, returnedAt: number): void {
+  private addResult(line: HistoryLine, open: OpenCall, returnedAt: number): void {
     const { process, type } = line;
     const { calledAt, action } = open;
+    // `info` is Jepsen's word for an unknown outcome.
     if (type === 'info') {
       this.addUnknown(process, open);
     } else if (type === 'ok') {
       const withResult = this.withResult(line, action);
       this.operations.push({ process, action: withResult, outcome: 'ok', calledAt, returnedAt });
-    } else if (action.kind === 'cas' && !isReason(line.value)) {
-      // The compare-and-set saw another value. Other failures had no effect and say nothing about the state, so they're left
-      // out.
+    } else if (action.kind === 'cas' && !isFailureReason(line.value)) {
+      // The compare-and-set saw another value. Other failures had no effect and say nothing about the state, so they're
+      // left out. `withResult` is only called for its checks.
       this.withResult(line, action);
       this.operations.push({ process, action, outcome: 'fail', calledAt, returnedAt });
     }
   }
 
-  private addUnknown(process: string, { action, calledAt }: Open): void {
+  private addUnknown(process: string, { action, calledAt }: OpenCall): void {
     this.operations.push({
       process,
       action,
@@ -110,58 +118,61 @@ class Pairing {
     });
   }
 
-  private actionOf(line: HistoryLine): CellAction {
+  private parseAction(line: HistoryLine): CellAction {
     const kind = this.vocabulary.kinds.get(line.f);
     if (kind === undefined) {
-      const known = [...this.vocabulary.kinds.keys()].map((f) => `:${f}`).join(', ');
-      throw new Malformed(`This model has no :${line.f}; it has ${known}.`);
+      const knownNames = [...this.vocabulary.kinds.keys()].map((f) => `:${f}`).join(', ');
+      throw new MalformedHistoryError(`This model has no :${line.f}; it has ${knownNames}.`);
     }
-    const key = this.keyOf(line);
+    const key = this.parseKey(line);
     if (kind === 'read' || kind === 'delete') return { kind, key };
-    if (kind === 'cas') return { kind, key, ...this.fromAndTo(line.value) };
-    const value = this.cell(line.value);
+    if (kind === 'cas') return { kind, key, ...this.parseCasValues(line.value) };
+    const value = this.parseCellValue(line.value);
     if (kind === 'write') return { kind, key, value };
     return { kind, key, value: value ?? '' };
   }
 
-  /** The operation with its result: a read gets its value. The result of any other must repeat the call. */
-  private withResult(line: HistoryLine, called: CellAction): CellAction {
-    if (this.keyOf(line) !== called.key) {
-      throw new Malformed(`Process ${line.process} is told of another key than it asked for.`);
+  /**
+   * The action with its result: a read gets its value. For other actions, the result's line must repeat the call's.
+   * Throws `MalformedHistoryError` if it doesn't.
+   */
+  private withResult(line: HistoryLine, calledAction: CellAction): CellAction {
+    if (this.parseKey(line) !== calledAction.key) {
+      throw new MalformedHistoryError(`Process ${line.process} is told of another key than it asked for.`);
     }
-    if (called.kind === 'read') return { ...called, value: this.cell(line.value) };
-    if (!isSame(this.actionOf(line), called)) {
-      throw new Malformed(`Process ${line.process} is told of another value than it asked for.`);
+    if (calledAction.kind === 'read') return { ...calledAction, value: this.parseCellValue(line.value) };
+    if (!isSameAction(this.parseAction(line), calledAction)) {
+      throw new MalformedHistoryError(`Process ${line.process} is told of another value than it asked for.`);
     }
-    return called;
+    return calledAction;
   }
 
-  private keyOf({ key }: HistoryLine): string {
+  private parseKey({ key }: HistoryLine): string {
     if (typeof key === 'string') return key;
     if (!this.vocabulary.needsKeys) return '';
-    throw new Malformed('The :key is missing: a text or a number.');
+    throw new MalformedHistoryError('The :key is missing: a text or a number.');
   }
 
-  private cell(value: Edn): Cell {
+  private parseCellValue(value: Edn): CellValue {
     if (value === null) return this.vocabulary.nil;
     if (typeof value === 'string') return value;
-    throw new Malformed('A value is nil, a number or a text.');
+    throw new MalformedHistoryError('A value is nil, a number or a text.');
   }
 
-  private fromAndTo(value: Edn): { readonly from: Cell; readonly to: Cell } {
+  private parseCasValues(value: Edn): { readonly from: CellValue; readonly to: CellValue } {
     if (!Array.isArray(value) || value.length !== 2) {
-      throw new Malformed('A :cas has two values: [from to].');
+      throw new MalformedHistoryError('A :cas has two values: [from to].');
     }
     const [from, to] = value as [Edn, Edn];
-    return { from: this.cell(from), to: this.cell(to) };
+    return { from: this.parseCellValue(from), to: this.parseCellValue(to) };
   }
 }
 
 /** Whether a result gives the reason for a failure, such as `:timed-out`, in place of a value. */
-function isReason(value: Edn): boolean {
+function isFailureReason(value: Edn): boolean {
   return isKeyword(value);
 }
 
-function isSame(a: CellAction, b: CellAction): boolean {
+function isSameAction(a: CellAction, b: CellAction): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }

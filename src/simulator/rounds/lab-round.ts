@@ -1,19 +1,25 @@
 import { CAUSE } from '../../lesson/lab-kit/cause.ts';
-import { nextMove, scriptOf, type Progress } from '../../lesson/lab-kit/director.ts';
+import { advanceScript, scriptOf, type RoundProgress } from '../../lesson/lab-kit/director.ts';
 import { isAbsence, isChoice, RELOAD } from '../../lesson/lab-kit/action.ts';
 import { anyOf, type AnyLab, type AnyLabTypes, type Group } from '../../lesson/lab-kit/lab.ts';
-import { type Decision, definitionOf, isAmong, type LabNode, type Plan } from '../../lesson/lab-kit/lab-node.ts';
-import { fieldsIn, noteOfReport, REPORT_NOTE, type ReportedFields } from '../../lesson/lab-kit/report.ts';
+import {
+  type PlannedChoice,
+  protocolDefinitionOf,
+  isAmong,
+  type LabNode,
+  type Overrides,
+} from '../../lesson/lab-kit/lab-node.ts';
+import { uncheckedFieldsIn, detailOfReport, REPORT_KIND, type ReportedFields } from '../../lesson/lab-kit/report.ts';
 import { boardEnginesOf, type NodeServices } from '../../lesson/lab-kit/services.ts';
 import type { ReconfigurableRaft } from '../../protocols/raft/reconfigurable-raft.ts';
 import { addRaftStore } from '../../protocols/store/client.ts';
-import { boardOf } from '../../protocols/board/board.ts';
+import { boardProtocolOf } from '../../protocols/board/board.ts';
 import type { BoardEngineName } from '../../protocols/merge/engine.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '../../protocols/merge/engines.ts';
 import { YjsEngine } from '../../protocols/merge/yjs/yjs-engine.ts';
 import {
   assignmentOf,
-  groupsOf,
+  divideIntoGroups,
   groupSizes,
   newRound,
   RoundState,
@@ -21,8 +27,8 @@ import {
   type Round,
 } from '../../lesson/lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '../../lesson/lab-kit/story.ts';
-import { DEFAULT_CHOICES, isFullMesh } from '../../room/choices.ts';
-import type { StoryView } from '../../room/lesson/story.ts';
+import { DEFAULT_OPTIONS, isFullMesh } from '../../room/protocol-options.ts';
+import type { Timeline } from '../../room/activity/timeline.ts';
 import { shuffled } from '../../node/runtime/shuffled.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
 import type { Node } from '../../node/runtime/node.ts';
@@ -35,10 +41,20 @@ import type { Assumptions, SystemModels } from '../../lesson/lab-kit/system-mode
 import { Random, RandomByLabel } from '../../node/runtime/random.ts';
 import { withSummary } from '../../lesson/lab-kit/run-summary.ts';
 import type { RecordedIncarnation } from './recorded-round.ts';
-import { type SentMessage, Steering, type SteeringOptions } from './steering.ts';
+import { type NumberedMessage, Steering, type SteeringOptions } from './steering.ts';
 import { TraceHash } from '../trace-hash.ts';
 
-/** The board's engines. Automerge is left out, because it takes long to load. */
+/**
+ * Plays one round of a lab in the simulator. A lab is a classroom experiment in which each student's node runs a small
+ * protocol, in one or more groups. Nodes report their state to the teacher's page, which takes the round through the
+ * steps of the lab's script. Here, the nodes run the real code, and this file stands in for the teacher's page, the
+ * server and the students.
+ *
+ * A lab may use services of its node: `tree` is a store like ZooKeeper's on Raft, `board` a replicated document, and
+ * `simulator` runs simulations of its own under a system model.
+ */
+
+/** The merge algorithms that the board can run. Automerge is left out, because it takes long to load. */
 const ENGINES: { readonly [Name in BoardEngineName]?: EngineFactory } = {
   ...OUR_ENGINES_BY_NAME,
   yjs: (world) => new YjsEngine(world),
@@ -49,108 +65,141 @@ const NAMES =
     ' ',
   );
 
-/** A step that takes longer will never end. */
+/** A step of the script that takes longer than this is assumed never to end. */
 const STUCK_AFTER_MS: Milliseconds = 180_000;
 
-const LOOK_EVERY_MS: Milliseconds = 200;
+/** How often the script is checked for progress, and how soon a failed order to a node is retried. */
+const POLL_EVERY_MS: Milliseconds = 200;
 
-/** By then, everybody has the room's new state. */
-const STATE_ARRIVES_MS: Milliseconds = 500;
+/** The longest that a change to the round takes from the server to a node. */
+const MAX_ASSIGNMENT_DELAY_MS: Milliseconds = 500;
 
-/** How long a report takes to the teacher's page, and how often an observer requests the newest ones. */
-const NOTE_MS: Milliseconds = 400;
-const ASK_FOR_NOTES_MS: Milliseconds = 2_000;
+/** Without faults, a message takes `min`, and a random part of `jitter`. */
+const LINK_DELAY_MS = { min: 5, jitter: 50 };
+
+const MAX_WRITE_MS: Milliseconds = 20;
+
+/** The number of the round that counts, and that of a round which the conditions put before it. */
+const MAIN_ROUND = 2;
+const EARLIER_ROUND = 1;
+
+/** The longest that a report takes to the teacher's page. */
+const MAX_REPORT_DELAY_MS: Milliseconds = 400;
+
+/** How often the teacher's page asks for the newest reports again, which makes up for lost ones. */
+const REPORT_POLL_MS: Milliseconds = 2_000;
 
 /**
  * How long a node runs on after the message that triggers its crash. A tab that died at once would lose what it hasn't
  * sent yet, which can be a lot on a slow link.
  */
-const SENT_WITHIN_MS: Milliseconds = 1_000;
+const CRASH_DELAY_MS: Milliseconds = 1_000;
 
-/** How long the question is shown before a lab that uses the tree. The class elects its leader meanwhile. */
-const ASKED_MS: Milliseconds = 3_000;
+/**
+ * In a lab that uses the tree, the class gets this long to elect a Raft leader. In reality, it does so while students
+ * read the lab's question.
+ */
+const ELECTION_HEAD_START_MS: Milliseconds = 3_000;
 
-/** How much slower links are if they're uneven, and for how long. */
-const SLOWNESS_MS: readonly Milliseconds[] = [0, 0, 100, 400, 1_200];
-const SLOW_FOR_MS: Milliseconds = 3_000;
+/** With `hasUnevenLinks`, each link draws one of these extra delays, and draws again after `EXTRA_DELAY_PERIOD_MS`. */
+const EXTRA_DELAYS_MS: readonly Milliseconds[] = [0, 0, 100, 400, 1_200];
+const EXTRA_DELAY_PERIOD_MS: Milliseconds = 3_000;
 
-/** The virtual time that one run of the simulator takes, in a lab that uses it. */
-const SIMULATED_MS: Milliseconds = 50;
+/** In a lab that uses the `simulator` service: the virtual time that a node needs for one simulation. */
+const INNER_SIMULATION_MS: Milliseconds = 50;
 
-/** The room gives up on nodes that have been away for this long. */
+/** A node that has been away for this long counts as having left the round. */
 const GONE_AFTER_MS: Milliseconds = 5_000;
 
 /**
- * How `isBrief` saves time: Raft sends two thirds of its usual heartbeats, and a lab that uses the simulator only gets
- * this many different runs.
+ * How `isBrief` saves time: Raft's timers are slower by `electionSlowness`, so it sends fewer heartbeats, and a lab
+ * that uses the `simulator` service only gets `distinctRuns` different simulations.
  */
-const BRIEF = { slowness: 1.5, runs: 20 };
+const BRIEF = { electionSlowness: 1.5, distinctRuns: 20 };
 
 /** How long a student takes to press a button. 'Late' is longer than most protocols wait for a reply. */
-const PACES_MS = { 'at once': 100, late: 8_000 };
+const CHOICE_DELAYS_MS = { 'at once': 100, late: 8_000 };
 
-/** Of five students with habits, three choose within a few seconds, one is late, and one never chooses. */
+/**
+ * With `withHabits`, each student draws one of these: three in five choose within a few seconds, one is late, and one
+ * never chooses.
+ */
 const HABITS = ['prompt', 'prompt', 'prompt', 'late', 'never'] as const;
-const PROMPT_MS = { min: 500, max: 3_000 };
+const PROMPT_CHOICE_MS = { min: 500, max: 3_000 };
 
 /** A teacher waits this long for a student who never chooses, and then lets the node decide. */
 const TEACHER_WAITS_MS: Milliseconds = 20_000;
 
-/** Long enough for a student who hesitates, and for what follows from that choice. */
+/** How long a round with `playsOn` goes on: long enough for a late choice, and for what follows from it. */
 const PLAY_ON_MS: Milliseconds = 12_000;
 
-/** What a class may do outside the script. Tests and the search go through them in turn. */
-export const SURPRISES: readonly Pick<Conditions, 'actions' | 'hasPlayedBefore'>[] = [
+/**
+ * What a class may do outside the script: nothing, or the last student leaves, or that student reloads the page, or the
+ * teacher has just aborted another round. Tests and the search for counterexamples use them in turn.
+ */
+export const SURPRISES: readonly Pick<RoundConditions, 'actions' | 'hasPlayedBefore'>[] = [
   {},
   { actions: [{ do: 'leave', place: -1 }] },
   { actions: [{ do: 'crash', place: -1 }] },
   { hasPlayedBefore: true },
 ];
 
-export interface Conditions extends SteeringOptions {
+/** Everything about a simulated round except the lab's settings and the seed. */
+export interface RoundConditions extends SteeringOptions {
+  /** How many nodes there are. */
   readonly nodes: number;
   /** The players' names, group by group. Players without one get a name from the simulator. */
   readonly names?: readonly string[];
+  /** Splits a class that is too large for a full mesh into teams, each of which plays the lab by itself. */
   readonly inTeams?: boolean;
-  /** Students press any button that their page offers, some late and some never. `actions` come first. */
+  /**
+   * Students press a random button when their page asks for a choice, some late and some never. A choice in `actions`
+   * takes precedence.
+   */
   readonly withHabits?: boolean;
-  /** The share of reports that are lost, and of those that arrive twice. */
-  readonly notesLost: number;
+  /** The share of the nodes' reports to the teacher that are lost. The same share is sent twice. */
+  readonly reportLossShare: number;
   /** The class has begun another round just before, and the teacher has aborted it. */
   readonly hasPlayedBefore?: boolean;
   /** Nodes and people go on for a while after the script has ended, as they do in a class. */
   readonly playsOn?: boolean;
-  /** Whether to build the round's story. That keeps all events, which takes time. */
-  readonly tellsStory?: boolean;
-  /** For playing hundreds of classes while somebody waits: see `BRIEF`. */
+  /**
+   * Whether to build the round's story, a time diagram that explains its result. That keeps all events, which is slow.
+   */
+  readonly withStory?: boolean;
+  /**
+   * Takes short cuts, to play hundreds of rounds while somebody waits: the lab's `briefly` settings, those in `BRIEF`,
+   * and no hash of the trace.
+   */
   readonly isBrief?: boolean;
-  /** Some links are slow, and every few seconds others are. */
-  readonly isUneven?: boolean;
-  /** The last node reports this instead of the truth. */
-  readonly lies?: (reported: ReportedFields, self: NodeId) => ReportedFields;
-  /** Runs during a round before the real one, and returns a node that the teacher then removes. */
-  readonly roundBefore?: (cluster: Cluster<LabNode>, round: Round) => NodeId;
-  /** Gets every event, during the step of the node that records it. */
-  readonly watch?: (event: TraceEvent) => void;
-  /** Called whenever the teacher's page has looked at the round. */
-  readonly watchProgress?: (round: Round, progress: Progress) => void;
+  /** Some links are slow, and every few seconds it changes which ones. */
+  readonly hasUnevenLinks?: boolean;
+  /** Makes the last node hostile: it reports what this returns instead of the truth. */
+  readonly forgeReport?: (reported: ReportedFields, self: NodeId) => ReportedFields;
+  /** Adds an earlier round, and is called during it. Returns a node that the teacher then removes. */
+  readonly duringEarlierRound?: (cluster: Cluster<LabNode>, round: Round) => NodeId;
+  /** Called with every event of the trace, while the node that records it is still handling its message or timer. */
+  readonly onEvent?: (event: TraceEvent) => void;
+  /** Called whenever the script has been checked for progress. */
+  readonly onProgress?: (round: Round, progress: RoundProgress) => void;
 }
 
-export interface PlayedRound {
-  /** Groups that count for the result. */
+export interface SimulatedRoundResult {
+  /** The groups that count for the result, with what their nodes have reported. */
   readonly groups: readonly Group<AnyLabTypes>[];
+  /** A hash of the trace. Two rounds with the same hash did the same. */
   readonly hash: string;
-  /** The text of the step that never ended. Null if all did. */
-  readonly stuckAt: string | null;
-  /** Null without `tellsStory`. A text says why the round has no story. */
-  readonly story: StoryView | string | null;
+  /** The label of the script's step that never ended. Null if all did. */
+  readonly stuckStep: string | null;
+  /** Null without `withStory`. A text says why the round has no story. */
+  readonly story: Timeline | string | null;
   /** The story of only some groups, such as one team. */
-  readonly storyOf: (groups: readonly Group<AnyLabTypes>[]) => StoryView | string | null;
+  readonly storyOf: (groups: readonly Group<AnyLabTypes>[]) => Timeline | string | null;
   /** The groups as they began the round. */
-  readonly cast: Round['groups'];
+  readonly startingGroups: Round['groups'];
   /** The lab's messages, in the order in which they left. */
-  readonly messages: readonly SentMessage[];
-  /** Each question that a student was asked, once. */
+  readonly messages: readonly NumberedMessage[];
+  /** Each choice that a student's page offered, once for each student and question. */
   readonly questions: readonly AskedQuestion[];
   /** All who began the round, group by group. */
   readonly players: readonly NodeId[];
@@ -161,105 +210,119 @@ export interface AskedQuestion {
   /** The student's index in `players`. */
   readonly place: number;
   readonly question: string;
-  readonly from: readonly Json[];
+  /** What the student could choose from. */
+  readonly alternatives: readonly Json[];
 }
 
-export function playRound(lab: AnyLab, settings: object, seed: number, conditions: Conditions): PlayedRound {
-  return new SimulatedLesson(lab, settings, seed, conditions).play();
+export function playRound(
+  lab: AnyLab,
+  settings: object,
+  seed: number,
+  conditions: RoundConditions,
+): SimulatedRoundResult {
+  return new SimulatedActivity(lab, settings, seed, conditions).play();
 }
 
-/** Replaces the teacher's page and the room, in virtual time. */
-class SimulatedLesson {
+/** Does for one opened lab what the teacher's page and the server do in a real class. */
+class SimulatedActivity {
   private readonly lab: AnyLab;
   private readonly settings: object;
-  private readonly conditions: Conditions;
+  private readonly conditions: RoundConditions;
   private readonly random: Random;
-  private readonly reportDraws: RandomByLabel;
-  private readonly roomStates: RandomByLabel;
-  private readonly choiceDraws: RandomByLabel;
+  /** Decides, for each node, which of its reports are lost, and how long they take. */
+  private readonly reportRandom: RandomByLabel;
+  /** Decides, for each node, when it learns of a change to the round. */
+  private readonly assignmentRandom: RandomByLabel;
+  private readonly choiceRandom: RandomByLabel;
   private readonly steering: Steering;
-  private readonly slowness = new Map<string, Milliseconds>();
+  /** The extra delays that have been drawn, by link and period. */
+  private readonly extraDelays = new Map<string, Milliseconds>();
   private readonly hash = new TraceHash();
   private readonly cluster: Cluster<LabNode>;
   private round: Round | null = null;
   private state: RoundState | null = null;
-  /** The first node's Raft, which founds the first configuration. Null unless the lab uses the tree. */
-  private founder: ReconfigurableRaft | null = null;
-  /** By place and question. */
+  /** The first node's Raft, which creates the cluster's first configuration. Null unless the lab uses the tree. */
+  private foundingRaft: ReconfigurableRaft | null = null;
+  /** By the student's index and the question. */
   private readonly questions = new Map<string, AskedQuestion>();
   /** The newest reports, by node and kind. */
   private readonly newestReports = new Map<string, TraceEvent>();
   /** By node and message type, called as soon as that node sends such a message. */
   private readonly crashTriggers = new Map<string, () => void>();
   private readonly trace = new TraceIndex();
-  private readonly rules: AppliedRules[] = [];
-  private progress: Progress = { step: 0, links: [], gone: [] };
+  /** Each change of the faults on the links, for the story. */
+  private readonly ruleChanges: AppliedRules[] = [];
+  /** The script's current step, the faults that it has put on links, and the nodes that have left. */
+  private progress: RoundProgress = { step: 0, links: [], gone: [] };
 
-  constructor(lab: AnyLab, settings: object, seed: number, conditions: Conditions) {
+  constructor(lab: AnyLab, settings: object, seed: number, conditions: RoundConditions) {
     this.lab = lab;
-    // A recorded round is repeated as it was played.
+    // A real class's recorded round keeps its settings, even if it's played briefly.
     this.settings = conditions.isBrief && !conditions.recorded ? { ...settings, ...lab.briefly } : settings;
     this.conditions = conditions;
     this.random = new Random(`${lab.name} ${JSON.stringify(settings)} ${seed}`);
-    this.reportDraws = new RandomByLabel(this.random.fork('telling'));
-    this.roomStates = new RandomByLabel(this.random.fork('documents'));
-    this.choiceDraws = new RandomByLabel(this.random.fork('choices'));
+    // The labels of the forks are part of the seed, so renaming one would change every run.
+    this.reportRandom = new RandomByLabel(this.random.fork('telling'));
+    this.assignmentRandom = new RandomByLabel(this.random.fork('documents'));
+    this.choiceRandom = new RandomByLabel(this.random.fork('choices'));
     const delays = new RandomByLabel(this.random.fork('delays'));
     this.steering = new Steering(lab, conditions, new RandomByLabel(this.random.fork('luck')));
     this.cluster = new Cluster<LabNode>({
       nodes: conditions.nodes,
       ...(conditions.recorded && { ids: conditions.recorded.groups.flat() }),
       seed: `${this.random.next()}`,
-      // A recorded message arrives when it did, however long it had waited for the disk.
-      maxWriteMs: conditions.recorded ? 0 : 20,
-      trace: (event) => this.onEvent(event),
-      delay: (from, to) => 5 + 50 * delays.next(`${from} ${to}`) + this.slownessOf(`${from} ${to}`),
+      // Recorded arrival times already include the wait for the disk.
+      maxWriteMs: conditions.recorded ? 0 : MAX_WRITE_MS,
+      trace: (event) => this.handleEvent(event),
+      // Each link has its own random numbers, so that losing a message doesn't change the delays on other links.
+      delay: (from, to) =>
+        LINK_DELAY_MS.min + LINK_DELAY_MS.jitter * delays.next(`${from} ${to}`) + this.extraDelayMs(`${from} ${to}`),
       steer: this.steering.steer,
       protocols: (node, incarnation, index) => {
         let services: NodeServices = {};
-        const plan = this.planFor(index, incarnation);
-        const played = node.add(definitionOf(lab, { isSimulated: true, plan, services: () => services }));
+        const overrides = this.overridesFor(index, incarnation);
+        const labNode = node.add(protocolDefinitionOf(lab, { isSimulated: true, overrides, services: () => services }));
         services = this.addServices(node);
-        if (incarnation > 1) this.inform(index);
-        return played;
+        if (incarnation > 1) this.sendAssignment(index);
+        return labNode;
       },
     });
     if (!this.linksOnlyTeams) this.cluster.linkAll();
-    // In a class, the first node that needs the tree does this.
-    this.cluster.members[0]!.node.dispatch(() => this.founder?.found());
+    // In a real class, the first node that needs the tree founds the configuration.
+    this.cluster.members[0]!.node.dispatch(() => this.foundingRaft?.foundConfiguration());
   }
 
-  play(): PlayedRound {
+  play(): SimulatedRoundResult {
     const { lab, cluster } = this;
-    const all = cluster.members.map(({ id }) => id);
-    const ids = shuffled(all, this.random.fork('cast').next);
-    if (lab.uses?.tree) cluster.time.runFor(ASKED_MS);
+    const allIds = cluster.members.map(({ id }) => id);
+    const ids = shuffled(allIds, this.random.fork('cast').next);
+    if (lab.uses?.tree) cluster.time.runFor(ELECTION_HEAD_START_MS);
     if (this.conditions.hasPlayedBefore) {
-      // Start a round, and abort it halfway.
-      this.begin(1, [...ids].reverse());
+      // Start a round, and abort it after one to four seconds.
+      this.beginRound(EARLIER_ROUND, [...ids].reverse());
       cluster.time.runFor(1_000 + 3_000 * this.random.fork('before').next());
     }
-    const removed = this.playRoundBefore(ids);
-    this.begin(
-      2,
-      ids.filter((id) => id !== removed),
+    const removedId = this.playRoundBefore(ids);
+    this.beginRound(
+      MAIN_ROUND,
+      ids.filter((id) => id !== removedId),
     );
-    this.planAbsences();
-    this.repeatFailures();
-    const stuckAt = this.lead();
-    if (stuckAt === null && this.conditions.playsOn) this.playOn();
+    this.scheduleAbsences();
+    this.replayFailures();
+    const stuckStep = this.runScript();
+    if (stuckStep === null && this.conditions.playsOn) this.playOn();
     // A page recomputes the result whenever a report arrives, so late ones still count.
     for (const event of this.newestReports.values()) this.state!.add(event);
     const groups = this.state!.groups();
     const messages = this.steering.messagesAt(cluster.time.now());
-    const story = this.story(groups, messages);
+    const story = this.buildStory(groups, messages);
     return {
       groups,
       hash: this.hash.hex,
-      stuckAt,
+      stuckStep,
       story,
-      storyOf: (some) => this.story(some, messages),
-      cast: this.round!.groups,
+      storyOf: (someGroups) => this.buildStory(someGroups, messages),
+      startingGroups: this.round!.groups,
       messages,
       questions: [...this.questions.values()],
       players: this.round!.groups.flat(),
@@ -267,43 +330,49 @@ class SimulatedLesson {
     };
   }
 
+  /** Returns the node that was removed from the class. Null if there was no earlier round. */
   private playRoundBefore(ids: readonly NodeId[]): NodeId | null {
-    const { roundBefore } = this.conditions;
-    if (roundBefore === undefined) return null;
-    this.begin(1, ids);
-    const removed = roundBefore(this.cluster, this.round!);
-    this.cluster.members[this.indexOf(removed)]!.crash();
-    return removed;
+    const { duringEarlierRound } = this.conditions;
+    if (duringEarlierRound === undefined) return null;
+    this.beginRound(EARLIER_ROUND, ids);
+    const removedId = duringEarlierRound(this.cluster, this.round!);
+    this.cluster.members[this.indexOf(removedId)]!.crash();
+    return removedId;
   }
 
   private readonly nameOf = (id: NodeId): string => {
     const { recorded, names } = this.conditions;
-    const given = recorded?.names[id] ?? (names?.[this.round!.groups.flat().indexOf(id)] || undefined);
-    return given ?? NAMES[this.indexOf(id) % NAMES.length]!;
+    const givenName = recorded?.names[id] ?? (names?.[this.round!.groups.flat().indexOf(id)] || undefined);
+    return givenName ?? NAMES[this.indexOf(id) % NAMES.length]!;
   };
 
-  private story(groups: readonly Group<AnyLabTypes>[], messages: readonly SentMessage[]): PlayedRound['story'] {
-    const { lab, settings, trace, rules, nameOf } = this;
-    if (!this.conditions.tellsStory) return null;
-    const [first] = groups;
+  private buildStory(
+    groups: readonly Group<AnyLabTypes>[],
+    messages: readonly NumberedMessage[],
+  ): SimulatedRoundResult['story'] {
+    const { lab, settings, trace, ruleChanges, nameOf } = this;
+    if (!this.conditions.withStory) return null;
+    // In a lab whose nodes run simulations, the story is about one of those simulations, if any is worth showing.
+    const [firstGroup] = groups;
     const simulator = lab.uses?.simulator;
-    const run = first && simulator?.runToShow(first);
+    const run = firstGroup && simulator?.runToShow(firstGroup);
     if (run)
       return withSummary(
-        this.models.storyOfRun(settings as Assumptions, this.runNumber(run.number)),
-        simulator!.summary(first, settings),
+        this.models.timelineOfRun(settings as Assumptions, this.runNumber(run.number)),
+        simulator!.summary(firstGroup, settings),
       );
+    // A `Flight` is a message in the trace. Its `message` is the sender's own number for it.
     const byKey = new Map(messages.map((message) => [message.key, message]));
     const simulated = ({ from, send, message }: Flight) => byKey.get(`${from}.${send.incarnation}.${message}`)!;
-    return storyOf({ lab, settings, trace, rules, nameOf, simulated, number: this.round!.number }, groups);
+    return storyOf({ lab, settings, trace, rules: ruleChanges, nameOf, simulated, number: this.round!.number }, groups);
   }
 
-  private slownessOf(link: string): Milliseconds {
-    if (!this.conditions.isUneven) return 0;
-    const key = `${link} ${Math.floor(this.cluster.time.now() / SLOW_FOR_MS)}`;
-    const known = this.slowness.get(key) ?? anyOf(SLOWNESS_MS, this.random.fork(`slow ${key}`).next);
-    this.slowness.set(key, known);
-    return known;
+  private extraDelayMs(link: string): Milliseconds {
+    if (!this.conditions.hasUnevenLinks) return 0;
+    const key = `${link} ${Math.floor(this.cluster.time.now() / EXTRA_DELAY_PERIOD_MS)}`;
+    const delayMs = this.extraDelays.get(key) ?? anyOf(EXTRA_DELAYS_MS, this.random.fork(`slow ${key}`).next);
+    this.extraDelays.set(key, delayMs);
+    return delayMs;
   }
 
   private get models(): SystemModels {
@@ -313,46 +382,50 @@ class SimulatedLesson {
   }
 
   private runNumber(number: number): number {
-    return this.conditions.isBrief ? number % BRIEF.runs : number;
+    return this.conditions.isBrief ? number % BRIEF.distinctRuns : number;
   }
 
-  private begin(number: number, ids: readonly NodeId[]): void {
-    const secret = this.random.fork(`secret ${number}`).next;
+  private beginRound(number: number, ids: readonly NodeId[]): void {
+    const secretRandom = this.random.fork(`secret ${number}`).next;
     const { inTeams = false, recorded } = this.conditions;
     const sizes = groupSizes(this.lab, this.settings, ids.length, inTeams ? teamSize(ids.length) : ids.length);
-    const groups = recorded?.groups ?? groupsOf(sizes, ids);
-    const round = newRound(this.lab, number, this.settings, groups, secret);
+    const groups = recorded?.groups ?? divideIntoGroups(sizes, ids);
+    const round = newRound(this.lab, number, this.settings, groups, secretRandom);
     this.round = recorded ? { ...round, secrets: recorded.secrets } : round;
-    if (this.linksOnlyTeams) for (const group of groups) this.link(group);
+    if (this.linksOnlyTeams) for (const group of groups) this.linkGroup(group);
     this.steering.beganAt = this.cluster.time.now();
     this.state = new RoundState(this.lab, this.round);
-    this.cluster.members.forEach((_member, index) => this.inform(index));
+    this.cluster.members.forEach((_member, index) => this.sendAssignment(index));
   }
 
-  private get isLecture(): boolean {
+  /** Whether the class is too large for a full mesh, and plays in teams. */
+  private get isLargeClass(): boolean {
     const { nodes, inTeams = false } = this.conditions;
-    return inTeams && !isFullMesh(nodes, DEFAULT_CHOICES);
+    return inTeams && !isFullMesh(nodes, DEFAULT_OPTIONS);
   }
 
-  /** The store needs links across the whole class. */
+  /**
+   * In a large class, only the nodes of a team are linked, unless the lab uses the tree: Raft needs links across the
+   * whole class.
+   */
   private get linksOnlyTeams(): boolean {
-    return this.isLecture && !this.lab.uses?.tree;
+    return this.isLargeClass && !this.lab.uses?.tree;
   }
 
-  private link(group: readonly NodeId[]): void {
+  private linkGroup(group: readonly NodeId[]): void {
     const indexes = group.map((id) => this.indexOf(id));
     for (const a of indexes) for (const b of indexes) if (a < b) this.cluster.link(a, b);
     this.cluster.time.runFor(0);
   }
 
   /**
-   * Runs the script to its end. Returns the text of the step that never ended. Null if all did, or if everybody has
+   * Runs the script to its end. Returns the label of the step that never ended. Null if all did, or if everybody has
    * left.
    */
-  private lead(): string | null {
+  private runScript(): string | null {
     const { time } = this.cluster;
-    let end = time.now() + STUCK_AFTER_MS;
-    const lastsUntil = time.now() + (this.conditions.recorded?.lastsMs ?? 0);
+    let stuckDeadline = time.now() + STUCK_AFTER_MS;
+    const recordedEnd = time.now() + (this.conditions.recorded?.durationMs ?? 0);
     let lastSituation = '';
     let isOver = false;
     for (;;) {
@@ -361,16 +434,17 @@ class SimulatedLesson {
       const situation = `${step} ${this.state!.revision}`;
       if (situation !== lastSituation) isOver = this.advanceScript() || this.state!.groups().length === 0;
       lastSituation = situation;
-      if (isOver && time.now() >= lastsUntil) return null;
+      if (isOver && time.now() >= recordedEnd) return null;
       if (this.progress.step > step) {
-        end = time.now() + STUCK_AFTER_MS;
+        stuckDeadline = time.now() + STUCK_AFTER_MS;
         continue;
       }
-      if (time.now() >= end) return scriptOf(this.lab, this.settings)[step]!.label;
-      time.runFor(isOver ? Math.min(LOOK_EVERY_MS, lastsUntil - time.now()) : LOOK_EVERY_MS);
-      if (time.now() % ASK_FOR_NOTES_MS < LOOK_EVERY_MS)
+      if (time.now() >= stuckDeadline) return scriptOf(this.lab, this.settings)[step]!.label;
+      time.runFor(isOver ? Math.min(POLL_EVERY_MS, recordedEnd - time.now()) : POLL_EVERY_MS);
+      // This is true once in each `REPORT_POLL_MS`.
+      if (time.now() % REPORT_POLL_MS < POLL_EVERY_MS)
         for (const event of this.newestReports.values())
-          if (this.reportDraws.next(event.node) >= this.conditions.notesLost) this.state!.add(event);
+          if (this.reportRandom.next(event.node) >= this.conditions.reportLossShare) this.state!.add(event);
     }
   }
 
@@ -383,27 +457,27 @@ class SimulatedLesson {
   /** Does what the teacher's page does after every report. Returns whether the round is over. */
   private advanceScript(): boolean {
     const { links, gone } = this.progress;
-    const { progress, orders, isOver } = nextMove(this.lab, this.settings, this.progress, this.state!);
+    const { progress, orders, isOver } = advanceScript(this.lab, this.settings, this.progress, this.state!);
     this.progress = progress;
-    this.conditions.watchProgress?.(this.round!, progress);
-    if (JSON.stringify([progress.links, progress.gone]) !== JSON.stringify([links, gone])) this.announce();
-    if (!this.repeatsFailures) for (const order of orders) this.order(order);
+    this.conditions.onProgress?.(this.round!, progress);
+    if (JSON.stringify([progress.links, progress.gone]) !== JSON.stringify([links, gone])) this.announceProgress();
+    if (!this.replaysFailures) for (const order of orders) this.executeOrder(order);
     return isOver;
   }
 
-  /** Everybody hears of the round's links, and of those who have left it. */
-  private announce(): void {
+  /** Applies the faults that the script has put on links, and tells every node who has left the round. */
+  private announceProgress(): void {
     const { links } = this.progress;
     this.cluster.setRules(links);
-    this.rules.push({ at: this.cluster.time.now(), links });
-    this.cluster.members.forEach((_member, index) => this.inform(index));
+    this.ruleChanges.push({ at: this.cluster.time.now(), links });
+    this.cluster.members.forEach((_member, index) => this.sendAssignment(index));
   }
 
   private addServices(node: Node): NodeServices {
     const { tree, board, simulator } = this.lab.uses ?? {};
-    const simulate = (assumed: Assumptions, run: number, onEnd: (ending: object) => void) => {
-      const ending = this.models.endingOf(assumed, this.runNumber(run));
-      this.cluster.time.after(SIMULATED_MS, () => node.dispatch(() => onEnd(ending)));
+    const simulate = (assumptions: Assumptions, run: number, onEnd: (ending: object) => void) => {
+      const ending = this.models.endingOf(assumptions, this.runNumber(run));
+      this.cluster.time.after(INNER_SIMULATION_MS, () => node.dispatch(() => onEnd(ending)));
     };
     return {
       ...(tree && { tree: this.addTree(node) }),
@@ -413,13 +487,14 @@ class SimulatedLesson {
   }
 
   /**
-   * A lecture that uses the store is a full mesh here, and each edit would cross all of its 11,000 links. So its boards
-   * only sync within their teams, as they do in every other simulated lecture.
+   * A large class that uses the tree is a full mesh here, and each edit of the board would cross all of its links:
+   * 11,000 with 150 nodes. So its boards only sync within their teams, as they do in every other large simulated class.
    */
   private addBoard(node: Node): NonNullable<NodeServices['board']> {
+    // Every board runs last write wins and Netsplit's own CRDTs. A lab may ask for more merge algorithms.
     const names = new Set(['lww', 'crdt', ...(boardEnginesOf(this.lab) ?? [])] as const);
-    const board = boardOf([...names].flatMap((name) => ENGINES[name] ?? []));
-    if (!this.isLecture || this.linksOnlyTeams) return node.add(board);
+    const board = boardProtocolOf([...names].flatMap((name) => ENGINES[name] ?? []));
+    if (!this.isLargeClass || this.linksOnlyTeams) return node.add(board);
     const teamOf = (id: NodeId) => this.round?.groups.find((group) => group.includes(id)) ?? [];
     return node.add({
       ...board,
@@ -430,20 +505,23 @@ class SimulatedLesson {
 
   private addTree(node: Node): NonNullable<NodeServices['tree']> {
     const { elections, kv } = addRaftStore(node);
-    if (this.conditions.isBrief) elections.use({ election: null, electionSlowness: BRIEF.slowness });
-    this.founder ??= elections;
-    return kv.patientTree;
+    if (this.conditions.isBrief) elections.setOptions({ election: null, electionSlowness: BRIEF.electionSlowness });
+    this.foundingRaft ??= elections;
+    return kv.retryingTree;
   }
 
-  /** A node does what it did in the recorded round, if there is one. Otherwise its student follows the actions. */
-  private planFor(index: number, incarnation: number): Plan {
+  /**
+   * Fixes a node's random numbers, timers and choices to those of the recorded round, if there is one. Otherwise its
+   * student follows the actions, or a habit.
+   */
+  private overridesFor(index: number, incarnation: number): Overrides {
     const id = this.conditions.recorded?.groups.flat()[index];
-    if (id === undefined) return { decide: (question, from) => this.decide(index, question, from) };
-    const recorded = this.recordedOf(index, incarnation);
+    if (id === undefined) return { decide: (question, alternatives) => this.decide(index, question, alternatives) };
+    const recorded = this.recordedIncarnation(index, incarnation);
     const choicesLeft = [...(recorded?.choices ?? [])];
     return {
       ...(recorded && { seed: recorded.seed }),
-      delayOf: (delay) => delay + this.steering.latenessOf(id, this.cluster.time.now() + delay),
+      actualDelayOf: (delay) => delay + this.steering.timerLatenessMs(id, this.cluster.time.now() + delay),
       decide: (question) => {
         const next = choicesLeft.findIndex((choice) => choice.question === question);
         return next < 0 ? undefined : choicesLeft.splice(next, 1)[0];
@@ -451,88 +529,103 @@ class SimulatedLesson {
     };
   }
 
-  private decide(index: number, question: string, from: readonly Json[]): Decision | undefined {
+  private decide(index: number, question: string, alternatives: readonly Json[]): PlannedChoice | undefined {
     const place = this.round!.groups.flat().indexOf(this.cluster.members[index]!.id);
     const key = `${place} ${question}`;
-    if (!this.questions.has(key)) this.questions.set(key, { place, question, from });
+    if (!this.questions.has(key)) this.questions.set(key, { place, question, alternatives });
     const action = this.conditions.actions
       ?.filter(isChoice)
-      .find((each) => each.place === place && each.question === question && isAmong(from, each.choice));
-    if (action) return { choice: action.choice, afterMs: PACES_MS[action.pace] };
-    return this.conditions.withHabits ? this.decideByHabit(place, from) : undefined;
+      .find((each) => each.place === place && each.question === question && isAmong(alternatives, each.choice));
+    if (action) return { choice: action.choice, afterMs: CHOICE_DELAYS_MS[action.pace] };
+    return this.conditions.withHabits ? this.decideByHabit(place, alternatives) : undefined;
   }
 
-  private decideByHabit(place: number, from: readonly Json[]): Decision {
+  private decideByHabit(place: number, alternatives: readonly Json[]): PlannedChoice {
     const habit = anyOf(HABITS, this.random.fork(`habit ${place}`).next);
     if (habit === 'never') return { choice: null, afterMs: TEACHER_WAITS_MS };
-    const random = () => this.choiceDraws.next(`${place}`);
-    const promptMs = PROMPT_MS.min + (PROMPT_MS.max - PROMPT_MS.min) * random();
-    return { choice: anyOf(from, random), afterMs: habit === 'late' ? PACES_MS.late : promptMs };
+    const random = () => this.choiceRandom.next(`${place}`);
+    const promptMs = PROMPT_CHOICE_MS.min + (PROMPT_CHOICE_MS.max - PROMPT_CHOICE_MS.min) * random();
+    return { choice: anyOf(alternatives, random), afterMs: habit === 'late' ? CHOICE_DELAYS_MS.late : promptMs };
   }
 
-  /** Each node gets the room's state a moment later, at its own time. */
-  private inform(index: number): void {
+  /**
+   * Tells a node its assignment, which is its group, its secret and the settings. That takes a random delay, or happens
+   * at the recorded time.
+   */
+  private sendAssignment(index: number): void {
     const { time, members } = this.cluster;
-    const begins = this.recordedOf(index, members[index]?.incarnation ?? 1)?.beganMs;
-    const soon = time.now() + STATE_ARRIVES_MS * this.roomStates.next(`${index}`);
-    time.at(begins === undefined ? soon : Math.max(time.now(), this.steering.beganAt + begins), () => {
-      const { id, node, protocols } = this.cluster.members[index]!;
-      if (this.round) {
-        const part = assignmentOf({ ...this.round, gone: this.state!.gone }, id);
-        node.dispatch(() => protocols.use(part));
-      }
-    });
+    const recordedStartMs = this.recordedIncarnation(index, members[index]?.incarnation ?? 1)?.startMs;
+    const randomArrival = time.now() + MAX_ASSIGNMENT_DELAY_MS * this.assignmentRandom.next(`${index}`);
+    time.at(
+      recordedStartMs === undefined ? randomArrival : Math.max(time.now(), this.steering.beganAt + recordedStartMs),
+      () => {
+        const { id, node, protocols } = this.cluster.members[index]!;
+        if (this.round) {
+          const assignment = assignmentOf({ ...this.round, gone: this.state!.gone }, id);
+          node.dispatch(() => protocols.assign(assignment));
+        }
+      },
+    );
   }
 
-  private onEvent(event: TraceEvent): void {
-    const { lies, watch } = this.conditions;
-    watch?.(event);
-    if (lies && event.type === 'note' && event.kind === REPORT_NOTE && event.node === this.lastPlayer) {
+  private handleEvent(event: TraceEvent): void {
+    const { forgeReport, onEvent } = this.conditions;
+    onEvent?.(event);
+    if (forgeReport && event.type === 'annotation' && event.kind === REPORT_KIND && event.node === this.lastPlayer) {
       const { round = null, [CAUSE]: _cause, ...truth } = event.detail;
-      event = { ...event, detail: { ...noteOfReport(lies(fieldsIn(truth) ?? {}, event.node)), round } };
+      event = {
+        ...event,
+        detail: { ...detailOfReport(forgeReport(uncheckedFieldsIn(truth) ?? {}, event.node)), round },
+      };
     }
-    // A lab only sees the results of the protocols below it.
+    // The hash and the story leave out the events of the services below the lab.
     if (!('protocol' in event) || event.protocol === this.lab.name) {
       if (!this.conditions.isBrief) this.hash.event(event);
-      if (this.conditions.tellsStory) this.trace.add(event);
+      if (this.conditions.withStory) this.trace.add(event);
     }
-    for (const act of this.steering.observe(event)) this.cluster.time.after(0, () => this.order(act));
+    for (const triggered of this.steering.observe(event))
+      this.cluster.time.after(0, () => this.executeOrder(triggered));
     const { node, type } = event;
     if (type === 'send') this.crashTriggers.get(`${node} ${event.kind}`)?.();
-    if (!['note', 'crash', 'start', 'pause', 'resume'].includes(type)) return;
-    const about = type === 'note' ? `${event.kind} ${Object.keys(event.detail).join()}` : type;
-    this.newestReports.set(`${node} ${about}`, event);
+    // The teacher's page gets a node's annotations, which carry its reports, and its changes of state.
+    if (!['annotation', 'crash', 'start', 'pause', 'resume'].includes(type)) return;
+    const eventKey = type === 'annotation' ? `${event.kind} ${Object.keys(event.detail).join()}` : type;
+    this.newestReports.set(`${node} ${eventKey}`, event);
     // The cluster starts its nodes in its constructor, before there is a round.
     const { state } = this;
     if (state === null) return;
-    const arrive = () => this.cluster.time.after(NOTE_MS * this.reportDraws.next(node), () => state.add(event));
-    if (this.reportDraws.next(node) >= this.conditions.notesLost) arrive();
-    if (this.reportDraws.next(node) < this.conditions.notesLost) arrive();
+    const deliverReport = () =>
+      this.cluster.time.after(MAX_REPORT_DELAY_MS * this.reportRandom.next(node), () => state.add(event));
+    if (this.reportRandom.next(node) >= this.conditions.reportLossShare) deliverReport();
+    // A duplicate.
+    if (this.reportRandom.next(node) < this.conditions.reportLossShare) deliverReport();
   }
 
-  private order(act: NodeOrder): void {
+  /** Does to a node what the script, an action or the recording says: it makes a choice, pauses or crashes. */
+  private executeOrder(order: NodeOrder): void {
     const { time, members } = this.cluster;
-    const index = this.indexOf(act.id);
+    const index = this.indexOf(order.id);
     const member = members[index]!;
-    const again = () => void time.after(LOOK_EVERY_MS, () => this.order(act));
+    const retry = () => void time.after(POLL_EVERY_MS, () => this.executeOrder(order));
     // The node is down, as if its page were still loading, so the order is retried.
-    if (!member.alive) return again();
-    if (act.do === 'decide')
+    if (!member.alive) return retry();
+    if (order.do === 'decide')
       // The node may not know about the round yet. Then the order is retried.
-      member.node.dispatch(() => member.protocols.choose(act.question, act.choice as Json) || again());
-    if (act.do === 'pause') {
+      member.node.dispatch(() => member.protocols.choose(order.question, order.choice as Json) || retry());
+    if (order.do === 'pause') {
       member.pause();
-      time.after(act.ms, () => member.resume());
+      time.after(order.ms, () => member.resume());
     }
-    if (act.do !== 'crash') return;
-    const { onceSent, forMs = 0, keepDisk = true, ...rest } = act;
+    if (order.do !== 'crash') return;
+    // With `onceSent`, the crash waits until the node has sent a message of that type.
+    const { onceSent, forMs = 0, keepDisk = true, ...rest } = order;
     if (onceSent === undefined) {
       member.crash();
       time.after(forMs, () => this.cluster.restart(index, keepDisk));
     } else
-      this.crashTriggers.set(`${act.id} ${onceSent}`, () => {
-        this.crashTriggers.delete(`${act.id} ${onceSent}`);
-        time.after(SENT_WITHIN_MS, () => this.order({ ...rest, forMs, keepDisk }));
+      this.crashTriggers.set(`${order.id} ${onceSent}`, () => {
+        this.crashTriggers.delete(`${order.id} ${onceSent}`);
+        time.after(CRASH_DELAY_MS, () => this.executeOrder({ ...rest, forMs, keepDisk }));
       });
   }
 
@@ -541,13 +634,15 @@ class SimulatedLesson {
     return this.round?.groups.flat().at(-1);
   }
 
-  private planAbsences(): void {
+  /** Schedules the actions in which a student leaves or reloads the page. */
+  private scheduleAbsences(): void {
     const { time, members } = this.cluster;
     const random = this.random.fork('trouble');
     for (const absence of this.conditions.actions?.filter(isAbsence) ?? []) {
       const id = this.round!.groups.at(-1)?.at(absence.place);
       if (id === undefined) continue;
       const index = this.indexOf(id);
+      // The student goes one to seven seconds into the round.
       time.after(1_000 + 6_000 * random.next(), () => {
         members[index]!.crash();
         if (absence.do === 'leave') time.after(GONE_AFTER_MS, () => this.state!.leave(id));
@@ -556,24 +651,24 @@ class SimulatedLesson {
     }
   }
 
-  private recordedOf(index: number, incarnation: number): RecordedIncarnation | undefined {
+  private recordedIncarnation(index: number, incarnation: number): RecordedIncarnation | undefined {
     const { recorded } = this.conditions;
     return recorded?.nodes[recorded.groups.flat()[index]!]?.incarnations[incarnation - 1];
   }
 
   /**
-   * A recording has everything that the script did to nodes. But nobody can tell from it which node the class's leader
-   * served first, so in labs that use the tree, the script acts again.
+   * Whether pauses and crashes come from the recording, and the script's orders are ignored. A recording doesn't show
+   * which node the Raft leader served first, so in labs that use the tree, the script gives its orders again.
    */
-  private get repeatsFailures(): boolean {
+  private get replaysFailures(): boolean {
     return this.conditions.recorded !== undefined && !this.lab.uses?.tree;
   }
 
-  private repeatFailures(): void {
-    if (!this.repeatsFailures) return;
+  private replayFailures(): void {
+    if (!this.replaysFailures) return;
     const { time } = this.cluster;
     for (const [id, { failures }] of Object.entries(this.conditions.recorded!.nodes))
-      for (const { atMs, act } of failures) time.after(atMs, () => this.order({ id: id as NodeId, ...act }));
+      for (const { atMs, fault } of failures) time.after(atMs, () => this.executeOrder({ id: id as NodeId, ...fault }));
   }
 
   private indexOf(id: NodeId): number {

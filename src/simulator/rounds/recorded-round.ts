@@ -1,16 +1,22 @@
 import * as v from 'valibot';
 import type { AnyLab, AnyLabTypes, Groups } from '../../lesson/lab-kit/lab.ts';
-import type { Decision } from '../../lesson/lab-kit/lab-node.ts';
+import type { PlannedChoice } from '../../lesson/lab-kit/lab-node.ts';
 import { type Round, RoundState } from '../../lesson/lab-kit/round.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
-import type { NoteEvent, TraceIndex } from '../../node/trace/trace-index.ts';
+import type { Annotation, TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { isJson } from '../../node/wire/schema.ts';
 
-/** Everything that the simulator needs to repeat a class's round. It's JSON, and times begin with the round. */
+/**
+ * Extracts, from the trace of a real class, everything that chance and people decided in one round of a lab. With that,
+ * the simulator can replay the round, and answer what would have happened if one message had been lost.
+ */
+
+/** Everything that the simulator needs to replay a class's round. It's JSON, and times count from the round's start. */
 export interface RecordedRound {
   readonly settings: object;
   readonly groups: Round['groups'];
+  /** What the lab told each node in private, such as that it's a traitor. */
   readonly secrets: Round['secrets'];
   readonly names: { readonly [id: NodeId]: string };
   readonly nodes: { readonly [id: NodeId]: RecordedNode };
@@ -18,76 +24,85 @@ export interface RecordedRound {
    * When each message left and arrived. The key is the link and protocol, such as `a b two-generals`, and the messages
    * are in the order in which they left.
    */
-  readonly journeys: { readonly [link: string]: readonly Journey[] };
-  readonly lastsMs: Milliseconds;
+  readonly journeys: { readonly [link: string]: readonly RecordedJourney[] };
+  readonly durationMs: Milliseconds;
+  /** The lab's sentence about how the round ended. A faithful replay gives the same sentence. */
   readonly result: string;
 }
 
-export interface Journey {
+export interface RecordedJourney {
   readonly sentAt: Milliseconds;
   /** Null if it was lost. */
   readonly arrivesAt: Milliseconds | null;
-  /** If it came twice: how long after the first time. */
-  readonly againAfterMs?: Milliseconds;
+  /** If the message arrived twice: the time between the two copies. */
+  readonly copyAfterMs?: Milliseconds;
 }
 
-interface RecordedChoice extends Decision {
+interface RecordedChoice extends PlannedChoice {
   readonly question: string;
 }
 
 /** Everything that only chance and people decided in one incarnation of a node. */
 export interface RecordedIncarnation {
+  /** The seed of the protocol's random numbers. */
   readonly seed: string;
   readonly choices: readonly RecordedChoice[];
-  readonly beganMs: Milliseconds;
+  /** When this incarnation began to play. */
+  readonly startMs: Milliseconds;
 }
 
 interface RecordedNode {
   readonly incarnations: readonly RecordedIncarnation[];
-  /** When it did something of its own accord, which is when its timers really fired. */
-  readonly wokeMs: readonly Milliseconds[];
+  /** When the node acted without having received a message, which is when its timers really fired. */
+  readonly wakeUpsMs: readonly Milliseconds[];
   readonly failures: readonly {
     readonly atMs: Milliseconds;
-    readonly act:
+    readonly fault:
       | { readonly do: 'pause'; readonly ms: Milliseconds }
       | { readonly do: 'crash'; readonly forMs: Milliseconds; readonly keepDisk: boolean };
   }[];
 }
 
-/** This soon after something else, an event belongs to the same step. Messages also wait for the disk. */
-const stepMsOf = ({ type }: TraceEvent): Milliseconds => (type === 'note' ? 0.3 : 20);
+/**
+ * An event that follows another this closely is part of the same handler's work, and doesn't show that a timer fired. A
+ * message gets more time than an annotation, because it waits for the disk before it leaves.
+ */
+const sameHandlerWithinMs = ({ type }: TraceEvent): Milliseconds => (type === 'annotation' ? 0.3 : 20);
 
 const MAX_CHOICES = 1_000;
-const MAX_CHOICE_TEXT = 2_000;
-const MAX_SEED_TEXT = 40;
+const MAX_CHOICE_LENGTH = 2_000;
+const MAX_SEED_LENGTH = 40;
 
-/** Nodes report these themselves, so they may be anything. */
+/** Nodes report their choices and seeds themselves, so both are checked. A choice is JSON in a string. */
 const choiceSchema = v.object({
   question: v.string(),
-  choice: v.nullable(v.pipe(v.string(), v.maxLength(MAX_CHOICE_TEXT))),
+  choice: v.nullable(v.pipe(v.string(), v.maxLength(MAX_CHOICE_LENGTH))),
   afterMs: v.pipe(v.number(), v.finite(), v.minValue(0)),
 });
-const seedSchema = v.pipe(v.string(), v.maxLength(MAX_SEED_TEXT));
+const seedSchema = v.pipe(v.string(), v.maxLength(MAX_SEED_LENGTH));
 
 /** Extracts a round from a class's trace. Null if the round had no result. */
-export function recordedRound(
+export function extractRound(
   lab: AnyLab,
   round: Round,
   trace: TraceIndex,
   endedAt: Milliseconds,
   nameOf: (id: NodeId) => string,
 ): RecordedRound | null {
-  const notes = trace.notesOf(lab.name).filter(({ at, detail }) => at <= endedAt && detail['round'] === round.number);
-  const beganAt = notes.find(({ kind }) => kind === 'ready')?.at;
+  // Annotations are the events that a protocol records itself. A node records 'ready' when it begins to play.
+  const annotations = trace
+    .annotationsOf(lab.name)
+    .filter(({ at, detail }) => at <= endedAt && detail['round'] === round.number);
+  const beganAt = annotations.find(({ kind }) => kind === 'ready')?.at;
   if (beganAt === undefined) return null;
   const state = new RoundState(lab, round);
-  // A long lesson has a hundred thousand events before this round.
+  // The trace may have a hundred thousand events before this round, so only its own are read.
   const events = trace.between(beganAt, endedAt);
-  for (const event of [...notes, ...events]) state.add(event);
+  for (const event of [...annotations, ...events]) state.add(event);
   const groups = state.groups();
   if (groups.length === 0) return null;
   const ids = round.groups.flat();
-  const journeys: { [link: string]: Journey[] } = {};
+  const journeys: { [link: string]: RecordedJourney[] } = {};
   const protocols = lab.uses?.board ? [lab.name, 'board'] : [lab.name];
   const flights = trace
     .flightsDuring(beganAt, endedAt)
@@ -96,41 +111,47 @@ export function recordedRound(
   for (const { from, to, protocol, sentAt, arrivesAt, receipts } of flights) {
     const [first, second] = receipts;
     (journeys[`${from} ${to} ${protocol}`] ??= []).push({
-      sentAt: rounded(sentAt - beganAt),
-      arrivesAt: arrivesAt && rounded(arrivesAt - beganAt),
-      ...(first && second && { againAfterMs: rounded(Math.abs(second.at - first.at)) }),
+      sentAt: shortenMs(sentAt - beganAt),
+      arrivesAt: arrivesAt && shortenMs(arrivesAt - beganAt),
+      ...(first && second && { copyAfterMs: shortenMs(Math.abs(second.at - first.at)) }),
     });
   }
-  const nodeOf = (id: NodeId): RecordedNode => {
-    const own = notes.filter(({ node }) => node === id);
-    const begun = own.filter(({ kind }) => kind === 'ready');
-    const incarnations = begun.map(({ at, incarnation, detail }) => ({
-      beganMs: at - beganAt,
+  const extractNode = (id: NodeId): RecordedNode => {
+    const nodeAnnotations = annotations.filter(({ node }) => node === id);
+    const readyAnnotations = nodeAnnotations.filter(({ kind }) => kind === 'ready');
+    const incarnations = readyAnnotations.map(({ at, incarnation, detail }) => ({
+      startMs: at - beganAt,
       seed: v.is(seedSchema, detail['seed']) ? detail['seed'] : '',
-      choices: own.flatMap((note) => (note.incarnation === incarnation ? choiceOf(note) : [])).slice(0, MAX_CHOICES),
+      choices: nodeAnnotations
+        .flatMap((annotation) => (annotation.incarnation === incarnation ? choicesIn(annotation) : []))
+        .slice(0, MAX_CHOICES),
     }));
-    const wokeMs = events
+    const wakeUpsMs = events
       .filter((event) => event.node === id && 'protocol' in event && event.protocol === lab.name)
-      .filter((one, i, all) => one.type !== 'receive' && one.at - (all[i - 1]?.at ?? -Infinity) > stepMsOf(one))
-      .map(({ at }) => rounded(at - beganAt));
-    return { incarnations, wokeMs, failures: failuresOf(trace, id, beganAt, endedAt, begun) };
+      .filter(
+        (current, i, all) =>
+          current.type !== 'receive' && current.at - (all[i - 1]?.at ?? -Infinity) > sameHandlerWithinMs(current),
+      )
+      .map(({ at }) => shortenMs(at - beganAt));
+    return { incarnations, wakeUpsMs, failures: extractFailures(trace, id, beganAt, endedAt, readyAnnotations) };
   };
   return {
     settings: round.settings,
     groups: round.groups,
     secrets: round.secrets,
     names: Object.fromEntries(ids.map((id) => [id, nameOf(id)])),
-    nodes: Object.fromEntries(ids.map((id) => [id, nodeOf(id)])),
+    nodes: Object.fromEntries(ids.map((id) => [id, extractNode(id)])),
     journeys,
-    lastsMs: endedAt - beganAt,
+    durationMs: endedAt - beganAt,
     result: lab.result(groups as Groups<AnyLabTypes>, round.settings),
   };
 }
 
 /** Rounds a time to keep the record short: some labs send thousands of messages, and every page gets the record. */
-const rounded = (ms: Milliseconds) => Math.round(100 * ms) / 100;
+const shortenMs = (ms: Milliseconds) => Math.round(100 * ms) / 100;
 
-function choiceOf({ kind, detail }: NoteEvent): RecordedChoice[] {
+/** The choice that an annotation records, in a list. The list is empty if it records none, or an invalid one. */
+function choicesIn({ kind, detail }: Annotation): RecordedChoice[] {
   if (kind !== 'chose' || !v.is(choiceSchema, detail)) return [];
   const { question, choice: text, afterMs } = detail;
   try {
@@ -141,18 +162,20 @@ function choiceOf({ kind, detail }: NoteEvent): RecordedChoice[] {
   }
 }
 
-function failuresOf(
+/** A node's pauses and crashes during the round. */
+function extractFailures(
   trace: TraceIndex,
   id: NodeId,
   beganAt: Milliseconds,
   endedAt: Milliseconds,
-  begun: readonly NoteEvent[],
+  readyAnnotations: readonly Annotation[],
 ): RecordedNode['failures'] {
   return trace.runStatesDuring(id, beganAt, endedAt).flatMap(({ state, from, to }): RecordedNode['failures'] => {
     const atMs = from - beganAt;
-    if (state === 'paused') return [{ atMs, act: { do: 'pause', ms: to - from } }];
+    if (state === 'paused') return [{ atMs, fault: { do: 'pause', ms: to - from } }];
     if (state !== 'crashed') return [];
-    const next = begun.find(({ at }) => at >= to);
-    return [{ atMs, act: { do: 'crash', forMs: to - from, keepDisk: next?.detail['isBack'] !== false } }];
+    // `isBack` is true if the restarted node found the round on its disk.
+    const nextReady = readyAnnotations.find(({ at }) => at >= to);
+    return [{ atMs, fault: { do: 'crash', forMs: to - from, keepDisk: nextReady?.detail['isBack'] !== false } }];
   });
 }

@@ -1,33 +1,42 @@
-import type { Lesson } from '../../room/lesson/lesson.ts';
+import type { Activity } from '../../room/activity/activity.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
-import { lessonLine, writeTraceFile } from '../../node/trace/file/trace-file.ts';
+import { activityLine, writeTraceFile } from '../../node/trace/file/trace-file.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { ROOM } from '../machine.ts';
 
-/** Reports a class's events and lessons. Returns the time at which the recording ends. */
-type Runs = (onEvent: (event: TraceEvent) => void, onLesson: (lesson: Lesson) => void) => Milliseconds;
+/** Writes a simulated run as a recording: a trace file that the page /replay plays like that of a real class. */
+
+/**
+ * Runs a simulation. It reports every event, and every change of the activity, which is the lab that the class has
+ * open. Returns the time at which the recording ends.
+ */
+type RunSimulation = (onEvent: (event: TraceEvent) => void, onActivity: (activity: Activity) => void) => Milliseconds;
 
 /** A simulated node's name. No student is called that, so nobody takes the node for a classmate. */
 export const simulatedName = (index: number) => `Node ${index + 1}`;
 
-/** A simulated run as a recording's file. The same run gives the same file. Without `names`, its nodes are numbered. */
-export function recordingOf(runs: Runs, names: readonly string[], beganAt: Milliseconds): string {
-  const all: TraceEvent[] = [];
-  let lesson: Lesson | null = null;
-  const end = runs(
-    (event) => all.push(event),
-    (begun) => (lesson = begun),
+/**
+ * Returns the text of the file. The same run gives the same text. Nodes without an entry in `names` are numbered.
+ *
+ * @param beganAt the wall-clock time that virtual time 0 is shifted to
+ */
+export function recordingOf(runSimulation: RunSimulation, names: readonly string[], beganAt: Milliseconds): string {
+  const allEvents: TraceEvent[] = [];
+  let activity: Activity | null = null;
+  const endsAt = runSimulation(
+    (event) => allEvents.push(event),
+    (newActivity) => (activity = newActivity),
   );
-  const events = all
-    .filter(({ at }) => at <= end)
-    .map((event) => ({ ...event, at: event.at + beganAt, wall: event.wall + beganAt }));
+  const events = allEvents
+    .filter(({ at }) => at <= endsAt)
+    .map((event) => ({ ...event, at: event.at + beganAt, wallClockMs: event.wallClockMs + beganAt }));
   const ids = [...new Set(events.map(({ node }) => node))];
   const head = {
     room: ROOM,
     exportedAt: beganAt,
     names: Object.fromEntries(ids.map((id, i) => [id, names[i] ?? simulatedName(i)])),
   };
-  const [first, ...lines] = writeTraceFile(head, events);
-  const at = { at: beganAt, is: { lesson, classmates: [] } };
-  return [first, ...(lesson ? [lessonLine(at)] : []), ...lines].join('');
+  const [headLine, ...eventLines] = writeTraceFile(head, events);
+  const activityEntry = { at: beganAt, state: { activity, simulatedIds: [] } };
+  return [headLine, ...(activity ? [activityLine(activityEntry)] : []), ...eventLines].join('');
 }

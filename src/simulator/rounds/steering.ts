@@ -1,4 +1,4 @@
-import { type Action, isAtMessage, type MessageAction } from '../../lesson/lab-kit/action.ts';
+import { type Action, isMessageAction, type MessageAction } from '../../lesson/lab-kit/action.ts';
 import type { AnyLab } from '../../lesson/lab-kit/lab.ts';
 import type { Departure } from '../../node/network/memory-network.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
@@ -8,16 +8,18 @@ import { decodeFrame } from '../../node/wire/frame.ts';
 import { ROOM } from '../machine.ts';
 import { arrivalsWith, faultsAt, nodeFaultsOf } from '../steered-message.ts';
 import type { RandomByLabel } from '../../node/runtime/random.ts';
-import type { Journey, RecordedRound } from './recorded-round.ts';
+import type { RecordedJourney, RecordedRound } from './recorded-round.ts';
 
 /**
- * Faults at single messages of a simulated round. Until the first fault, a round is the same as without it, so the
- * numbers of one round's messages fit the next.
+ * Steering decides the fate of each message in a simulated round of a lab, which is a classroom experiment. It numbers
+ * the lab's messages in the order in which they leave, applies faults that are aimed at a number, and replays the
+ * delays of a real class's recorded round. Until the first fault, a round is the same as without it, so a number from
+ * one run means the same message in the next.
  */
 
-export interface SentMessage {
+export interface NumberedMessage {
   readonly number: number;
-  /** Its sender, the sender's incarnation, and that incarnation's own number for it. */
+  /** Finds the message in the trace: its sender, the sender's incarnation, and that incarnation's own number for it. */
   readonly key: string;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -25,118 +27,137 @@ export interface SentMessage {
   readonly sentAt: Milliseconds;
   /** When it arrives, which may be after the end of the round. Null if it was lost. */
   readonly arrivesAt: Milliseconds | null;
-  /** It's `blocked` by a blackhole, or if its receiver is down. */
+  /** Why it was lost. `blocked` means that a blackhole rule dropped it, or that its receiver was down. */
   readonly lost: 'by chance' | 'blocked' | null;
 }
 
-interface Sent extends Omit<SentMessage, 'arrivesAt' | 'lost'> {
+/** A message while the round runs. `key` and `type` are filled in when its `send` event is observed. */
+interface TrackedMessage extends Omit<NumberedMessage, 'arrivesAt' | 'lost'> {
   key: string;
   type: string;
   arrivedAt: Milliseconds | null;
-  /** Null if it was lost by chance. */
+  /** When it should arrive. Null if it was lost by chance. */
   readonly dueAt: Milliseconds | null;
 }
 
 export interface SteeringOptions {
+  /** What the network, devices and people do: faults at messages, students' choices, and students who leave. */
   readonly actions?: readonly Action[];
-  /** The share of the lab's datagrams that get lost, in addition to the lab's rules. */
+  /** The share of the lab's datagrams that get lost, in addition to the faults that the lab causes itself. */
   readonly loss?: number;
-  /** Repeats this round: the same nodes, choices and journeys of messages. */
+  /** A real class's round to replay, with the same nodes, choices and delays of messages. */
   readonly recorded?: RecordedRound;
 }
 
 /**
- * A message that leaves almost when it did in the recorded round also arrives when it did. So small differences don't
- * add up.
+ * A message or a timer that is this close to its recorded time is snapped to the recording, so that small differences
+ * don't add up.
  */
-const TOLERANCE_MS: Milliseconds = 100;
+const SNAP_WITHIN_MS: Milliseconds = 100;
 
-/** On a busy device, a message waits this long for the disk. */
-const DISK_MS: Milliseconds = 500;
+/** On a busy device, a message may have waited this long for the disk before it left. */
+const MAX_DISK_WAIT_MS: Milliseconds = 500;
 
-/** An observer knows the time of an event no better than this. */
+/** Recorded times come from different devices' clocks, so they may be wrong by this much. */
 const CLOCK_ERROR_MS: Milliseconds = 2;
 
-const isSoonAfter = (first: Milliseconds, then: Milliseconds, withinMs: Milliseconds) =>
-  first - CLOCK_ERROR_MS < then && then < first + withinMs;
+const isSoonAfter = (earlier: Milliseconds, later: Milliseconds, withinMs: Milliseconds) =>
+  earlier - CLOCK_ERROR_MS < later && later < earlier + withinMs;
 
 /** A message that came twice in the recorded round does so again. */
-const withCopy = (arrivals: readonly Milliseconds[], { againAfterMs }: Journey): readonly Milliseconds[] =>
-  againAfterMs === undefined ? arrivals : arrivals.flatMap((at) => [at, at + againAfterMs]);
+const withCopy = (arrivals: readonly Milliseconds[], { copyAfterMs }: RecordedJourney): readonly Milliseconds[] =>
+  copyAfterMs === undefined ? arrivals : arrivals.flatMap((at) => [at, at + copyAfterMs]);
 
 export class Steering {
   private readonly lab: AnyLab;
   private readonly faults: readonly MessageAction[];
   private readonly loss: number;
-  private readonly luck: RandomByLabel;
+  private readonly lossRandom: RandomByLabel;
   private readonly recorded: RecordedRound | undefined;
   /** How many of the lab's messages each link has carried. */
-  private readonly carried = new Map<string, number>();
+  private readonly messageCountByLink = new Map<string, number>();
+  /** The virtual time at which the round began. Recorded times count from here. */
   beganAt: Milliseconds = 0;
-  private readonly sent: Sent[] = [];
+  private readonly messages: TrackedMessage[] = [];
   /**
-   * Each message's number in this round, by its sender and the sender's own number, which begins again when it
-   * restarts.
+   * Each message's number in this round, by its sender and the sender's own number for it, which begins again after a
+   * restart.
    */
-  private readonly numbers = new Map<string, number>();
+  private readonly numberBySenderKey = new Map<string, number>();
 
-  constructor(lab: AnyLab, { actions = [], loss = 0, recorded }: SteeringOptions, luck: RandomByLabel) {
+  constructor(lab: AnyLab, { actions = [], loss = 0, recorded }: SteeringOptions, lossRandom: RandomByLabel) {
     this.lab = lab;
     this.recorded = recorded;
-    this.faults = actions.filter(isAtMessage);
+    this.faults = actions.filter(isMessageAction);
     this.loss = loss;
-    this.luck = luck;
+    this.lossRandom = lossRandom;
   }
 
-  messagesAt(now: Milliseconds): readonly SentMessage[] {
-    return this.sent.map(({ arrivedAt, dueAt, ...message }) => {
+  /** The lab's messages so far. One that is overdue counts as blocked. */
+  messagesAt(now: Milliseconds): readonly NumberedMessage[] {
+    return this.messages.map(({ arrivedAt, dueAt, ...message }) => {
       const arrivesAt = arrivedAt ?? (dueAt !== null && dueAt > now ? dueAt : null);
       const lost = arrivesAt !== null ? null : dueAt === null ? 'by chance' : 'blocked';
       return { ...message, arrivesAt, lost };
     });
   }
 
+  /**
+   * The network calls this for every frame that leaves. Returns when each copy arrives, or null to leave that to the
+   * network.
+   */
   readonly steer = (departure: Departure): readonly Milliseconds[] | null => {
     const protocol = this.protocolOf(departure.frame);
-    const { from, to, lane, sentAt, arrivals, unlostAt, isBlackholed } = departure;
-    const journey = this.journeyOf(departure, protocol);
-    const usual = journey ? withCopy(this.repeated(journey, sentAt), journey) : arrivals;
-    if (protocol !== this.lab.name) return journey ? usual : null;
-    const number = this.sent.length;
-    const isUnlucky = lane === 'datagram' && this.luck.next(`${from} ${to}`) < this.loss;
+    const { from, to, lane, sentAt, arrivals, intactArrival, isBlackholed } = departure;
+    const journey = this.takeJourney(departure, protocol);
+    const plannedArrivals = journey ? withCopy(this.replayedArrivals(journey, sentAt), journey) : arrivals;
+    if (protocol !== this.lab.name) return journey ? plannedArrivals : null;
+    const number = this.messages.length;
+    const isLostByChance = lane === 'datagram' && this.lossRandom.next(`${from} ${to}`) < this.loss;
     const faults = faultsAt(number, this.faults);
-    const times = arrivalsWith(faults, { arrivals: isUnlucky ? [] : usual, unlostAt, isStream: lane !== 'datagram' });
-    const dueAt = times[0] ?? (isBlackholed ? unlostAt : null);
-    this.sent.push({ number, key: '', from, to, type: '', sentAt, arrivedAt: null, dueAt });
-    return isUnlucky || journey || faults.length > 0 ? times : null;
+    const times = arrivalsWith(faults, {
+      arrivals: isLostByChance ? [] : plannedArrivals,
+      intactArrival,
+      isStream: lane !== 'datagram',
+    });
+    const dueAt = times[0] ?? (isBlackholed ? intactArrival : null);
+    this.messages.push({ number, key: '', from, to, type: '', sentAt, arrivedAt: null, dueAt });
+    return isLostByChance || journey || faults.length > 0 ? times : null;
   };
 
-  /** Real timers fire a little late, and in a chain that adds up. So a timer waits until its node woke in reality. */
-  latenessOf(id: NodeId, dueAt: Milliseconds): Milliseconds {
+  /**
+   * How much later than `dueAt` a timer should fire. Real timers are a little late, and in a chain that adds up. So a
+   * timer waits until its node woke up in the recording.
+   */
+  timerLatenessMs(id: NodeId, dueAt: Milliseconds): Milliseconds {
     const dueMs = dueAt - this.beganAt;
-    const wokeMs = this.recorded?.nodes[id]?.wokeMs.find((ms) => isSoonAfter(dueMs, ms, TOLERANCE_MS));
-    return Math.max(0, (wokeMs ?? dueMs) - dueMs);
+    const wakeUpMs = this.recorded?.nodes[id]?.wakeUpsMs.find((ms) => isSoonAfter(dueMs, ms, SNAP_WITHIN_MS));
+    return Math.max(0, (wakeUpMs ?? dueMs) - dueMs);
   }
 
   /**
-   * The recorded journey for this frame. The lab's messages are matched by their order. A board syncs with random
-   * neighbours, so its messages are matched by their time.
+   * The recorded departure and arrival of this frame. The lab's messages are matched by their order. The board, a
+   * replicated document that some labs use, syncs with random neighbours, so its messages are matched by their time.
    */
-  private journeyOf({ from, to, sentAt }: Departure, protocol: string | null): Journey | undefined {
+  private takeJourney({ from, to, sentAt }: Departure, protocol: string | null): RecordedJourney | undefined {
     const link = `${from} ${to} ${protocol}`;
     const journeys = this.recorded?.journeys[link];
     if (journeys === undefined) return undefined;
     if (protocol !== this.lab.name)
-      return journeys.find((one) => isSoonAfter(sentAt - this.beganAt, one.sentAt, DISK_MS));
-    const carried = this.carried.get(link) ?? 0;
-    this.carried.set(link, carried + 1);
-    return journeys[carried];
+      return journeys.find((journey) => isSoonAfter(sentAt - this.beganAt, journey.sentAt, MAX_DISK_WAIT_MS));
+    const index = this.messageCountByLink.get(link) ?? 0;
+    this.messageCountByLink.set(link, index + 1);
+    return journeys[index];
   }
 
-  private repeated({ sentAt, arrivesAt }: Journey, now: Milliseconds): readonly Milliseconds[] {
+  /**
+   * When a recorded message arrives: at its recorded time if it leaves roughly on time, otherwise after its recorded
+   * delay.
+   */
+  private replayedArrivals({ sentAt, arrivesAt }: RecordedJourney, now: Milliseconds): readonly Milliseconds[] {
     if (arrivesAt === null) return [];
     const earlyMs = this.beganAt + sentAt - now;
-    const isOnTime = -TOLERANCE_MS < earlyMs && earlyMs < DISK_MS;
+    const isOnTime = -SNAP_WITHIN_MS < earlyMs && earlyMs < MAX_DISK_WAIT_MS;
     return [Math.max(now, isOnTime ? this.beganAt + arrivesAt : now + arrivesAt - sentAt)];
   }
 
@@ -146,25 +167,26 @@ export class Steering {
     if (event.protocol !== this.lab.name) return [];
     const { type, node, at } = event;
     if (type === 'send') {
-      // `steer` has just been called for this message, so it's the last one in `sent`.
-      const message = this.sent.at(-1)!;
+      // `steer` has just been called for this message, so it's the last one in `messages`.
+      const message = this.messages.at(-1)!;
       message.key = `${node}.${event.incarnation}.${event.message}`;
       message.type = event.kind;
-      this.numbers.set(`${node} ${event.message}`, message.number);
-      return this.actsOn('sender', node, message.number);
+      this.numberBySenderKey.set(`${node} ${event.message}`, message.number);
+      return this.triggeredOrders('sender', node, message.number);
     }
-    const message = this.sent[this.numbers.get(`${event.from} ${event.message}`)!]!;
+    const message = this.messages[this.numberBySenderKey.get(`${event.from} ${event.message}`)!]!;
     if (message.arrivedAt !== null) return [];
     message.arrivedAt = at;
-    return this.actsOn('receiver', node, message.number);
+    return this.triggeredOrders('receiver', node, message.number);
   }
 
-  private actsOn(whom: 'sender' | 'receiver', id: NodeId, number: number): readonly NodeOrder[] {
-    return nodeFaultsOf(faultsAt(number, this.faults), whom).map((fault) => ({ ...fault, id }));
+  private triggeredOrders(role: 'sender' | 'receiver', id: NodeId, number: number): readonly NodeOrder[] {
+    return nodeFaultsOf(faultsAt(number, this.faults), role).map((fault) => ({ ...fault, id }));
   }
 
   private protocolOf(frame: Uint8Array): string | null {
     const { tree, board } = this.lab.uses ?? {};
+    // If the lab uses neither the Raft store (`tree`) nor the board, every frame is its own, and needn't be decoded.
     if (!tree && !board) return this.lab.name;
     const decoded = decodeFrame(frame, ROOM);
     return decoded.ok ? decoded.frame.protocol : null;

@@ -1,209 +1,244 @@
-import { clientOf } from '../../protocols/merge/yjs/yjs-engine.ts';
+import { clientIdOf } from '../../protocols/merge/yjs/yjs-engine.ts';
 import type { EngineName } from '../../protocols/merge/engine.ts';
 import type { BoardAction } from '../../protocols/merge/edit.ts';
-import type { Fate } from '../../protocols/merge/comparison/ledger.ts';
+import type { EditFate } from '../../protocols/merge/comparison/ledger.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 
 /**
- * Computes what should become of every edit, from a simple model of each merge rule and from what each author
- * wanted, knew and read on its clock. It uses neither the engines nor the ledger.
+ * A test oracle for the board, a replicated document with registers, counters, sets, texts and lists. The board runs
+ * several merge algorithms (engines), and keeps a ledger of each edit's fate: visible, superseded, lost, doubled or
+ * resurrected. This file computes those fates independently, from a simple model of each algorithm.
+ *
+ * An atom is the smallest piece that an edit creates: a value, an increment, an item or a letter. It's written `editId
+ * index`. A cell is what merges by itself: one field, or one item of a set.
  */
 
-/** An edit, as the scenario recorded it. */
+/** An edit, as the test recorded it when it was made. */
 export interface RecordedEdit {
   readonly id: string;
   readonly node: NodeId;
   readonly incarnation: number;
+  /** Its sequence number among the edits of this incarnation. */
   readonly number: number;
-  readonly wall: number;
+  readonly wallClockMs: number;
   readonly action: BoardAction;
   /** The ids of all edits that its author's board had before. */
-  readonly knew: ReadonlySet<string>;
+  readonly knownIds: ReadonlySet<string>;
 }
 
-/** The contents of a field, in order. Each item is `id index`: one piece of an edit. */
+/** The atoms in a cell, in order. */
 type Content = readonly string[];
 
-/** Leaves out the edits whose fate it can't tell. */
-export type Oracle = (all: readonly RecordedEdit[]) => ReadonlyMap<string, Fate>;
+/** Returns the fates by edit id. It leaves out the edits whose fate it can't tell. */
+export type Oracle = (edits: readonly RecordedEdit[]) => ReadonlyMap<string, EditFate>;
 
-interface Outcome {
-  /** By edit id: the pieces that the edit removed from its author's board. */
-  readonly took: ReadonlyMap<string, Content>;
-  readonly board: Content;
-  /** Edits that changed something. */
-  readonly done: ReadonlySet<string>;
+/** What merging all edits of one cell leads to. */
+interface MergedCell {
+  /** By edit id: the atoms that the edit removed from its author's board. */
+  readonly removedAtoms: ReadonlyMap<string, Content>;
+  /** The atoms that are left in the end. */
+  readonly finalContent: Content;
+  /** The ids of the edits that changed something. */
+  readonly effectiveIds: ReadonlySet<string>;
 }
 
 /** Last write wins: sorts the edits by wall clock, and applies each to what its author saw. */
-export const lastWriteWins: Oracle = (all) =>
-  new Map(cellsOf(all).flatMap((cell) => [...fates(cell, outcomeByTimestamp(cell))]));
+export const lastWriteWins: Oracle = (edits) =>
+  new Map(groupByCell(edits).flatMap((cell) => [...computeFates(cell, mergeByTimestamp(cell))]));
 
 /**
- * For rules that lose nothing concurrent: only an author who knew of a value, increment or item can remove
- * it.
+ * For algorithms that lose no concurrent edit: only an author who knew of a value, increment or item can remove it.
+ *
+ * @param replacing the kinds of edits that remove all atoms that their author knew
  */
-const keepsAll = (replacing: readonly BoardAction['do'][]) => ofCells((cell) => outcomeByKnowledge(cell, replacing));
+const observedRemoveOracle = (replacing: readonly BoardAction['do'][]) =>
+  oracleFromCellRule((cell) => mergeObservedRemove(cell, replacing));
 
 /** Makes an oracle from a rule for one cell. It leaves out texts and lists. */
-function ofCells(outcomeOf: (cell: readonly RecordedEdit[]) => Outcome): Oracle {
-  return (all) =>
+function oracleFromCellRule(merge: (cell: readonly RecordedEdit[]) => MergedCell): Oracle {
+  return (edits) =>
     new Map(
-      cellsOf(all)
+      groupByCell(edits)
         .filter(([first]) => ['set', 'increment', 'add', 'remove'].includes(first!.action.do))
-        .flatMap((cell) => [...fates(cell, outcomeOf(cell))]),
+        .flatMap((cell) => [...computeFates(cell, merge(cell))]),
     );
 }
 
-/** The oracle for each engine. Siblings have none: they only have to agree and lose nothing. */
+/**
+ * The oracle for each engine. `crdt` is Netsplit's own CRDTs. The engine that keeps conflicting versions as siblings
+ * has no oracle: its replicas only have to agree and lose nothing.
+ */
 export const ORACLES: ReadonlyMap<EngineName, Oracle> = new Map([
   ['lww', lastWriteWins],
-  ['crdt', keepsAll(['set', 'remove'])],
+  ['crdt', observedRemoveOracle(['set', 'remove'])],
   // Adding an item again replaces it.
-  ['automerge', keepsAll(['set', 'remove', 'add'])],
-  // Each client has a sum of its own in a counter, so nothing can replace an increment.
+  ['automerge', observedRemoveOracle(['set', 'remove', 'add'])],
+  // A counter has a separate sum for each Yjs client, so nothing can replace an increment.
   [
     'yjs',
-    ofCells((cell) => (cell[0]!.action.do === 'increment' ? outcomeByKnowledge(cell, []) : outcomeByClientId(cell))),
+    oracleFromCellRule((cell) =>
+      cell[0]!.action.do === 'increment' ? mergeObservedRemove(cell, []) : mergeByClientId(cell),
+    ),
   ],
 ]);
 
-function outcomeByTimestamp(cell: readonly RecordedEdit[]): Outcome {
+function mergeByTimestamp(cell: readonly RecordedEdit[]): MergedCell {
   const writes: RecordedEdit[] = [];
   const contents = new Map<string, Content>();
-  const took = new Map<string, Content>();
-  // Causal order: an author who knew of an edit also knew of everything before it.
-  for (const edit of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
-    const known = writes.filter(({ id }) => edit.knew.has(id));
-    const before = shownOf(known, contents);
-    const wanted = carriedOut(edit, before);
-    if (wanted === null) continue;
-    contents.set(edit.id, wanted);
+  const removedAtoms = new Map<string, Content>();
+  // This is a causal order: an author who knew of an edit also knew of everything before it, so it knew of more edits.
+  for (const edit of [...cell].sort((a, b) => a.knownIds.size - b.knownIds.size)) {
+    const known = writes.filter(({ id }) => edit.knownIds.has(id));
+    const before = visibleContent(known, contents);
+    const edited = applyEdit(edit, before);
+    if (edited === null) continue;
+    contents.set(edit.id, edited);
     writes.push(edit);
-    const after = shownOf([...known, edit], contents);
-    took.set(
+    const after = visibleContent([...known, edit], contents);
+    removedAtoms.set(
       edit.id,
       before.filter((atom) => !after.includes(atom)),
     );
   }
-  const done = new Set(writes.map(({ id }) => id));
-  return { took, board: shownOf(writes, contents), done };
+  const effectiveIds = new Set(writes.map(({ id }) => id));
+  return { removedAtoms, finalContent: visibleContent(writes, contents), effectiveIds };
 }
 
-/** For a set's item, all additions after the latest removal; otherwise the latest write. */
-function shownOf(writes: readonly RecordedEdit[], contents: ReadonlyMap<string, Content>): Content {
-  const sorted = [...writes].sort(byStamp);
-  if (!isItem(sorted[0]?.action)) return contents.get(sorted.at(-1)?.id ?? '') ?? [];
-  const removal = sorted.findLastIndex(({ action }) => action.do === 'remove');
-  return sorted.slice(removal + 1).map(({ id }) => `${id} 0`);
+/** What last write wins shows: for a set's item, all additions after the latest removal; otherwise the latest write. */
+function visibleContent(writes: readonly RecordedEdit[], contents: ReadonlyMap<string, Content>): Content {
+  const sorted = [...writes].sort(byTimestamp);
+  if (!isSetEdit(sorted[0]?.action)) return contents.get(sorted.at(-1)?.id ?? '') ?? [];
+  const lastRemovalIndex = sorted.findLastIndex(({ action }) => action.do === 'remove');
+  return sorted.slice(lastRemovalIndex + 1).map(({ id }) => `${id} 0`);
 }
 
-function byStamp(a: RecordedEdit, b: RecordedEdit): number {
-  if (a.wall !== b.wall) return a.wall - b.wall;
+function byTimestamp(a: RecordedEdit, b: RecordedEdit): number {
+  if (a.wallClockMs !== b.wallClockMs) return a.wallClockMs - b.wallClockMs;
   if (a.node !== b.node) return a.node < b.node ? -1 : 1;
   return a.incarnation - b.incarnation || a.number - b.number;
 }
 
-function outcomeByKnowledge(cell: readonly RecordedEdit[], replacing: readonly BoardAction['do'][]): Outcome {
-  const stands = (known: readonly RecordedEdit[]) =>
+function mergeObservedRemove(cell: readonly RecordedEdit[], replacing: readonly BoardAction['do'][]): MergedCell {
+  const survivingAtoms = (known: readonly RecordedEdit[]) =>
     known
-      .filter(({ id, action }) => isMaking(action) && !known.some((other) => replaces(other, id)))
+      .filter(({ id, action }) => createsAtoms(action) && !known.some((other) => replaces(other, id)))
       .map(({ id }) => `${id} 0`);
-  const replaces = ({ action, knew }: RecordedEdit, id: string) => replacing.includes(action.do) && knew.has(id);
-  const took = cell.map((edit) => {
-    const known = cell.filter(({ id }) => edit.knew.has(id));
-    const after = stands([...known, edit]);
-    return [edit.id, stands(known).filter((atom) => !after.includes(atom))] as const;
+  const replaces = ({ action, knownIds }: RecordedEdit, id: string) =>
+    replacing.includes(action.do) && knownIds.has(id);
+  const removedAtoms = cell.map((edit) => {
+    const known = cell.filter(({ id }) => edit.knownIds.has(id));
+    const after = survivingAtoms([...known, edit]);
+    return [edit.id, survivingAtoms(known).filter((atom) => !after.includes(atom))] as const;
   });
-  return { took: new Map(took), board: stands(cell), done: new Set(cell.map(({ id }) => id)) };
+  return {
+    removedAtoms: new Map(removedAtoms),
+    finalContent: survivingAtoms(cell),
+    effectiveIds: new Set(cell.map(({ id }) => id)),
+  };
 }
 
 /**
- * How a map in Yjs resolves conflicts. Each write follows the one that its author saw. If several follow the
- * same one, that of the highest client wins, with what follows it. A removal deletes the current value, but
- * later writes still follow it.
+ * How a map in Yjs resolves conflicts. Each write is the successor of the write that its author saw, so writes form a
+ * tree, whose root is the empty id here. Among successors of one write, that with the highest client id wins, with its
+ * own successors. A removal deletes the current value, but later writes still succeed it.
  */
-function outcomeByClientId(cell: readonly RecordedEdit[]): Outcome {
-  const upon = new Map<string, RecordedEdit[]>();
+function mergeByClientId(cell: readonly RecordedEdit[]): MergedCell {
+  const successorsById = new Map<string, RecordedEdit[]>();
   const contents = new Map<string, Content>();
-  const removed = new Map<string, string>();
-  const took = new Map<string, Content>();
-  const newestOf = (known: ReadonlySet<string>): string => {
-    let newest = '';
+  const writeByRemoval = new Map<string, string>();
+  const removedAtoms = new Map<string, Content>();
+  const winningWriteId = (known: ReadonlySet<string>): string => {
+    let winnerId = '';
     for (;;) {
-      const next = (upon.get(newest) ?? []).filter(({ id }) => known.has(id));
-      if (next.length === 0) return newest;
-      newest = next.reduce((a, b) => (clientOf(a) > clientOf(b) ? a : b)).id;
+      const next = (successorsById.get(winnerId) ?? []).filter(({ id }) => known.has(id));
+      if (next.length === 0) return winnerId;
+      winnerId = next.reduce((a, b) => (clientIdOf(a) > clientIdOf(b) ? a : b)).id;
     }
   };
-  const shownTo = (known: ReadonlySet<string>): Content => {
-    const newest = newestOf(known);
-    const isRemoved = [...removed].some(([by, what]) => what === newest && known.has(by));
-    return isRemoved ? [] : (contents.get(newest) ?? []);
+  const contentGiven = (known: ReadonlySet<string>): Content => {
+    const winnerId = winningWriteId(known);
+    const isRemoved = [...writeByRemoval].some(([removalId, writeId]) => writeId === winnerId && known.has(removalId));
+    return isRemoved ? [] : (contents.get(winnerId) ?? []);
   };
-  for (const edit of [...cell].sort((a, b) => a.knew.size - b.knew.size)) {
-    const { id, action, knew } = edit;
-    const before = shownTo(knew);
-    const newest = newestOf(knew);
-    if (action.do === 'remove') removed.set(id, newest);
+  for (const edit of [...cell].sort((a, b) => a.knownIds.size - b.knownIds.size)) {
+    const { id, action, knownIds } = edit;
+    const before = contentGiven(knownIds);
+    const winnerId = winningWriteId(knownIds);
+    if (action.do === 'remove') writeByRemoval.set(id, winnerId);
     else {
-      upon.set(newest, [...(upon.get(newest) ?? []), edit]);
+      successorsById.set(winnerId, [...(successorsById.get(winnerId) ?? []), edit]);
       contents.set(id, [`${id} 0`]);
     }
-    const after = shownTo(new Set([...knew, id]));
-    took.set(
+    const after = contentGiven(new Set([...knownIds, id]));
+    removedAtoms.set(
       id,
       before.filter((atom) => !after.includes(atom)),
     );
   }
-  const all = new Set(cell.map(({ id }) => id));
-  return { took, board: shownTo(all), done: all };
+  const allIds = new Set(cell.map(({ id }) => id));
+  return { removedAtoms, finalContent: contentGiven(allIds), effectiveIds: allIds };
 }
 
-function fates(cell: readonly RecordedEdit[], { took, board, done }: Outcome): ReadonlyMap<string, Fate> {
-  const taken = new Set([...took.values()].flat());
-  const times = (atom: string) => board.filter((other) => other === atom).length;
-  const byWall = cell.toSorted((a, b) => a.wall - b.wall || (a.id < b.id ? -1 : 1));
-  /** An item stays the same item however often it's moved. */
-  const itemOf = (atom: string): string => {
+/** The fate of each edit of a cell, by its id. */
+function computeFates(
+  cell: readonly RecordedEdit[],
+  { removedAtoms, finalContent, effectiveIds }: MergedCell,
+): ReadonlyMap<string, EditFate> {
+  const allRemoved = new Set([...removedAtoms.values()].flat());
+  const finalCount = (atom: string) => finalContent.filter((other) => other === atom).length;
+  const byWallClock = cell.toSorted((a, b) => a.wallClockMs - b.wallClockMs || (a.id < b.id ? -1 : 1));
+  /** The atom with which a list's item was inserted. A move replaces the atom, but it's still the same item. */
+  const originalAtom = (atom: string): string => {
     const move = cell.find(({ id, action }) => action.do === 'move' && atom === `${id} 0`);
-    const from = move && took.get(move.id)?.[0];
-    return from === undefined ? atom : itemOf(from);
+    const movedAtom = move && removedAtoms.get(move.id)?.[0];
+    return movedAtom === undefined ? atom : originalAtom(movedAtom);
   };
   const atomsOf = ({ id, action }: RecordedEdit) =>
-    Array.from({ length: done.has(id) ? sizeOf(action) : 0 }, (_, i) => `${id} ${i}`);
-  const isGoneUnseen = (edit: RecordedEdit) => atomsOf(edit).some((atom) => times(atom) === 0 && !taken.has(atom));
-  const fateIfKept = (edit: RecordedEdit): Fate =>
-    atomsOf(edit).some((atom) => times(atom) === 0) ? 'superseded' : 'visible';
-  const fateOf = (edit: RecordedEdit): Fate => {
-    if (isGoneUnseen(edit)) {
-      const wasSeenByTaker = (atom: string) => byWall.find(({ id }) => took.get(id)?.includes(atom))?.knew.has(edit.id);
-      const duplicate = byWall.find(
+    Array.from({ length: effectiveIds.has(id) ? atomCount(action) : 0 }, (_, i) => `${id} ${i}`);
+  /** Whether part of the edit is gone, although no author removed it from their own board. */
+  const hasVanished = (edit: RecordedEdit) =>
+    atomsOf(edit).some((atom) => finalCount(atom) === 0 && !allRemoved.has(atom));
+  const fateIfKept = (edit: RecordedEdit): EditFate =>
+    atomsOf(edit).some((atom) => finalCount(atom) === 0) ? 'superseded' : 'visible';
+  const fateOf = (edit: RecordedEdit): EditFate => {
+    if (hasVanished(edit)) {
+      const removerKnewEdit = (atom: string) =>
+        byWallClock.find(({ id }) => removedAtoms.get(id)?.includes(atom))?.knownIds.has(edit.id);
+      // An edit isn't lost if another edit did the same, and that one survived, or was removed by an author who knew of
+      // both.
+      const duplicate = byWallClock.find(
         (other) =>
           didTheSame(edit, other) &&
-          done.has(other.id) &&
-          atomsOf(other).every((atom) => times(atom) > 0 || wasSeenByTaker(atom)),
+          effectiveIds.has(other.id) &&
+          atomsOf(other).every((atom) => finalCount(atom) > 0 || removerKnewEdit(atom)),
       );
       return duplicate ? fateIfKept(duplicate) : 'lost';
     }
-    if (atomsOf(edit).some((atom) => times(atom) > 1)) return 'doubled';
-    const isBack = (atom: string) =>
-      edit.action.do === 'drop' ? board.some((other) => itemOf(other) === itemOf(atom)) : times(atom) > 0;
-    return took.get(edit.id)?.some(isBack) ? 'resurrected' : fateIfKept(edit);
+    if (atomsOf(edit).some((atom) => finalCount(atom) > 1)) return 'doubled';
+    const isResurrected = (atom: string) =>
+      edit.action.do === 'drop'
+        ? finalContent.some((other) => originalAtom(other) === originalAtom(atom))
+        : finalCount(atom) > 0;
+    return removedAtoms.get(edit.id)?.some(isResurrected) ? 'resurrected' : fateIfKept(edit);
   };
   return new Map(cell.map((edit) => [edit.id, fateOf(edit)]));
 }
 
-/** `b` wrote the same value or item as `a`, but not before it. Or both made the same change to the same board. */
+/**
+ * Whether `b` makes `a` redundant: it wrote the same value or item, and `a` didn't know of it. Or both made the same
+ * change to the same board.
+ */
 function didTheSame(a: RecordedEdit, b: RecordedEdit): boolean {
   const isSameAction = a !== b && a.action.do !== 'increment' && JSON.stringify(a.action) === JSON.stringify(b.action);
-  if (a.action.do === 'set' || a.action.do === 'add') return isSameAction && !a.knew.has(b.id);
-  return isSameAction && a.knew.size === b.knew.size && [...a.knew].every((id) => b.knew.has(id));
+  if (a.action.do === 'set' || a.action.do === 'add') return isSameAction && !a.knownIds.has(b.id);
+  return isSameAction && a.knownIds.size === b.knownIds.size && [...a.knownIds].every((id) => b.knownIds.has(id));
 }
 
-/** The content after applying an edit. Null if there's nothing to do. */
-function carriedOut({ id, action }: RecordedEdit, before: Content): Content | null {
-  const rest = [...before];
+/**
+ * The content after applying an edit. Null if there's nothing to do. For a set, `visibleContent` ignores this content.
+ */
+function applyEdit({ id, action }: RecordedEdit, before: Content): Content | null {
+  const content = [...before];
   switch (action.do) {
     case 'set':
       return [`${id} 0`];
@@ -213,34 +248,35 @@ function carriedOut({ id, action }: RecordedEdit, before: Content): Content | nu
     case 'remove':
       return [];
     case 'type':
-      rest.splice(action.position, 0, ...Array.from({ length: action.text.length }, (_, i) => `${id} ${i}`));
-      return rest;
+      content.splice(action.position, 0, ...Array.from({ length: action.text.length }, (_, i) => `${id} ${i}`));
+      return content;
     case 'insert':
-      rest.splice(action.position, 0, `${id} 0`);
-      return rest;
+      content.splice(action.position, 0, `${id} 0`);
+      return content;
     case 'erase':
-      return rest.splice(action.position, action.count).length > 0 ? rest : null;
+      return content.splice(action.position, action.count).length > 0 ? content : null;
     case 'drop':
-      return rest.splice(action.position, 1).length > 0 ? rest : null;
+      return content.splice(action.position, 1).length > 0 ? content : null;
     case 'move':
-      if (rest.splice(action.from, 1).length === 0) return null;
-      rest.splice(action.to, 0, `${id} 0`);
-      return rest;
+      if (content.splice(action.from, 1).length === 0) return null;
+      content.splice(action.to, 0, `${id} 0`);
+      return content;
   }
 }
 
 /** Groups the edits by field, and in sets by item. */
-function cellsOf(all: readonly RecordedEdit[]): RecordedEdit[][] {
+function groupByCell(edits: readonly RecordedEdit[]): RecordedEdit[][] {
   const cells = new Map<string, RecordedEdit[]>();
-  for (const edit of all) {
+  for (const edit of edits) {
     const { action } = edit;
-    const name = JSON.stringify([KIND[action.do], action.key, isItem(action) ? action.item : null]);
-    cells.set(name, [...(cells.get(name) ?? []), edit]);
+    const cellKey = JSON.stringify([FIELD_KIND[action.do], action.key, isSetEdit(action) ? action.item : null]);
+    cells.set(cellKey, [...(cells.get(cellKey) ?? []), edit]);
   }
   return [...cells.values()];
 }
 
-const KIND: { readonly [Do in BoardAction['do']]: string } = {
+/** The kind of field that each kind of edit works on. */
+const FIELD_KIND: { readonly [Do in BoardAction['do']]: string } = {
   set: 'value',
   increment: 'counter',
   add: 'set',
@@ -252,15 +288,15 @@ const KIND: { readonly [Do in BoardAction['do']]: string } = {
   move: 'list',
 };
 
-function isItem(action: BoardAction | undefined): action is Extract<BoardAction, { do: 'add' | 'remove' }> {
+function isSetEdit(action: BoardAction | undefined): action is Extract<BoardAction, { do: 'add' | 'remove' }> {
   return action?.do === 'add' || action?.do === 'remove';
 }
 
-function isMaking(action: BoardAction): boolean {
-  return sizeOf(action) > 0;
+function createsAtoms(action: BoardAction): boolean {
+  return atomCount(action) > 0;
 }
 
-function sizeOf(action: BoardAction): number {
+function atomCount(action: BoardAction): number {
   if (action.do === 'type') return action.text.length;
   return action.do === 'remove' || action.do === 'erase' || action.do === 'drop' ? 0 : 1;
 }

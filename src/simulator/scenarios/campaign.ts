@@ -3,27 +3,41 @@ import type { Scenario, Violation } from './scenario.ts';
 import { type NumberedFault, simulate, type SimulationResult } from './simulate.ts';
 import { TraceHash } from '../trace-hash.ts';
 
+/**
+ * A campaign runs one scenario, which is a simulation test with random faults, with many seeds. For each seed that
+ * fails, it shrinks the list of faults to those that are needed.
+ */
+
 /** A scenario that's ready to run, whatever its protocols. */
 export interface Simulation {
   readonly name: string;
+  /**
+   * Runs one seed with this many nodes. `onlyFaults` has the numbers of the faults to inject: by default, all that the
+   * seed draws.
+   */
   readonly run: (
     nodes: number,
     seed: number,
-    only?: readonly number[],
+    onlyFaults?: readonly number[],
     onEvent?: (event: TraceEvent) => void,
   ) => SimulationResult;
-  /** The clients' history in the format of `npm run check`, if it supports these operations. */
-  readonly history?: (nodes: number, seed: number, only?: readonly number[]) => string;
+  /**
+   * Runs one seed, and returns the clients' history in Jepsen's format, for `npm run check`. Missing if that can't
+   * check this scenario's operations.
+   */
+  readonly history?: (nodes: number, seed: number, onlyFaults?: readonly number[]) => string;
 }
 
+/** Hides a scenario's type parameters, so that scenarios fit into one list. */
 export function simulation<Protocols, Action>(scenario: Scenario<Protocols, Action>): Simulation {
   const { name, write } = scenario;
-  const run: Simulation['run'] = (nodes, seed, only, onEvent) => simulate(scenario, nodes, seed, only, onEvent);
+  const run: Simulation['run'] = (nodes, seed, onlyFaults, onEvent) =>
+    simulate(scenario, nodes, seed, onlyFaults, onEvent);
   if (write === undefined) return { name, run };
   return {
     name,
     run,
-    history: (nodes, seed, only) => write(simulate(scenario, nodes, seed, only).history),
+    history: (nodes, seed, onlyFaults) => write(simulate(scenario, nodes, seed, onlyFaults).history),
   };
 }
 
@@ -31,44 +45,45 @@ export function simulation<Protocols, Action>(scenario: Scenario<Protocols, Acti
  * Every tenth seed runs twice. If the runs differ, the seed doesn't determine everything, and nothing can be
  * replayed.
  */
-const TWICE_EVERY = 10;
+const REPEAT_EVERY_NTH_SEED = 10;
 
-export interface Failure {
+export interface FailedSeed {
   readonly seed: number;
-  /** Violations of the rule that broke first, with only the faults below. */
+  /** Violations of the rule that broke first, in the run that only has `faults`. */
   readonly violations: readonly Violation[];
-  /** Minimal: if you leave out any one of them, this rule is no longer the first to break. */
+  /** A minimal list: without any one of these faults, that rule is no longer the first to break. */
   readonly faults: readonly NumberedFault[];
 }
 
+/** `nodes` and `seeds` are counts. */
 export interface CampaignOptions {
   readonly simulation: Simulation;
   readonly nodes: number;
   readonly firstSeed: number;
   readonly seeds: number;
   /** The numbers of the faults to inject. By default all that the seed draws. */
-  readonly only?: readonly number[] | undefined;
+  readonly onlyFaults?: readonly number[] | undefined;
   /** Called for each failing seed as soon as it's found. */
-  readonly onFailure: (failure: Failure) => void;
+  readonly onFailure: (failure: FailedSeed) => void;
 }
 
 /** Runs a simulation with many seeds. Returns how many of them failed, and a hash of all their traces. */
-export function campaign(options: CampaignOptions): { failed: number; hash: string } {
-  const { simulation, nodes, firstSeed, seeds, only, onFailure } = options;
+export function campaign(options: CampaignOptions): { failedCount: number; hash: string } {
+  const { simulation, nodes, firstSeed, seeds, onlyFaults, onFailure } = options;
   const hash = new TraceHash();
-  let failed = 0;
+  let failedCount = 0;
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
-    const verdict = simulation.run(nodes, seed, only);
-    hash.text(verdict.hash);
+    const result = simulation.run(nodes, seed, onlyFaults);
+    hash.text(result.hash);
     const failure =
-      verdict.violations.length > 0
-        ? { seed, ...shrink(simulation, nodes, seed, verdict) }
-        : failureIfNotRepeatable(simulation, nodes, seed, firstSeed, verdict, only);
+      result.violations.length > 0
+        ? { seed, ...shrink(simulation, nodes, seed, result) }
+        : failureIfNotRepeatable(simulation, nodes, seed, firstSeed, result, onlyFaults);
     if (failure === null) continue;
-    failed += 1;
+    failedCount += 1;
     onFailure(failure);
   }
-  return { failed, hash: hash.hex };
+  return { failedCount, hash: hash.hex };
 }
 
 /**
@@ -79,16 +94,16 @@ function shrink(
   { run }: Simulation,
   nodes: number,
   seed: number,
-  { faults, violations: [found] }: SimulationResult,
-): Pick<Failure, 'violations' | 'faults'> {
-  const isFound = ({ rule }: Violation) => rule === found!.rule;
-  const all = faults.map(({ number }) => number);
-  const minimal = ddmin(all, (only) => run(nodes, seed, only).violations.some(isFound));
+  { faults, violations: [firstViolation] }: SimulationResult,
+): Pick<FailedSeed, 'violations' | 'faults'> {
+  const breaksSameRule = ({ rule }: Violation) => rule === firstViolation!.rule;
+  const faultNumbers = faults.map(({ number }) => number);
+  const minimal = ddmin(faultNumbers, (onlyFaults) => run(nodes, seed, onlyFaults).violations.some(breaksSameRule));
   const { violations, faults: remaining } = run(nodes, seed, minimal);
-  return { violations: violations.filter(isFound), faults: remaining };
+  return { violations: violations.filter(breaksSameRule), faults: remaining };
 }
 
-const UNREPEATED: Violation = {
+const NONDETERMINISM: Violation = {
   rule: 'a seed decides everything',
   text: 'the same seed did not give the same trace twice',
 };
@@ -99,10 +114,10 @@ function failureIfNotRepeatable(
   seed: number,
   firstSeed: number,
   { hash, faults }: SimulationResult,
-  only: readonly number[] | undefined,
-): Failure | null {
-  if ((seed - firstSeed) % TWICE_EVERY !== 0 || run(nodes, seed, only).hash === hash) return null;
-  return { seed, violations: [UNREPEATED], faults };
+  onlyFaults: readonly number[] | undefined,
+): FailedSeed | null {
+  if ((seed - firstSeed) % REPEAT_EVERY_NTH_SEED !== 0 || run(nodes, seed, onlyFaults).hash === hash) return null;
+  return { seed, violations: [NONDETERMINISM], faults };
 }
 
 /**
@@ -114,32 +129,35 @@ function failureIfNotRepeatable(
 export function ddmin<Item>(items: readonly Item[], fails: (candidate: readonly Item[]) => boolean): readonly Item[] {
   if (fails([])) return [];
   let current = items;
-  let parts = 2;
+  let chunkCount = 2;
   while (current.length >= 2) {
-    const chunks = split(current, parts);
+    const chunks = split(current, chunkCount);
     const smaller =
       chunks.find(fails) ??
       // With two parts, each is the other's complement, so both have been tried.
-      (parts > 2 ? chunks.map((chunk) => without(current, chunk)).find(fails) : undefined);
+      (chunkCount > 2 ? chunks.map((chunk) => without(current, chunk)).find(fails) : undefined);
     if (smaller !== undefined) {
-      parts = chunks.includes(smaller) ? 2 : Math.max(parts - 1, 2);
+      chunkCount = chunks.includes(smaller) ? 2 : Math.max(chunkCount - 1, 2);
       current = smaller;
-    } else if (parts >= current.length) {
+    } else if (chunkCount >= current.length) {
       break;
     } else {
-      parts = Math.min(2 * parts, current.length);
+      chunkCount = Math.min(2 * chunkCount, current.length);
     }
   }
   return current;
 }
 
-function split<Item>(items: readonly Item[], parts: number): (readonly Item[])[] {
-  return Array.from({ length: parts }, (_, part) =>
-    items.slice(Math.floor((part * items.length) / parts), Math.floor(((part + 1) * items.length) / parts)),
+function split<Item>(items: readonly Item[], chunkCount: number): (readonly Item[])[] {
+  return Array.from({ length: chunkCount }, (_, chunkIndex) =>
+    items.slice(
+      Math.floor((chunkIndex * items.length) / chunkCount),
+      Math.floor(((chunkIndex + 1) * items.length) / chunkCount),
+    ),
   );
 }
 
 function without<Item>(items: readonly Item[], chunk: readonly Item[]): readonly Item[] {
-  const out = new Set(chunk);
-  return items.filter((item) => !out.has(item));
+  const excluded = new Set(chunk);
+  return items.filter((item) => !excluded.has(item));
 }

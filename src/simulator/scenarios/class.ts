@@ -1,23 +1,25 @@
-import { componentsOf } from '../../node/network/parts.ts';
-import { DEFAULT_CHOICES, type RoomChoices } from '../../room/choices.ts';
-import type { Delivery, GossipChoices } from '../../protocols/gossip/gossip.ts';
+import { componentsOf } from '../../node/network/connected-components.ts';
+import { DEFAULT_OPTIONS, type ProtocolOptions } from '../../room/protocol-options.ts';
+import type { Delivery, GossipOptions } from '../../protocols/gossip/gossip.ts';
 import { LINK_CLOSED } from '../../protocols/membership/membership.ts';
-import { addNodeProtocols, applyChoices, type NodeProtocols } from '../../protocols/node-protocols.ts';
+import { addNodeProtocols, applyOptions, type NodeProtocols } from '../../protocols/node-protocols.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { ALL_FAULTS } from '../fault.ts';
 import type { Random } from '../../node/runtime/random.ts';
-import { linksOf, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
+import { survivorGraph, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
 import { missingBroadcasts, gossipSafety, type BroadcastAction, broadcastAndRecord } from './gossip.ts';
 import { membershipScenario } from './membership.ts';
 import { maxLinksOf, overlayScenario } from './overlay.ts';
 
-/** A node with everything that a tab runs, and what this scenario's checks remember about it. */
+/** A node with all protocols that a student's browser tab runs, and what this scenario's checks remember about it. */
 interface ClassNode extends NodeProtocols {
-  readonly choices: GossipChoices;
+  readonly options: GossipOptions;
   readonly delivered: Delivery[];
+  /** For the checks of the membership scenario: the counters that this node last saw of each node. */
   readonly lastStatuses: Map<NodeId, { readonly incarnation: number; readonly refutations: number }>;
+  /** How many links the node may have, once the faults are over. */
   maxLinks: number;
-  /** Nodes that it suspected because a link closed, since the network became calm. */
+  /** The nodes that it suspected because a link closed. The list is emptied `CALM_AFTER_MS` after the faults. */
   readonly suspectedByLink: NodeId[];
 }
 
@@ -27,26 +29,31 @@ type ClassRun = ScenarioRun<ClassNode, BroadcastAction>;
 const FULL_MESH_UP_TO = 3;
 
 /** Values from here on are broadcast after the faults. */
-const FIRST_FINAL = 1_000_000;
+const FIRST_FINAL_VALUE = 1_000_000;
 
 /** Switching from the most neighbours to the fewest makes every node drop some links. */
-const FEWEST_NEIGHBOURS = 2;
+const MIN_NEIGHBOURS = 2;
 const MAX_NEIGHBOURS = 5;
 
+/** The probability that drawn options switch causal delivery on. */
 const CAUSAL_SHARE = 0.3;
 
 /**
- * Cumulative shares of the operations: the teacher changes the settings, or the server reports that a node has gone.
+ * Each operation draws a number from 0 to 1. Below the first threshold, the teacher changes the protocols' options.
+ * Below the second, the server reports that a node has gone. Otherwise a node broadcasts.
  */
-const SETTINGS_SHARE = 0.15;
-const WITNESS_SHARE = 0.3;
+const OPTIONS_THRESHOLD = 0.15;
+const DISCONNECT_REPORT_THRESHOLD = 0.3;
 
-/** By then, the links of crashed nodes have closed. Links that close later were dropped on purpose. */
+/**
+ * This long after the faults, the links of crashed nodes have closed. Links that close later were dropped on purpose.
+ */
 const CALM_AFTER_MS: Milliseconds = 20_000;
 
 /**
- * Everything that a tab runs, over a changing partial view. All guarantees must also hold when the protocols
- * run together.
+ * A simulation test of a whole class of students: membership, overlay and gossip together, while each node is only
+ * linked to a few changing neighbours. Each protocol's guarantees must still hold. Faults and operations last
+ * `safetyMs`. Then the faults heal, and the nodes have `livenessMs` to recover.
  */
 export const classScenario: Scenario<ClassNode, BroadcastAction> = {
   name: 'class',
@@ -55,67 +62,71 @@ export const classScenario: Scenario<ClassNode, BroadcastAction> = {
   livenessMs: CALM_AFTER_MS + 30_000,
   ownLinks: true,
 
-  protocols(node, _incarnation, _index, setting, links) {
-    const choices = drawChoices(setting);
-    const program = addNodeProtocols(node, links);
+  protocols(node, _incarnation, _index, optionsRandom, links) {
+    const options = drawOptions(optionsRandom);
+    const nodeProtocols = addNodeProtocols(node, links);
     const delivered: Delivery[] = [];
-    program.gossip.onDeliver((delivery) => delivered.push(delivery));
+    nodeProtocols.gossip.onDeliver((delivery) => delivered.push(delivery));
     const suspectedByLink: NodeId[] = [];
-    program.membership.onVerdict(({ id, reason }) => {
+    nodeProtocols.membership.onVerdict(({ id, reason }) => {
       if (reason === LINK_CLOSED) suspectedByLink.push(id);
     });
-    applyChoices(program, choices);
-    const maxLinks = maxLinksOf(choices);
-    return { ...program, choices, delivered, lastStatuses: new Map(), maxLinks, suspectedByLink };
+    applyOptions(nodeProtocols, options);
+    const maxLinks = maxLinksOf(options);
+    return { ...nodeProtocols, options, delivered, lastStatuses: new Map(), maxLinks, suspectedByLink };
   },
 
   operate(run, index, value) {
-    const chance = run.random.next();
-    if (chance < SETTINGS_SHARE) return chooseForAll(run);
-    if (chance < WITNESS_SHARE) return membershipScenario.operate(run, index, value);
+    const draw = run.random.next();
+    if (draw < OPTIONS_THRESHOLD) return changeOptions(run);
+    if (draw < DISCONNECT_REPORT_THRESHOLD) return membershipScenario.operate(run, index, value);
     broadcastAndRecord(run, index, value);
   },
 
   healed(run) {
-    chooseForAll(run, MAX_NEIGHBOURS);
-    for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_FINAL + index);
+    changeOptions(run, MAX_NEIGHBOURS);
+    for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_FINAL_VALUE + index);
     run.cluster.time.after(CALM_AFTER_MS, () => {
       for (const { protocols } of run.cluster.members) protocols.suspectedByLink.length = 0;
-      chooseForAll(run, FEWEST_NEIGHBOURS);
+      changeOptions(run, MIN_NEIGHBOURS);
     });
   },
 
   safety: (run) => [...membershipScenario.safety(run), ...gossipSafety(run)],
 
   liveness(run) {
-    const wrong = [...overlayScenario.liveness(run), ...membershipScenario.liveness(run)];
-    if (wrong.length > 0) return wrong;
-    return [...suspectedForNothing(run), ...undeliveredBroadcasts(run)];
+    const violations = [...overlayScenario.liveness(run), ...membershipScenario.liveness(run)];
+    if (violations.length > 0) return violations;
+    return [...falseSuspicions(run), ...undeliveredBroadcasts(run)];
   },
 };
 
-function drawChoices(random: Random): RoomChoices {
+function drawOptions(random: Random): ProtocolOptions {
   return {
-    ...DEFAULT_CHOICES,
+    ...DEFAULT_OPTIONS,
     fullMeshUpTo: FULL_MESH_UP_TO,
-    activeView: FEWEST_NEIGHBOURS + random.below(1 + MAX_NEIGHBOURS - FEWEST_NEIGHBOURS),
+    activeView: MIN_NEIGHBOURS + random.below(1 + MAX_NEIGHBOURS - MIN_NEIGHBOURS),
     causal: random.next() < CAUSAL_SHARE,
   };
 }
 
-/** The server tells all tabs. A paused one handles it when it resumes. */
-function chooseForAll({ cluster, random }: ClassRun, activeView?: number): void {
-  const drawn = drawChoices(random);
-  const choices = { ...drawn, activeView: activeView ?? drawn.activeView };
+/**
+ * Draws new options, and gives them to every node, as the server does. A paused node applies them when it resumes.
+ *
+ * @param activeView the number of neighbours that each node aims for. By default, it's drawn too
+ */
+function changeOptions({ cluster, random }: ClassRun, activeView?: number): void {
+  const drawn = drawOptions(random);
+  const options = { ...drawn, activeView: activeView ?? drawn.activeView };
   for (const { node, protocols, alive } of cluster.members) {
     if (!alive) continue;
-    protocols.maxLinks = maxLinksOf(choices);
-    node.dispatch(() => applyChoices(protocols, choices));
+    protocols.maxLinks = maxLinksOf(options);
+    node.dispatch(() => applyOptions(protocols, options));
   }
 }
 
-/** A node that drops a link says so, and must not be suspected for it. */
-function suspectedForNothing(run: ClassRun): readonly Violation[] {
+/** A node that drops a link on purpose tells the other end, and must not be suspected for it. */
+function falseSuspicions(run: ClassRun): readonly Violation[] {
   return survivors(run).flatMap(({ index, machine }) =>
     machine.protocols.suspectedByLink.map((id) => ({
       rule: 'a link that is let go makes nobody suspect',
@@ -124,10 +135,10 @@ function suspectedForNothing(run: ClassRun): readonly Violation[] {
   );
 }
 
-/** Neighbours sync, so everybody must get every broadcast that any of them has. */
+/** With anti-entropy, all nodes of a connected component must get every broadcast that any of them has. */
 function undeliveredBroadcasts(run: ClassRun): readonly Violation[] {
-  return componentsOf(linksOf(run)).flatMap((part) => {
-    const delivered = part.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
-    return missingBroadcasts(run, part, new Set(delivered.map(({ id }) => id)));
+  return componentsOf(survivorGraph(run)).flatMap((component) => {
+    const delivered = component.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
+    return missingBroadcasts(run, component, new Set(delivered.map(({ id }) => id)));
   });
 }

@@ -1,26 +1,40 @@
 import type { Operation } from '../checkers/history.ts';
-import { componentsOf, reachableFrom } from '../../node/network/parts.ts';
+import { componentsOf, reachableFrom } from '../../node/network/connected-components.ts';
 import type { Node } from '../../node/runtime/node.ts';
-import { MAX_HELD, MAX_HELD_MS } from '../../protocols/gossip/causal.ts';
-import { type Delivery, gossip, type Gossip, type GossipChoices } from '../../protocols/gossip/gossip.ts';
+import { MAX_HELD_BROADCASTS, MAX_HELD_MS } from '../../protocols/gossip/causal.ts';
+import { type Delivery, gossip, type Gossip, type GossipOptions } from '../../protocols/gossip/gossip.ts';
 import { MAX_SOURCES } from '../../protocols/gossip/messages.ts';
-import { MAX_KEPT, MAX_KEPT_BYTES } from '../../protocols/gossip/store.ts';
+import { MAX_KEPT_BROADCASTS, MAX_KEPT_BYTES } from '../../protocols/gossip/store.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { ALL_FAULTS } from '../fault.ts';
 import type { Random } from '../../node/runtime/random.ts';
-import { type ClientAction, linksOf, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
+import {
+  type ClientAction,
+  survivorGraph,
+  type ScenarioRun,
+  type Scenario,
+  survivors,
+  type Violation,
+} from './scenario.ts';
 
-/** How often an operation switches causal order instead, at one node only. */
-const SWITCH_SHARE = 0.2;
+/**
+ * A simulation test of gossip, and the helpers that other tests of gossip share. The protocol is Plumtree: each
+ * sender's broadcasts are pushed along a spanning tree, and the other links only carry hints, which repair the tree.
+ * Faults and broadcasts last `safetyMs`. Then the faults heal, and the nodes have `livenessMs` to catch up.
+ */
+
+/** The share of operations that switch causal delivery on or off at one node, instead of broadcasting. */
+const TOGGLE_CAUSAL_SHARE = 0.2;
 
 /** The share of runs with anti-entropy. Only the others show what the trees miss. */
 const ANTI_ENTROPY_SHARE = 0.5;
+/** The probability that causal delivery is on. */
 const CAUSAL_SHARE = 0.3;
 
 /** Values from here on are broadcast after the faults. */
-const FIRST_FINAL = 1_000_000;
+const FIRST_FINAL_VALUE = 1_000_000;
 
-const SAFETY_MS: Milliseconds = 30_000;
+const FAULT_PHASE_MS: Milliseconds = 30_000;
 
 /** The time to catch up after the faults: a few syncs along a chain of nodes, with replies that wait for slow disks. */
 const CATCHING_UP_MS: Milliseconds = 10_000;
@@ -31,26 +45,29 @@ const CATCHING_UP_MS: Milliseconds = 10_000;
  * broadcast, which follows this much later.
  */
 const SECOND_BROADCAST_AFTER_MS: Milliseconds = 8_000;
-/** After this long, the first broadcast has arrived everywhere, even with slow disks. */
-const WHOLE_AFTER_MS: Milliseconds = 7_000;
+/**
+ * This long after the faults, the first broadcast has arrived everywhere, even with slow disks. So the trees must be
+ * complete, unless a node has crashed for good.
+ */
+const TREES_COMPLETE_AFTER_MS: Milliseconds = 7_000;
 
 /**
  * Broadcasts spread over trees, while some nodes switch causal order. With anti-entropy, every survivor ends
  * up with all broadcasts that any of them has, exactly once. Without it, those made after the faults reach
  * everybody, and every tree is complete again.
  */
-export const gossipScenario: Scenario<Gossiping, BroadcastAction> = {
+export const gossipScenario: Scenario<GossipNode, BroadcastAction> = {
   name: 'gossip',
   faults: ALL_FAULTS,
-  safetyMs: SAFETY_MS,
+  safetyMs: FAULT_PHASE_MS,
   livenessMs: MAX_HELD_MS + CATCHING_UP_MS,
 
-  protocols: (node, _incarnation, _index, random) => gossipingNode(node, draw(random)),
+  protocols: (node, _incarnation, _index, random) => addGossip(node, drawOptions(random)),
 
   operate(run, index, value) {
-    const { gossip, choices } = run.cluster.members[index]!.protocols;
-    if (run.random.next() >= SWITCH_SHARE) broadcastAndRecord(run, index, value);
-    else gossip.use({ ...choices, causal: run.random.next() < CAUSAL_SHARE });
+    const { gossip, options } = run.cluster.members[index]!.protocols;
+    if (run.random.next() >= TOGGLE_CAUSAL_SHARE) broadcastAndRecord(run, index, value);
+    else gossip.setOptions({ ...options, causal: run.random.next() < CAUSAL_SHARE });
   },
 
   healed(run) {
@@ -58,42 +75,42 @@ export const gossipScenario: Scenario<Gossiping, BroadcastAction> = {
     run.cluster.time.runFor(0);
     const living = survivors(run);
     for (const { index, machine } of living) {
-      const { gossip, choices } = machine.protocols;
-      gossip.use(choices);
-      broadcastAndRecord(run, index, FIRST_FINAL + index);
+      const { gossip, options } = machine.protocols;
+      gossip.setOptions(options);
+      broadcastAndRecord(run, index, FIRST_FINAL_VALUE + index);
     }
     run.cluster.time.after(SECOND_BROADCAST_AFTER_MS, () => {
-      for (const { index } of living) broadcastAndRecord(run, index, 2 * FIRST_FINAL + index);
+      for (const { index } of living) broadcastAndRecord(run, index, 2 * FIRST_FINAL_VALUE + index);
     });
   },
 
   safety(run) {
-    const sinceHeal = run.cluster.time.now() - SAFETY_MS;
-    const isWhole = sinceHeal >= WHOLE_AFTER_MS && run.dead.size === 0;
-    return [...gossipSafety(run), ...(isWhole ? brokenTrees(run) : [])];
+    const sinceHealMs = run.cluster.time.now() - FAULT_PHASE_MS;
+    const mustBeComplete = sinceHealMs >= TREES_COMPLETE_AFTER_MS && run.dead.size === 0;
+    return [...gossipSafety(run), ...(mustBeComplete ? brokenTrees(run) : [])];
   },
 
   liveness(run) {
-    const wrong = componentsOf(linksOf(run)).flatMap((part): Violation[] => {
-      const { antiEntropy } = run.cluster.members[part[0]!]!.protocols.choices;
-      const all = new Set(part.flatMap((index) => deliveredAt(run, index)));
-      const required = antiEntropy ? all : new Set([...all].filter((id) => isFinal(run, id)));
-      return missingBroadcasts(run, part, required);
+    const violations = componentsOf(survivorGraph(run)).flatMap((component): Violation[] => {
+      const { antiEntropy } = run.cluster.members[component[0]!]!.protocols.options;
+      const deliveredIds = new Set(component.flatMap((index) => deliveredIdsAt(run, index)));
+      const required = antiEntropy ? deliveredIds : new Set([...deliveredIds].filter((id) => isAfterFaults(run, id)));
+      return missingBroadcasts(run, component, required);
     });
-    return wrong.length > 0 ? wrong : brokenTrees(run);
+    return violations.length > 0 ? violations : brokenTrees(run);
   },
 };
 
-function draw(random: Random): GossipChoices {
+function drawOptions(random: Random): GossipOptions {
   return { antiEntropy: random.next() < ANTI_ENTROPY_SHARE, causal: random.next() < CAUSAL_SHARE };
 }
 
-function deliveredAt(run: GossipRun, index: number): string[] {
+function deliveredIdsAt(run: GossipRun, index: number): string[] {
   return run.cluster.members[index]!.protocols.delivered.map(({ id }) => id);
 }
 
-function isFinal({ history }: GossipRun, id: string): boolean {
-  return history.some(({ action }) => action.id === id && action.value >= FIRST_FINAL);
+function isAfterFaults({ history }: GossipRun, id: string): boolean {
+  return history.some(({ action }) => action.id === id && action.value >= FIRST_FINAL_VALUE);
 }
 
 /**
@@ -102,14 +119,14 @@ function isFinal({ history }: GossipRun, id: string): boolean {
  */
 function brokenTrees(run: GossipRun): Violation[] {
   const { members } = run.cluster;
-  return componentsOf(linksOf(run)).flatMap((part) => {
-    if (members[part[0]!]!.protocols.choices.antiEntropy) return [];
-    const indexes = new Map(part.map((index) => [members[index]!.id, index]));
-    return part.flatMap((root): Violation[] => {
-      const next = (index: number) =>
-        members[index]!.protocols.gossip.eagerPeers(members[root]!.id).flatMap((id) => indexes.get(id) ?? []);
-      const found = reachableFrom(root, next);
-      const cutOff = part.filter((index) => !found.has(index));
+  return componentsOf(survivorGraph(run)).flatMap((component) => {
+    if (members[component[0]!]!.protocols.options.antiEntropy) return [];
+    const indexById = new Map(component.map((index) => [members[index]!.id, index]));
+    return component.flatMap((root): Violation[] => {
+      const treeNeighbours = (index: number) =>
+        members[index]!.protocols.gossip.eagerPeers(members[root]!.id).flatMap((id) => indexById.get(id) ?? []);
+      const reached = reachableFrom(root, treeNeighbours);
+      const cutOff = component.filter((index) => !reached.has(index));
       if (cutOff.length === 0) return [];
       const text = `the tree of node ${root} does not lead to ${cutOff.join(', ')}`;
       return [{ rule: 'after the faults every tree is whole', text }];
@@ -117,59 +134,61 @@ function brokenTrees(run: GossipRun): Violation[] {
   });
 }
 
-/** Shared by the gossip scenarios: nodes that broadcast under faults, and the guarantees to check. */
-
 /** One incarnation of a node, and what was delivered to it. */
-export interface Gossiping {
+export interface GossipNode {
   readonly gossip: Gossip;
-  readonly choices: GossipChoices;
+  readonly options: GossipOptions;
   readonly delivered: Delivery[];
 }
 
-/** A broadcast, and the highest sequence number of each incarnation that its node had delivered before. */
+/** A broadcast in the history. */
 export interface BroadcastAction extends ClientAction {
   readonly id: string;
-  readonly past: ReadonlyMap<string, number>;
+  /**
+   * Its vector clock: for each sender's incarnation, the highest sequence number that its node had delivered, its own
+   * included.
+   */
+  readonly vectorClock: ReadonlyMap<string, number>;
 }
 
-export type GossipRun = ScenarioRun<Gossiping, BroadcastAction>;
+export type GossipRun = ScenarioRun<GossipNode, BroadcastAction>;
 
-export function gossipingNode(node: Node, choices: GossipChoices): Gossiping {
+export function addGossip(node: Node, options: GossipOptions): GossipNode {
   const protocol = node.add(gossip);
   const delivered: Delivery[] = [];
   protocol.onDeliver((delivery) => delivered.push(delivery));
-  protocol.use(choices);
-  return { gossip: protocol, choices, delivered };
+  protocol.setOptions(options);
+  return { gossip: protocol, options, delivered };
 }
 
 /** Broadcasts a value from a node, and records what the node had delivered before. */
 export function broadcastAndRecord({ cluster, history }: GossipRun, index: number, value: number): string {
   const { id: process, protocols } = cluster.members[index]!;
-  const past = new Map<string, number>();
-  const learn = (id: string) => {
-    const { source, sequence } = sourceOf(id);
-    past.set(source, Math.max(sequence, past.get(source) ?? 0));
+  const vectorClock = new Map<string, number>();
+  const addToClock = (id: string) => {
+    const { source, sequence } = parseBroadcastId(id);
+    vectorClock.set(source, Math.max(sequence, vectorClock.get(source) ?? 0));
   };
-  for (const { id } of protocols.delivered) learn(id);
+  for (const { id } of protocols.delivered) addToClock(id);
   const { id } = protocols.gossip.broadcast(value);
-  learn(id);
+  addToClock(id);
   const now = cluster.time.now();
-  const action: BroadcastAction = { kind: 'tell', value, at: process, id, past };
-  const done: Operation<BroadcastAction> = {
+  const action: BroadcastAction = { kind: 'tell', value, target: process, id, vectorClock };
+  const operation: Operation<BroadcastAction> = {
     process,
     action,
     outcome: 'ok',
     calledAt: now,
     returnedAt: now,
   };
-  history.push(done);
+  history.push(operation);
   return id;
 }
 
-/** Splits a broadcast's id into its sender's incarnation and its sequence number. */
-export function sourceOf(id: string): { readonly source: string; readonly sequence: number } {
-  const end = id.lastIndexOf('.');
-  return { source: id.slice(0, end), sequence: Number(id.slice(end + 1)) };
+/** Splits a broadcast's id into its source, which is one incarnation of its sender, and its sequence number. */
+export function parseBroadcastId(id: string): { readonly source: string; readonly sequence: number } {
+  const lastDot = id.lastIndexOf('.');
+  return { source: id.slice(0, lastDot), sequence: Number(id.slice(lastDot + 1)) };
 }
 
 /** Must hold at any time: no incarnation delivers anything twice, and memory is bounded. */
@@ -179,25 +198,26 @@ export function gossipSafety({ cluster, history }: GossipRun): Violation[] {
     const ids = new Set(delivered.map(({ id }) => id));
     if (ids.size < delivered.length)
       return [{ rule: 'nothing is delivered twice', text: `node ${index} delivered twice` }];
+    // The protocol stores broadcasts for anti-entropy, and holds back those that wait for a cause.
     const { kept, keptBytes, held, sources } = gossip.inspect();
-    const limits = [
-      kept <= Math.min(MAX_KEPT, history.length),
+    const withinLimits = [
+      kept <= Math.min(MAX_KEPT_BROADCASTS, history.length),
       keptBytes <= MAX_KEPT_BYTES,
-      held <= Math.min(MAX_HELD, history.length),
+      held <= Math.min(MAX_HELD_BROADCASTS, history.length),
       sources <= MAX_SOURCES,
     ];
-    if (limits.every((holds) => holds)) return [];
+    if (withinLimits.every((holds) => holds)) return [];
     const text = `node ${index} keeps ${kept} (${keptBytes} bytes), holds ${held} of ${sources} incarnations`;
     return [{ rule: 'what a node remembers is bounded', text }];
   });
 }
 
-/** @param required the ids that every node of this part must have delivered */
-export function missingBroadcasts(run: GossipRun, part: readonly number[], required: Iterable<string>) {
-  return part.flatMap((index): Violation[] => {
+/** Finds the nodes of a connected component that haven't delivered all of the `required` broadcasts, given by id. */
+export function missingBroadcasts(run: GossipRun, component: readonly number[], required: Iterable<string>) {
+  return component.flatMap((index): Violation[] => {
     const { delivered } = run.cluster.members[index]!.protocols;
-    const has = new Set(delivered.map(({ id }) => id));
-    const lacking = [...required].filter((id) => !has.has(id));
+    const deliveredIds = new Set(delivered.map(({ id }) => id));
+    const lacking = [...required].filter((id) => !deliveredIds.has(id));
     if (lacking.length === 0) return [];
     const text = `node ${index} was never told ${lacking.join(', ')}`;
     return [{ rule: 'after the faults every node has every broadcast', text }];

@@ -1,62 +1,68 @@
 import type { Operation } from '../checkers/history.ts';
 import { LockInvariants } from '../checkers/lock-invariants.ts';
-import { type AcquireOutcome, type Lock, lockOver, type WriteOutcome } from '../../protocols/store/lock.ts';
+import { type AcquireOutcome, type Lock, lockProtocol, type FencedWriteOutcome } from '../../protocols/store/lock.ts';
 import { addRaftStore, type RaftStore } from '../../protocols/store/client.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Random } from '../../node/runtime/random.ts';
 import type { ScenarioRun, Scenario, Violation } from './scenario.ts';
-import { createGroupIfNone } from './raft-clients.ts';
+import { bootstrapIfNeeded } from './raft-clients.ts';
 
 /** A node with locks, and its only client, which remembers every token that it ever had. */
-export interface LockMember extends RaftStore {
+export interface LockNode extends RaftStore {
   readonly lock: Lock;
-  /** The tokens of this incarnation, by lock. */
+  /** The fencing tokens that this incarnation has had, by the lock's name. */
   readonly tokens: Map<string, number[]>;
 }
 
-export interface GuardedWrite {
+export interface FencedWrite {
   readonly kind: 'write';
   readonly name: string;
   readonly token: number;
 }
 
-type LockRun = ScenarioRun<LockMember, GuardedWrite>;
+type LockRun = ScenarioRun<LockNode, FencedWrite>;
 
 /** The names of the locks. There are few, so that clients compete. */
-const NAMES = ['door', 'window'];
+const LOCK_NAMES = ['door', 'window'];
 
 /** From the shortest lease allowed to one that outlasts a short fault. */
 const LEASES_MS: readonly Milliseconds[] = [500, 1_000, 3_000];
-const WAIT_MS: Milliseconds = 10_000;
+const ACQUIRE_TIMEOUT_MS: Milliseconds = 10_000;
 
+/** The shares of the operations. The rest release a lock. */
 const ACQUIRE_SHARE = 0.6;
 const WRITE_SHARE = 0.3;
 
-/** A holder keeps writing now and then, even after its lease has expired. */
-const WRITES_OF_A_HOLDER = 6;
+/**
+ * A holder writes this often, at random times within three times its lease. So many writes come after the lease has
+ * expired.
+ */
+const WRITES_PER_HOLDER = 6;
 
+/** The lock that every node must get once after the faults. */
 const FINAL_LOCK = 'last';
 const FINAL_LEASE_MS: Milliseconds = 1_000;
 
 interface LockProgress {
   /** Violations that were seen when somebody got a lock. */
-  readonly wrong: Violation[];
+  readonly violations: Violation[];
   /** Nodes that have held the lock and written since the faults ended. */
-  readonly served: Set<number>;
+  readonly servedIndexes: Set<number>;
 }
-const progressByCluster = new WeakMap<Cluster<LockMember>, LockProgress>();
+const progressByCluster = new WeakMap<Cluster<LockNode>, LockProgress>();
 
 /**
- * Locks on a Raft log, while nodes are paused beyond their leases, crash, are cut off, and get wrong clocks.
- * Clients write with any token they ever had, which causes stale writes.
+ * A simulation test of locks with leases and fencing tokens on a Raft log, while nodes are paused beyond their leases,
+ * crash, are cut off, and get wrong clocks. Clients write with any token they ever had, which causes stale writes.
+ * Faults and operations last `safetyMs`. Then the faults heal, and within `livenessMs` every node must get a lock.
  */
-export const lockScenario: Scenario<LockMember, GuardedWrite> = {
+export const lockScenario: Scenario<LockNode, FencedWrite> = {
   name: 'lock',
   faults: ['crash', 'pause', 'cut', 'one-way', 'blackhole', 'partition', 'swizzle', 'clock-jump', 'drift'],
   safetyMs: 30_000,
   livenessMs: 30_000,
-  // As in `raft`: a commit takes less than the shortest election timeout.
+  // With disks this fast, a commit takes less than Raft's shortest election timeout.
   slowestWriteMs: 100,
   fullMesh: true,
 
@@ -64,83 +70,91 @@ export const lockScenario: Scenario<LockMember, GuardedWrite> = {
 
   protocols(node) {
     const raftStore = addRaftStore(node);
-    const lock = node.add(lockOver(raftStore.kv, raftStore.elections));
-    return { ...raftStore, lock, tokens: new Map(NAMES.map((name) => [name, []])) };
+    const lock = node.add(lockProtocol(raftStore.kv, raftStore.elections));
+    return { ...raftStore, lock, tokens: new Map(LOCK_NAMES.map((name) => [name, []])) };
   },
 
   operate(run, index) {
-    createGroupIfNone(run.cluster, index);
+    bootstrapIfNeeded(run.cluster, index);
     const { random } = run;
-    const name = NAMES[random.below(NAMES.length)]!;
+    const name = LOCK_NAMES[random.below(LOCK_NAMES.length)]!;
     const draw = random.next();
     if (draw < ACQUIRE_SHARE) acquire(run, index, name, random);
-    else if (draw < ACQUIRE_SHARE + WRITE_SHARE) writeWithAny(run, index, name, random);
+    else if (draw < ACQUIRE_SHARE + WRITE_SHARE) writeWithRandomToken(run, index, name, random);
     else release(run, index, name);
   },
 
   /** Everybody gets the lock once more and writes, however many tries it takes. */
   healed(run) {
     run.cluster.time.runFor(0);
-    createGroupIfNone(run.cluster, 0);
-    run.cluster.members.forEach((_, index) => serveFinally(run, index));
+    bootstrapIfNeeded(run.cluster, 0);
+    run.cluster.members.forEach((_, index) => acquireFinalLock(run, index));
   },
 
-  safety: (run) => [...progressOf(run).wrong, ...concurrentHolders(run), ...staleAnswers(run)],
+  safety: (run) => [...progressOf(run).violations, ...concurrentHolders(run), ...acceptedStaleWrites(run)],
 
   liveness(run) {
-    const { served } = progressOf(run);
+    const { servedIndexes } = progressOf(run);
     const rule = 'after the faults everybody has the lock in turn';
     return run.cluster.members.flatMap((_, index) =>
-      served.has(index) ? [] : [{ rule, text: `node ${index} had it not` }],
+      servedIndexes.has(index) ? [] : [{ rule, text: `node ${index} had it not` }],
     );
   },
 };
 
 function progressOf({ cluster }: Pick<LockRun, 'cluster'>): LockProgress {
   let progress = progressByCluster.get(cluster);
-  if (progress === undefined) progressByCluster.set(cluster, (progress = { wrong: [], served: new Set() }));
+  if (progress === undefined) progressByCluster.set(cluster, (progress = { violations: [], servedIndexes: new Set() }));
   return progress;
 }
 
 function acquire(run: LockRun, index: number, name: string, random: Random): void {
   const { node, protocols } = run.cluster.members[index]!;
   const leaseMs = LEASES_MS[random.below(LEASES_MS.length)]!;
-  const delays = Array.from({ length: WRITES_OF_A_HOLDER }, () => random.below(3 * leaseMs));
+  const delaysMs = Array.from({ length: WRITES_PER_HOLDER }, () => random.below(3 * leaseMs));
   const onAcquired = (outcome: AcquireOutcome) => {
     if (!('ok' in outcome) || !outcome.ok) return;
-    progressOf(run).wrong.push(...concurrentHolders(run));
+    progressOf(run).violations.push(...concurrentHolders(run));
     protocols.tokens.get(name)!.push(outcome.token);
-    for (const delay of delays) run.cluster.time.after(delay, () => write(run, index, name, outcome.token, () => {}));
+    for (const delayMs of delaysMs)
+      run.cluster.time.after(delayMs, () => write(run, index, name, outcome.token, () => {}));
   };
-  node.step(() => protocols.lock.acquire(name, { leaseMs, waitMs: WAIT_MS }, onAcquired));
+  node.step(() => protocols.lock.acquire(name, { leaseMs, waitMs: ACQUIRE_TIMEOUT_MS }, onAcquired));
 }
 
-function writeWithAny(run: LockRun, index: number, name: string, random: Random): void {
+function writeWithRandomToken(run: LockRun, index: number, name: string, random: Random): void {
   const tokens = run.cluster.members[index]!.protocols.tokens.get(name)!;
   const token = tokens[random.below(Math.max(1, tokens.length))];
   if (token !== undefined) write(run, index, name, token, () => {});
 }
 
 /** If a node is paused or has crashed, its client does nothing either. */
-function write(run: LockRun, index: number, name: string, token: number, onEnd: (outcome: WriteOutcome) => void): void {
+function write(
+  run: LockRun,
+  index: number,
+  name: string,
+  token: number,
+  onEnd: (outcome: FencedWriteOutcome) => void,
+): void {
   const { node, protocols, responsive, incarnation } = run.cluster.members[index]!;
   if (!responsive || !protocols.tokens.get(name)!.includes(token)) return;
   const { time } = run.cluster;
-  const position = run.history.length;
-  const asked: Operation<GuardedWrite> = {
-    process: `${index}.${incarnation}.${position}`,
+  const historyIndex = run.history.length;
+  const operation: Operation<FencedWrite> = {
+    process: `${index}.${incarnation}.${historyIndex}`,
     action: { kind: 'write', name, token },
     calledAt: time.now(),
     returnedAt: Infinity,
     outcome: 'unknown',
   };
-  run.history.push(asked);
-  const ended = (outcome: WriteOutcome) => {
+  run.history.push(operation);
+  const recordOutcome = (outcome: FencedWriteOutcome) => {
     if ('ok' in outcome)
-      run.history[position] = { ...asked, outcome: outcome.ok ? 'ok' : 'fail', returnedAt: time.now() };
+      run.history[historyIndex] = { ...operation, outcome: outcome.ok ? 'ok' : 'fail', returnedAt: time.now() };
     onEnd(outcome);
   };
-  node.step(() => protocols.lock.write(name, token, position, ended));
+  // The value that is written is the operation's index in the history, which is unique.
+  node.step(() => protocols.lock.write(name, token, historyIndex, recordOutcome));
 }
 
 function release(run: LockRun, index: number, name: string): void {
@@ -149,18 +163,19 @@ function release(run: LockRun, index: number, name: string): void {
   if (token !== null) node.step(() => protocols.lock.release(name, token, () => {}));
 }
 
-function serveFinally(run: LockRun, index: number): void {
+/** Acquires the final lock, writes, and releases it, until a write has succeeded. */
+function acquireFinalLock(run: LockRun, index: number): void {
   const { node, protocols } = run.cluster.members[index]!;
-  const again = () => serveFinally(run, index);
+  const retry = () => acquireFinalLock(run, index);
   node.step(() =>
     protocols.lock.acquire(FINAL_LOCK, { leaseMs: FINAL_LEASE_MS, waitMs: 0 }, (outcome) => {
-      if (!('ok' in outcome) || !outcome.ok) return again();
+      if (!('ok' in outcome) || !outcome.ok) return retry();
       const { token } = outcome;
       protocols.tokens.set(FINAL_LOCK, [token]);
-      write(run, index, FINAL_LOCK, token, (written) => {
-        if ('ok' in written && written.ok) progressOf(run).served.add(index);
+      write(run, index, FINAL_LOCK, token, (writeOutcome) => {
+        if ('ok' in writeOutcome && writeOutcome.ok) progressOf(run).servedIndexes.add(index);
         release(run, index, FINAL_LOCK);
-        if (!progressOf(run).served.has(index)) again();
+        if (!progressOf(run).servedIndexes.has(index)) retry();
       });
     }),
   );
@@ -171,27 +186,28 @@ function serveFinally(run: LockRun, index: number): void {
  * resume.
  */
 function concurrentHolders({ cluster }: LockRun): readonly Violation[] {
-  return [...NAMES, FINAL_LOCK].flatMap((name) => {
-    const held = cluster.members.flatMap(({ responsive, protocols }, index) =>
+  return [...LOCK_NAMES, FINAL_LOCK].flatMap((name) => {
+    const holders = cluster.members.flatMap(({ responsive, protocols }, index) =>
       responsive && protocols.lock.state(name).held !== null ? [index] : [],
     );
-    if (held.length < 2) return [];
-    const text = `nodes ${held.join(' and ')} hold ${name} at ${cluster.time.now().toFixed(1)} ms`;
+    if (holders.length < 2) return [];
+    const text = `nodes ${holders.join(' and ')} hold ${name} at ${cluster.time.now().toFixed(1)} ms`;
     return [{ rule: 'one node at a time believes that it holds', text }];
   });
 }
 
 /**
- * Checked only by the clients' results: a write is stale if it began after one with a higher token was accepted.
+ * Finds stale writes that were accepted, only from what clients saw: a write is stale if it began after one with a
+ * higher token had been accepted.
  */
-function staleAnswers({ history }: LockRun): readonly Violation[] {
-  const taken = history.filter(({ outcome }) => outcome === 'ok');
-  const stale = taken.flatMap((late) => {
-    const { name, token } = late.action;
-    const before = taken.find(
-      ({ action, returnedAt }) => action.name === name && action.token > token && returnedAt < late.calledAt,
+function acceptedStaleWrites({ history }: LockRun): readonly Violation[] {
+  const accepted = history.filter(({ outcome }) => outcome === 'ok');
+  const stale = accepted.flatMap((later) => {
+    const { name, token } = later.action;
+    const earlier = accepted.find(
+      ({ action, returnedAt }) => action.name === name && action.token > token && returnedAt < later.calledAt,
     );
-    return before === undefined ? [] : [`${name}: ${token} after ${before.action.token}`];
+    return earlier === undefined ? [] : [`${name}: ${token} after ${earlier.action.token}`];
   });
   return stale.map((text) => ({ rule: 'no client writes with a stale token', text }));
 }

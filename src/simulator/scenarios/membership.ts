@@ -1,5 +1,5 @@
 import { MAX_QUEUED_UPDATES } from '../../protocols/membership/beliefs.ts';
-import { MAX_MEMBERS } from '../../protocols/membership/peer.ts';
+import { MAX_ROSTER_SIZE } from '../../protocols/membership/peer.ts';
 import { membership, type Membership } from '../../protocols/membership/membership.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { ALL_FAULTS } from '../fault.ts';
@@ -7,11 +7,11 @@ import { reachable, type ScenarioRun, type Scenario, survivors, type Violation }
 
 interface MembershipNode {
   readonly membership: Membership;
-  /** The highest incarnation and count of refutations at which this node has seen each node, itself included. */
+  /** The counters that this node had for each node, itself included, at the last check. */
   readonly lastStatuses: Map<NodeId, MemberStatus>;
 }
 
-/** The two counters that order claims about a node, named as in messages. */
+/** The two counters that say which of two claims about a node is newer. */
 interface MemberStatus {
   /** The node's incarnation, which rises with each restart. */
   readonly incarnation: number;
@@ -23,23 +23,27 @@ interface MemberStatus {
 const FALSE_REPORT_SHARE = 0.2;
 
 /**
- * The server's report that a node has gone is delayed by up to this. A later report would arrive after the nodes had
- * reached a verdict without it, and would test nothing.
+ * The signalling server's report that a node has gone is delayed by up to this. A later report would arrive after the
+ * nodes had reached a verdict without it, and would test nothing.
  */
 const MAX_REPORT_DELAY_MS = 3_000;
 
 /**
- * The slowest case: nobody who saw the node crash is left. Its last sign of life has to become stale (30 s),
- * and then an unconfirmed suspicion has to time out (8 s). Most seeds are much faster, so this is checked
- * repeatedly. That also forgives a failure detector that's wrong just at one moment.
+ * How long the nodes may take to agree after the faults. In the slowest case, no node that saw the crash is left. The
+ * crashed node's last sign of life has to become stale (30 s), and then an unconfirmed suspicion has to time out (8 s).
+ * Most seeds are much faster, so agreement is checked repeatedly. That also forgives a failure detector that's wrong
+ * just at one moment.
  */
-const AGREED_WITHIN_MS = 50_000;
-const LOOK_EVERY_MS = 250;
+const AGREEMENT_TIMEOUT_MS = 50_000;
+const CHECK_EVERY_MS = 250;
+
+/** A generous bound on unanswered probes, which only a leak would exceed. */
+const MAX_PROBES_PER_MEMBER = 20;
 
 /**
- * Nodes watch each other, and sometimes the server reports that one has gone. During the faults, verdicts may
- * be wrong, because no failure detector can tell slow from crashed. But incarnations and refutations never
- * fall, and in the end all nodes agree on the truth.
+ * A simulation test of SWIM membership. Nodes probe each other, and sometimes the server reports that one has gone.
+ * During the faults, which last `safetyMs`, verdicts may be wrong, because no failure detector can tell slow from
+ * crashed. But incarnations and refutations never fall, and after the faults have healed, all nodes agree on the truth.
  */
 export const membershipScenario: Scenario<MembershipNode> = {
   name: 'membership',
@@ -51,14 +55,15 @@ export const membershipScenario: Scenario<MembershipNode> = {
 
   /** The server tells a node that another one has gone. */
   operate({ cluster, dead, random }, index) {
-    const isWrong = random.next() < FALSE_REPORT_SHARE;
+    const isFalseReport = random.next() < FALSE_REPORT_SHARE;
+    // Both are always drawn, so that later random numbers don't depend on which is used.
     const [anyNode, deadNodeDraw] = [random.below(cluster.members.length), random.next()];
-    const delay = random.below(MAX_REPORT_DELAY_MS);
-    const gone = isWrong ? anyNode : [...dead][Math.floor(deadNodeDraw * dead.size)];
-    if (gone === undefined || gone === index) return;
-    cluster.time.after(delay, () => {
+    const delayMs = random.below(MAX_REPORT_DELAY_MS);
+    const reportedIndex = isFalseReport ? anyNode : [...dead][Math.floor(deadNodeDraw * dead.size)];
+    if (reportedIndex === undefined || reportedIndex === index) return;
+    cluster.time.after(delayMs, () => {
       const { node, protocols } = cluster.members[index]!;
-      node.step(() => protocols.membership.witnessedGone(cluster.members[gone]!.id));
+      node.step(() => protocols.membership.serverSawDisconnect(cluster.members[reportedIndex]!.id));
     });
   },
 
@@ -68,47 +73,53 @@ export const membershipScenario: Scenario<MembershipNode> = {
     return cluster.members.flatMap(({ id, protocols: { membership, lastStatuses } }, index) => {
       const { self, updates: queuedUpdates, probes } = membership.inspect() as unknown as Inspection;
       const members = membership.members();
-      const wrong: Violation[] = [];
+      const violations: Violation[] = [];
       for (const view of [{ ...self, id }, ...members]) {
-        const before = lastStatuses.get(view.id);
+        const previous = lastStatuses.get(view.id);
         lastStatuses.set(view.id, view);
-        if (before === undefined || !hasFallen(before, view)) continue;
-        const text = `node ${index} saw ${view.id} fall from ${formatStatus(before)} to ${formatStatus(view)}`;
-        wrong.push({ rule: 'incarnations and refutations only rise', text });
+        if (previous === undefined || !hasFallen(previous, view)) continue;
+        const text = `node ${index} saw ${view.id} fall from ${formatStatus(previous)} to ${formatStatus(view)}`;
+        violations.push({ rule: 'incarnations and refutations only rise', text });
       }
       if (self.state !== 'alive' || members.some((view) => view.id === id)) {
         const rule = 'nobody holds itself for suspect, dead or gone';
-        wrong.push({ rule, text: `node ${index} does` });
+        violations.push({ rule, text: `node ${index} does` });
       }
-      if (queuedUpdates > MAX_QUEUED_UPDATES || members.length > MAX_MEMBERS || probes > members.length * 20) {
+      if (
+        queuedUpdates > MAX_QUEUED_UPDATES ||
+        members.length > MAX_ROSTER_SIZE ||
+        probes > members.length * MAX_PROBES_PER_MEMBER
+      ) {
         const text = `node ${index} holds ${queuedUpdates} updates, ${probes} probes, ${members.length} members`;
-        wrong.push({ rule: 'queues stay bounded', text });
+        violations.push({ rule: 'queues stay bounded', text });
       }
-      return wrong;
+      return violations;
     });
   },
 
   liveness(run) {
     const { time } = run.cluster;
-    const end = time.now() + AGREED_WITHIN_MS;
-    let wrong = whatIsWrong(run);
-    for (; wrong.length > 0 && time.now() < end; wrong = whatIsWrong(run)) {
-      time.runFor(LOOK_EVERY_MS);
+    const deadline = time.now() + AGREEMENT_TIMEOUT_MS;
+    let violations = disagreements(run);
+    for (; violations.length > 0 && time.now() < deadline; violations = disagreements(run)) {
+      time.runFor(CHECK_EVERY_MS);
     }
-    return wrong;
+    return violations;
   },
 };
 
+/** The part of the protocol's `inspect()` that the checks read. */
 interface Inspection {
   readonly self: MemberStatus & { readonly state: string };
   /** How many membership updates wait to be piggybacked on messages. */
   readonly updates: number;
+  /** How many probes wait for an answer. */
   readonly probes: number;
 }
 
-function hasFallen(before: MemberStatus, after: MemberStatus): boolean {
-  if (after.incarnation !== before.incarnation) return after.incarnation < before.incarnation;
-  return after.refutations < before.refutations;
+function hasFallen(previous: MemberStatus, after: MemberStatus): boolean {
+  if (after.incarnation !== previous.incarnation) return after.incarnation < previous.incarnation;
+  return after.refutations < previous.refutations;
 }
 
 function formatStatus({ incarnation, refutations }: MemberStatus): string {
@@ -119,22 +130,22 @@ function formatStatus({ incarnation, refutations }: MemberStatus): string {
  * Compares each survivor's view of every other node with the truth, and with the views of the nodes it's
  * connected to.
  */
-function whatIsWrong(run: ScenarioRun<MembershipNode>): readonly Violation[] {
+function disagreements(run: ScenarioRun<MembershipNode>): readonly Violation[] {
   const { members } = run.cluster;
   return survivors(run).flatMap(({ index, machine }) => {
     const { membership } = machine.protocols;
     const connected = reachable(run, index);
-    const first = members[Math.min(...connected)]!;
-    return members.flatMap(({ id, incarnation }, other): readonly Violation[] => {
-      if (other === index) return [];
+    const referenceNode = members[Math.min(...connected)]!;
+    return members.flatMap(({ id, incarnation }, otherIndex): readonly Violation[] => {
+      if (otherIndex === index) return [];
       const view = membership.view(id);
-      const text = `node ${index} holds node ${other} for ${view?.state}: ${view?.reason}`;
-      if (connected.has(other) && (view?.state !== 'alive' || view.incarnation !== incarnation))
+      const text = `node ${index} holds node ${otherIndex} for ${view?.state}: ${view?.reason}`;
+      if (connected.has(otherIndex) && (view?.state !== 'alive' || view.incarnation !== incarnation))
         return [{ rule: 'after the faults who lives is alive to all', text }];
-      if (run.dead.has(other) && view !== undefined && view.state !== 'dead')
+      if (run.dead.has(otherIndex) && view !== undefined && view.state !== 'dead')
         return [{ rule: 'after the faults the killed are dead to all', text }];
-      const theirs = first.id === id ? view : first.protocols.membership.view(id);
-      if (view?.state !== theirs?.state)
+      const referenceView = referenceNode.id === id ? view : referenceNode.protocols.membership.view(id);
+      if (view?.state !== referenceView?.state)
         return [{ rule: 'after the faults all hold the same', text: `${text}; others do not` }];
       return [];
     });

@@ -1,22 +1,33 @@
 import { membership } from '../../protocols/membership/membership.ts';
-import { type Overlay, type OverlayChoices, overlayOver } from '../../protocols/membership/overlay.ts';
+import { type Overlay, type OverlayOptions, overlayProtocol } from '../../protocols/membership/overlay.ts';
 import { ALL_FAULTS } from '../fault.ts';
 import type { Random } from '../../node/runtime/random.ts';
-import { componentsOf } from '../../node/network/parts.ts';
-import { linksOf, type ScenarioRun, type Scenario, type Violation } from './scenario.ts';
+import { componentsOf } from '../../node/network/connected-components.ts';
+import { survivorGraph, type ScenarioRun, type Scenario, type Violation } from './scenario.ts';
 
 interface OverlayNode {
   readonly overlay: Overlay;
-  /** How many links it may have, once all is calm. */
+  /** How many links the node may have, once the faults are over. */
   maxLinks: number;
 }
 
-export const maxLinksOf = ({ activeView }: Pick<OverlayChoices, 'activeView'>) => 2 * Math.ceil(activeView / 2);
+/**
+ * `activeView` is the number of links that a node aims for. The overlay consists of rings, each of which gives a node
+ * two links, so an odd number is rounded up.
+ */
+export const maxLinksOf = ({ activeView }: Pick<OverlayOptions, 'activeView'>) => 2 * Math.ceil(activeView / 2);
 
-/** Only up to this size is the class a full mesh, so all runs test partial views. */
+/** Only this many nodes link everybody with everybody. Test runs have more, so each node only links to some. */
 const FULL_MESH_UP_TO = 3;
 
-/** After the faults, all survivors are one mesh, and nobody has more links than it should. */
+const MIN_NEIGHBOURS = 2;
+const MAX_NEIGHBOURS = 5;
+
+/**
+ * A simulation test of the overlay, by which nodes choose their own links. Faults and changes of the overlay's options
+ * last `safetyMs`. Then the faults heal, and after `livenessMs` all surviving nodes must be connected, and none may
+ * have too many links.
+ */
 export const overlayScenario: Scenario<OverlayNode> = {
   name: 'overlay',
   faults: ALL_FAULTS,
@@ -24,23 +35,23 @@ export const overlayScenario: Scenario<OverlayNode> = {
   livenessMs: 60_000,
   ownLinks: true,
 
-  protocols(node, _incarnation, _index, setting, links) {
-    const members = node.add(membership);
-    const overlay = node.add(overlayOver(links, (id) => members.view(id)?.verdict === 'dead'));
-    const choices = drawChoices(setting);
-    overlay.use(choices);
-    return { overlay, maxLinks: maxLinksOf(choices) };
+  protocols(node, _incarnation, _index, optionsRandom, links) {
+    const failureDetector = node.add(membership);
+    const overlay = node.add(overlayProtocol(links, (id) => failureDetector.view(id)?.verdict === 'dead'));
+    const options = drawOptions(optionsRandom);
+    overlay.setOptions(options);
+    return { overlay, maxLinks: maxLinksOf(options) };
   },
 
-  operate: (run) => choose(run),
-  healed: (run) => choose(run),
+  operate: (run) => changeOptions(run),
+  healed: (run) => changeOptions(run),
   safety: () => [],
 
   liveness(run) {
-    const graph = linksOf(run);
-    const parts = componentsOf(graph);
-    if (parts.length > 1) {
-      const text = parts.map((part) => part.join(' ')).join(' | ');
+    const graph = survivorGraph(run);
+    const components = componentsOf(graph);
+    if (components.length > 1) {
+      const text = components.map((component) => component.join(' ')).join(' | ');
       return [{ rule: 'after the faults the living are one mesh', text }];
     }
     return [...graph].flatMap(([index, { length }]): Violation[] => {
@@ -52,14 +63,17 @@ export const overlayScenario: Scenario<OverlayNode> = {
   },
 };
 
-function choose({ cluster, random }: ScenarioRun<OverlayNode>): void {
-  const choices = drawChoices(random);
+function changeOptions({ cluster, random }: ScenarioRun<OverlayNode>): void {
+  const options = drawOptions(random);
   for (const { protocols } of cluster.members) {
-    protocols.maxLinks = maxLinksOf(choices);
-    protocols.overlay.use(choices);
+    protocols.maxLinks = maxLinksOf(options);
+    protocols.overlay.setOptions(options);
   }
 }
 
-function drawChoices(random: Random) {
-  return { fullMeshUpTo: FULL_MESH_UP_TO, activeView: 2 + random.below(4) };
+function drawOptions(random: Random) {
+  return {
+    fullMeshUpTo: FULL_MESH_UP_TO,
+    activeView: MIN_NEIGHBOURS + random.below(1 + MAX_NEIGHBOURS - MIN_NEIGHBOURS),
+  };
 }

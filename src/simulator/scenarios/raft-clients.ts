@@ -7,53 +7,62 @@ import type { Incarnation, NodeId } from '../../node/vocabulary.ts';
 import type { Random } from '../../node/runtime/random.ts';
 import type { ScenarioRun } from './scenario.ts';
 
+/**
+ * The clients in the simulation tests of the key-value store on Raft. They record what they asked and got in a history,
+ * for the linearizability checker. A `CellAction` is a read, a write, a delete or a compare-and-set of one key.
+ */
+
 export type RaftRun = ScenarioRun<RaftScenarioNode, CellAction>;
 
 /** The keys that clients use. There are few, so that clients compete. */
 const KEYS = ['x', 'y', 'z'];
 
-/** A missing key is null in the store, but an empty text in the model. */
-const NOTHING = '';
+/** A missing key is null in the store, but an empty text in the checker's model. */
+const MISSING_VALUE = '';
 
-/** No two commands write the same value, so a read shows which one it saw. */
-export function drawAction(random: Random, seen: ReadonlyMap<string, string>, value: string): CellAction {
+/**
+ * Draws a command: 40% reads, 20% writes, 10% deletes, and 30% compare-and-sets.
+ *
+ * @param value must be unique, so that a read shows which write it saw
+ */
+export function drawAction(random: Random, lastValues: ReadonlyMap<string, string>, value: string): CellAction {
   const key = KEYS[random.below(KEYS.length)]!;
   const draw = random.next();
   if (draw < 0.4) return { kind: 'read', key };
   if (draw < 0.6) return { kind: 'write', key, value };
   if (draw < 0.7) return { kind: 'delete', key };
-  return { kind: 'cas', key, from: seen.get(key) ?? NOTHING, to: value };
+  return { kind: 'cas', key, from: lastValues.get(key) ?? MISSING_VALUE, to: value };
 }
 
 /**
  * Sends a command from a node's client, and adds it to the history. The outcome stays unknown until the client gets
  * one, or for good if its node crashes first.
  */
-export function ask(
+export function sendAndRecord(
   { history, cluster }: RaftRun,
   index: number,
   action: CellAction,
   onEnd: (outcome: KvOutcome) => void,
 ): void {
-  const { protocols: member } = cluster.members[index]!;
-  const process = `${member.clientName}.${member.gaveUp}`;
-  const asked = { process, action, calledAt: cluster.time.now() };
-  const open: Operation<CellAction> = { ...asked, outcome: 'unknown', returnedAt: Infinity };
-  history.push(open);
-  member.isWaiting = true;
-  put(member, action, (outcome) => {
-    member.isWaiting = false;
-    const position = history.indexOf(open);
-    const ended = endOf(action, outcome);
-    if (ended === 'never was') history.splice(position, 1);
-    else if (ended === null) member.gaveUp += 1;
-    else history[position] = { ...asked, ...ended, returnedAt: cluster.time.now() };
-    if (ended !== null && ended !== 'never was') learn(member, ended);
+  const { protocols: client } = cluster.members[index]!;
+  const process = `${client.clientName}.${client.unknownOutcomeCount}`;
+  const call = { process, action, calledAt: cluster.time.now() };
+  const pending: Operation<CellAction> = { ...call, outcome: 'unknown', returnedAt: Infinity };
+  history.push(pending);
+  client.isWaiting = true;
+  sendCommand(client, action, (outcome) => {
+    client.isWaiting = false;
+    const historyIndex = history.indexOf(pending);
+    const completion = toCompletion(action, outcome);
+    if (completion === 'no effect') history.splice(historyIndex, 1);
+    else if (completion === null) client.unknownOutcomeCount += 1;
+    else history[historyIndex] = { ...call, ...completion, returnedAt: cluster.time.now() };
+    if (completion !== null && completion !== 'no effect') rememberValue(client, completion);
     onEnd(outcome);
   });
 }
 
-function put({ kv }: RaftScenarioNode, action: CellAction, onEnd: (outcome: KvOutcome) => void): void {
+function sendCommand({ kv }: RaftScenarioNode, action: CellAction, onEnd: (outcome: KvOutcome) => void): void {
   const { key } = action;
   switch (action.kind) {
     case 'read':
@@ -61,7 +70,7 @@ function put({ kv }: RaftScenarioNode, action: CellAction, onEnd: (outcome: KvOu
     case 'write':
       return kv.put(key, action.value, onEnd);
     case 'cas':
-      return kv.cas(key, action.from === NOTHING ? null : action.from, action.to, onEnd);
+      return kv.cas(key, action.from === MISSING_VALUE ? null : action.from, action.to, onEnd);
     case 'delete':
       return kv.delete(key, onEnd);
     case 'append':
@@ -69,37 +78,43 @@ function put({ kv }: RaftScenarioNode, action: CellAction, onEnd: (outcome: KvOu
   }
 }
 
-type Ended = Pick<Operation<CellAction>, 'action' | 'outcome'>;
+type Completion = Pick<Operation<CellAction>, 'action' | 'outcome'>;
 
-/** Null if nobody knows the outcome. A command that no leader accepted had no effect, so it's left out. */
-function endOf(action: CellAction, outcome: KvOutcome): Ended | 'never was' | null {
+/**
+ * Translates the store's outcome for the history. Null if it's unknown. A command that no leader accepted had 'no
+ * effect', and is left out of the history.
+ */
+function toCompletion(action: CellAction, outcome: KvOutcome): Completion | 'no effect' | null {
   if ('unknown' in outcome) return null;
-  if (!outcome.ok) return outcome.reason === 'no-match' ? { action, outcome: 'fail' } : 'never was';
+  if (!outcome.ok) return outcome.reason === 'no-match' ? { action, outcome: 'fail' } : 'no effect';
   if (action.kind !== 'read') return { action, outcome: 'ok' };
-  return { action: { ...action, value: (outcome.value ?? NOTHING) as string }, outcome: 'ok' };
+  return { action: { ...action, value: (outcome.value ?? MISSING_VALUE) as string }, outcome: 'ok' };
 }
 
-function learn({ seen }: RaftScenarioNode, { action, outcome }: Ended): void {
+function rememberValue({ lastValues }: RaftScenarioNode, { action, outcome }: Completion): void {
   if (outcome !== 'ok') return;
-  if (action.kind === 'read' || action.kind === 'write') seen.set(action.key, action.value!);
-  if (action.kind === 'cas') seen.set(action.key, action.to!);
-  if (action.kind === 'delete') seen.set(action.key, NOTHING);
+  if (action.kind === 'read' || action.kind === 'write') lastValues.set(action.key, action.value!);
+  if (action.kind === 'cas') lastValues.set(action.key, action.to!);
+  if (action.kind === 'delete') lastValues.set(action.key, MISSING_VALUE);
 }
 
 /** A node that takes part in Raft, and its only client, which sends one command at a time. */
 export interface RaftScenarioNode extends RaftStore {
-  /** The client's name in the history. It gets a new one after a command whose outcome stays unknown. */
+  /**
+   * With `unknownOutcomeCount`, this makes the client's process name in the history. As in Jepsen, a client gets a new
+   * one after a command whose outcome stays unknown.
+   */
   readonly clientName: string;
   /** How many of this client's commands have ended with an unknown outcome. */
-  gaveUp: number;
+  unknownOutcomeCount: number;
   isWaiting: boolean;
   /** Nodes that its failure detector has declared dead, rightly or not. */
   readonly declaredDead: Set<NodeId>;
   /** The last value of each key that the client knows, for its next compare-and-set. */
-  readonly seen: Map<string, string>;
+  readonly lastValues: Map<string, string>;
 }
 
-export function raftMember(node: Node, incarnation: Incarnation, index: number): RaftScenarioNode {
+export function addRaftClient(node: Node, incarnation: Incarnation, index: number): RaftScenarioNode {
   const raftStore = addRaftStore(node);
   const declaredDead = new Set<NodeId>();
   raftStore.elections.isDead = (id) => declaredDead.has(id);
@@ -107,22 +122,25 @@ export function raftMember(node: Node, incarnation: Incarnation, index: number):
     ...raftStore,
     declaredDead,
     clientName: `${index}.${incarnation}`,
-    gaveUp: 0,
+    unknownOutcomeCount: 0,
     isWaiting: false,
-    seen: new Map(),
+    lastValues: new Map(),
   };
 }
 
-interface Electing {
+interface RaftCluster {
   readonly members: readonly {
     readonly node: Node;
     readonly protocols: Pick<RaftStore, 'elections'>;
   }[];
 }
 
-/** Founds the first configuration, unless one exists already. */
-export function createGroupIfNone({ members }: Electing, index: number): void {
+/**
+ * Lets the node at `index` bootstrap the Raft cluster, unless some node has a configuration already. `elections` is a
+ * node's Raft.
+ */
+export function bootstrapIfNeeded({ members }: RaftCluster, index: number): void {
   if (members.some(({ protocols }) => protocols.elections.configuration !== null)) return;
   const { node, protocols } = members[index]!;
-  node.step(() => protocols.elections.found());
+  node.step(() => protocols.elections.foundConfiguration());
 }

@@ -2,36 +2,47 @@ import type { History } from '../checkers/history.ts';
 import { checkLinearizability, explain } from '../checkers/linearizability.ts';
 import { type CellAction, keyValueModel } from '../checkers/models.ts';
 import { RaftInvariants } from '../../protocols/raft/invariants.ts';
-import { KEY_VALUE, writeHistory } from '../checkers/write-history.ts';
-import { nodeOf } from '../../protocols/raft/messages.ts';
+import { KEY_VALUE_VOCABULARY, writeHistory } from '../checkers/history-format.ts';
+import { nodeIdIn } from '../../protocols/raft/messages.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Scenario, Violation } from './scenario.ts';
-import { ask, drawAction, createGroupIfNone, raftMember, type RaftScenarioNode, type RaftRun } from './raft-clients.ts';
+import {
+  sendAndRecord,
+  drawAction,
+  bootstrapIfNeeded,
+  addRaftClient,
+  type RaftScenarioNode,
+  type RaftRun,
+} from './raft-clients.ts';
 
 /** How many commands a client sends in a row, so that clients overlap and faults hit unfinished commands. */
 const COMMANDS_IN_A_ROW = 8;
 
+/** The probability that an operation also makes a node ask to lead. */
 const ELECT_SHARE = 0.08;
 
+/** The probability that an operation also tries to restart a node without a vote, with an empty disk. */
 const WIPE_SHARE = 0.15;
 
-/** How often a failure detector changes a verdict, rightly or wrongly. */
+/** The probability that an operation also changes a failure detector's verdict, rightly or wrongly. */
 const FLIP_VERDICT_SHARE = 0.3;
 
-/** A tab is closed and reopened, after long enough that its leader has noticed. */
-const MIN_CLOSED_MS: Milliseconds = 2_000;
-const MAX_CLOSED_MS: Milliseconds = 6_000;
+/** How long such a node stays down: long enough for the leader to notice. */
+const MIN_DOWN_MS: Milliseconds = 2_000;
+const MAX_DOWN_MS: Milliseconds = 6_000;
 
-const FINAL = 'final';
+/** The values that clients write after the faults begin with this. */
+const FINAL_VALUE_PREFIX = 'final';
 
 /** For each run, the nodes whose final write has succeeded. */
-const answered = new WeakMap<Cluster<RaftScenarioNode>, Set<number>>();
+const finishedNodesByCluster = new WeakMap<Cluster<RaftScenarioNode>, Set<number>>();
 
 /**
- * A store on a Raft log, with a client on every node. All results must be linearizable, and Raft's invariants
- * must hold, even if nodes without a vote lose their disks, and others want to lead. After the faults, all clients
- * get results, and all nodes have the same state.
+ * A simulation test of a key-value store on a Raft log, with a client on every node. All results must be linearizable,
+ * and Raft's invariants must hold, even if nodes without a vote lose their disks, and others ask to lead. Faults and
+ * operations last `safetyMs`. Then the faults heal, and within `livenessMs` all clients must get results, and all nodes
+ * must have the same state.
  */
 export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
   name: 'raft',
@@ -44,42 +55,45 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
 
   watch: () => new RaftInvariants(),
 
-  protocols: raftMember,
+  protocols: addRaftClient,
 
   operate(run, index, value) {
-    createGroupIfNone(run.cluster, index);
+    bootstrapIfNeeded(run.cluster, index);
     const { random } = run;
-    if (random.next() < ELECT_SHARE) elect(run);
+    if (random.next() < ELECT_SHARE) requestElection(run);
     if (random.next() < WIPE_SHARE) wipeLearner(run);
     if (random.next() < FLIP_VERDICT_SHARE) flipVerdict(run);
     const { protocols, responsive } = run.cluster.members[index]!;
-    if (responsive && !protocols.isWaiting) askInSequence(run, index, value, COMMANDS_IN_A_ROW);
+    if (responsive && !protocols.isWaiting) sendInSequence(run, index, value, COMMANDS_IN_A_ROW);
   },
 
   /** Every client writes one more value, however many tries it takes. The healed cluster must accept them all. */
   healed(run) {
     run.cluster.time.runFor(0);
-    createGroupIfNone(run.cluster, 0);
-    answered.set(run.cluster, new Set());
-    run.cluster.members.forEach((_, index) => putFinally(run, index, 0));
+    bootstrapIfNeeded(run.cluster, 0);
+    finishedNodesByCluster.set(run.cluster, new Set());
+    run.cluster.members.forEach((_, index) => writeFinalValue(run, index, 0));
   },
 
-  write: (history) => writeHistory(history, KEY_VALUE),
+  write: (history) => writeHistory(history, KEY_VALUE_VOCABULARY),
 
   safety: ({ history, cluster }) => linearizabilityViolations(history, cluster.time.now()),
 
   liveness(run) {
     const unanswered = run.cluster.members.flatMap((_, index): Violation[] =>
-      answered.get(run.cluster)?.has(index)
+      finishedNodesByCluster.get(run.cluster)?.has(index)
         ? []
         : [{ rule: 'after the faults all is answered', text: `node ${index} was not answered` }],
     );
-    return unanswered.length > 0 ? unanswered : differences(run);
+    return unanswered.length > 0 ? unanswered : stateDifferences(run);
   },
 };
 
-/** As with the button ‘Re-elect’, which founds a new configuration only if nobody leads. */
-function elect({ cluster: { members }, random }: RaftRun): void {
+/**
+ * Makes a random node ask to become the leader, as the button ‘Re-elect’ does. It's skipped if the node knows of no
+ * leader, because it would then found a new configuration.
+ */
+function requestElection({ cluster: { members }, random }: RaftRun): void {
   const { node, protocols, responsive } = members[random.below(members.length)]!;
   if (responsive && protocols.elections.leader !== null) node.step(() => protocols.elections.elect());
 }
@@ -92,48 +106,50 @@ function flipVerdict({ cluster: { members }, random }: RaftRun): void {
 }
 
 /**
- * Only nodes without a vote may lose their disks, because a member's disk holds its promises. A node may still become a
- * member shortly after its tab closes, so whether to wipe its disk is only decided when it restarts.
+ * Crashes a learner, which is a node without a vote, and restarts it with an empty disk. A voting member must keep its
+ * disk, which holds its promises. A learner may still become a member shortly after its crash, so whether to wipe its
+ * disk is only decided when it restarts.
  */
 function wipeLearner({ cluster, random }: RaftRun): void {
   const { members, time } = cluster;
   const index = random.below(members.length);
   const { id, responsive } = members[index]!;
-  const forMs = MIN_CLOSED_MS + random.below(MAX_CLOSED_MS - MIN_CLOSED_MS);
+  const forMs = MIN_DOWN_MS + random.below(MAX_DOWN_MS - MIN_DOWN_MS);
   const isMember = () =>
-    members.some(({ protocols }) => protocols.elections.configuration?.members.map(nodeOf).includes(id));
+    members.some(({ protocols }) => protocols.elections.configuration?.members.map(nodeIdIn).includes(id));
   if (!responsive || isMember()) return;
   members[index]!.crash();
-  time.after(forMs, () => cluster.restart(index, isMember()));
+  time.after(forMs, () => cluster.restart(index, /* keepDisk */ isMember()));
 }
 
 /** Sends commands one after another, each when the last one has ended. */
-function askInSequence(run: RaftRun, index: number, value: number, remaining: number): void {
+function sendInSequence(run: RaftRun, index: number, value: number, remaining: number): void {
   if (remaining === 0) return;
-  const { seen } = run.cluster.members[index]!.protocols;
-  const action = drawAction(run.random, seen, `${value}-${remaining}`);
-  ask(run, index, action, () => askInSequence(run, index, value, remaining - 1));
+  const { lastValues } = run.cluster.members[index]!.protocols;
+  const action = drawAction(run.random, lastValues, `${value}-${remaining}`);
+  sendAndRecord(run, index, action, () => sendInSequence(run, index, value, remaining - 1));
 }
 
-function putFinally(run: RaftRun, index: number, tried: number): void {
-  const value = `${FINAL} ${index}.${tried}`;
-  ask(run, index, { kind: 'write', key: 'x', value }, (outcome) => {
-    if ('ok' in outcome && outcome.ok) answered.get(run.cluster)!.add(index);
-    else putFinally(run, index, tried + 1);
+function writeFinalValue(run: RaftRun, index: number, attempt: number): void {
+  const value = `${FINAL_VALUE_PREFIX} ${index}.${attempt}`;
+  sendAndRecord(run, index, { kind: 'write', key: 'x', value }, (outcome) => {
+    if ('ok' in outcome && outcome.ok) finishedNodesByCluster.get(run.cluster)!.add(index);
+    else writeFinalValue(run, index, attempt + 1);
   });
 }
 
 /** By now, every member must have applied the same commands. */
-function differences({ cluster }: RaftRun): readonly Violation[] {
-  const states = cluster.members.map(({ protocols }) => protocols.kv.stateMachine.digest);
+function stateDifferences({ cluster }: RaftRun): readonly Violation[] {
+  const digests = cluster.members.map(({ protocols }) => protocols.kv.stateMachine.digest);
   const rule = 'after the faults all nodes know the same';
-  return states.flatMap((state, index) => (state === states[0] ? [] : [{ rule, text: `nodes 0 and ${index} differ` }]));
+  return digests.flatMap((digest, index) =>
+    digest === digests[0] ? [] : [{ rule, text: `nodes 0 and ${index} differ` }],
+  );
 }
 
 /** A history that isn't linearizable stays so, so it's enough to check now and then. */
 const CHECK_EVERY_MS: Milliseconds = 5_000;
 
-/** Whether the clients' history is linearizable. */
 function linearizabilityViolations(history: History<CellAction>, now: Milliseconds): readonly Violation[] {
   if (now % CHECK_EVERY_MS !== 0) return [];
   const result = checkLinearizability(history, keyValueModel);
@@ -141,6 +157,6 @@ function linearizabilityViolations(history: History<CellAction>, now: Millisecon
   if (result.verdict === 'undecided')
     return [{ rule: 'the history can be judged', text: `${result.partition} is undecided` }];
   const rule = 'all answers are those of one machine';
-  const at = (instant: number) => `${instant.toFixed(1)} ms`;
-  return [{ rule, text: explain(result.witness, keyValueModel, at) }];
+  const formatInstant = (instant: number) => `${instant.toFixed(1)} ms`;
+  return [{ rule, text: explain(result.witness, keyValueModel, formatInstant) }];
 }

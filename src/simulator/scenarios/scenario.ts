@@ -1,19 +1,24 @@
 import type { History, Operation } from '../checkers/history.ts';
 import type { Node } from '../../node/runtime/node.ts';
-import type { Links } from '../../protocols/membership/overlay.ts';
+import type { LinkControl } from '../../protocols/membership/overlay.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { reachableFrom } from '../../node/network/parts.ts';
+import { reachableFrom } from '../../node/network/connected-components.ts';
 import type { Cluster } from '../cluster.ts';
 import type { TimedFault, FaultKind } from '../fault.ts';
 import type { Machine } from '../machine.ts';
 import type { Random } from '../../node/runtime/random.ts';
 
-/** An operation of the workload. `value` identifies it, and `at` is the node at which it's carried out. */
+/**
+ * A scenario is a simulation test of some protocols. `simulate.ts` runs it in two phases: first with random faults and
+ * operations, then with all faults healed. Safety is checked throughout, and liveness at the end.
+ */
+
+/** An operation of the workload. `value` identifies it, and `target` is the node that carries it out. */
 export interface ClientAction {
   readonly kind: string;
   readonly value: number;
-  readonly at: NodeId;
+  readonly target: NodeId;
 }
 
 /**
@@ -47,30 +52,31 @@ export interface ScenarioRun<Protocols, Action = ClientAction> {
 /** What to run, which faults to inject, and what must hold. A seed fills in the rest at random. */
 export interface Scenario<Protocols, Action = ClientAction> {
   readonly name: string;
+  /** The kinds of faults that a seed may draw. */
   readonly faults: readonly FaultKind[];
   /** The length of the first phase, with faults and operations. */
   readonly safetyMs: Milliseconds;
-  /** How long the healed survivors have to make progress. */
+  /** The length of the second phase, in which the nodes have to make progress. */
   readonly livenessMs: Milliseconds;
 
   /**
-   * The slowest disk with which it can make progress. By default, a seed may draw writes of up to two
-   * seconds.
+   * The longest write to a disk with which the protocols can make progress. By default, a seed may draw writes of up to
+   * two seconds.
    */
   readonly slowestWriteMs?: Milliseconds;
 
-  /** The nodes make their own links. By default, the seed draws them. */
+  /** The nodes choose their own links. By default, the seed draws the topology. */
   readonly ownLinks?: true;
   /** Links every pair of nodes, whatever the seed draws. */
   readonly fullMesh?: true;
 
   /**
-   * Called for every incarnation of every node.
+   * Adds the protocols to a node, whenever it starts or restarts.
    *
-   * @param setting randomness that's the same for all of them, for settings of the room
-   * @param links lets the node make its own links
+   * @param optionsRandom gives the same numbers at every call, to draw options that all nodes share
+   * @param links lets the node choose its own links
    */
-  protocols(node: Node, incarnation: Incarnation, index: number, setting: Random, links: Links): Protocols;
+  protocols(node: Node, incarnation: Incarnation, index: number, optionsRandom: Random, links: LinkControl): Protocols;
 
   /** Starts one operation of a client at node `index`, which is up. `value` is unique. */
   operate(run: ScenarioRun<Protocols, Action>, index: number, value: number): void;
@@ -78,7 +84,7 @@ export interface Scenario<Protocols, Action = ClientAction> {
   /** Called after all faults have ended, before the liveness phase. */
   healed(run: ScenarioRun<Protocols, Action>): void;
 
-  /** Creates an observer that sees every event of the run. */
+  /** Creates a watcher for one run. */
   readonly watch?: () => Watcher;
 
   /** Returns what is wrong now. Called repeatedly, during the faults and after them. */
@@ -87,7 +93,7 @@ export interface Scenario<Protocols, Action = ClientAction> {
   /** Returns what should have happened by the end of the liveness phase, but hasn't. */
   liveness(run: ScenarioRun<Protocols, Action>): readonly Violation[];
 
-  /** The clients' history in the format of `npm run check`, if it supports these operations. */
+  /** Formats the clients' history for `npm run check`. Missing if that can't check this scenario's operations. */
   readonly write?: (history: History<Action>) => string;
 }
 
@@ -104,19 +110,22 @@ export function survivors<Protocols, Action>({
   return cluster.members.map((machine, index) => ({ machine, index })).filter(({ index }) => !dead.has(index));
 }
 
-/** The survivors that are connected to this one, directly or through other survivors. It comes first. */
-export function reachable<Protocols, Action>(run: ScenarioRun<Protocols, Action>, from: number): ReadonlySet<number> {
-  const links = linksOf(run);
-  return reachableFrom(from, (index) => links.get(index) ?? []);
+/**
+ * The indexes of the survivors that are connected to the node `start`, directly or through other survivors. `start`
+ * itself comes first.
+ */
+export function reachable<Protocols, Action>(run: ScenarioRun<Protocols, Action>, start: number): ReadonlySet<number> {
+  const links = survivorGraph(run);
+  return reachableFrom(start, (index) => links.get(index) ?? []);
 }
 
-/** The links among survivors, by index. */
-export function linksOf<Protocols, Action>(
+/** The graph of open links among survivors: each node's neighbours, all by index. */
+export function survivorGraph<Protocols, Action>(
   run: Pick<ScenarioRun<Protocols, Action>, 'cluster' | 'dead'>,
 ): ReadonlyMap<number, readonly number[]> {
   const alive = survivors(run);
-  const indexes = new Map(alive.map(({ machine, index }) => [machine.id, index]));
+  const indexById = new Map(alive.map(({ machine, index }) => [machine.id, index]));
   return new Map(
-    alive.map(({ machine, index }) => [index, machine.transport.neighbours().flatMap((id) => indexes.get(id) ?? [])]),
+    alive.map(({ machine, index }) => [index, machine.transport.neighbours().flatMap((id) => indexById.get(id) ?? [])]),
   );
 }

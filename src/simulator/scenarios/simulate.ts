@@ -10,14 +10,21 @@ import { TraceHash } from '../trace-hash.ts';
 /** How often safety is checked: a few times during the shortest fault that matters. */
 const CHECK_EVERY_MS = 250;
 
-/** The most operations in a run: over one a second, which is more than a class needs. */
+/** The most operations in a run. That is over one a second, which is more than a class of students makes. */
 const MAX_OPERATIONS = 40;
 
-/** A good disk, and that of a busy phone. The longer writes take, the more crashes hit them. */
+/** The longest write to a good disk, and to that of a busy phone. The longer writes take, the more crashes hit them. */
 const FAST_WRITE_MS = 20;
 const SLOW_WRITE_MS = 2_000;
 
-/** A fault, with its number among all faults of its seed. Replays refer to this number. */
+/** Unless the topology is a full mesh, each link that its spanning tree lacks is added with this probability. */
+const EXTRA_LINK_PROBABILITY = 0.3;
+
+/** Each run draws its own longest delay and its own loss rate, up to these. */
+const MAX_DELAY_MS = 200;
+const MAX_DATAGRAM_LOSS = 0.1;
+
+/** A fault, with its number among all faults of its seed. `npm run sim -- --faults` selects faults by this number. */
 export interface NumberedFault {
   readonly number: number;
   readonly fault: TimedFault;
@@ -26,6 +33,7 @@ export interface NumberedFault {
 export interface SimulationResult<Action = unknown> {
   /** The first violations. Empty if the run passed. */
   readonly violations: readonly Violation[];
+  /** A hash of the trace and the violations. Two runs with the same hash did the same. */
   readonly hash: string;
   readonly faults: readonly NumberedFault[];
   /** The clients' operations and outcomes, up to the first violation. */
@@ -36,7 +44,7 @@ export interface SimulationResult<Action = unknown> {
  * The network, the disks and the workload of one run. They're drawn anew for each seed, so that runs differ as much as
  * possible (swarm testing).
  */
-interface Swarm {
+interface SwarmConfig {
   readonly links: readonly (readonly [number, number])[];
   readonly maxDelayMs: number;
   readonly datagramLoss: number;
@@ -45,43 +53,43 @@ interface Swarm {
 }
 
 /**
- * Runs a scenario: first with faults and operations (safety), then everything heals and there must be
- * progress (liveness). The parameters determine everything that happens.
+ * Runs a scenario, which is a simulation test, with one seed: first with faults and operations, then with all faults
+ * healed. Safety is checked throughout, and liveness at the end. The parameters determine everything that happens.
  *
- * @param only the numbers of the faults to inject; by default all that the seed draws
+ * @param onlyFaults the numbers of the faults to inject; by default all that the seed draws
  * @param onEvent called for every event of every node
  */
 export function simulate<Protocols, Action>(
   scenario: Scenario<Protocols, Action>,
-  nodes: number,
+  nodeCount: number,
   seed: number,
-  only?: readonly number[],
+  onlyFaults?: readonly number[],
   onEvent?: (event: TraceEvent) => void,
 ): SimulationResult<Action> {
-  const root = new Random(`${scenario.name} ${nodes} ${seed}`);
-  const swarm = drawSwarm(root.fork('swarm'), nodes, scenario);
-  const faults = drawFaults(root.fork('faults'), scenario.faults, nodes, scenario.safetyMs)
+  const rootRandom = new Random(`${scenario.name} ${nodeCount} ${seed}`);
+  const swarm = drawSwarm(rootRandom.fork('swarm'), nodeCount, scenario);
+  const faults = drawFaults(rootRandom.fork('faults'), scenario.faults, nodeCount, scenario.safetyMs)
     .map((fault, number) => ({ number, fault }))
-    .filter(({ number }) => only?.includes(number) ?? true);
+    .filter(({ number }) => onlyFaults?.includes(number) ?? true);
 
   const hash = new TraceHash();
   const watcher = scenario.watch?.();
-  const seen: Violation[] = [];
-  const network = root.fork('delays');
+  const watcherViolations: Violation[] = [];
+  const networkRandom = rootRandom.fork('delays');
   const cluster = new Cluster<Protocols>({
-    nodes,
-    seed: `${scenario.name} ${nodes} ${seed} cluster`,
+    nodes: nodeCount,
+    seed: `${scenario.name} ${nodeCount} ${seed} cluster`,
     protocols: (node, incarnation, index, links) =>
-      scenario.protocols(node, incarnation, index, root.fork('setting'), links),
+      scenario.protocols(node, incarnation, index, rootRandom.fork('setting'), links),
     delay: (_from, _to, lane) => {
-      const [lost, delay] = [network.next() < swarm.datagramLoss, network.next()];
-      return lost && lane === 'datagram' ? Infinity : delay * swarm.maxDelayMs;
+      const [isLost, delayFraction] = [networkRandom.next() < swarm.datagramLoss, networkRandom.next()];
+      return isLost && lane === 'datagram' ? Infinity : delayFraction * swarm.maxDelayMs;
     },
     maxWriteMs: Math.min(swarm.maxWriteMs, scenario.slowestWriteMs ?? Infinity),
     trace: (event) => {
       hash.event(event);
       onEvent?.(event);
-      if (watcher !== undefined) seen.push(...watcher.add(event));
+      if (watcher !== undefined) watcherViolations.push(...watcher.add(event));
     },
   });
   if (!scenario.ownLinks) for (const [a, b] of swarm.links) cluster.link(a, b);
@@ -92,22 +100,23 @@ export function simulate<Protocols, Action>(
     history: [],
     faults: injected,
     dead: nemesis.dead,
-    random: root.fork('workload'),
+    random: rootRandom.fork('workload'),
   };
 
-  const violations = play(scenario, run, swarm, seen, () => nemesis.heal());
+  const violations = runPhases(scenario, run, swarm, watcherViolations, () => nemesis.heal());
   for (const { rule, text } of violations) hash.text(`${rule}: ${text}\n`);
   return { violations, hash: hash.hex, faults, history: run.history };
 }
 
-function play<Protocols, Action>(
+function runPhases<Protocols, Action>(
   scenario: Scenario<Protocols, Action>,
   run: ScenarioRun<Protocols, Action>,
-  { operations }: Swarm,
-  seen: readonly Violation[],
+  { operations }: SwarmConfig,
+  watcherViolations: readonly Violation[],
   heal: () => void,
 ): readonly Violation[] {
   const { time, members } = run.cluster;
+  // An operation's index is its value, which makes the value unique.
   operations.forEach(({ at, node }, value) => {
     time.at(at, () => {
       if (members[node]!.responsive) scenario.operate(run, node, value);
@@ -116,47 +125,48 @@ function play<Protocols, Action>(
   const runAndCheckUntil = (end: number): readonly Violation[] => {
     while (time.now() < end) {
       time.runUntil(Math.min(end, time.now() + CHECK_EVERY_MS));
-      const wrong = [...seen, ...scenario.safety(run)];
-      if (wrong.length > 0) return wrong;
+      const violations = [...watcherViolations, ...scenario.safety(run)];
+      if (violations.length > 0) return violations;
     }
     return [];
   };
 
-  const underFaults = runAndCheckUntil(scenario.safetyMs);
-  if (underFaults.length > 0) return underFaults;
+  const faultPhaseViolations = runAndCheckUntil(scenario.safetyMs);
+  if (faultPhaseViolations.length > 0) return faultPhaseViolations;
   heal();
   scenario.healed(run);
-  const afterwards = runAndCheckUntil(scenario.safetyMs + scenario.livenessMs);
-  return afterwards.length > 0 ? afterwards : scenario.liveness(run);
+  const healedPhaseViolations = runAndCheckUntil(scenario.safetyMs + scenario.livenessMs);
+  return healedPhaseViolations.length > 0 ? healedPhaseViolations : scenario.liveness(run);
 }
 
+/** Half of the runs have a full mesh, half have no loss, and half have fast disks. */
 function drawSwarm(
   random: Random,
-  nodes: number,
+  nodeCount: number,
   { safetyMs: untilMs, fullMesh }: Pick<Scenario<unknown>, 'safetyMs' | 'fullMesh'>,
-): Swarm {
-  const full = fullMesh === true || random.fork('mesh').next() < 0.5;
-  const topology = random.fork('links');
+): SwarmConfig {
+  const isFullMesh = fullMesh === true || random.fork('mesh').next() < 0.5;
+  const topologyRandom = random.fork('links');
   const links: (readonly [number, number])[] = [];
-  for (let b = 1; b < nodes; b++) {
+  for (let b = 1; b < nodeCount; b++) {
     // A tree keeps the graph connected. More links are added at random.
-    const parent = topology.below(b);
+    const parent = topologyRandom.below(b);
     for (let a = 0; a < b; a++) {
-      const drawn = topology.next() < 0.3;
-      if (full || a === parent || drawn) links.push([a, b]);
+      const isExtraLink = topologyRandom.next() < EXTRA_LINK_PROBABILITY;
+      if (isFullMesh || a === parent || isExtraLink) links.push([a, b]);
     }
   }
-  const work = random.fork('operations');
-  const operations = Array.from({ length: 1 + work.below(MAX_OPERATIONS) }, () => ({
-    at: work.below(untilMs),
-    node: work.below(nodes),
+  const workloadRandom = random.fork('operations');
+  const operations = Array.from({ length: 1 + workloadRandom.below(MAX_OPERATIONS) }, () => ({
+    at: workloadRandom.below(untilMs),
+    node: workloadRandom.below(nodeCount),
   }));
-  const weather = random.fork('weather');
+  const conditionsRandom = random.fork('weather');
   return {
     links,
-    maxDelayMs: 1 + weather.below(200),
-    datagramLoss: weather.next() < 0.5 ? 0 : weather.next() * 0.1,
-    maxWriteMs: weather.next() < 0.5 ? FAST_WRITE_MS : SLOW_WRITE_MS,
+    maxDelayMs: 1 + conditionsRandom.below(MAX_DELAY_MS),
+    datagramLoss: conditionsRandom.next() < 0.5 ? 0 : conditionsRandom.next() * MAX_DATAGRAM_LOSS,
+    maxWriteMs: conditionsRandom.next() < 0.5 ? FAST_WRITE_MS : SLOW_WRITE_MS,
     operations: operations.sort((a, b) => a.at - b.at),
   };
 }

@@ -6,81 +6,86 @@ import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.t
 import type { NodeId } from '../../node/vocabulary.ts';
 import type { ClientAction, ScenarioRun, Scenario } from './scenario.ts';
 
-interface KeeperNode {
-  readonly keeper: Keeper;
-  /** Callbacks for values that haven't been acknowledged yet. */
-  readonly waiting: Map<string, () => void>;
+interface StorageNode {
+  readonly storage: ValueStorage;
+  /** Callbacks for the values that haven't been acknowledged yet, by the storing node's id and the value. */
+  readonly ackCallbacks: Map<string, () => void>;
 }
 
 /** Values from here on are written after the faults. It's higher than all values of the workload. */
-const FIRST_FINAL = 1_000_000;
+const FIRST_FINAL_VALUE = 1_000_000;
 
-/** An acknowledged write survives every crash that leaves the disk intact. */
-export const storeScenario: Scenario<KeeperNode> = {
+/**
+ * A simulation test of the node's disk: an acknowledged write survives every crash that leaves the disk intact. Faults
+ * and writes last `safetyMs`. Then the faults heal, and within `livenessMs` every new write must be acknowledged.
+ */
+export const storeScenario: Scenario<StorageNode> = {
   name: 'store',
   faults: ['crash', 'pause', 'cut', 'one-way', 'blackhole', 'swizzle', 'clock-jump', 'drift'],
   safetyMs: 30_000,
-  // A reply may wait for three writes in a row, of up to two seconds each: by the client, by the keeper, and
-  // to raise the limit of a Lamport clock that a restarted node pushed up.
+  // A reply may wait for three writes to disks in a row, of up to two seconds each: the client's, the storing node's,
+  // and one in which a node saves a new upper bound for its Lamport clock, after a restarted node has pushed that clock
+  // up.
   livenessMs: 8_000,
 
-  protocols: (node) => keeperOf(node, Keeper),
+  protocols: (node) => addStorage(node, ValueStorage),
 
-  operate: (run, index, value) => ask(run, index, value),
+  operate: (run, index, value) => storeAtNeighbours(run, index, value),
 
   /** Everybody writes once more. The healed survivors must acknowledge all of it. */
   healed(run) {
     // The reopened links are up once both ends have been told.
     run.cluster.time.runFor(0);
-    run.cluster.members.forEach((_, index) => ask(run, index, FIRST_FINAL + index));
+    run.cluster.members.forEach((_, index) => storeAtNeighbours(run, index, FIRST_FINAL_VALUE + index));
   },
 
   safety({ cluster, history }) {
-    const keepers = new Map(cluster.members.map(({ id, protocols }) => [id, protocols.keeper]));
-    return history.flatMap(({ action: { at, value }, outcome }) =>
-      outcome !== 'ok' || keepers.get(at)!.keeps(value)
+    const storageById = new Map(cluster.members.map(({ id, protocols }) => [id, protocols.storage]));
+    return history.flatMap(({ action: { target, value }, outcome }) =>
+      outcome !== 'ok' || storageById.get(target)!.has(value)
         ? []
-        : [{ rule: 'what was acknowledged is kept', text: `${at} does not have ${value}` }],
+        : [{ rule: 'what was acknowledged is kept', text: `${target} does not have ${value}` }],
     );
   },
 
   liveness: ({ history }) =>
-    history.flatMap(({ action: { at, value }, outcome }) =>
-      value < FIRST_FINAL || outcome === 'ok'
+    history.flatMap(({ action: { target, value }, outcome }) =>
+      value < FIRST_FINAL_VALUE || outcome === 'ok'
         ? []
-        : [{ rule: 'after the faults all is acknowledged', text: `${at} is silent on ${value}` }],
+        : [{ rule: 'after the faults all is acknowledged', text: `${target} is silent on ${value}` }],
     ),
 };
 
-/** The outcome stays unknown until the acknowledgement arrives, or for good if the client crashes. */
-function ask({ cluster, history }: ScenarioRun<KeeperNode>, index: number, value: number): void {
+/**
+ * Asks every neighbour of a node to store the value. Each outcome stays unknown until the acknowledgement arrives, or
+ * for good if the client crashes.
+ */
+function storeAtNeighbours({ cluster, history }: ScenarioRun<StorageNode>, index: number, value: number): void {
   const { id: process, transport, protocols } = cluster.members[index]!;
-  for (const at of transport.neighbours()) {
-    const asked = { process, action: { kind: 'keep', value, at }, calledAt: cluster.time.now() };
-    const position = history.push({ ...asked, outcome: 'unknown', returnedAt: Infinity }) - 1;
-    protocols.waiting.set(`${at} ${value}`, () => {
+  for (const target of transport.neighbours()) {
+    const call = { process, action: { kind: 'keep', value, target }, calledAt: cluster.time.now() };
+    const historyIndex = history.push({ ...call, outcome: 'unknown', returnedAt: Infinity }) - 1;
+    protocols.ackCallbacks.set(`${target} ${value}`, () => {
       const returnedAt = cluster.time.now();
-      const known: Operation<ClientAction> = { ...asked, outcome: 'ok', returnedAt };
-      history[position] = known;
+      const acknowledged: Operation<ClientAction> = { ...call, outcome: 'ok', returnedAt };
+      history[historyIndex] = acknowledged;
     });
-    protocols.keeper.ask(at, value);
+    protocols.storage.requestStore(target, value);
   }
 }
 
-/**
- * The smallest protocol that needs a disk: a keeper stores a value, and then acknowledges it. An acknowledged
- * value must survive any crash.
- */
-const keeperSchema = v.object({ type: v.picklist(['keep', 'kept']), value: v.number() });
-export type KeeperMessage = v.InferOutput<typeof keeperSchema>;
+/** `keep` asks a node to store a value, and `kept` acknowledges that it has. */
+const storageSchema = v.object({ type: v.picklist(['keep', 'kept']), value: v.number() });
+export type StorageMessage = v.InferOutput<typeof storageSchema>;
 
-export class Keeper implements Protocol<KeeperMessage> {
-  protected readonly host: Host<KeeperMessage>;
-  private readonly onKept: (keeper: NodeId, value: number) => void;
+/** The smallest protocol that needs a disk: a node stores a value for a neighbour, and then acknowledges it. */
+export class ValueStorage implements Protocol<StorageMessage> {
+  protected readonly host: Host<StorageMessage>;
+  private readonly onAcknowledged: (storingNode: NodeId, value: number) => void;
 
-  constructor(host: Host<KeeperMessage>, onKept: (keeper: NodeId, value: number) => void) {
+  constructor(host: Host<StorageMessage>, onAcknowledged: (storingNode: NodeId, value: number) => void) {
     this.host = host;
-    this.onKept = onKept;
+    this.onAcknowledged = onAcknowledged;
   }
 
   start(): void {}
@@ -88,31 +93,31 @@ export class Keeper implements Protocol<KeeperMessage> {
   stop(): void {}
 
   /** Asks a neighbour to store a value. Without a reply, it may or may not be stored. */
-  ask(keeper: NodeId, value: number): void {
-    this.host.send(keeper, { type: 'keep', value });
+  requestStore(neighbour: NodeId, value: number): void {
+    this.host.send(neighbour, { type: 'keep', value });
   }
 
-  receive(from: NodeId, { type, value }: KeeperMessage): void {
-    if (type === 'kept') return this.onKept(from, value);
-    // The order doesn't matter: both are one step, and the message only leaves when the value is durable.
+  receive(from: NodeId, { type, value }: StorageMessage): void {
+    if (type === 'kept') return this.onAcknowledged(from, value);
+    // Sending before writing is safe: the runtime holds back a handler's messages until its writes are durable.
     this.host.send(from, { type: 'kept', value });
     this.host.disk.put(String(value), true);
   }
 
-  keeps(value: number): boolean {
+  has(value: number): boolean {
     return this.host.disk.get(String(value)) === true;
   }
 }
 
-/** @param Kind the correct keeper, or one with a bug */
-export function keeperOf(node: Node, Kind: typeof Keeper): KeeperNode {
-  const waiting = new Map<string, () => void>();
-  const definition: ProtocolDefinition<KeeperMessage, Keeper> = {
+/** @param StorageClass `ValueStorage`, or a subclass with a bug that a test should find */
+export function addStorage(node: Node, StorageClass: typeof ValueStorage): StorageNode {
+  const ackCallbacks = new Map<string, () => void>();
+  const definition: ProtocolDefinition<StorageMessage, ValueStorage> = {
     name: 'keeper',
     version: 1,
-    schema: keeperSchema,
+    schema: storageSchema,
     lane: 'stream',
-    create: (host) => new Kind(host, (from, value) => waiting.get(`${from} ${value}`)?.()),
+    create: (host) => new StorageClass(host, (from, value) => ackCallbacks.get(`${from} ${value}`)?.()),
   };
-  return { keeper: node.add(definition), waiting };
+  return { storage: node.add(definition), ackCallbacks };
 }

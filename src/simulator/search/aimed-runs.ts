@@ -1,39 +1,50 @@
 import {
   type Action,
-  AT_A_NODE,
+  NODE_FAULTS,
   type ChoiceAction,
   type MessageAction,
   possibleFaults,
 } from '../../lesson/lab-kit/action.ts';
 import { type AnyLab, meanOf } from '../../lesson/lab-kit/lab.ts';
-import { ON_THE_WAY } from '../../node/network/fault.ts';
+import { MESSAGE_FAULTS } from '../../node/network/fault.ts';
 import { Random } from '../../node/runtime/random.ts';
 import type { AskedQuestion } from '../rounds/lab-round.ts';
-import type { SentMessage } from '../rounds/steering.ts';
+import type { NumberedMessage } from '../rounds/steering.ts';
 
 /**
- * Plans the runs in which the search aims at a protocol. It only takes fair actions: faults that the protocol's lane and
- * `recovers` say it has to survive, and any button that a student may press.
+ * Plans the aimed runs of the search for bugs in a student's version of a lab's protocol. A lab is a classroom
+ * experiment, and a variant is the same lab with other settings. A calm run, which has no added faults, shows which
+ * messages are sent and which choices students get. An aimed run repeats it with faults at chosen messages, or with
+ * chosen answers of students.
+ *
+ * Only fair actions are used, which the protocol has to survive: no loss on a reliable stream, no crash unless the
+ * protocol recovers from its disk, and no choice that breaks the protocol's rules on purpose.
  */
 
-/** Seeds pick faults by position, so the order matters. */
-const ORDER = [...ON_THE_WAY, ...AT_A_NODE];
+/**
+ * The kinds of faults, in a fixed order. Random numbers pick faults by their index, so another order would change the
+ * runs.
+ */
+const FAULT_ORDER = [...MESSAGE_FAULTS, ...NODE_FAULTS];
 
 function fairFaultsAt(message: number, { protocol: { lane, recovers } }: AnyLab): readonly MessageAction[] {
   const faults = possibleFaults(message, { isLost: false, isStream: lane === 'stream', mayCrash: Boolean(recovers) });
-  return faults.sort((a, b) => ORDER.indexOf(a.do) - ORDER.indexOf(b.do));
+  return faults.sort((a, b) => FAULT_ORDER.indexOf(a.do) - FAULT_ORDER.indexOf(b.do));
 }
 
-/** Every fair fault at these messages. Those that differ most come first, in case there's no time for the others. */
-export function fairFaults(lab: AnyLab, messages: readonly SentMessage[]): readonly MessageAction[] {
-  const seen = new Map<string, number>();
+/**
+ * Every fair fault at these messages. The first fault of each kind, message type and link comes before any second one,
+ * in case there's no time for all.
+ */
+export function fairFaults(lab: AnyLab, messages: readonly NumberedMessage[]): readonly MessageAction[] {
+  const countByKey = new Map<string, number>();
   return messages
     .flatMap(({ number, from, to, type }) =>
       fairFaultsAt(number, lab).map((fault) => {
         const { message: _message, ...kind } = fault;
-        const alike = `${JSON.stringify(kind)} ${type} ${from} ${to}`;
-        const rank = seen.get(alike) ?? 0;
-        seen.set(alike, rank + 1);
+        const similarityKey = `${JSON.stringify(kind)} ${type} ${from} ${to}`;
+        const rank = countByKey.get(similarityKey) ?? 0;
+        countByKey.set(similarityKey, rank + 1);
         return { fault, rank };
       }),
     )
@@ -41,16 +52,17 @@ export function fairFaults(lab: AnyLab, messages: readonly SentMessage[]): reado
     .map(({ fault }) => fault);
 }
 
-/** Students who are asked the same question are mostly alike, so two of them are enough. */
-const MAX_PLACES_PER_QUESTION = 2;
+/** Students who are asked the same question mostly have the same role, so two of them are enough. */
+const MAX_STUDENTS_PER_QUESTION = 2;
 
+/** Every answer that students may give to these questions, both at once and late. `place` is a student's index. */
 export function fairChoices(lab: AnyLab, questions: readonly AskedQuestion[]): readonly ChoiceAction[] {
   return Object.entries(lab.choices ?? {}).flatMap(([name, choice]) =>
     questions
       .filter(({ question }) => question === name && !choice?.breaksRules)
-      .slice(0, MAX_PLACES_PER_QUESTION)
-      .flatMap(({ place, question, from }) =>
-        from.flatMap((value) =>
+      .slice(0, MAX_STUDENTS_PER_QUESTION)
+      .flatMap(({ place, question, alternatives }) =>
+        alternatives.flatMap((value) =>
           (['at once', 'late'] as const).map((pace) => ({
             do: 'decide' as const,
             place,
@@ -64,132 +76,155 @@ export function fairChoices(lab: AnyLab, questions: readonly AskedQuestion[]): r
 }
 
 /** The most faults in one run. */
-const MAX_AT_ONCE = 3;
+const MAX_FAULTS_PER_RUN = 3;
 
-/** Draws one of these. Each kind is as likely as any other, however many there are of it. */
-function drawerOf<Value>(values: readonly Value[], kindOf: (value: Value) => string, random: Random): () => Value {
+/**
+ * Returns a function that draws one of these values. Each kind is as likely as any other, however many values it has.
+ */
+function samplerByKind<Value>(values: readonly Value[], kindOf: (value: Value) => string, random: Random): () => Value {
   const byKind = new Map<string, Value[]>();
   for (const value of values) byKind.set(kindOf(value), [...(byKind.get(kindOf(value)) ?? []), value]);
-  const anyOf = <Item>(from: readonly Item[]): Item => from[random.below(from.length)]!;
+  const anyOf = <Item>(items: readonly Item[]): Item => items[random.below(items.length)]!;
   return () => anyOf(anyOf([...byKind.values()]));
 }
 
-const faultDrawerOf = ({ faults, messages }: Pick<CalmRun, 'faults' | 'messages'>, random: Random) =>
-  drawerOf(faults, ({ message, ...kind }) => `${JSON.stringify(kind)} ${messages[message]!.type}`, random);
+const faultSampler = ({ faults, messages }: Pick<CalmRun, 'faults' | 'messages'>, random: Random) =>
+  samplerByKind(faults, ({ message, ...kind }) => `${JSON.stringify(kind)} ${messages[message]!.type}`, random);
 
-function someFaults(calm: CalmRun, random: Random): readonly Action[] {
-  return Array.from({ length: 1 + random.below(MAX_AT_ONCE) }, faultDrawerOf(calm, random));
+function drawFaults(calmRun: CalmRun, random: Random): readonly Action[] {
+  return Array.from({ length: 1 + random.below(MAX_FAULTS_PER_RUN) }, faultSampler(calmRun, random));
 }
 
 /**
- * One or two people's choices, and a fault. If the protocol recovers, the fault is usually a reload, since a page that
- * comes back may offer its buttons again.
+ * One or two students' choices, and a fault. If the protocol recovers, the fault is usually a crash, which is a reload
+ * of the page, because a page that comes back may offer its buttons again.
  */
-function choicesWithFault(calm: CalmRun, random: Random): readonly Action[] {
-  const drawChoice = drawerOf(calm.choices, ({ question }) => question, random);
+function choicesWithFault(calmRun: CalmRun, random: Random): readonly Action[] {
+  const drawChoice = samplerByKind(calmRun.choices, ({ question }) => question, random);
   const [first, second] = [drawChoice(), drawChoice()];
   const isOtherButton = first.place !== second.place || first.question !== second.question;
-  const reloads = calm.faults.filter((fault) => fault.do === 'crash');
-  const faults = reloads.length > 0 && random.next() < RELOAD_SHARE ? reloads : calm.faults;
-  const fault = faults.length > 0 ? [faultDrawerOf({ ...calm, faults }, random)()] : [];
+  const crashes = calmRun.faults.filter((fault) => fault.do === 'crash');
+  const faults = crashes.length > 0 && random.next() < CRASH_PROBABILITY ? crashes : calmRun.faults;
+  const fault = faults.length > 0 ? [faultSampler({ ...calmRun, faults }, random)()] : [];
   return [first, ...(isOtherButton ? [second] : []), ...fault];
 }
 
-const RELOAD_SHARE = 2 / 3;
+/** The probability that `choicesWithFault` only draws among crashes. */
+const CRASH_PROBABILITY = 2 / 3;
 
-/** `forgottenAnswer` picks among this many of the first answers: enough for the first of each kind. */
-const FIRST_ANSWERS = 4;
+/** `forgottenReply` picks among this many of the first replies: enough for the first of each kind. */
+const FIRST_REPLY_COUNT = 4;
 
 /**
- * A node reloads after it has answered, and the one that asked pauses. If the answer was a promise or a vote, and
- * wasn't saved, nobody knows of it now.
+ * A node crashes right after it has replied, and the node that asked pauses. If the reply was a promise or a vote, and
+ * wasn't saved, no running node knows of it now.
  */
-function forgottenAnswer({ faults, messages }: CalmRun, random: Random): readonly Action[] {
-  const isAnswer = ({ message }: MessageAction) => messages[message]!.type.endsWith('-answer');
-  const reloads = faults.filter((fault) => fault.do === 'crash' && fault.node === 'sender' && isAnswer(fault));
-  const one = reloads[random.below(Math.min(FIRST_ANSWERS, reloads.length))];
-  return one ? [one, { message: one.message, do: 'pause', node: 'receiver' } as const] : [];
+function forgottenReply({ faults, messages }: CalmRun, random: Random): readonly Action[] {
+  const isReply = ({ message }: MessageAction) => messages[message]!.type.endsWith('-answer');
+  const crashes = faults.filter((fault) => fault.do === 'crash' && fault.node === 'sender' && isReply(fault));
+  const crash = crashes[random.below(Math.min(FIRST_REPLY_COUNT, crashes.length))];
+  return crash ? [crash, { message: crash.message, do: 'pause', node: 'receiver' } as const] : [];
 }
 
 /** A run without faults, and every fair action that it could have. */
 export interface CalmRun {
   readonly variant: string;
   readonly nodes: number;
-  readonly messages: readonly SentMessage[];
-  /** How many messages were sent, also below the lab. */
-  readonly sent: number;
+  readonly messages: readonly NumberedMessage[];
+  /** How many messages were sent, including those of the services that the lab uses, such as Raft. */
+  readonly totalMessageCount: number;
   readonly faults: readonly MessageAction[];
   readonly choices: readonly ChoiceAction[];
 }
 
+/** `nodes` is their number. With `hasUnevenLinks`, some links are slower than others. */
 export interface AimedRun {
   readonly variant: string;
   readonly nodes: number;
   readonly actions: readonly Action[];
-  readonly isUneven: boolean;
+  readonly hasUnevenLinks: boolean;
   readonly seed: number;
 }
 
 export interface AimedRuns {
   readonly runs: readonly AimedRun[];
   /** How many runs have a single fault, and how many it would take to try them all. */
-  readonly singleFaults: { readonly tried: number; readonly all: number };
+  readonly singleFaults: { readonly triedCount: number; readonly totalCount: number };
 }
 
 /**
- * The budget for all runs, about ten seconds on one processor. Each run costs `RUN_COST`, plus the messages that it
- * sends.
+ * The budget for all runs, about ten seconds on one processor. Each run costs `RUN_COST_IN_MESSAGES`, plus the messages
+ * that it sends.
  */
 const BUDGET_IN_MESSAGES = 110_000;
-const RUN_COST = 150;
+const RUN_COST_IN_MESSAGES = 150;
 
-/** The shares of that budget. */
-const SHARES = { singleFaults: 0.5, severalFaults: 0.35, choices: 0.15 };
+/** How the budget is divided among the three kinds of runs. */
+const BUDGET_SHARES = { singleFaults: 0.5, severalFaults: 0.35, choices: 0.15 };
 
 /**
- * First single faults, in turns for all variants. Then a few at once, on links of different speeds. Then students'
- * choices.
+ * Plans as many runs as the budget allows: first with single faults, taking turns among the variants, then with several
+ * faults on links of different speeds, and then with students' choices.
  */
-export function aimedRuns(calm: readonly CalmRun[]): AimedRuns {
-  const withFaults = calm.filter(({ faults }) => faults.length > 0);
-  if (withFaults.length === 0) return { runs: [], singleFaults: { tried: 0, all: 0 } };
-  const affordable = BUDGET_IN_MESSAGES / meanOf(withFaults.map(({ sent }) => RUN_COST + sent));
-  const countOf = (share: number) => Math.ceil(share * affordable);
-  const largest = withFaults.filter(
+export function aimedRuns(calmRuns: readonly CalmRun[]): AimedRuns {
+  const withFaults = calmRuns.filter(({ faults }) => faults.length > 0);
+  if (withFaults.length === 0) return { runs: [], singleFaults: { triedCount: 0, totalCount: 0 } };
+  const affordableRuns =
+    BUDGET_IN_MESSAGES / meanOf(withFaults.map(({ totalMessageCount }) => RUN_COST_IN_MESSAGES + totalMessageCount));
+  const runCountFor = (share: number) => Math.ceil(share * affordableRuns);
+  /** For each variant, the calm run with the most nodes. */
+  const largestRuns = withFaults.filter(
     (run) => !withFaults.some(({ variant, nodes }) => variant === run.variant && nodes > run.nodes),
   );
-  const withPeople = largest.filter(({ choices }) => choices.length > 0);
+  const withChoices = largestRuns.filter(({ choices }) => choices.length > 0);
 
-  const allSingles = calm
+  const allSingles = calmRuns
     .flatMap(({ variant, nodes, faults }) =>
-      faults.map((fault, rank) => ({ rank, run: { variant, nodes, actions: [fault], isUneven: false, seed: 0 } })),
+      faults.map((fault, rank) => ({
+        rank,
+        run: { variant, nodes, actions: [fault], hasUnevenLinks: false, seed: 0 },
+      })),
     )
     .sort((a, b) => a.rank - b.rank)
     .map(({ run }) => run);
-  const singles = allSingles.slice(0, countOf(SHARES.singleFaults));
+  const singles = allSingles.slice(0, runCountFor(BUDGET_SHARES.singleFaults));
 
   const random = new Random('aimed');
-  const severalCount = countOf(SHARES.severalFaults + (withPeople.length === 0 ? SHARES.choices : 0));
-  const several = Array.from({ length: severalCount }, (_, seed) => {
-    const run = largest[seed % largest.length]!;
-    // Each variant gets both kinds, in turns.
-    const forgotten = Math.floor(seed / largest.length) % 2 === 1 ? forgottenAnswer(run, random) : [];
-    const actions = forgotten.length > 0 ? forgotten : someFaults(run, random);
-    return { variant: run.variant, nodes: run.nodes, actions, isUneven: true, seed };
+  const multiFaultCount = runCountFor(
+    BUDGET_SHARES.severalFaults + (withChoices.length === 0 ? BUDGET_SHARES.choices : 0),
+  );
+  const multiFaultRuns = Array.from({ length: multiFaultCount }, (_, seed) => {
+    const run = largestRuns[seed % largestRuns.length]!;
+    // Each variant alternates between random faults and a forgotten reply.
+    const forgottenReplyActions = Math.floor(seed / largestRuns.length) % 2 === 1 ? forgottenReply(run, random) : [];
+    const actions = forgottenReplyActions.length > 0 ? forgottenReplyActions : drawFaults(run, random);
+    return { variant: run.variant, nodes: run.nodes, actions, hasUnevenLinks: true, seed };
   });
 
-  const people = Array.from({ length: withPeople.length === 0 ? 0 : countOf(SHARES.choices) }, (_, i) => {
-    const run = withPeople[i % withPeople.length]!;
-    // With the seed of the calm run, the same nodes have the same roles, and messages begin with the same numbers.
-    return { variant: run.variant, nodes: run.nodes, actions: choicesWithFault(run, random), isUneven: false, seed: 0 };
-  });
-  return { runs: [...singles, ...several, ...people], singleFaults: { tried: singles.length, all: allSingles.length } };
+  const choiceRuns = Array.from(
+    { length: withChoices.length === 0 ? 0 : runCountFor(BUDGET_SHARES.choices) },
+    (_, i) => {
+      const run = withChoices[i % withChoices.length]!;
+      // With the seed of the calm run, the same nodes have the same roles, and messages begin with the same numbers.
+      return {
+        variant: run.variant,
+        nodes: run.nodes,
+        actions: choicesWithFault(run, random),
+        hasUnevenLinks: false,
+        seed: 0,
+      };
+    },
+  );
+  return {
+    runs: [...singles, ...multiFaultRuns, ...choiceRuns],
+    singleFaults: { triedCount: singles.length, totalCount: allSingles.length },
+  };
 }
 
-/** The sentence to show if no single fault broke the protocol. */
-export function triedText({ singleFaults: { tried, all } }: AimedRuns): string {
-  const text = (count: number) => count.toLocaleString('en-GB');
-  return tried === all
-    ? `No single fault breaks it: all ${text(tried)} tried`
-    : `No single fault broke it: ${text(tried)} of ${text(all)} tried`;
+/** The sentence that tells a student how many single faults were tried, if none broke the protocol. */
+export function triedText({ singleFaults: { triedCount, totalCount } }: AimedRuns): string {
+  const formatCount = (count: number) => count.toLocaleString('en-GB');
+  return triedCount === totalCount
+    ? `No single fault breaks it: all ${formatCount(triedCount)} tried`
+    : `No single fault broke it: ${formatCount(triedCount)} of ${formatCount(totalCount)} tried`;
 }

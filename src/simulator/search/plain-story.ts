@@ -1,16 +1,22 @@
 import type { AnyLabTypes, Group, Past, Report, Story } from '../../lesson/lab-kit/lab.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
-/** More rows don't fit into a picture, and more messages aren't readable. */
+/**
+ * A story explains how a group's round of a lab went: a time diagram with a row for each node, and a few captioned
+ * moments. Each lab builds stories for its own protocol. This file builds one for a student's protocol, from nothing
+ * but its messages and the fields of state that its nodes report.
+ */
+
+/** More rows don't fit into the diagram, and more messages aren't readable. */
 const MAX_ROWS = 5;
 const MAX_MESSAGES = 40;
 
 /** The most fields that a sentence names, and the most characters of each value. */
 const MAX_FIELDS = 2;
-const MAX_LETTERS = 24;
+const MAX_VALUE_LENGTH = 24;
 
-/** A report, with the `fields` that differ from the node's earlier report. */
-interface Change {
+/** What the node `id` had reported by the time `at`, and which `fields` differ from its previous report. */
+interface ReportChange {
   readonly id: NodeId;
   readonly at: Milliseconds;
   readonly fields: readonly string[];
@@ -18,70 +24,82 @@ interface Change {
 }
 
 /**
- * A generic story, for a protocol that its lab can't explain: what was lost or down, and what nodes reported when it
- * went wrong.
+ * The story shows a crash or a lost message, and what nodes reported when the violation first showed.
  *
- * @param isWrong whether what the group's nodes have reported so far shows the problem
- * @param says what went wrong, in a sentence
+ * @param isWrong whether what the group's nodes have reported so far shows the violation
+ * @param description what went wrong, in a sentence
  */
 export function plainStory(
   group: Group<AnyLabTypes>,
   { messages, reports, nameOf }: Past<AnyLabTypes>,
   isWrong: (group: Group<AnyLabTypes>) => boolean,
-  says: string,
+  description: string,
 ): Story<AnyLabTypes> {
-  const known = new Map<NodeId, Report<AnyLabTypes>['reported']>();
-  const changes: Change[] = [];
-  let end: Change | undefined;
+  const latestReports = new Map<NodeId, Report<AnyLabTypes>['reported']>();
+  const changes: ReportChange[] = [];
+  let finalChange: ReportChange | undefined;
   for (const { id, at, reported } of reports) {
-    const before = known.get(id);
+    const previous = latestReports.get(id);
     const fields = Object.keys(reported).filter(
-      (field) => JSON.stringify(reported[field]) !== JSON.stringify(before?.[field]),
+      (field) => JSON.stringify(reported[field]) !== JSON.stringify(previous?.[field]),
     );
     changes.push({ id, at, fields, reported });
-    known.set(id, reported);
-    const soFar = group.map((seen) => ({ ...seen, reported: known.get(seen.id) ?? {} }));
+    latestReports.set(id, reported);
+    const soFar = group.map((player) => ({ ...player, reported: latestReports.get(player.id) ?? {} }));
     if (!isWrong(soFar as never)) continue;
-    end = changes.at(-1);
+    finalChange = changes.at(-1);
     break;
   }
-  // If no report shows it, the class got stuck.
-  const then = end ? 'Here it went wrong.' : 'After that, nothing new was reported.';
-  end ??= changes.at(-1) ?? { id: group[0].id, at: messages.at(-1)?.sentAt ?? 0, fields: [], reported: {} };
-  const { id, at, fields } = end;
-  const other = changes.findLast((one) => one.id !== id && one.fields.some((field) => fields.includes(field)));
-  const lost = messages.findLast(({ arrivesAt, sentAt }) => arrivesAt === null && sentAt <= at);
-  const down = group.find(({ downAt }) => downAt !== null && downAt <= at);
-  // What both have reported matters most.
-  const shared = (change: Change) => fields.filter((field) => change.fields.includes(field));
-  const textOf = (change: Change) => {
-    const some = other ? [...shared(other), ...change.fields] : change.fields;
-    return [...new Set(some)]
+  // If no report shows the violation, the round got stuck, and the story ends with the last report.
+  const closingSentence = finalChange ? 'Here it went wrong.' : 'After that, nothing new was reported.';
+  finalChange ??= changes.at(-1) ?? { id: group[0].id, at: messages.at(-1)?.sentAt ?? 0, fields: [], reported: {} };
+  const { id, at, fields } = finalChange;
+  const relatedChange = changes.findLast(
+    (each) => each.id !== id && each.fields.some((field) => fields.includes(field)),
+  );
+  const lostMessage = messages.findLast(({ arrivesAt, sentAt }) => arrivesAt === null && sentAt <= at);
+  const crashedPlayer = group.find(({ downAt }) => downAt !== null && downAt <= at);
+  // The fields that both nodes have changed matter most, so they're named first.
+  const sharedFields = (change: ReportChange) => fields.filter((field) => change.fields.includes(field));
+  const describeChange = (change: ReportChange) => {
+    const orderedFields = relatedChange ? [...sharedFields(relatedChange), ...change.fields] : change.fields;
+    return [...new Set(orderedFields)]
       .slice(0, MAX_FIELDS)
       .map((field) => `${field}: ${valueText(change.reported[field], nameOf)}`)
       .join(', ');
   };
 
   const moments: Story<AnyLabTypes>['moments'][number][] = [];
-  if (down) moments.push([down.id, down.downAt!, `${nameOf(down.id)} crashed.`]);
-  else if (lost)
+  if (crashedPlayer) moments.push([crashedPlayer.id, crashedPlayer.downAt!, `${nameOf(crashedPlayer.id)} crashed.`]);
+  else if (lostMessage)
     moments.push([
-      lost.from,
-      lost.sentAt,
-      `${nameOf(lost.from)}’s message ‘${lost.type}’ to ${nameOf(lost.to)} was lost.`,
+      lostMessage.from,
+      lostMessage.sentAt,
+      `${nameOf(lostMessage.from)}’s message ‘${lostMessage.type}’ to ${nameOf(lostMessage.to)} was lost.`,
     ]);
-  if (other) moments.push([other.id, other.at, `${nameOf(other.id)} reported ${textOf(other)}.`]);
-  const last = fields.length === 0 ? says : `${nameOf(id)} reported ${textOf(end)}. ${then}`;
-  moments.push([id, at, last]);
+  if (relatedChange)
+    moments.push([
+      relatedChange.id,
+      relatedChange.at,
+      `${nameOf(relatedChange.id)} reported ${describeChange(relatedChange)}.`,
+    ]);
+  const finalCaption =
+    fields.length === 0 ? description : `${nameOf(id)} reported ${describeChange(finalChange)}. ${closingSentence}`;
+  moments.push([id, at, finalCaption]);
 
-  const named = [id, other?.id, down?.id, lost?.from, lost?.to].flatMap((one) => one ?? []);
-  const who = [...new Set([...named, ...group.map((seen) => seen.id)])].slice(0, MAX_ROWS);
-  const shown = messages.filter((one) => who.includes(one.from) && who.includes(one.to) && one.sentAt <= at);
+  const involvedIds = [id, relatedChange?.id, crashedPlayer?.id, lostMessage?.from, lostMessage?.to].flatMap(
+    (each) => each ?? [],
+  );
+  const rowIds = [...new Set([...involvedIds, ...group.map((player) => player.id)])].slice(0, MAX_ROWS);
+  const drawnMessages = messages.filter(
+    (each) => rowIds.includes(each.from) && rowIds.includes(each.to) && each.sentAt <= at,
+  );
   return {
-    who: group.flatMap((seen) => (who.includes(seen.id) ? seen.id : [])),
-    messages: shown.slice(-MAX_MESSAGES),
+    who: group.flatMap((player) => (rowIds.includes(player.id) ? player.id : [])),
+    messages: drawnMessages.slice(-MAX_MESSAGES),
+    // Each row is labelled with the most relevant field.
     shows: (_id, reported) => {
-      const field = (other ? shared(other)[0] : undefined) ?? fields[0] ?? '';
+      const field = (relatedChange ? sharedFields(relatedChange)[0] : undefined) ?? fields[0] ?? '';
       return reported[field] === undefined ? null : `${field}: ${valueText(reported[field], nameOf)}`;
     },
     moments,
@@ -94,9 +112,10 @@ function valueText(value: unknown, nameOf: (id: NodeId) => string): string {
     const text = `[${Object.values(value)
       .map((item) => valueText(item, nameOf))
       .join(', ')}]`;
-    return text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS)}…` : text;
+    return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}…` : text;
   }
   if (typeof value !== 'string') return String(value);
-  const isLong = value.length > MAX_LETTERS;
-  return nameOf(value as NodeId) || `‘${isLong ? `${value.slice(0, MAX_LETTERS)}…` : value}’`;
+  const isLong = value.length > MAX_VALUE_LENGTH;
+  // A text that is a node's id becomes the node's name.
+  return nameOf(value as NodeId) || `‘${isLong ? `${value.slice(0, MAX_VALUE_LENGTH)}…` : value}’`;
 }

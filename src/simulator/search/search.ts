@@ -1,4 +1,4 @@
-import { type Action, isAbsence, isAtMessage, isChoice } from '../../lesson/lab-kit/action.ts';
+import { type Action, isAbsence, isMessageAction, isChoice } from '../../lesson/lab-kit/action.ts';
 import {
   type AnyLab,
   type AnyLabTypes,
@@ -10,21 +10,25 @@ import {
 } from '../../lesson/lab-kit/lab.ts';
 import { measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
 import { brokenProperties, propertiesOf } from '../../lesson/lab-kit/property.ts';
-import { smallestGroup } from '../../lesson/lab-kit/round.ts';
-import type { StoryView } from '../../room/lesson/story.ts';
+import { minGroupSize } from '../../lesson/lab-kit/round.ts';
+import type { Timeline } from '../../room/activity/timeline.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type AimedRun, type AimedRuns, aimedRuns, type CalmRun, fairChoices, fairFaults } from './aimed-runs.ts';
-import { sentenceOf } from '../what-if/change-story.ts';
-import { isOff } from '../rounds/lab-proof.ts';
-import { type Conditions, type PlayedRound, playRound, SURPRISES } from '../rounds/lab-round.ts';
+import { describeFault } from '../what-if/change-story.ts';
+import { differsFromTheory } from '../rounds/lab-statistics.ts';
+import { type RoundConditions, type SimulatedRoundResult, playRound, SURPRISES } from '../rounds/lab-round.ts';
 import { plainStory } from './plain-story.ts';
 import type { SimulatedRound } from '../what-if/what-if.ts';
 
 /**
- * Searches for the smallest class that breaks somebody's protocol. It first plays runs with random faults, then runs
- * with aimed actions: faults at chosen messages, and people's choices. What the lab's own protocol does just as badly is
- * never blamed on the author.
+ * Searches for a small counterexample to a student's version of a lab's protocol. A lab is a classroom experiment, with
+ * properties that must hold and measures whose means theory predicts. A variant is the same lab with other settings,
+ * and `original` is the lab with its built-in protocol.
+ *
+ * Each run simulates one round. Calm runs only have the faults that the lab causes itself. Random runs add loss and
+ * students who leave. Aimed runs add faults at chosen messages, and students' choices. What the built-in protocol does
+ * just as badly is never blamed on the student.
  */
 
 /** How a measure came out in the calm runs of one variant. */
@@ -32,10 +36,12 @@ export interface MeasureVerdict {
   readonly variant: string;
   readonly name: string;
   readonly label: string;
+  /** Whether the value is a share from 0 to 1, rather than a mean. */
   readonly isShare: boolean;
   readonly value: number;
-  /** The result of the lab's own protocol. */
+  /** What theory predicts for the built-in protocol. Null if nobody has worked it out. */
   readonly theory: number | null;
+  /** The limits within which a student's protocol must stay. Null where the lab sets none. */
   readonly minMean: number | null;
   readonly maxMean: number | null;
   readonly isBeyondLimits: boolean;
@@ -48,138 +54,155 @@ export interface PropertyVerdict {
   readonly variant: string;
   readonly name: string;
   readonly kind: Property<AnyLabTypes>['kind'];
-  /** For `sometimes`, the runs in which it held. Otherwise those that broke it. */
-  readonly witnesses: number;
+  /**
+   * For a property of the kind `sometimes`, the number of runs in which it held. Otherwise, the number that broke it.
+   */
+  readonly witnessCount: number;
   readonly runs: number;
 }
 
-/** The smallest class that shows a violation. */
+/** The smallest run that was found to show a violation. */
 export interface Counterexample {
   readonly variant: string;
-  /** The property that broke. Null if the class never ended, or if only a measure is off. */
+  /** The property that broke. Null if the round never ended, or if only a measure is wrong. */
   readonly property: string | null;
   /** What went wrong, in a sentence or two. */
-  readonly says: string;
-  /** The lab's own protocol does that, too, with these settings. */
-  readonly isUsual: boolean;
+  readonly description: string;
+  /** Whether the built-in protocol fails in the same way with these settings. */
+  readonly builtInFailsToo: boolean;
   readonly nodes: number;
-  readonly messages: number;
-  readonly lost: number;
+  readonly messageCount: number;
+  readonly lostCount: number;
   /** What the network, devices and people did, a sentence for each action. */
   readonly actions: readonly string[];
-  readonly story: StoryView | null;
-  /** The line of code that ran at each moment of the story. */
+  readonly story: Timeline | null;
+  /** For each captioned moment of the story's time diagram, the line of the student's code that ran then. */
   readonly lines: readonly (string | null)[];
-  /** To play this very class again. */
-  readonly played: SimulatedRound;
+  /** Everything that is needed to play this run again. */
+  readonly round: SimulatedRound;
 }
 
-/** One simulated class, after its round. */
-interface Run {
+/** One simulated round, after it has ended. */
+interface SearchRun {
   readonly variant: string;
   readonly seed: number;
-  readonly conditions: Conditions;
-  readonly messages: number;
+  readonly conditions: RoundConditions;
+  readonly messageCount: number;
   /** The numbers of the messages that were lost by chance. */
-  readonly lost: readonly number[];
+  readonly lostMessages: readonly number[];
   /** Empty if the round never ended. */
-  readonly groups: PlayedRound['groups'];
+  readonly groups: SimulatedRoundResult['groups'];
   /** A sentence for each broken property, by its name. A round that never ended has one under `STUCK`. */
   readonly violations: ReadonlyMap<string, string>;
 }
 
 /** Something that is wrong with the protocol in one variant. */
-interface Violation {
+interface ProtocolFlaw {
   readonly variant: string;
   readonly property: string | null;
   /** Describes the violation in this run. Null for a run that doesn't show it. */
-  readonly sentenceFor: (run: Run) => string | null;
+  readonly sentenceFor: (run: SearchRun) => string | null;
   /** Whether what the group's nodes have reported so far shows the violation. */
   readonly isShownBy: (group: Group<AnyLabTypes>) => boolean;
 }
 
 /** The name of the variant that changes no setting. */
-export const USUAL_VARIANT = 'As it is';
+export const DEFAULT_VARIANT = 'As it is';
 
-/** The usual size of a simulated class: enough for a majority, and few enough to be quick. */
-const NODES = 6;
-/** For every this many messages in a class, one node fewer plays, but never fewer than a majority needs. */
-const MESSAGES_PER_NODE_LESS = 1_000;
+/** The default number of nodes: enough for a majority and a minority, and few enough to be quick. */
+const DEFAULT_NODES = 6;
+/**
+ * Runs of talkative protocols are slow, so they get one node fewer for every this many messages, down to `MIN_NODES`.
+ */
+const MESSAGES_PER_DROPPED_NODE = 1_000;
 const MIN_NODES = 3;
 
-/** No faults except the lab's own. */
-const CALM = { notesLost: 0, isBrief: true };
+/** No faults except the lab's own. `isBrief` takes short cuts that make a run quicker. */
+const CALM = { reportLossShare: 0, isBrief: true };
 
 /** In every second run, this share of datagrams gets lost, in addition to the lab's own faults. */
-const LOSS = 0.05;
+const EXTRA_LOSS = 0.05;
 
-/** How many seeds are tried for each smaller class, and with the lab's own protocol. */
-const MAX_TRIES = 12;
+/** How many seeds are tried for each smaller number of nodes, and with the built-in protocol. */
+const SEEDS_TO_TRY = 12;
 /** How many seeds are enough to see something that happens in every run. */
-const FEW_TRIES = 3;
+const FEW_SEEDS = 3;
 /** How many of a counterexample's lost messages are delivered after all, one by one, to see whether they matter. */
 const MAX_UNDONE_LOSSES = 40;
 
+/** Stands in for a property's name if a round never ended. */
 const STUCK = 'stuck';
 
 /** Means vary by chance, so they may exceed their limits by this much. */
-const TOLERANCE = 0.02;
+const LIMIT_TOLERANCE = 0.02;
 
-export class Search {
+export class CounterexampleSearch {
   private readonly lab: AnyLab;
   private readonly original: AnyLab;
   private readonly beforeRun: () => void;
   private readonly nodes: number;
   private readonly variants: readonly string[];
-  private readonly runs: Run[] = [];
+  private readonly runs: SearchRun[] = [];
   private aimedPlan: AimedRuns | null = null;
   /** Calm runs with the lab's own protocol, by variant. */
-  private readonly originalRuns = new Map<string, Run[]>();
+  private readonly originalRuns = new Map<string, SearchRun[]>();
 
-  /** @param original the lab with its own protocol */
+  /**
+   * @param lab the lab with the student's protocol
+   * @param original the lab with its built-in protocol
+   */
   constructor(lab: AnyLab, original: AnyLab, beforeRun: () => void = () => {}) {
     this.beforeRun = beforeRun;
     this.lab = lab;
     this.original = original;
-    this.variants = [USUAL_VARIANT, ...Object.keys(lab.variants)];
-    const { sent } = this.playCalm(original, USUAL_VARIANT, Math.max(NODES, this.nodesForAllGroups(USUAL_VARIANT)));
-    this.nodes = Math.max(NODES - Math.floor(sent / MESSAGES_PER_NODE_LESS), MIN_NODES);
+    this.variants = [DEFAULT_VARIANT, ...Object.keys(lab.variants)];
+    const { totalMessageCount } = this.playCalm(
+      original,
+      DEFAULT_VARIANT,
+      Math.max(DEFAULT_NODES, this.nodesForAllGroups(DEFAULT_VARIANT)),
+    );
+    this.nodes = Math.max(DEFAULT_NODES - Math.floor(totalMessageCount / MESSAGES_PER_DROPPED_NODE), MIN_NODES);
   }
 
-  /** Rotates through the variants. Throws what the protocol throws. */
-  playRandom(number: number): void {
-    const variant = this.variants[number % this.variants.length]!;
-    const seed = Math.floor(number / this.variants.length);
+  /**
+   * Plays the random run with this number. Runs rotate through the variants. Every second seed loses datagrams, and
+   * every pair of seeds has the next surprise, such as a student who leaves. Throws what the protocol throws.
+   */
+  playRandom(runNumber: number): void {
+    const variant = this.variants[runNumber % this.variants.length]!;
+    const seed = Math.floor(runNumber / this.variants.length);
     const surprise = SURPRISES[Math.floor(seed / 2) % SURPRISES.length]!;
-    const faults = this.failsOnPurpose(variant) ? {} : { ...surprise, loss: seed % 2 === 0 ? 0 : LOSS };
-    this.runs.push(this.run(variant, seed, { ...CALM, nodes: this.nodesIn(variant), ...faults }));
+    const faults = this.failsOnPurpose(variant) ? {} : { ...surprise, loss: seed % 2 === 0 ? 0 : EXTRA_LOSS };
+    this.runs.push(this.playRun(variant, seed, { ...CALM, nodes: this.nodeCountFor(variant), ...faults }));
   }
 
-  /** Always the same list, so several searches can share the work. */
+  /** The plan of aimed runs. It's always the same, so several searches can share the work. */
   get aimed(): AimedRuns {
     return (this.aimedPlan ??= aimedRuns(this.calmRuns()));
   }
 
-  /** @param number of a run in `aimed` */
-  playAimed(number: number): void {
-    this.runs.push(this.withoutUsualViolations(this.runAimed(this.aimed.runs[number]!)));
+  /** Plays the run that has this index in `aimed`. */
+  playAimed(index: number): void {
+    this.runs.push(this.withoutOriginalViolations(this.runAimed(this.aimed.runs[index]!)));
   }
 
-  /** Says what goes wrong, even if the lab's own protocol does no better. */
+  /** Plays an aimed run, and describes its violations, even those that the built-in protocol has too. */
   brokenBy(aimed: AimedRun): string[] {
     return [...this.runAimed(aimed).violations.values()];
   }
 
-  /** Runs without faults, to aim at: the smallest classes of each variant that doesn't fail on purpose. */
+  /**
+   * The runs that aimed runs start from: those with the fewest nodes, for each variant that doesn't fail on purpose.
+   */
   calmRuns(): CalmRun[] {
     return this.variants.flatMap((variant) => {
       if (this.failsOnPurpose(variant)) return [];
-      // In the smallest class, one fault can do what needs several in a larger one.
+      // With the fewest nodes, one fault can do what needs several faults with more.
       const sizes = new Set([this.nodesForMajority(variant), this.fewestNodes(variant)]);
       return [...sizes].map((nodes) => {
-        const { messages, questions, sent } = this.playCalm(this.lab, variant, nodes);
+        const { messages, questions, totalMessageCount } = this.playCalm(this.lab, variant, nodes);
         const [faults, choices] = [fairFaults(this.lab, messages), fairChoices(this.lab, questions)];
-        return { variant, nodes, messages, sent, faults, choices };
+        return { variant, nodes, messages, totalMessageCount, faults, choices };
       });
     });
   }
@@ -188,26 +211,26 @@ export class Search {
     return this.variants.flatMap((variant) => {
       const settings = this.settingsOf(variant);
       // Theory only covers the lab's own faults.
-      const calm = this.runsOf(variant).filter(({ conditions }) => isCalm(conditions));
-      const groups = calm.flatMap((run) => run.groups);
+      const calmRuns = this.runsOf(variant).filter(({ conditions }) => isCalm(conditions));
+      const groups = calmRuns.flatMap((run) => run.groups);
       return Object.entries(this.lab.measures).flatMap(([name, measure]) => {
-        const found = measuredForTheory(measure, settings, groups);
-        if (found === null) return [];
+        const measured = measuredForTheory(measure, settings, groups);
+        if (measured === null) return [];
         const { minMean = null, maxMean = null } = measure.limits?.(settings) ?? {};
-        const isLow = minMean !== null && found.value < minMean - TOLERANCE;
-        const isHigh = maxMean !== null && found.value > maxMean + TOLERANCE;
+        const isLow = minMean !== null && measured.value < minMean - LIMIT_TOLERANCE;
+        const isHigh = maxMean !== null && measured.value > maxMean + LIMIT_TOLERANCE;
         return {
           variant,
           name,
           label: measure.label,
           isShare: 'share' in measure,
-          value: found.value,
-          theory: found.theory,
+          value: measured.value,
+          theory: measured.theory,
           minMean,
           maxMean,
           isBeyondLimits: isLow || isHigh,
-          isWorseThanTheory: isOff(measure, found) && isWorse(measure, settings, found),
-          runs: calm.length,
+          isWorseThanTheory: differsFromTheory(measure, measured) && isWorse(measure, settings, measured),
+          runs: calmRuns.length,
         };
       });
     });
@@ -217,40 +240,47 @@ export class Search {
     return this.variants.flatMap((variant) => {
       const runs = this.runsOf(variant);
       if (runs.length === 0) return [];
-      return this.requiredIn(variant).map(({ name, kind, holds }) => {
-        const isWitness = (run: Run) => (kind === 'sometimes' ? run.groups.some(holds) : run.violations.has(name));
-        return { variant, name, kind, witnesses: runs.filter(isWitness).length, runs: runs.length };
+      return this.requiredProperties(variant).map(({ name, kind, holds }) => {
+        const isWitness = (run: SearchRun) =>
+          kind === 'sometimes' ? run.groups.some(holds) : run.violations.has(name);
+        return { variant, name, kind, witnessCount: runs.filter(isWitness).length, runs: runs.length };
       });
     });
   }
 
   /**
-   * Null if nothing is wrong.
+   * The smallest run that shows the worst violation so far. Null if nothing is wrong.
    *
-   * @param lineNow the line of the protocol that is running at this moment
+   * @param lineNow returns the line of the student's code that is running when it's called
    */
   shortest(lineNow: () => string | null): Counterexample | null {
     const violation = this.worstViolation();
     if (violation === null) return null;
     const { variant } = violation;
-    const showsIt = (run: Run) => violation.sentenceFor(run) !== null;
-    const found = this.runsOf(variant).filter(showsIt);
-    const fewest = this.lab.groups?.(this.settingsOf(variant))[0] ?? this.fewestNodes(variant);
-    for (let nodes = fewest; nodes <= this.nodesIn(variant); nodes++) {
-      const smaller = Array.from({ length: MAX_TRIES }, (_, seed) => this.run(variant, seed, { ...CALM, nodes }));
-      found.push(...smaller.filter(showsIt));
-      if (smaller.some(showsIt)) break;
+    const showsViolation = (run: SearchRun) => violation.sentenceFor(run) !== null;
+    const failingRuns = this.runsOf(variant).filter(showsViolation);
+    const minNodes = this.lab.groups?.(this.settingsOf(variant))[0] ?? this.fewestNodes(variant);
+    for (let nodes = minNodes; nodes <= this.nodeCountFor(variant); nodes++) {
+      const smaller = Array.from({ length: SEEDS_TO_TRY }, (_, seed) =>
+        this.playRun(variant, seed, { ...CALM, nodes }),
+      );
+      failingRuns.push(...smaller.filter(showsViolation));
+      if (smaller.some(showsViolation)) break;
     }
-    if (found.length === 0) return null;
-    const smallest = found.reduce((a, b) => (sizeOf(b) < sizeOf(a) ? b : a));
-    return this.explain(this.withFewerLosses(this.withFewerActions(smallest, showsIt), showsIt), violation, lineNow);
+    if (failingRuns.length === 0) return null;
+    const smallest = failingRuns.reduce((a, b) => (sizeRank(b) < sizeRank(a) ? b : a));
+    return this.explain(
+      this.withFewerLosses(this.withFewerActions(smallest, showsViolation), showsViolation),
+      violation,
+      lineNow,
+    );
   }
 
   /** A run that never ends is worst, then one that breaks a property, then one that differs from theory. */
-  private worstViolation(): (Violation & { readonly isUsual: boolean }) | null {
+  private worstViolation(): (ProtocolFlaw & { readonly builtInFailsToo: boolean }) | null {
     const broken = this.variants
       .flatMap((variant) =>
-        [STUCK, ...this.requiredIn(variant).map(({ name }) => name)].map((name) => {
+        [STUCK, ...this.requiredProperties(variant).map(({ name }) => name)].map((name) => {
           const count = this.runsOf(variant).filter(({ violations }) => violations.has(name)).length;
           return { variant, name, count };
         }),
@@ -258,22 +288,22 @@ export class Search {
       .filter(({ count }) => count > 0)
       .sort((a, b) => Number(b.name === STUCK) - Number(a.name === STUCK) || b.count - a.count)
       .map(({ variant, name }) => this.violationOf(variant, name));
-    // Some labs exist to show how their protocol fails. What only this protocol gets wrong matters more.
-    const own = broken.find((violation) => !this.isUsual(violation)) ?? this.neverAchieved();
-    if (own) return { ...own, isUsual: false };
+    // Some labs exist to show how their protocol fails. What only the student's protocol gets wrong matters more.
+    const studentViolation = broken.find((violation) => !this.builtInFailsToo(violation)) ?? this.neverAchieved();
+    if (studentViolation) return { ...studentViolation, builtInFailsToo: false };
     const unexpected = this.measures
       .filter(({ isBeyondLimits, isWorseThanTheory }) => isBeyondLimits || isWorseThanTheory)
       .sort((a, b) => Number(b.isBeyondLimits) - Number(a.isBeyondLimits))
       .map((verdict) => {
         const violation = this.unexpectedMean(verdict);
-        return { ...violation, isUsual: !verdict.isWorseThanTheory && this.isUsual(violation) };
+        return { ...violation, builtInFailsToo: !verdict.isWorseThanTheory && this.builtInFailsToo(violation) };
       });
-    const worst = unexpected.find(({ isUsual }) => !isUsual) ?? unexpected[0];
-    return worst ?? (broken[0] ? { ...broken[0], isUsual: true } : null);
+    const worst = unexpected.find(({ builtInFailsToo }) => !builtInFailsToo) ?? unexpected[0];
+    return worst ?? (broken[0] ? { ...broken[0], builtInFailsToo: true } : null);
   }
 
-  private violationOf(variant: string, name: string): Violation {
-    const property = this.requiredIn(variant).find((each) => each.name === name);
+  private violationOf(variant: string, name: string): ProtocolFlaw {
+    const property = this.requiredProperties(variant).find((each) => each.name === name);
     return {
       variant,
       property: property?.name ?? null,
@@ -282,51 +312,60 @@ export class Search {
     };
   }
 
-  /** A protocol that does nothing is safe. So whatever the lab's own protocol achieves has to happen at all. */
-  private neverAchieved(): Violation | null {
+  /**
+   * A protocol that does nothing is safe. So it's a violation if something never happens that the built-in protocol
+   * achieves: a `sometimes` property holds, or a measure has a value.
+   */
+  private neverAchieved(): ProtocolFlaw | null {
     for (const variant of this.variants) {
       const settings = this.settingsOf(variant);
       const groups = this.runsOf(variant).flatMap((run) => run.groups);
       if (groups.length === 0) continue;
-      const properties = this.requiredIn(variant)
+      const properties = this.requiredProperties(variant)
         .filter(({ kind }) => kind === 'sometimes')
         .map(({ name, holds }) => ({
           property: name,
-          isAchieved: (some: Run['groups']) => some.some(holds),
-          says: `‘${name}’ never came true. With the lab’s own protocol, it does.`,
+          isAchieved: (someGroups: SearchRun['groups']) => someGroups.some(holds),
+          description: `‘${name}’ never came true. With the lab’s own protocol, it does.`,
         }));
       const measures = Object.values(this.lab.measures)
-        .filter(({ theory }) => (theory?.(settings, this.nodesIn(variant)) ?? null) !== null)
+        .filter(({ theory }) => (theory?.(settings, this.nodeCountFor(variant)) ?? null) !== null)
         .map((measure) => ({
           property: null,
-          isAchieved: (some: Run['groups']) => measuredForTheory(measure, settings, some) !== null,
-          says: `${measure.label}: there are none. With the lab’s own protocol, there are.`,
+          isAchieved: (someGroups: SearchRun['groups']) => measuredForTheory(measure, settings, someGroups) !== null,
+          description: `${measure.label}: there are none. With the lab’s own protocol, there are.`,
         }));
-      const ofOriginal = this.calmRunsOfOriginal(variant, FEW_TRIES).flatMap((run) => run.groups);
+      const originalGroups = this.calmRunsOfOriginal(variant, FEW_SEEDS).flatMap((run) => run.groups);
       const missed = [...properties, ...measures].find(
-        ({ isAchieved }) => !isAchieved(groups) && isAchieved(ofOriginal),
+        ({ isAchieved }) => !isAchieved(groups) && isAchieved(originalGroups),
       );
       if (missed === undefined) continue;
-      const { property, says } = missed;
-      return { variant, property, sentenceFor: (run) => (run.groups.length > 0 ? says : null), isShownBy: () => false };
+      const { property, description } = missed;
+      return {
+        variant,
+        property,
+        sentenceFor: (run) => (run.groups.length > 0 ? description : null),
+        isShownBy: () => false,
+      };
     }
     return null;
   }
 
   /** A run shows this violation if one of its values is on the wrong side of the expected mean. */
-  private unexpectedMean(verdict: MeasureVerdict): Violation {
+  private unexpectedMean(verdict: MeasureVerdict): ProtocolFlaw {
     const { variant, name, label, isShare, isBeyondLimits, minMean, maxMean, theory, value: mean } = verdict;
-    const text = (value: number) => (isShare ? `${Math.round(100 * value)}%` : `${Number(value.toFixed(1))}`);
+    const formatValue = (value: number) => (isShare ? `${Math.round(100 * value)}%` : `${Number(value.toFixed(1))}`);
     const isLow = minMean !== null && mean < minMean;
     const limit = isBeyondLimits ? (isLow ? minMean : maxMean!) : null;
-    const sentenceFor = (groups: Run['groups']) => {
-      const found = measuredForTheory(this.lab.measures[name]!, this.settingsOf(variant), groups);
-      const expected = limit ?? found?.theory ?? theory!;
-      const wrong = found?.values.find((value) => (value - expected) * (mean - (limit ?? theory!)) > 0);
-      if (wrong === undefined) return null;
+    const sentenceFor = (groups: SearchRun['groups']) => {
+      const measured = measuredForTheory(this.lab.measures[name]!, this.settingsOf(variant), groups);
+      const expected = limit ?? measured?.theory ?? theory!;
+      // The product is positive if this value is off in the same direction as the mean.
+      const wrongValue = measured?.values.find((value) => (value - expected) * (mean - (limit ?? theory!)) > 0);
+      if (wrongValue === undefined) return null;
       return limit === null
-        ? `${label}: ${text(wrong)}. The lab’s own protocol has ${text(expected)} on average.`
-        : `${label}: ${text(wrong)}. It should be at ${isLow ? 'least' : 'most'} ${text(limit)} on average.`;
+        ? `${label}: ${formatValue(wrongValue)}. The lab’s own protocol has ${formatValue(expected)} on average.`
+        : `${label}: ${formatValue(wrongValue)}. It should be at ${isLow ? 'least' : 'most'} ${formatValue(limit)} on average.`;
     };
     return {
       variant,
@@ -336,165 +375,183 @@ export class Search {
     };
   }
 
-  private isUsual({ variant, sentenceFor }: Violation): boolean {
-    return this.calmRunsOfOriginal(variant, MAX_TRIES).some((run) => sentenceFor(run) !== null);
+  private builtInFailsToo({ variant, sentenceFor }: ProtocolFlaw): boolean {
+    return this.calmRunsOfOriginal(variant, SEEDS_TO_TRY).some((run) => sentenceFor(run) !== null);
   }
 
   /**
-   * Some variants exist to show how a protocol fails. There, one more fault says nothing: if a coordinator has lost its
-   * disk, and the only node that knew the outcome leaves, no protocol can help.
+   * Whether the built-in protocol fails in this variant without added faults. Such variants get no more faults, which
+   * would prove nothing: if a coordinator has lost its disk, and the only node that knew the outcome leaves, no
+   * protocol can help.
    */
   private failsOnPurpose(variant: string): boolean {
-    return this.calmRunsOfOriginal(variant, FEW_TRIES).some(({ violations }) => violations.size > 0);
+    return this.calmRunsOfOriginal(variant, FEW_SEEDS).some(({ violations }) => violations.size > 0);
   }
 
-  /** At least `count` runs of the lab's own protocol, without added faults. */
-  private calmRunsOfOriginal(variant: string, count: number): readonly Run[] {
-    const conditions = { ...CALM, nodes: this.nodesIn(variant) };
+  /** At least `count` runs of the built-in protocol, without added faults. */
+  private calmRunsOfOriginal(variant: string, count: number): readonly SearchRun[] {
+    const conditions = { ...CALM, nodes: this.nodeCountFor(variant) };
     const runs = this.originalRuns.get(variant) ?? [];
     this.originalRuns.set(variant, runs);
-    for (let seed = runs.length; seed < count; seed++) runs.push(this.run(variant, seed, conditions, this.original));
+    for (let seed = runs.length; seed < count; seed++)
+      runs.push(this.playRun(variant, seed, conditions, this.original));
     return runs;
   }
 
-  /** Aimed actions only count against a protocol if the lab's own survives the very same. */
-  private withoutUsualViolations(run: Run): Run {
+  /** Removes the violations that the built-in protocol also has with the same actions. */
+  private withoutOriginalViolations(run: SearchRun): SearchRun {
     if (run.violations.size === 0) return run;
-    const usual = this.run(run.variant, run.seed, run.conditions, this.original).violations;
-    return { ...run, violations: new Map([...run.violations].filter(([name]) => !usual.has(name))) };
+    const originalViolations = this.playRun(run.variant, run.seed, run.conditions, this.original).violations;
+    return { ...run, violations: new Map([...run.violations].filter(([name]) => !originalViolations.has(name))) };
   }
 
   /** Leaves out aimed actions, one by one, as long as the violation still shows. */
-  private withFewerActions(given: Run, showsIt: (run: Run) => boolean): Run {
-    let best = given;
-    for (const action of isAimed(given.conditions) ? (given.conditions.actions ?? []) : []) {
+  private withFewerActions(initialRun: SearchRun, showsViolation: (run: SearchRun) => boolean): SearchRun {
+    let best = initialRun;
+    for (const action of isAimed(initialRun.conditions) ? (initialRun.conditions.actions ?? []) : []) {
       const actions = (best.conditions.actions ?? []).filter((each) => each !== action);
-      const run = this.withoutUsualViolations(this.run(best.variant, best.seed, { ...best.conditions, actions }));
-      if (showsIt(run)) best = run;
+      const run = this.withoutOriginalViolations(
+        this.playRun(best.variant, best.seed, { ...best.conditions, actions }),
+      );
+      if (showsViolation(run)) best = run;
     }
     return best;
   }
 
   /** Lets lost messages arrive, one by one from the last, as long as the violation still shows. */
-  private withFewerLosses(given: Run, showsIt: (run: Run) => boolean): Run {
-    let best = given;
-    for (const message of given.lost.toReversed().slice(0, MAX_UNDONE_LOSSES)) {
+  private withFewerLosses(initialRun: SearchRun, showsViolation: (run: SearchRun) => boolean): SearchRun {
+    let best = initialRun;
+    for (const message of initialRun.lostMessages.toReversed().slice(0, MAX_UNDONE_LOSSES)) {
       const actions = [...(best.conditions.actions ?? []), { message, do: 'deliver' as const }];
-      const run = this.run(best.variant, best.seed, { ...best.conditions, actions });
-      if (showsIt(run) && run.lost.length < best.lost.length) best = run;
+      const run = this.playRun(best.variant, best.seed, { ...best.conditions, actions });
+      if (showsViolation(run) && run.lostMessages.length < best.lostMessages.length) best = run;
     }
     return best;
   }
 
   /** Plays the run once more, and this time keeps its story and the lines that ran. */
   private explain(
-    run: Run,
-    violation: Violation & { readonly isUsual: boolean },
+    run: SearchRun,
+    violation: ProtocolFlaw & { readonly builtInFailsToo: boolean },
     lineNow: () => string | null,
   ): Counterexample {
-    const says = violation.sentenceFor(run)!;
+    const description = violation.sentenceFor(run)!;
     const { lab } = this;
     const { variant, seed, conditions } = run;
     const linesRun: { node: NodeId; at: Milliseconds; line: string }[] = [];
-    const watch = ({ node, at }: TraceEvent) => {
+    const onEvent = ({ node, at }: TraceEvent) => {
       const line = lineNow();
       if (line !== null) linesRun.push({ node, at, line });
     };
     const moments: Story<AnyLabTypes>['moments'][number][] = [];
-    const explaining: AnyLab = {
+    const labWithStory: AnyLab = {
       ...lab,
-      // The story is about this class, even in a lab that usually shows one of those that its nodes simulate.
+      // In a lab whose nodes run simulations themselves, the story is usually about one of those. Here it must be about
+      // this run.
       ...(lab.uses?.simulator && {
         uses: { ...lab.uses, simulator: { ...lab.uses.simulator, runToShow: () => null } },
       }),
       story: (group, past, settings) => {
-        // The lab can only explain its own protocol's failures.
-        const own = violation.isUsual ? lab.story(group, past, settings) : '';
+        // The lab's story can only explain the built-in protocol's failures. A text means that there is no story.
+        const labStory = violation.builtInFailsToo ? lab.story(group, past, settings) : '';
         const isShownBy = (soFar: Group<AnyLabTypes>) => unlessItThrows(() => violation.isShownBy(soFar)) ?? false;
-        const story = typeof own === 'string' ? plainStory(group, past, isShownBy, says) : own;
+        const story = typeof labStory === 'string' ? plainStory(group, past, isShownBy, description) : labStory;
         moments.push(...story.moments);
         return story;
       },
     };
     const settings = this.settingsOf(variant);
-    const played = this.playRound(explaining, settings, seed, { ...conditions, tellsStory: true, watch });
+    const played = this.playRound(labWithStory, settings, seed, { ...conditions, withStory: true, onEvent });
     const story = typeof played.story === 'string' ? null : played.story;
     const lines = (story?.moments ?? []).map((drawn) => {
       const [id, at = 0] = moments.findLast(([, , text]) => text === drawn.says) ?? [];
       const ofNode = linesRun.filter(({ node }) => node === id);
-      // The first line in a step matters most.
-      const inThatStep = ofNode.find((each) => Math.abs(each.at - at) < SAME_STEP_MS);
-      return (inThatStep ?? ofNode.findLast((each) => each.at <= at + CLOCK_ERROR_MS) ?? ofNode[0])?.line ?? null;
+      // Prefer the first line that the node ran while handling that message or timer, then the last line before the
+      // moment.
+      const inSameHandler = ofNode.find((each) => Math.abs(each.at - at) < SAME_HANDLER_MS);
+      return (inSameHandler ?? ofNode.findLast((each) => each.at <= at + CLOCK_ERROR_MS) ?? ofNode[0])?.line ?? null;
     });
-    const { nodes, loss = 0, hasPlayedBefore = false, isUneven = false, playsOn = false, actions = [] } = conditions;
-    const sentences = actions.filter(isHarmful).flatMap((action) => describe(action, lab, played) ?? []);
+    const {
+      nodes,
+      loss = 0,
+      hasPlayedBefore = false,
+      hasUnevenLinks = false,
+      playsOn = false,
+      actions = [],
+    } = conditions;
+    const sentences = actions.filter(isFaultOrChoice).flatMap((action) => describeAction(action, lab, played) ?? []);
     return {
       variant,
       property: violation.property,
-      says,
-      isUsual: violation.isUsual,
+      description,
+      builtInFailsToo: violation.builtInFailsToo,
       nodes,
-      messages: run.messages,
-      lost: run.lost.length,
+      messageCount: run.messageCount,
+      lostCount: run.lostMessages.length,
       actions: hasPlayedBefore ? ['The class had begun another round just before.', ...sentences] : sentences,
       story,
       lines,
-      played: {
+      round: {
         settings,
         nodes,
         seed,
-        changes: actions.filter(isAtMessage),
-        actions: actions.filter((action) => !isAtMessage(action)),
+        changes: actions.filter(isMessageAction),
+        actions: actions.filter((action) => !isMessageAction(action)),
         loss,
         hasPlayedBefore,
-        isUneven,
+        hasUnevenLinks,
         playsOn,
       },
     };
   }
 
-  private runAimed({ variant, nodes, actions, isUneven, seed }: AimedRun): Run {
-    // People go on pressing buttons when the script is over.
-    return this.run(variant, seed, { ...CALM, nodes, actions, isUneven, playsOn: actions.some(isChoice) });
+  private runAimed({ variant, nodes, actions, hasUnevenLinks, seed }: AimedRun): SearchRun {
+    // Students go on pressing buttons when the lab's script is over, so a run with choices plays on for a while.
+    return this.playRun(variant, seed, { ...CALM, nodes, actions, hasUnevenLinks, playsOn: actions.some(isChoice) });
   }
 
-  private run(variant: string, seed: number, conditions: Conditions, lab = this.lab): Run {
+  private playRun(variant: string, seed: number, conditions: RoundConditions, lab = this.lab): SearchRun {
     const settings = this.settingsOf(variant);
-    const { groups, stuckAt, messages } = this.playRound(lab, settings, seed, conditions);
+    const { groups, stuckStep, messages } = this.playRound(lab, settings, seed, conditions);
     const violations = new Map<string, string>();
-    if (stuckAt !== null) violations.set(STUCK, `It waits for ever at ‘${stuckAt}’.`);
+    if (stuckStep !== null) violations.set(STUCK, `It waits for ever at ‘${stuckStep}’.`);
     else
       for (const { name, kind, isRequired } of brokenProperties(this.lab, settings, groups))
+        // Aimed faults may prevent progress, so aimed runs only count against safety properties.
         if (isRequired && (kind === 'always' || !isAimed(conditions))) violations.set(name, `It breaks ‘${name}’.`);
     return {
       variant,
       seed,
       conditions,
-      messages: messages.length,
-      lost: messages.flatMap(({ number, lost }) => (lost === 'by chance' ? number : [])),
-      groups: stuckAt === null ? groups : [],
+      messageCount: messages.length,
+      lostMessages: messages.flatMap(({ number, lost }) => (lost === 'by chance' ? number : [])),
+      groups: stuckStep === null ? groups : [],
       violations,
     };
   }
 
-  /** `sent` also counts the messages of the services below the lab. */
-  private playCalm(lab: AnyLab, variant: string, nodes: number): PlayedRound & { readonly sent: number } {
-    let sent = 0;
-    const watch = ({ type }: TraceEvent) => void (sent += type === 'send' ? 1 : 0);
-    const played = this.playRound(lab, this.settingsOf(variant), 0, { ...CALM, nodes, watch });
-    return { ...played, sent };
+  /** `totalMessageCount` includes the messages of the services that the lab uses, such as Raft. */
+  private playCalm(
+    lab: AnyLab,
+    variant: string,
+    nodes: number,
+  ): SimulatedRoundResult & { readonly totalMessageCount: number } {
+    let totalMessageCount = 0;
+    const onEvent = ({ type }: TraceEvent) => void (totalMessageCount += type === 'send' ? 1 : 0);
+    const played = this.playRound(lab, this.settingsOf(variant), 0, { ...CALM, nodes, onEvent });
+    return { ...played, totalMessageCount };
   }
 
-  private playRound(lab: AnyLab, settings: object, seed: number, conditions: Conditions): PlayedRound {
+  private playRound(lab: AnyLab, settings: object, seed: number, conditions: RoundConditions): SimulatedRoundResult {
     this.beforeRun();
     return playRound(lab, settings, seed, conditions);
   }
 
-  private runsOf(variant: string): readonly Run[] {
+  private runsOf(variant: string): readonly SearchRun[] {
     return this.runs.filter((run) => run.variant === variant);
   }
 
-  private requiredIn(variant: string): readonly Property<AnyLabTypes>[] {
+  private requiredProperties(variant: string): readonly Property<AnyLabTypes>[] {
     return propertiesOf(this.lab, this.settingsOf(variant)).filter(({ isRequired }) => isRequired);
   }
 
@@ -503,26 +560,29 @@ export class Search {
   }
 
   private fewestNodes(variant: string): number {
-    return this.lab.groups ? this.nodesForAllGroups(variant) : smallestGroup(this.lab);
+    return this.lab.groups ? this.nodesForAllGroups(variant) : minGroupSize(this.lab);
   }
 
-  /** The special roles, and enough others to have a majority and a minority. */
+  /** Enough nodes for the special roles, such as a coordinator, and for a majority and a minority among the others. */
   private nodesForMajority(variant: string): number {
     const enough = (this.lab.reservedRoles ?? 1) + MIN_NODES;
     return this.lab.groups ? this.nodesForAllGroups(variant) : Math.min(enough, this.nodes);
   }
 
-  /** So many nodes fill one group of each size. */
+  /** How many nodes fill one group of each size that the lab asks for. 0 if all nodes play in one group. */
   private nodesForAllGroups(variant: string): number {
     return (this.lab.groups?.(this.settingsOf(variant)) ?? []).reduce((a, b) => a + b, 0);
   }
 
-  private nodesIn(variant: string): number {
+  private nodeCountFor(variant: string): number {
     return Math.max(this.nodes, this.nodesForAllGroups(variant));
   }
 }
 
-/** A protocol may beat the lab's own. If the measure has limits, only they say which direction is worse. */
+/**
+ * Whether a difference from theory counts against the protocol, which may also beat the built-in one. If the measure
+ * has limits, they say which direction is worse. Without limits, both are.
+ */
 function isWorse({ limits }: Measure<AnyLabTypes>, settings: object, { value, theory }: Measured): boolean {
   if (limits === undefined) return true;
   const { mayBeLower, minMean } = limits(settings);
@@ -531,10 +591,14 @@ function isWorse({ limits }: Measure<AnyLabTypes>, settings: object, { value, th
 }
 
 /** An action as a sentence. Null for an action at a message that was never sent. */
-function describe(action: Action, lab: AnyLab, { messages, players, nameOf }: PlayedRound): string | null {
-  if (isAtMessage(action)) {
+function describeAction(
+  action: Action,
+  lab: AnyLab,
+  { messages, players, nameOf }: SimulatedRoundResult,
+): string | null {
+  if (isMessageAction(action)) {
     const message = messages[action.message];
-    return message ? sentenceOf(action, message, nameOf) : null;
+    return message ? describeFault(action, message, nameOf) : null;
   }
   if (isChoice(action)) {
     const label = lab.choices?.[action.question]?.label(action.choice, nameOf);
@@ -546,29 +610,41 @@ function describe(action: Action, lab: AnyLab, { messages, players, nameOf }: Pl
   return action.do === 'leave' ? 'Somebody left.' : 'Somebody reloaded the page.';
 }
 
-/** Times of two nodes agree to a few milliseconds, and times of one node exactly. */
+/**
+ * A story's times and a node's own may differ by `CLOCK_ERROR_MS`. Events within `SAME_HANDLER_MS` of each other come
+ * from handling the same message or timer.
+ */
 const CLOCK_ERROR_MS: Milliseconds = 5;
-const SAME_STEP_MS: Milliseconds = 0.1;
+const SAME_HANDLER_MS: Milliseconds = 0.1;
 
 /**
  * Whether an action is a fault or a choice. `deliver` is neither: the search only uses it to find out which losses
  * matter.
  */
-const isHarmful = (action: Action) => action.do !== 'deliver';
+const isFaultOrChoice = (action: Action) => action.do !== 'deliver';
 
-const isAimed = ({ actions = [], isUneven = false, playsOn = false }: Conditions) =>
-  isUneven || playsOn || actions.some((action) => isHarmful(action) && !isAbsence(action));
+const isAimed = ({ actions = [], hasUnevenLinks = false, playsOn = false }: RoundConditions) =>
+  hasUnevenLinks || playsOn || actions.some((action) => isFaultOrChoice(action) && !isAbsence(action));
 
-const isCalm = (conditions: Conditions) =>
-  !conditions.loss && !conditions.hasPlayedBefore && !conditions.actions?.some(isHarmful) && !isAimed(conditions);
+const isCalm = (conditions: RoundConditions) =>
+  !conditions.loss && !conditions.hasPlayedBefore && !conditions.actions?.some(isFaultOrChoice) && !isAimed(conditions);
 
-/** Fewer nodes first, then fewer actions, then fewer losses, then fewer messages. */
-const sizeOf = ({ conditions: { nodes, hasPlayedBefore = false, actions = [] }, lost, messages }: Run) =>
-  1e8 * nodes + 1e7 * (Number(hasPlayedBefore) + actions.filter(isHarmful).length) + 1e4 * lost.length + messages;
+/**
+ * Ranks runs by size. The weights make the order lexicographic: nodes first, then actions, then losses, then messages.
+ */
+const sizeRank = ({
+  conditions: { nodes, hasPlayedBefore = false, actions = [] },
+  lostMessages,
+  messageCount,
+}: SearchRun) =>
+  1e8 * nodes +
+  1e7 * (Number(hasPlayedBefore) + actions.filter(isFaultOrChoice).length) +
+  1e4 * lostMessages.length +
+  messageCount;
 
-function unlessItThrows<Value>(act: () => Value): Value | null {
+function unlessItThrows<Value>(compute: () => Value): Value | null {
   try {
-    return act();
+    return compute();
   } catch {
     return null;
   }

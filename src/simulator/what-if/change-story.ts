@@ -1,91 +1,102 @@
 import type { AnyLab, AnyLabTypes, Group, Message, Past, Story } from '../../lesson/lab-kit/lab.ts';
-import { MAX_ARROWS, MAX_ROWS } from '../../room/lesson/story.ts';
+import { MAX_ARROWS, MAX_ROWS } from '../../room/activity/timeline.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { MessageAction } from '../../lesson/lab-kit/action.ts';
 
-/** The text that a student's page shows about their node, from a time on. */
-export interface Reading {
+/**
+ * ‘What if?’ replays a round of a lab with a fault at one message, and explains the result with a story: a time diagram
+ * with a row for each node, and a few captioned moments. This file builds a generic story for a change that the lab's
+ * own story doesn't show.
+ */
+
+/** The text that a student's page shows about their node `id`, from the time `at` on. */
+export interface PageText {
   readonly id: NodeId;
   readonly at: Milliseconds;
-  readonly says: string;
+  readonly text: string;
 }
 
-/** Everything that the students' pages show during a round. Each student's personal result comes last. */
-export function readingsOf(
+/** Every text that the pages of a group's students show during a round. The students' personal results come last. */
+export function pageTextsOf(
   lab: AnyLab,
   settings: object,
   group: Group<AnyLabTypes>,
   { reports, nameOf }: Past<AnyLabTypes>,
-): readonly Reading[] {
-  const during = reports.flatMap(({ id, at, reported }) => {
-    const seen = group.find((one) => one.id === id);
-    return seen ? { id, at, says: lab.role({ ...seen, reported }, settings, nameOf).text } : [];
+): readonly PageText[] {
+  const duringRound = reports.flatMap(({ id, at, reported }) => {
+    const player = group.find((each) => each.id === id);
+    return player ? { id, at, text: lab.role({ ...player, reported }, settings, nameOf).text } : [];
   });
-  const results = group.flatMap((seen) => {
-    const says = lab.personalResult?.(seen, group);
-    const at = reports.findLast(({ id }) => id === seen.id)?.at;
-    return says && at !== undefined ? { id: seen.id, at, says } : [];
+  const results = group.flatMap((player) => {
+    const text = lab.personalResult?.(player, group);
+    const at = reports.findLast(({ id }) => id === player.id)?.at;
+    return text && at !== undefined ? { id: player.id, at, text } : [];
   });
-  return [...during, ...results];
+  return [...duringRound, ...results];
 }
 
 /** The first fault by which this round differs from the one that it's compared with. */
-export interface Change {
+export interface MessageChange {
   readonly message: Message<AnyLabTypes>;
   readonly fault: MessageAction;
   /** The fault was in the other round, and isn't in this one. */
   readonly isUndone: boolean;
 }
 
-/** So much is drawn before the first message and after the last one. */
+/** The diagram begins this long before its first message or moment, and ends this long after its last. */
 const MARGIN_MS: Milliseconds = 100;
 
 /**
- * A round that its lab has no story for: all messages, and what students read now that nobody read before.
+ * A story that shows the changed message, and which texts on students' pages are new. Returns a sentence instead if
+ * there is nothing to draw.
  *
- * @param known what students read before. Null if there's nothing to compare it with
+ * @param baselineTexts the texts in the round that this one is compared with. Null if there is none
+ * @param shows puts a node's state into a word or two, for its row
  */
 export function changeStory(
   group: Group<AnyLabTypes>,
   { messages, nameOf }: Past<AnyLabTypes>,
-  readings: readonly Reading[],
-  change: Change | null,
-  known: readonly Reading[] | null,
+  pageTexts: readonly PageText[],
+  change: MessageChange | null,
+  baselineTexts: readonly PageText[] | null,
   shows: Story<AnyLabTypes>['shows'] = () => null,
 ): Story<AnyLabTypes> | string {
-  const [first] = messages;
-  if (first === undefined) return 'Nobody sent a message.';
-  const isNew = ({ id, says }: Reading) => !known?.some((one) => one.id === id && one.says === says);
-  const fresh = readings.filter(isNew);
-  const last = fresh.at(-1);
-  const other = known && fresh.find(({ id }) => id !== last?.id);
+  const [firstMessage] = messages;
+  if (firstMessage === undefined) return 'Nobody sent a message.';
+  const isNew = ({ id, text }: PageText) => !baselineTexts?.some((each) => each.id === id && each.text === text);
+  const newTexts = pageTexts.filter(isNew);
+  const lastNewText = newTexts.at(-1);
+  const otherNodesText = baselineTexts && newTexts.find(({ id }) => id !== lastNewText?.id);
   const moments: Story<AnyLabTypes>['moments'][number][] = [];
-  if (change) moments.push(momentOf(change, nameOf));
-  for (const one of [other, last])
-    if (one) moments.push([one.id, one.at, `${nameOf(one.id)} ${known ? 'now reads' : 'reads'}: ‘${one.says}’`]);
-  if (moments.length === 0) moments.push([first.from, first.sentAt, `${nameOf(first.from)} sent the first message.`]);
+  if (change) moments.push(changeMoment(change, nameOf));
+  for (const page of [otherNodesText, lastNewText])
+    if (page)
+      moments.push([page.id, page.at, `${nameOf(page.id)} ${baselineTexts ? 'now reads' : 'reads'}: ‘${page.text}’`]);
+  if (moments.length === 0)
+    moments.push([firstMessage.from, firstMessage.sentAt, `${nameOf(firstMessage.from)} sent the first message.`]);
 
-  const named = [...moments.map(([id]) => id), ...(change ? [change.message.from, change.message.to] : [])];
+  const requiredIds = [...moments.map(([id]) => id), ...(change ? [change.message.from, change.message.to] : [])];
   // When two rounds are compared, only the nodes that have to do with the change are drawn.
-  const who = known && change ? [...new Set(named)] : rowsOf(group, named, messages);
-  const between = messages.filter(({ from, to }) => who.includes(from) && who.includes(to));
-  const begin = change ? Math.max(0, between.indexOf(change.message) - MAX_ARROWS / 2) : 0;
-  const shown = between.length > MAX_ARROWS ? between.slice(begin, begin + MAX_ARROWS) : between;
+  const rowIds = baselineTexts && change ? [...new Set(requiredIds)] : chooseRows(group, requiredIds, messages);
+  const betweenRows = messages.filter(({ from, to }) => rowIds.includes(from) && rowIds.includes(to));
+  const firstIndex = change ? Math.max(0, betweenRows.indexOf(change.message) - MAX_ARROWS / 2) : 0;
+  const drawnMessages =
+    betweenRows.length > MAX_ARROWS ? betweenRows.slice(firstIndex, firstIndex + MAX_ARROWS) : betweenRows;
   return {
-    who: group.flatMap(({ id }) => (who.includes(id) ? id : [])),
-    messages: shown,
+    who: group.flatMap(({ id }) => (rowIds.includes(id) ? id : [])),
+    messages: drawnMessages,
     moments,
     shows,
-    span: spanAround(
-      shown,
+    span: timeRangeAround(
+      drawnMessages,
       moments.map(([, at]) => at),
     ),
   };
 }
 
-/** A little more than these messages, and these other times. */
-export function spanAround(messages: readonly Message<AnyLabTypes>[], others: readonly Milliseconds[]) {
-  const times = [...messages.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]), ...others];
+/** A time range that covers these messages and these other times, with a margin. */
+export function timeRangeAround(messages: readonly Message<AnyLabTypes>[], otherTimes: readonly Milliseconds[]) {
+  const times = [...messages.flatMap(({ sentAt, arrivesAt }) => [sentAt, arrivesAt ?? sentAt]), ...otherTimes];
   return { from: Math.min(...times) - MARGIN_MS, to: Math.max(...times) + MARGIN_MS };
 }
 
@@ -98,42 +109,45 @@ const WHAT_HAPPENED = {
   pause: 'was paused',
 };
 
-export function momentOf(
-  { message, fault, isUndone }: Change,
+/** The story's moment for a change: the node at which it's drawn, its time, and its caption. */
+export function changeMoment(
+  { message, fault, isUndone }: MessageChange,
   nameOf: (id: NodeId) => string,
 ): Story<AnyLabTypes>['moments'][number] {
   const { from, to, sentAt, arrivesAt } = message;
   if (isUndone) {
     const fate = arrivesAt === null ? 'was lost' : 'arrived';
-    return [from, sentAt, `${named(message, nameOf)} ${fate} this time.`];
+    return [from, sentAt, `${describeMessage(message, nameOf)} ${fate} this time.`];
   }
-  const isReceivers = 'node' in fault && fault.node === 'receiver';
-  return [isReceivers ? to : from, (isReceivers && arrivesAt) || sentAt, sentenceOf(fault, message, nameOf)];
+  const hitsReceiver = 'node' in fault && fault.node === 'receiver';
+  return [hitsReceiver ? to : from, (hitsReceiver && arrivesAt) || sentAt, describeFault(fault, message, nameOf)];
 }
 
-type Named = Pick<Message<AnyLabTypes>, 'from' | 'to' | 'type'>;
+type MessageHeader = Pick<Message<AnyLabTypes>, 'from' | 'to' | 'type'>;
 
-const named = ({ from, to, type }: Named, nameOf: (id: NodeId) => string) =>
+const describeMessage = ({ from, to, type }: MessageHeader, nameOf: (id: NodeId) => string) =>
   `${nameOf(from)}’s message ‘${type}’ to ${nameOf(to)}`;
 
-export function sentenceOf(fault: MessageAction, message: Named, nameOf: (id: NodeId) => string): string {
+/** A fault in words, such as ‘Ada was paused after sending ‘vote’.’ */
+export function describeFault(fault: MessageAction, message: MessageHeader, nameOf: (id: NodeId) => string): string {
   const happened = WHAT_HAPPENED[fault.do];
-  if (!('node' in fault)) return `${named(message, nameOf)} ${happened}.`;
-  const [id, did] = fault.node === 'sender' ? [message.from, 'sending'] : [message.to, 'receiving'];
-  return `${nameOf(id)} ${happened} after ${did} ‘${message.type}’.`;
+  if (!('node' in fault)) return `${describeMessage(message, nameOf)} ${happened}.`;
+  const [id, verb] = fault.node === 'sender' ? [message.from, 'sending'] : [message.to, 'receiving'];
+  return `${nameOf(id)} ${happened} after ${verb} ‘${message.type}’.`;
 }
 
-/** The rows of the picture: the `named` nodes, and others as long as there's room for all of their messages. */
-function rowsOf(
+/** The nodes that get a row: the required ones, and others as long as there's room for all of their messages. */
+function chooseRows(
   group: Group<AnyLabTypes>,
-  named: readonly NodeId[],
+  requiredIds: readonly NodeId[],
   messages: readonly Message<AnyLabTypes>[],
 ): readonly NodeId[] {
-  const who = [...new Set(named)];
+  const rowIds = [...new Set(requiredIds)];
   for (const { id } of group) {
-    const more = [...who, id];
-    const isFull = messages.filter(({ from, to }) => more.includes(from) && more.includes(to)).length > MAX_ARROWS;
-    if (!who.includes(id) && who.length < MAX_ROWS && (who.length < 2 || !isFull)) who.push(id);
+    const withThisNode = [...rowIds, id];
+    const isFull =
+      messages.filter(({ from, to }) => withThisNode.includes(from) && withThisNode.includes(to)).length > MAX_ARROWS;
+    if (!rowIds.includes(id) && rowIds.length < MAX_ROWS && (rowIds.length < 2 || !isFull)) rowIds.push(id);
   }
-  return who;
+  return rowIds;
 }

@@ -1,22 +1,28 @@
 import * as v from 'valibot';
-import { AT_A_NODE, type MessageAction } from '../../lesson/lab-kit/action.ts';
-import { ON_THE_WAY } from '../../node/network/fault.ts';
+import { NODE_FAULTS, type MessageAction } from '../../lesson/lab-kit/action.ts';
+import { MESSAGE_FAULTS } from '../../node/network/fault.ts';
 
-const message = v.pipe(v.number(), v.integer(), v.minValue(0));
+/**
+ * Validates the argument of `whatIf` in the browser's console, which replays a round with some messages changed. A
+ * change names a message by its number, and either does something to it on the way, or crashes or pauses its sender or
+ * receiver.
+ */
+
+const messageNumber = v.pipe(v.number(), v.integer(), v.minValue(0));
 const changesSchema = v.array(
   v.union([
-    v.strictObject({ message, do: v.picklist(ON_THE_WAY) }),
-    v.strictObject({ message, do: v.picklist(AT_A_NODE), node: v.picklist(['sender', 'receiver']) }),
+    v.strictObject({ message: messageNumber, do: v.picklist(MESSAGE_FAULTS) }),
+    v.strictObject({ message: messageNumber, do: v.picklist(NODE_FAULTS), node: v.picklist(['sender', 'receiver']) }),
   ]),
 );
 
-/** Reads the argument of the console's `whatIf`. Throws a `TypeError` that says how to write it. */
+/** Throws a `TypeError` that says how to write the changes. */
 export function checkedChanges(changes: unknown): readonly MessageAction[] {
   const checked = v.safeParse(changesSchema, changes);
   if (checked.success) return checked.output;
-  const inQuotes = (all: readonly string[]) => all.map((one) => `'${one}'`).join(', ');
+  const inQuotes = (names: readonly string[]) => names.map((name) => `'${name}'`).join(', ');
   throw new TypeError(
-    `Write whatIf([{ message: 3, do: 'lose' }]). It can do one of these: ${inQuotes(ON_THE_WAY)}; ` +
-      `or with node: 'sender' or 'receiver', one of these: ${inQuotes(AT_A_NODE)}.`,
+    `Write whatIf([{ message: 3, do: 'lose' }]). It can do one of these: ${inQuotes(MESSAGE_FAULTS)}; ` +
+      `or with node: 'sender' or 'receiver', one of these: ${inQuotes(NODE_FAULTS)}.`,
   );
 }

@@ -1,34 +1,39 @@
 import type { AnyLab } from '../../lesson/lab-kit/lab.ts';
 import type { MessageAction } from '../../lesson/lab-kit/action.ts';
 import type { AnyPuzzle } from '../../lesson/lab-kit/puzzle.ts';
-import { movesOf, tryPuzzle } from './puzzle.ts';
-
-type Tried = ReturnType<typeof tryPuzzle>;
+import { legalMoves, tryPuzzle } from './puzzle.ts';
 
 /**
- * A shortest solution of a puzzle, by breadth-first search. Null if it takes more than `most` moves. A list of moves
- * isn't extended if another list has led to the same events in the same order, whatever their times.
+ * Solves a puzzle by brute force. A puzzle is a small simulated round of a lab with a goal, such as making a shop sell
+ * a ticket twice. A move is a fault at one message, such as losing it.
  */
-export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, most: number): readonly MessageAction[] | null {
-  const seen = new Set<string>();
-  let open: readonly (readonly MessageAction[])[] = [[]];
-  for (let moves = 0; moves <= most; moves++) {
-    const next: (readonly MessageAction[])[] = [];
-    for (const changes of open) {
-      const tried = tryPuzzle(puzzle, lab, changes);
-      if (tried.isSolved) return changes;
-      const happened = eventOrderKey(tried);
-      if (moves === most || seen.has(happened)) continue;
-      seen.add(happened);
-      next.push(...movesAfter(changes, tried, puzzle, lab).map((move) => [...changes, move]));
+
+type PuzzleAttempt = ReturnType<typeof tryPuzzle>;
+
+/**
+ * A shortest solution of a puzzle, by breadth-first search. Null if it takes more than `maxMoves` moves. A list of
+ * moves isn't extended if another list has led to the same events in the same order, whatever their times.
+ */
+export function fewestMoves(puzzle: AnyPuzzle, lab: AnyLab, maxMoves: number): readonly MessageAction[] | null {
+  const seenEventOrders = new Set<string>();
+  let frontier: readonly (readonly MessageAction[])[] = [[]];
+  for (let moveCount = 0; moveCount <= maxMoves; moveCount++) {
+    const nextFrontier: (readonly MessageAction[])[] = [];
+    for (const changes of frontier) {
+      const attempt = tryPuzzle(puzzle, lab, changes);
+      if (attempt.isSolved) return changes;
+      const eventOrder = eventOrderKey(attempt);
+      if (moveCount === maxMoves || seenEventOrders.has(eventOrder)) continue;
+      seenEventOrders.add(eventOrder);
+      nextFrontier.push(...movesAfter(changes, attempt, puzzle, lab).map((move) => [...changes, move]));
     }
-    open = next;
+    frontier = nextFrontier;
   }
   return null;
 }
 
 /** A key for everything that happened in a round, in order, but without the times. */
-function eventOrderKey({ messages, groups }: Tried): string {
+function eventOrderKey({ messages, groups }: PuzzleAttempt): string {
   const events = messages.flatMap(({ number, from, to, type, sentAt, arrivesAt, lost }) => [
     { at: sentAt, key: `${from} ${to} ${type} ${lost}` },
     ...(arrivesAt === null ? [] : [{ at: arrivesAt, key: number }]),
@@ -37,6 +42,9 @@ function eventOrderKey({ messages, groups }: Tried): string {
   return JSON.stringify([events.map(({ key }) => key), groups.map((group) => group.map(({ reported }) => reported))]);
 }
 
-/** A change gives later messages other numbers, so the earliest message is changed first. */
-const movesAfter = (changes: readonly MessageAction[], { messages }: Tried, puzzle: AnyPuzzle, lab: AnyLab) =>
-  messages.slice((changes.at(-1)?.message ?? -1) + 1).flatMap((message) => movesOf(message, puzzle, lab));
+/**
+ * The moves that can extend this list. A move renumbers all later messages, so moves are only added at messages after
+ * the last changed one.
+ */
+const movesAfter = (changes: readonly MessageAction[], { messages }: PuzzleAttempt, puzzle: AnyPuzzle, lab: AnyLab) =>
+  messages.slice((changes.at(-1)?.message ?? -1) + 1).flatMap((message) => legalMoves(message, puzzle, lab));

@@ -1,16 +1,24 @@
 import { type AnyLab, startingSettings } from '../../lesson/lab-kit/lab.ts';
-import { isSameQuestion, smallestGroup } from '../../lesson/lab-kit/round.ts';
+import { isSameQuestion, minGroupSize } from '../../lesson/lab-kit/round.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';
-import { repetitionOf, type SimulatedRound, type WhatIf, whatIf } from './what-if.ts';
+import { reproduceRound, type SimulatedRound, type WhatIfResult, whatIf } from './what-if.ts';
+
+/**
+ * Chooses the round for ‘What if?’, which lets a class replay its round of a lab with some messages changed. That is
+ * the class's own round, if the simulator can reproduce it from its recording, and otherwise a simulated one like it.
+ */
 
 /** What every page knows about a round that a class, or one of its teams, has played. */
 export interface ClassRound {
   readonly settings: { readonly [name: string]: Json };
-  /** The names of all players, group by group. The first places have the special roles. */
+  /**
+   * The names of all players, group by group. The first ones in a group have the special roles, such as coordinator.
+   */
   readonly names: readonly string[];
-  /** The answer that it showed. Null if it was ended early. */
+  /** The answer to the lab's question that the round showed. Null if the round was ended early. */
   readonly outcome: string | null;
+  /** The delays, timers and choices of the real round. Null if they weren't recorded. */
   readonly recorded: RecordedRound | null;
 }
 
@@ -24,8 +32,8 @@ export interface RoundToChange {
 }
 
 /**
- * The most nodes of a simulated round. A larger class plays in teams, unless its teacher has chosen otherwise. With a
- * board or a store below the lab, one round of that many would take up to twenty seconds.
+ * The most nodes in a simulated round. A class of more than 24 usually plays in teams anyway. If the lab uses services,
+ * such as the Raft store or the replicated board, a round of 24 would take up to twenty seconds.
  */
 const MAX_NODES = { plain: 24, withServices: 8 };
 
@@ -33,51 +41,58 @@ const MAX_NODES = { plain: 24, withServices: 8 };
  * The search for a round with the class's outcome ends after this many rounds or messages, which take a laptop a few
  * seconds. It doesn't look at a clock, so that every page finds the same round.
  */
-const MAX_SEARCHED = { rounds: 12, messages: 8_000 };
+const SEARCH_LIMITS = { rounds: 12, messages: 8_000 };
 
 /** The class's own round if the simulator can repeat it, and otherwise a simulated one like it. Null if none ends. */
-export function roundToChange(lab: AnyLab, played: ClassRound): RoundToChange | null {
-  return ownRound(lab, played) ?? similarRound(lab, played);
+export function roundToChange(lab: AnyLab, classRound: ClassRound): RoundToChange | null {
+  return replayedRound(lab, classRound) ?? similarRound(lab, classRound);
 }
 
-function ownRound(lab: AnyLab, { recorded }: ClassRound): RoundToChange | null {
+function replayedRound(lab: AnyLab, { recorded }: ClassRound): RoundToChange | null {
   try {
-    const repeated = recorded && repetitionOf(lab, recorded);
-    if (!repeated || !canBeChanged(lab, repeated.told)) return null;
-    return { round: repeated.round, isSimulated: false, hasOtherOutcome: false };
+    const reproduced = recorded && reproduceRound(lab, recorded);
+    if (!reproduced || !canBeChanged(lab, reproduced.replay)) return null;
+    return { round: reproduced.round, isSimulated: false, hasOtherOutcome: false };
   } catch {
     // A recording comes from a file, which may hold anything.
     return null;
   }
 }
 
-function similarRound(lab: AnyLab, played: ClassRound): RoundToChange | null {
-  // A recording's file may name settings that the lab doesn't have.
-  const known = Object.entries(played.settings).filter(([name, value]) => lab.settings[name]?.of.includes(value));
-  const settings = { ...startingSettings(lab), ...Object.fromEntries(known) };
-  const size = played.names.length;
-  const fewest = lab.groups?.(settings)[0] ?? smallestGroup(lab);
-  const nodes = Math.max(fewest, Math.min(size, lab.uses ? MAX_NODES.withServices : MAX_NODES.plain));
-  // Sentences about two nodes need two names.
-  const names = played.names.slice(0, nodes).map((name, place, all) => (all.indexOf(name) === place ? name : ''));
-  // Some answers are numbers that depend on the size of the class.
-  const wanted = nodes >= size || isSameQuestion(lab, settings, nodes, size) ? played.outcome : null;
-  let first: RoundToChange | null = null;
-  for (let seed = 0, sent = 0; seed < MAX_SEARCHED.rounds && sent < MAX_SEARCHED.messages; seed++) {
-    // A brief round of some labs has other settings.
+function similarRound(lab: AnyLab, classRound: ClassRound): RoundToChange | null {
+  // A recording's file may name settings that the lab doesn't have, or values that it doesn't allow.
+  const validSettings = Object.entries(classRound.settings).filter(([name, value]) =>
+    lab.settings[name]?.of.includes(value),
+  );
+  const settings = { ...startingSettings(lab), ...Object.fromEntries(validSettings) };
+  const classSize = classRound.names.length;
+  const minNodes = lab.groups?.(settings)[0] ?? minGroupSize(lab);
+  const nodes = Math.max(minNodes, Math.min(classSize, lab.uses ? MAX_NODES.withServices : MAX_NODES.plain));
+  // A repeated name would make sentences ambiguous, so it's left empty, and the simulator picks another.
+  const names = classRound.names.slice(0, nodes).map((name, index, all) => (all.indexOf(name) === index ? name : ''));
+  // Some answers are numbers that depend on the size of the class. A smaller round can't be expected to match those.
+  const wantedOutcome =
+    nodes >= classSize || isSameQuestion(lab, settings, nodes, classSize) ? classRound.outcome : null;
+  let fallback: RoundToChange | null = null;
+  for (let seed = 0, messageCount = 0; seed < SEARCH_LIMITS.rounds && messageCount < SEARCH_LIMITS.messages; seed++) {
+    // `isBrief` saves time, but in a lab that has `briefly` it would change the settings.
     const round = { settings, nodes, names, seed, changes: [], isBrief: lab.briefly === undefined };
-    const told = whatIf(lab, round);
-    sent += told.messages.length;
-    if (!canBeChanged(lab, told)) continue;
-    const found = { round, isSimulated: true, hasOtherOutcome: wanted !== null && told.outcome !== wanted };
-    if (!found.hasOtherOutcome) return found;
-    first ??= found;
+    const replay = whatIf(lab, round);
+    messageCount += replay.messages.length;
+    if (!canBeChanged(lab, replay)) continue;
+    const candidate = {
+      round,
+      isSimulated: true,
+      hasOtherOutcome: wantedOutcome !== null && replay.outcome !== wantedOutcome,
+    };
+    if (!candidate.hasOtherOutcome) return candidate;
+    fallback ??= candidate;
   }
-  return first;
+  return fallback;
 }
 
-/** Whether the round has ended, and its picture has a message to select, if the lab sends any. */
-function canBeChanged(lab: AnyLab, { result, story }: WhatIf): boolean {
+/** Whether the round has ended, and its time diagram has a message to select, if the lab sends any. */
+function canBeChanged(lab: AnyLab, { result, story }: WhatIfResult): boolean {
   const sendsMessages = Object.keys(lab.protocol.messages).length > 0;
   return result !== null && (!sendsMessages || (story?.arrows ?? []).some(({ number }) => number !== undefined));
 }

@@ -1,30 +1,37 @@
 import type { AnyLab, AnyLabTypes, Groups, Message, Past } from '../../lesson/lab-kit/lab.ts';
 import { drawnIn } from '../../lesson/lab-kit/story.ts';
-import type { StoryView } from '../../room/lesson/story.ts';
-import { changeStory, type Reading, readingsOf } from './change-story.ts';
-import { type Conditions, type PlayedRound, playRound } from '../rounds/lab-round.ts';
+import type { Timeline } from '../../room/activity/timeline.ts';
+import { changeStory, type PageText, pageTextsOf } from './change-story.ts';
+import { type RoundConditions, type SimulatedRoundResult, playRound } from '../rounds/lab-round.ts';
 import type { RecordedRound } from '../rounds/recorded-round.ts';
 import type { MessageAction } from '../../lesson/lab-kit/action.ts';
 
+/**
+ * ‘What if?’ replays a round of a lab, which is a classroom experiment, with changes: faults at single messages, such
+ * as losing message 3. It returns how the round ends then, and a story, which is a time diagram that explains why.
+ */
+
+/** Everything that determines a simulated round. `nodes` is their number. */
 export interface SimulatedRound extends Partial<
-  Pick<Conditions, 'loss' | 'actions' | 'hasPlayedBefore' | 'isUneven' | 'playsOn' | 'isBrief' | 'names'>
+  Pick<RoundConditions, 'loss' | 'actions' | 'hasPlayedBefore' | 'hasUnevenLinks' | 'playsOn' | 'isBrief' | 'names'>
 > {
   readonly settings: object;
   readonly nodes: number;
   /** Rounds with the same seed only differ by their changes. */
   readonly seed: number;
-  /** What a student can change. The round's other `actions` stay. */
+  /** The faults that the user has chosen. The round's other `actions` stay as they are. */
   readonly changes: readonly MessageAction[];
+  /** A real class's round, whose delays, timers and choices are replayed. */
   readonly recorded?: RecordedRound;
 }
 
-export interface WhatIf {
-  /** The lab's sentence about the round. Null if it never ended. */
+export interface WhatIfResult {
+  /** The lab's sentence about how the round ended. Null if it never did. */
   readonly result: string | null;
-  /** The answer that the round shows. Null if it never ended. */
+  /** The answer to the lab's question that the round shows. Null if it never ended. */
   readonly outcome: string | null;
-  readonly story: StoryView | null;
-  /** Whether its messages take the stream, which loses and repeats nothing. */
+  readonly story: Timeline | null;
+  /** Whether the lab's messages travel on a reliable stream, which loses and repeats nothing. */
   readonly isStream?: boolean;
   /** In the order in which they left. */
   readonly messages: readonly {
@@ -39,101 +46,115 @@ export interface WhatIf {
 
 /**
  * Plays a round with its changes, and tells what happened.
- * @param before the round to compare with: the story says what has changed since. Without it, the story shows the first
+ *
+ * @param baseline the round to compare with: the story says what differs from it. Without it, the story shows the first
  * fault
  */
-export function whatIf(lab: AnyLab, round: SimulatedRound, before?: SimulatedRound): WhatIf {
-  const known = before && play(lab, before, before.changes, []).readings;
+export function whatIf(lab: AnyLab, round: SimulatedRound, baseline?: SimulatedRound): WhatIfResult {
+  const baselineTexts = baseline && play(lab, baseline, baseline.changes, []).pageTexts;
+  // Delivering a lost message is no fault, so without a baseline the story isn't about such a change.
   const isNoFault = (change: MessageAction) => change.do === 'deliver';
-  return play(lab, round, before?.changes ?? round.changes.filter(isNoFault), known ?? null).told;
+  return play(lab, round, baseline?.changes ?? round.changes.filter(isNoFault), baselineTexts ?? null).replay;
 }
 
 /** Only the lab's sentence about the round, which is quicker than `whatIf`. Null if the round never ended. */
-export function resultOf(lab: AnyLab, round: SimulatedRound): string | null {
-  const ended = groupsAtEnd(playRound(lab, round.settings, round.seed, conditionsOf(lab, round)));
-  return ended && lab.result(ended, round.settings);
+export function resultSentence(lab: AnyLab, round: SimulatedRound): string | null {
+  const finalGroups = groupsAtEnd(playRound(lab, round.settings, round.seed, roundConditions(lab, round)));
+  return finalGroups && lab.result(finalGroups, round.settings);
 }
 
-/** A class's round in the simulator. Null if it can't be repeated: even without changes, its result is another one. */
-export function repetitionOf(
+/** Replays a real class's round without changes. Null if the simulator can't reproduce the recorded result. */
+export function reproduceRound(
   lab: AnyLab,
   recorded: RecordedRound,
-): { readonly round: SimulatedRound; readonly told: WhatIf } | null {
+): { readonly round: SimulatedRound; readonly replay: WhatIfResult } | null {
   for (const attempt of [recorded, withPunctualTimers(recorded)]) {
     const { settings, groups } = attempt;
     const round = { settings, nodes: groups.flat().length, seed: 0, changes: [], recorded: attempt };
-    const told = whatIf(lab, round);
-    if (told.result === recorded.result) return { round, told };
+    const replay = whatIf(lab, round);
+    if (replay.result === recorded.result) return { round, replay };
   }
   return null;
 }
 
 /**
- * A recording only shows that a node woke if it had been quiet before. In a lab with many messages, a timer that was on
- * time can therefore be mistaken for a later one.
+ * Drops the recorded times at which timers fired. A recording only shows such a time if the node had been quiet before,
+ * so in a lab with many messages, a timer that was on time can be mistaken for a later one.
  */
 function withPunctualTimers(recorded: RecordedRound): RecordedRound {
-  const nodes = Object.entries(recorded.nodes).map(([id, node]) => [id, { ...node, wokeMs: [] }]);
+  const nodes = Object.entries(recorded.nodes).map(([id, node]) => [id, { ...node, wakeUpsMs: [] }]);
   return { ...recorded, nodes: Object.fromEntries(nodes) };
 }
 
-function conditionsOf(
+function roundConditions(
   lab: AnyLab,
-  { changes, settings: _settings, seed: _seed, ...given }: SimulatedRound,
-): Conditions {
+  { changes, settings: _settings, seed: _seed, ...conditions }: SimulatedRound,
+): RoundConditions {
   return {
-    // Brief rounds repeat a few runs of the simulator, and the class has seen others.
-    isBrief: !(given.recorded && lab.uses?.simulator),
-    ...given,
-    notesLost: 0,
-    actions: [...(given.actions ?? []), ...changes],
+    // `isBrief` saves time. But in a lab whose nodes run simulations themselves, it only allows a few different ones,
+    // and the real class has seen others.
+    isBrief: !(conditions.recorded && lab.uses?.simulator),
+    ...conditions,
+    reportLossShare: 0,
+    actions: [...(conditions.actions ?? []), ...changes],
   };
 }
 
-const groupsAtEnd = ({ stuckAt, groups }: PlayedRound) =>
-  stuckAt === null && groups.length > 0 ? (groups as Groups<AnyLabTypes>) : null;
+const groupsAtEnd = ({ stuckStep, groups }: SimulatedRoundResult) =>
+  stuckStep === null && groups.length > 0 ? (groups as Groups<AnyLabTypes>) : null;
 
 /**
- * @param others the changes of the round that it's compared with
- * @param known what students read there
+ * Plays a round. Its story is the lab's own if that shows the first difference from the baseline, and otherwise a
+ * generic one. Also returns the texts that students' pages showed.
+ *
+ * @param baselineChanges the changes of the round that it's compared with
+ * @param baselineTexts what students' pages showed in that round
  */
 function play(
   lab: AnyLab,
   round: SimulatedRound,
-  others: readonly MessageAction[],
-  known: readonly Reading[] | null,
-): { readonly told: WhatIf; readonly readings: readonly Reading[] } {
+  baselineChanges: readonly MessageAction[],
+  baselineTexts: readonly PageText[] | null,
+): { readonly replay: WhatIfResult; readonly pageTexts: readonly PageText[] } {
   const { settings, seed, changes } = round;
-  const isIn = (all: readonly MessageAction[], one: MessageAction) =>
-    all.some((each) => JSON.stringify(each) === JSON.stringify(one));
-  const isUndone = (one: MessageAction) => !isIn(changes, one);
-  const changed = [...changes.filter((one) => !isIn(others, one)), ...others.filter(isUndone)];
-  const [fault] = changed;
+  const isIn = (list: readonly MessageAction[], change: MessageAction) =>
+    list.some((each) => JSON.stringify(each) === JSON.stringify(change));
+  const isUndone = (change: MessageAction) => !isIn(changes, change);
+  const differences = [
+    ...changes.filter((change) => !isIn(baselineChanges, change)),
+    ...baselineChanges.filter(isUndone),
+  ];
+  const [fault] = differences;
   const overtakes = (change: MessageAction) => change.do === 'delay' || change.do === 'repeat';
   // Labs can explain lost messages, but not those that overtake others.
   const isInOrder = lab.protocol.lane === 'stream' || !changes.some(overtakes);
-  const readings: Reading[] = [];
-  const telling: AnyLab = {
+  const pageTexts: PageText[] = [];
+  const labWithChangeStory: AnyLab = {
     ...lab,
     story: (group, past: Past<AnyLabTypes>) => {
-      readings.push(...readingsOf(lab, settings, group, past));
+      pageTexts.push(...pageTextsOf(lab, settings, group, past));
       const message = past.messages.find(({ number }) => number === fault?.message);
-      // Another group's story doesn't show the change.
+      // The change happened in another group. A text in place of a story makes the caller try the next group.
       if (fault && !message) return '';
-      const own = lab.story(group, past, settings);
-      const isShown = ({ number }: Message<AnyLabTypes>) => !fault || number === fault.message;
-      const { shows } = typeof own === 'string' ? {} : own;
-      if (isInOrder && typeof own !== 'string' && own.messages.filter(isShown).some(drawnIn(own))) return own;
+      const labStory = lab.story(group, past, settings);
+      const isChangedMessage = ({ number }: Message<AnyLabTypes>) => !fault || number === fault.message;
+      const { shows } = typeof labStory === 'string' ? {} : labStory;
+      if (
+        isInOrder &&
+        typeof labStory !== 'string' &&
+        labStory.messages.filter(isChangedMessage).some(drawnIn(labStory))
+      )
+        return labStory;
       const change = fault && message ? { fault, message, isUndone: isUndone(fault) } : null;
-      return changeStory(group, past, readings, change, known, shows);
+      return changeStory(group, past, pageTexts, change, baselineTexts, shows);
     },
   };
-  const played = playRound(telling, settings, seed, { ...conditionsOf(lab, round), tellsStory: true });
+  const played = playRound(labWithChangeStory, settings, seed, { ...roundConditions(lab, round), withStory: true });
   const { story, messages, nameOf } = played;
-  const ended = groupsAtEnd(played);
-  const told = {
-    result: ended && lab.result(ended, settings),
-    outcome: ended && lab.outcome(ended, settings),
+  const finalGroups = groupsAtEnd(played);
+  const replay = {
+    result: finalGroups && lab.result(finalGroups, settings),
+    outcome: finalGroups && lab.outcome(finalGroups, settings),
     story: typeof story === 'string' ? null : story,
     isStream: lab.protocol.lane === 'stream',
     messages: messages.map(({ number, from, to, type, lost }) => ({
@@ -144,5 +165,5 @@ function play(
       lost: lost !== null,
     })),
   };
-  return { told, readings };
+  return { replay, pageTexts };
 }

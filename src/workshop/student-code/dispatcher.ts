@@ -4,70 +4,77 @@ import { checkedDelay } from './checks.ts';
 import { Mistake, UNREADABLE } from './mistake.ts';
 import type { CodeEvent } from './stub.ts';
 
-/** The most timers and calls that the code may have under way. It shares its node's timers with all other protocols. */
+/**
+ * The trusted end of the remote procedure calls between a student's sandboxed code and its node. `stub.ts` is the other
+ * end. The code gets a host, which is its only access to time, randomness, the disk and the network.
+ */
+
+/** The most timers and calls that the code may have under way. The node's other protocols need its timers too. */
 const MAX_PENDING = 2_000;
 
-/** The code needn't answer a message. After this many later ones, it no longer can. */
+/** The code needn't answer a message. Once this many later messages have arrived, its answer is ignored. */
 const MAX_UNANSWERED = 10_000;
 
-/** A table of calls, by name. Each row checks its arguments, which may be anything, and then calls the node's real host. */
-export type Calls = { readonly [name: string]: (...args: unknown[]) => unknown };
+/**
+ * The calls that the code may make, by name. Each checks its untrusted arguments, and then calls the node's real host.
+ */
+export type CallTable = { readonly [name: string]: (...args: unknown[]) => unknown };
 
-/** What one kind of code may do on one node. */
-export interface Contract {
+/** What one kind of student's code, a Raft or a lab's protocol, may do on one node. */
+export interface HostContract {
   /** The members of the code's host that are plain data. */
   readonly hostFields: object;
   /** The types of the messages that the code may get. */
   readonly messageTypes: readonly string[];
-  callsOf(dispatcher: Dispatcher): Calls;
+  callsOf(dispatcher: Dispatcher): CallTable;
+  /** Returns the code's answer to a message of this type, or throws a `Mistake` if it has the wrong shape. */
   checkedAnswer(type: string, body: unknown): object;
 }
 
 /**
- * Opens a transport to a fresh copy of the code, whose calls go to `dispatch`. It returns a function that carries an event
- * to the code's `Stub`, and returns the result if the transport can wait for it.
+ * Opens a transport to a fresh copy of the code, whose calls go to `dispatcher.dispatch`. The function that it returns
+ * sends an event to the code's `Stub`, and returns the stub's result if the transport is synchronous.
  */
 export type Connect = (dispatcher: Dispatcher) => (event: CodeEvent) => unknown;
 
-type Answer = (body: never) => void;
+type AnswerCallback = (body: never) => void;
 
 /**
- * The node's end of the contract, for one incarnation of a student's code: it carries out the code's calls by a table,
- * and tells it what happens.
+ * Serves one incarnation of a student's code: it carries out the code's calls, and sends it messages and callbacks.
  *
- * Invariant: the code's steps never nest. An event that one of its calls causes waits until the step has ended, as it
- * must where the code is on another thread.
+ * Invariant: the code's steps never nest. A step is the handling of one event. An event that one of the step's calls
+ * causes waits until the step has ended, as it would if the code were on another thread.
  */
 export class Dispatcher {
   /** The handlers that the node calls, as it would call those of a built-in protocol. */
   readonly player: object;
-  private readonly contract: Contract;
-  private readonly calls: Calls;
-  private readonly carry: ReturnType<Connect>;
-  /** Cancels what is under way, by the id of its callback. */
-  private readonly pending = new Map<unknown, Cancel>();
-  private readonly unanswered = new Map<unknown, { readonly type: string; readonly answer: Answer }>();
+  private readonly contract: HostContract;
+  private readonly calls: CallTable;
+  private readonly sendEvent: ReturnType<Connect>;
+  /** For each timer or call under way, by the id of its callback: the function that cancels it. */
+  private readonly pendingCancels = new Map<unknown, Cancel>();
+  private readonly unansweredMessages = new Map<unknown, { readonly type: string; readonly answer: AnswerCallback }>();
   private readonly waitingEvents: CodeEvent[] = [];
   private messageCount = 0;
   private isInStep = false;
 
-  constructor(contract: Contract, connect: Connect) {
+  constructor(contract: HostContract, connect: Connect) {
     this.contract = contract;
     this.calls = {
       ...contract.callsOf(this),
       cancel: (id) => this.cancel(id),
-      answer: (question, body) => this.answer(question, body),
+      answer: (messageId, body) => this.answer(messageId, body),
     };
     const handlers = contract.messageTypes.map((type) => [
       type,
-      (from: NodeId, body: object, answer: Answer) => this.deliverMessage(type, from, body, answer),
+      (from: NodeId, body: object, answer: AnswerCallback) => this.deliverMessage(type, from, body, answer),
     ]);
     const start = () => {
       this.deliver(['create', contract.hostFields]);
       this.deliver(['start']);
     };
     this.player = { ...Object.fromEntries(handlers), start };
-    this.carry = connect(this);
+    this.sendEvent = connect(this);
   }
 
   /** Carries out one call of the code. If this throws, the transport must stop the code. */
@@ -76,57 +83,61 @@ export class Dispatcher {
     return this.calls[name]!(...args);
   }
 
-  /** Cancels all that the code has under way. */
+  /** Cancels all of the code's timers and calls. */
   stop(): void {
-    for (const id of [...this.pending.keys()]) this.cancel(id);
+    for (const id of [...this.pendingCancels.keys()]) this.cancel(id);
   }
 
-  /** A function that runs the code's callback with this id. */
-  callback(id: unknown): (...args: readonly unknown[]) => unknown {
-    if (typeof id !== 'number' || this.pending.has(id)) throw new Mistake(UNREADABLE);
+  /** Returns a function that runs the code's callback with this id. The callback itself stays in the sandbox. */
+  remoteCallback(id: unknown): (...args: readonly unknown[]) => unknown {
+    if (typeof id !== 'number' || this.pendingCancels.has(id)) throw new Mistake(UNREADABLE);
     return (...args) => this.deliver(['callback', id, args]);
   }
 
-  /** Begins something that is under way until it calls `onEnd`, or until the code cancels it. */
-  cancellable(id: unknown, begin: (onEnd: (...args: readonly unknown[]) => void) => Cancel): void {
-    if (this.pending.size >= MAX_PENDING)
+  /**
+   * Starts a timer or a call with `begin`. It's under way until it calls `onEnd`, which runs the code's callback with
+   * this id, or until the code cancels it.
+   */
+  startCancellable(id: unknown, begin: (onEnd: (...args: readonly unknown[]) => void) => Cancel): void {
+    if (this.pendingCancels.size >= MAX_PENDING)
       throw new Mistake(`It has more than ${MAX_PENDING} timers and calls under way at once.`);
-    const callback = this.callback(id);
+    const callback = this.remoteCallback(id);
     const cancel = begin((...args) => {
-      this.pending.delete(id);
+      this.pendingCancels.delete(id);
       callback(...args);
     });
-    this.pending.set(id, cancel);
+    this.pendingCancels.set(id, cancel);
   }
 
-  /** The rows that every table has. */
-  basicCalls(host: BasicHost): Calls {
+  /** The calls that both a Raft and a lab's protocol may make. */
+  basicCalls(host: BasicHost): CallTable {
     return {
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (id, delayMs) => {
-        // A class shortens and stretches a Raft's timers, so one that must never fire isn't set at all.
-        if (delayMs !== Infinity) this.cancellable(id, (onEnd) => host.after(checkedDelay('after', delayMs), onEnd));
+        // A live class may fire a Raft's timer early, so a timer that must never fire isn't set at all.
+        if (delayMs !== Infinity)
+          this.startCancellable(id, (onEnd) => host.after(checkedDelay('after', delayMs), onEnd));
       },
     };
   }
 
   private cancel(id: unknown): void {
-    this.pending.get(id)?.();
-    this.pending.delete(id);
+    this.pendingCancels.get(id)?.();
+    this.pendingCancels.delete(id);
   }
 
   /** Only the first answer to a message counts. */
-  private answer(question: unknown, body: unknown): void {
-    const open = this.unanswered.get(question);
-    this.unanswered.delete(question);
-    open?.answer(this.contract.checkedAnswer(open.type, body) as never);
+  private answer(messageId: unknown, body: unknown): void {
+    const message = this.unansweredMessages.get(messageId);
+    this.unansweredMessages.delete(messageId);
+    message?.answer(this.contract.checkedAnswer(message.type, body) as never);
   }
 
-  private deliverMessage(type: string, from: NodeId, body: object, answer: Answer): void {
+  private deliverMessage(type: string, from: NodeId, body: object, answer: AnswerCallback): void {
     this.messageCount += 1;
-    this.unanswered.set(this.messageCount, { type, answer });
-    this.unanswered.delete(this.messageCount - MAX_UNANSWERED);
+    this.unansweredMessages.set(this.messageCount, { type, answer });
+    this.unansweredMessages.delete(this.messageCount - MAX_UNANSWERED);
     this.deliver(['message', type, from, body, this.messageCount]);
   }
 
@@ -134,8 +145,8 @@ export class Dispatcher {
     if (this.isInStep) return void this.waitingEvents.push(event);
     this.isInStep = true;
     try {
-      const result = this.carry(event);
-      for (let next = this.waitingEvents.shift(); next; next = this.waitingEvents.shift()) this.carry(next);
+      const result = this.sendEvent(event);
+      for (let next = this.waitingEvents.shift(); next; next = this.waitingEvents.shift()) this.sendEvent(next);
       return result;
     } finally {
       this.isInStep = false;

@@ -1,73 +1,76 @@
 import { CANNOT_WAIT, Mistake } from './mistake.ts';
 
 /**
- * A student's files see these instead of the globals in which a browser differs from the grader's QuickJS. That's for
- * honest code: it's the sandboxes that confine the rest.
+ * Replacements for the globals that would make a student's code nondeterministic, or behave differently in a browser
+ * and in the grader's QuickJS. Most of them throw a helpful error. They only guide honest code: the sandboxes confine
+ * hostile code.
  */
 
-/** What the code is told when it reaches for a real clock, for real chance, or for a way to wait. */
-interface Advice {
+/** What the student is told if the code uses a real clock, real randomness, a real timer or a promise. */
+interface ErrorMessages {
   readonly clock: string;
-  readonly chance: string;
+  readonly random: string;
   readonly timer: string;
   readonly promise: string;
 }
 
-/** Throws when it's called, with or without `new`. So do these members of it. */
-function refusing(message: string, ...members: readonly string[]): () => never {
+/** Returns a function that throws `message` when it's called, with or without `new`. Its `members` throw the same. */
+function forbiddenGlobal(message: string, ...members: readonly string[]): () => never {
   function refuse(): never {
     throw new Mistake(message);
   }
   return Object.assign(refuse, Object.fromEntries(members.map((member) => [member, refuse])));
 }
 
-const missing = (name: string, ...members: readonly string[]) =>
-  refusing(`There’s no ${name} here, because the grader has none.`, ...members);
+const missingGlobal = (name: string, ...members: readonly string[]) =>
+  forbiddenGlobal(`There’s no ${name} here, because the grader has none.`, ...members);
 
-const MATH = Object.fromEntries(Object.getOwnPropertyNames(Math).map((name) => [name, Reflect.get(Math, name)]));
+const MATH_MEMBERS = Object.fromEntries(
+  Object.getOwnPropertyNames(Math).map((name) => [name, Reflect.get(Math, name)]),
+);
 
-export function globalsOf({ clock, chance, timer, promise }: Advice) {
+export function createGlobals({ clock, random, timer, promise }: ErrorMessages) {
   return {
-    Date: refusing(clock, 'now'),
-    performance: refusing(clock, 'now'),
-    Math: { ...MATH, random: refusing(chance) as () => number },
-    crypto: refusing(chance, 'randomUUID', 'getRandomValues'),
-    setTimeout: refusing(timer),
-    setInterval: refusing(timer),
-    clearTimeout: refusing(timer),
-    clearInterval: refusing(timer),
-    queueMicrotask: refusing(timer),
-    Promise: refusing(promise, 'resolve', 'reject', 'all', 'allSettled', 'any', 'race', 'withResolvers'),
-    Intl: missing('Intl', 'Collator', 'DateTimeFormat', 'ListFormat', 'NumberFormat', 'Segmenter'),
-    URL: missing('URL'),
-    atob: missing('atob'),
-    btoa: missing('btoa'),
+    Date: forbiddenGlobal(clock, 'now'),
+    performance: forbiddenGlobal(clock, 'now'),
+    Math: { ...MATH_MEMBERS, random: forbiddenGlobal(random) as () => number },
+    crypto: forbiddenGlobal(random, 'randomUUID', 'getRandomValues'),
+    setTimeout: forbiddenGlobal(timer),
+    setInterval: forbiddenGlobal(timer),
+    clearTimeout: forbiddenGlobal(timer),
+    clearInterval: forbiddenGlobal(timer),
+    queueMicrotask: forbiddenGlobal(timer),
+    Promise: forbiddenGlobal(promise, 'resolve', 'reject', 'all', 'allSettled', 'any', 'race', 'withResolvers'),
+    Intl: missingGlobal('Intl', 'Collator', 'DateTimeFormat', 'ListFormat', 'NumberFormat', 'Segmenter'),
+    URL: missingGlobal('URL'),
+    atob: missingGlobal('atob'),
+    btoa: missingGlobal('btoa'),
     structuredClone: cloneOf,
   };
 }
 
-export type Globals = ReturnType<typeof globalsOf>;
+export type StudentGlobals = ReturnType<typeof createGlobals>;
 
-/** For a Raft and for a lab's protocol, which have a host. */
-export const PROTOCOL_GLOBALS = globalsOf({
+/** For a Raft and for a lab's protocol, which get time and randomness from their host. */
+export const PROTOCOL_GLOBALS = createGlobals({
   clock: 'Use host.monotonic(): it knows the time of the simulation.',
-  chance: 'Use host.random(), so that a run can be played again.',
+  random: 'Use host.random(), so that a run can be played again.',
   timer: 'Use host.after(ms, callback): it knows the time of the simulation, and returns a function that cancels it.',
   promise: CANNOT_WAIT,
 });
 
 /** One compiled file. Each call runs it afresh. */
-export type Module = (exports: object, require: (path: string) => object, globals: Globals) => void;
+export type CompiledModule = (exports: object, require: (path: string) => object, globals: StudentGlobals) => void;
 
 /**
- * The source of a script's `Module`. Line numbers stay the same. The inner function lets the script declare names that
- * are also parameters.
+ * Wraps a compiled script in the source of a `CompiledModule`. Line numbers stay the same. The inner function lets the
+ * script declare names that are also parameters.
  */
 export const moduleSourceOf = (script: string): string =>
   `(function (exports, require, { ${Object.keys(PROTOCOL_GLOBALS).join()} }) {(() => {${script}\n})()})`;
 
 /** Runs a project's only file, and returns its exports. */
-export function exportsOf(module: Module, globals: Globals): { readonly [name: string]: unknown } {
+export function runModule(module: CompiledModule, globals: StudentGlobals): { readonly [name: string]: unknown } {
   const exports = {};
   module(exports, refuseImport, globals);
   return exports;

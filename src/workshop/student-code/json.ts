@@ -1,33 +1,33 @@
 /**
- * Whatever the code hands to its host crosses as JSON, in every place. Plain JSON would turn NaN and Infinity into null,
- * so an error would name the wrong value. They cross as `{ "$number": "NaN" }` instead.
+ * The arguments of a call by a student's code leave its sandbox as JSON. Plain JSON would turn NaN and Infinity into
+ * null, so an error message would name the wrong value. They're written as `{ "$number": "NaN" }` instead.
  */
 
-const tagged = (_key: string, value: unknown) =>
+const tagNonFinite = (_key: string, value: unknown) =>
   typeof value === 'number' && !Number.isFinite(value) ? { $number: `${value}` } : value;
 
-const untagged = (_key: string, value: unknown) =>
+const untagNonFinite = (_key: string, value: unknown) =>
   typeof value === 'object' && value !== null && '$number' in value ? Number(value.$number) : value;
 
 export function encode(values: readonly unknown[]): string {
   const text = JSON.stringify(values);
-  // A replacer is slow, and there's no such number without a null.
-  return text.includes('null') ? JSON.stringify(values, tagged) : text;
+  // A replacer is slow. NaN and Infinity become null, so a text without any null needs none.
+  return text.includes('null') ? JSON.stringify(values, tagNonFinite) : text;
 }
 
 export function decode(text: string): unknown {
-  return JSON.parse(text, text.includes('"$number"') ? untagged : undefined);
+  return JSON.parse(text, text.includes('"$number"') ? untagNonFinite : undefined);
 }
 
-/** The values as they would arrive, for a transport that needs no text. */
-export function copyOf(values: readonly unknown[]): readonly unknown[] {
+/** Copies values as `encode` and `decode` would, for a transport that needs no text. */
+export function jsonCopyOf(values: readonly unknown[]): readonly unknown[] {
   return (plainCopyOf(values, 0) ?? decode(encode(values))) as unknown[];
 }
 
-/** What is nested deeper may contain itself. */
+/** A value that is nested deeper may be circular, so it's left to `JSON.stringify`, which throws then. */
 const MAX_PLAIN_DEPTH = 8;
 
-/** Much faster than the way through a text. Undefined if JSON might change any part of the value. */
+/** A deep copy that is much faster than encoding and decoding. Undefined if JSON might change any part of the value. */
 function plainCopyOf(value: unknown, depth: number): unknown {
   if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean' || value === null)
     return value;

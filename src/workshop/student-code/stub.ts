@@ -2,47 +2,53 @@ import type { Cancel } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Mistake } from './mistake.ts';
 
-/** Carries the code's calls to its node's `Dispatcher`, in order. Each of the three places has one. */
+/**
+ * Carries the calls of a student's sandboxed code to its node's `Dispatcher`, in order. The page's checks, the grader
+ * and a live class each have their own transport.
+ */
 export interface CallTransport {
   /** For a call without a result. It may arrive later, but with its arguments as they are now. */
   post(name: string, args: readonly unknown[]): void;
+  /** For a call with a result. */
   call(name: string, args: readonly unknown[]): unknown;
 }
 
-/** What a node tells the code. The code handles each in one step. */
+/** An event that a node sends to the code. `hostFields` are the members of the code's host that are plain data. */
 export type CodeEvent =
   | readonly [kind: 'create', hostFields: object]
   | readonly [kind: 'start']
-  | readonly [kind: 'message', type: string, from: NodeId, body: object, question: number]
+  | readonly [kind: 'message', type: string, from: NodeId, body: object, messageId: number]
   | readonly [kind: 'callback', id: number, args: readonly unknown[]];
 
-/** A student's Raft or protocol, with the host that it gets. */
-export interface Program {
+/** A student's Raft or lab protocol, and how to build its host: its only access to time, the disk and the network. */
+export interface StudentProgram {
   /** Makes a host from its constant fields, and returns the student's handlers. */
   create(stub: Stub, hostFields: never): unknown;
-  /** Sends an answer, if that takes more than to `post` it. */
+  /** Checks the code's answer to a message, and may `post` it. Without this method, every answer is posted as it is. */
   answer?(type: string, body: unknown, post: (body: unknown) => void): void;
 }
 
 type Callback = (...args: never[]) => unknown;
 
 /**
- * The code's end of the contract, as in remote procedure calls: it turns calls into data, and events into calls.
- * Functions stay here, and cross as numbers. It runs beside the student's code, which can change it, so no node trusts it.
+ * The client stub of the remote procedure calls between a student's code and its node: it turns the code's calls into
+ * data, and the node's events into calls. Callbacks stay here, and only their ids cross. The stub runs in the sandbox,
+ * where the student's code can change it, so no node trusts it.
  */
 export class Stub {
   readonly transport: CallTransport;
-  private readonly program: Program;
+  private readonly program: StudentProgram;
   private readonly callbacks = new Map<number, Callback>();
   private lastCallbackId = 0;
+  /** The student's handlers: `start`, and one for each type of message. */
   private player: { readonly [handler: string]: ((...args: unknown[]) => void) | undefined } = {};
 
-  constructor(transport: CallTransport, program: Program) {
+  constructor(transport: CallTransport, program: StudentProgram) {
     this.transport = transport;
     this.program = program;
   }
 
-  /** @returns what a lasting callback has returned */
+  /** @returns the callback's result, if the event runs a callback */
   receive(event: CodeEvent): unknown {
     switch (event[0]) {
       case 'callback':
@@ -57,24 +63,27 @@ export class Stub {
   }
 
   /** Registers a callback that the node may call again and again, and returns its id. */
-  lasting(callback: Callback): number {
+  registerCallback(callback: Callback): number {
     this.lastCallbackId += 1;
     this.callbacks.set(this.lastCallbackId, callback);
     return this.lastCallbackId;
   }
 
-  /** Registers a callback of this call that runs at most once, and returns its id. */
-  once(call: string, callback: Callback): number {
-    checkCallback(call, callback);
-    const id = this.lasting((...args) => {
+  /** Registers a callback that runs at most once, and returns its id. `callName` is only for error messages. */
+  registerOnce(callName: string, callback: Callback): number {
+    checkCallback(callName, callback);
+    const id = this.registerCallback((...args) => {
       this.callbacks.delete(id);
       callback(...args);
     });
     return id;
   }
 
-  /** Cancels the call that has this callback. It doesn't run afterwards, even if its event is already on its way. */
-  cancelOf(id: number): Cancel {
+  /**
+   * Returns a function that cancels the call with this callback. The callback doesn't run afterwards, even if its event
+   * is already on its way.
+   */
+  cancellerOf(id: number): Cancel {
     return () => {
       if (this.callbacks.delete(id)) this.transport.post('cancel', [id]);
     };
@@ -87,9 +96,9 @@ export class Stub {
       random: () => transport.call('random', []) as number,
       monotonic: () => transport.call('monotonic', []) as Milliseconds,
       after: (delayMs: Milliseconds, callback: () => void): Cancel => {
-        const id = this.once('after', callback);
+        const id = this.registerOnce('after', callback);
         transport.post('after', [id, delayMs]);
-        return this.cancelOf(id);
+        return this.cancellerOf(id);
       },
     };
   }
@@ -101,13 +110,13 @@ export class Stub {
     this.player = player as Stub['player'];
   }
 
-  private handleMessage(type: string, from: NodeId, body: object, question: number): void {
+  private handleMessage(type: string, from: NodeId, body: object, messageId: number): void {
     const { program, transport } = this;
-    const post = (answer: unknown) => transport.post('answer', [question, answer]);
+    const post = (answer: unknown) => transport.post('answer', [messageId, answer]);
     this.player[type]?.(from, body, program.answer ? (answer: unknown) => program.answer?.(type, answer, post) : post);
   }
 }
 
-export function checkCallback(call: string, callback: unknown): void {
-  if (typeof callback !== 'function') throw new Mistake(`host.${call} needs a function to call back.`);
+export function checkCallback(callName: string, callback: unknown): void {
+  if (typeof callback !== 'function') throw new Mistake(`host.${callName} needs a function to call back.`);
 }

@@ -1,16 +1,16 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { FETCH_AGAIN_MS } from '#client/session/loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS } from '#client/session/loading/fetch-again.ts';
 import { STALL_TIMEOUTS_MS } from '#client/platform/download.ts';
 import { NO_ANSWER_REASON } from '#client/platform/wasm/fetch-bytes.ts';
-import { ENGINES } from '#src/protocols/merge/engine.ts';
+import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { holds } from '../../support/until.ts';
 
 const WASM = '**/automerge-*.wasm';
 const BOARD = '**/tab-board-*.js';
-const TIMEOUT_MS = 60_000 + FETCH_AGAIN_MS;
+const TIMEOUT_MS = 60_000 + DOWNLOAD_RETRY_MS;
 
 /** Waits until the tab has joined the board. It doesn't call the board, because that would create it. */
 async function takesPart({ page }: Student): Promise<void> {
@@ -64,7 +64,7 @@ describe('a board that one tab opens', () => {
   test('is joined by a tab that hears of it, unasked, with all that came before', async () => {
     await takesPart(hearer);
     await hasTitle(hearer, 'Lab');
-    expect(await engines(hearer)).toEqual([...ENGINES]);
+    expect(await engines(hearer)).toEqual([...BOARD_ENGINES]);
   });
 
   test('is joined without Automerge where that cannot be had, and the tab says why', async () => {
@@ -80,7 +80,7 @@ describe('a board that one tab opens', () => {
     });
     expect(refused).toContain(ENGINE_WORDS.automerge.name);
     expect(refused).toContain(NO_ANSWER_REASON);
-    expect(await engines(lacking)).toEqual(ENGINES.filter((name) => name !== 'automerge'));
+    expect(await engines(lacking)).toEqual(BOARD_ENGINES.filter((name) => name !== 'automerge'));
   });
 
   test('is joined later by a tab that could not fetch it, which asks seldom', async () => {

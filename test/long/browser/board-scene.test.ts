@@ -24,9 +24,9 @@ test.each([
     const teacher = await Teacher.in(classroom.browser, classroom.server.teachUrl);
     const { page } = teacher;
     const { errors } = new Student(page);
-    const classmates = await teacher.classmates(size, { alive: true });
+    const simulatedStudents = await teacher.classmates(size, { alive: true });
     const isWriter = (seat: number) => seat % (size / writers) === 0;
-    const ids = await Promise.all(classmates.map(async (classmate) => (await classmate.call('self')).id!));
+    const ids = await Promise.all(simulatedStudents.map(async (student) => (await student.call('self')).id!));
     // Sides are dealt by name, so in a lecture one of them may get most of the writers.
     const writersOn = async (side: Side) =>
       (await sceneOf(teacher)).sides[side].filter((id) => isWriter(ids.indexOf(id))).length;
@@ -50,9 +50,9 @@ test.each([
       if (name === 'pink last') await have('written', writers);
       // In a lecture, most simulated students only watch. The others' things are added here, so that the lists are full.
       if (name === 'split' && writers < size) {
-        for (const [seat, classmate] of classmates.entries())
+        for (const [seat, student] of simulatedStudents.entries())
           if (!isWriter(seat))
-            await classmate.run(
+            await student.run(
               ({ board }, [key, thing]) => void board.insert(key!, 0, thing!),
               [listKey('split'), `thing ${seat}`],
             );

@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Contract } from '#client/pages/write/editor/contract.ts';
+import { TypeDeclarations } from '#client/pages/write/editor/type-declarations.ts';
 import { compileRaft } from '#client/sandbox/compile.ts';
-import { findBroken } from '#src/workshop/projects/build-raft/search.ts';
-import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import { findViolation } from '#src/workshop/projects/build-raft/search.ts';
+import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import { MODEL, withBug } from '../../support/student-code/raft-bugs.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { startTestServer } from '../../support/server/server.ts';
@@ -22,16 +22,16 @@ const FOUND_MS = 3_000;
 const MAX_RUNS = 120;
 
 const FILE = 'raft.ts';
-const TITLES = STEPS.map(({ title }) => title);
+const TITLES = RAFT_STEPS.map(({ title }) => title);
 
 /** The page plays the same seeds, so it has to say the same. */
 const findingIn = (code: string, step: number): string =>
-  findBroken({ step, raft: compileRaft(code), seeds: Array(MAX_RUNS).keys() })!.says;
+  findViolation({ step, raft: compileRaft(code), seeds: Array(MAX_RUNS).keys() })!.says;
 
 /** How the contract explains a member of the host. Pages show code without its backticks. */
 function docOf(member: string): string {
   const declarations = readFileSync(join(REPOSITORY, 'client/pages/write/raft/download/netsplit.d.ts'), 'utf8');
-  const { doc } = new Contract([declarations]).membersAt('Host', []).find(({ name }) => name === member)!;
+  const { doc } = new TypeDeclarations([declarations]).membersAt('Host', []).find(({ name }) => name === member)!;
   expect(doc).not.toBe('');
   return doc.replaceAll('`', '');
 }
@@ -49,7 +49,7 @@ test('students build Raft in the page, or with the folder that it offers', async
   const attempt = () => page.getByRole('button', { name: EDITOR.tryIt }).click();
   const write = (code: string) => page.evaluate(`netsplit.write.source(${JSON.stringify(code)})`);
 
-  // WRITE-10 The editor completes the host's members, and explains them. So does the contract beside it.
+  // The editor completes the host's members, and explains them. So does the contract beside it.
   const starter = await page.evaluate<string>('netsplit.write.source()');
   const code = page.getByRole('textbox', { name: FILE });
   const option = (name: RegExp) => page.getByRole('option', { name });
@@ -93,7 +93,7 @@ test('students build Raft in the page, or with the folder that it offers', async
   await page.reload();
   await page.getByRole('button', { name: EDITOR.tryIt }).waitFor();
   expect(await page.evaluate('netsplit.write.source()')).toBe(withBug('a vote isn’t saved'));
-  // WRITE-11
+  // The browser remembers which steps of the project have passed.
   const remembered = (await steps.allInnerTexts()).slice(0, 4).map((text) => text.includes(EDITOR.passedBefore));
   expect(remembered).toEqual([true, true, false, false]);
   expect(await page.locator('[aria-current=step]').innerText()).toContain(TITLES[2]);
@@ -107,7 +107,7 @@ test('students build Raft in the page, or with the folder that it offers', async
   });
   await attempt();
   await page.locator('[role=status].good').waitFor();
-  expect(await part(page, 'raft-step-passed').count()).toBe(STEPS.length);
+  expect(await part(page, 'raft-step-passed').count()).toBe(RAFT_STEPS.length);
   expect(errors).toEqual([]);
 
   const loading = page.waitForEvent('download');
@@ -122,7 +122,7 @@ test('students build Raft in the page, or with the folder that it offers', async
   const found = tryIt(withBug('votes of an old term count'));
   const firstStep = (mark: string) => expect.stringMatching(`${mark}.*${escaped(TITLES[0]!)}`);
   expect(found).toMatchObject({ status: 1, said: firstStep('✗') });
-  expect(Object.keys(STEPS[0]!.rules).filter((rule) => found.said.includes(rule))).not.toEqual([]);
+  expect(Object.keys(RAFT_STEPS[0]!.rules).filter((rule) => found.said.includes(rule))).not.toEqual([]);
   expect(found.tookMs).toBeLessThan(FOUND_MS);
   expect(readFileSync(join(folder, 'build-raft/raft.html'), 'utf8')).toContain('<svg');
   expect(tryIt(MODEL)).toMatchObject({ status: 0, said: firstStep('✓') });

@@ -3,8 +3,8 @@ import { DEFAULT_TASK, STEPS } from '#src/lesson/board-scene/steps.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { COURSE, LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
-import { type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
-import { WATCH_TITLES } from '#src/room/choices.ts';
+import { type Item, titleOf } from '#src/lesson/plan/plan.ts';
+import { SERVICE_TITLES } from '#src/room/protocol-options.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf } from '../../support/tabs/played-lab.ts';
 import { click, guideOf, learnLab, nextButton, planOf, playAlong, skipResult } from '../../support/tabs/taught-plan.ts';
@@ -43,27 +43,27 @@ describe('a teacher takes a class to the end with one key', () => {
     await Promise.all([teacher.page.close(), student.page.close()]);
   });
 
-  async function teach(step: PlanStep, onward: string): Promise<void> {
+  async function teach(item: Item, onward: string): Promise<void> {
     const pages = [teacher.page, student.page];
-    if ('puzzle' in step) {
-      const goal = await goalOf(step.puzzle);
+    if ('puzzle' in item) {
+      const goal = await goalOf(item.puzzle);
       for (const page of pages) await words(page, goal).first().waitFor();
-    } else if ('example' in step) {
+    } else if ('example' in item) {
       for (const page of pages) await sees(page, 'before-split');
       await click(teacher, BOARD.merge);
       for (const page of pages) await sees(page, 'example-term');
-    } else if ('watch' in step) {
-      const title = step.watch === 'board' ? DEFAULT_TASK : WATCH_TITLES[step.watch];
+    } else if ('watch' in item) {
+      const title = item.watch === 'board' ? DEFAULT_TASK : SERVICE_TITLES[item.watch];
       await student.page.getByRole('heading', { name: title }).first().waitFor();
-      if (step.watch !== 'board') return;
+      if (item.watch !== 'board') return;
       await part(teacher.page, 'writers').filter({ hasText: AT_LEAST_ONE }).waitFor();
       for (const { label } of STEPS.slice(1)) await click(teacher, label);
     } else {
       await student.page.locator('.answers button').first().click();
       await part(teacher.page, 'answered').filter({ hasText: ALL }).waitFor();
       await click(teacher, LAB.showAnswers);
-      await click(teacher, 'lab' in step ? LAB.play : LAB.showSolution);
-      if ('lab' in step) await skipResult(teacher);
+      await click(teacher, 'lab' in item ? LAB.play : LAB.showSolution);
+      if ('lab' in item) await skipResult(teacher);
       await nextButton(teacher.page, onward).waitFor({ timeout: 3 * MINUTE_MS });
       const { phase, isCounted, steps } = (await lessonOf(teacher))!;
       expect({ phase, areDone: steps.every(({ done }) => done) }).toEqual({ phase: 'result', areDone: true });
@@ -76,13 +76,13 @@ describe('a teacher takes a class to the end with one key', () => {
   test.each([...LESSONS, ...TOPICS])('$name', { timeout: 15 * MINUTE_MS }, async ({ plan }) => {
     await teacher.callConsole('plan', [plan]);
     const labels = [
-      ...plan.steps.map((step) => ('question' in step ? LAB.question : titleOf(step, CATALOGUE))),
+      ...plan.steps.map((item) => ('question' in item ? LAB.question : titleOf(item, CATALOGUE))),
       LAB.finish,
     ];
-    for (const [index, step] of plan.steps.entries()) {
+    for (const [index, item] of plan.steps.entries()) {
       await click(teacher, labels[index]!);
       await sees(teacher.page, 'plan-step', index + 1, plan.steps.length);
-      await teach(step, labels[index + 1]!);
+      await teach(item, labels[index + 1]!);
     }
     await click(teacher, LAB.finish);
     await sees(teacher.page, 'plan-over');
@@ -96,17 +96,17 @@ test('a learner on a phone takes the whole course', { timeout: 45 * MINUTE_MS },
   await page.setViewportSize(PHONE);
   await page.getByRole('link', { name: LEARN.start }).click();
   const press = (name: string | RegExp) => guideOf(page).getByRole('button', { name }).click();
-  for (const [index, step] of COURSE.steps.entries()) {
+  for (const [index, item] of COURSE.steps.entries()) {
     await sees(page, 'learner-step', index + 1, COURSE.steps.length);
-    if ('puzzle' in step) await words(page, await goalOf(step.puzzle)).waitFor();
-    if ('lab' in step) await learnLab(page);
-    if ('watch' in step && step.watch === 'board') {
+    if ('puzzle' in item) await words(page, await goalOf(item.puzzle)).waitFor();
+    if ('lab' in item) await learnLab(page);
+    if ('watch' in item && item.watch === 'board') {
       await page.locator('[data-words]').first().waitFor();
       for (const { label } of STEPS.slice(1)) await press(label);
     }
-    await press('puzzle' in step ? LEARN.skip : LEARN.onward);
+    await press('puzzle' in item ? LEARN.skip : LEARN.onward);
   }
-  const done = COURSE.steps.filter((step) => !('puzzle' in step)).length;
+  const done = COURSE.steps.filter((item) => !('puzzle' in item)).length;
   await sees(page, 'course-progress', done, COURSE.steps.length);
   expect(errors).toEqual([]);
 });

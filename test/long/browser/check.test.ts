@@ -1,7 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { linesOf, verdictOf } from '#client/pages/lobby/check/check-words.ts';
+import { checkLinesOf, overallVerdictOf } from '#client/pages/lobby/check/check-words.ts';
 import { relaySentence } from '#client/views/words/relay-words.ts';
 import { lanAddresses } from '#signaling/http/addresses.ts';
 import { CHECKS } from '../../gallery/check-fixtures.ts';
@@ -15,9 +15,9 @@ import { escaped, words } from '../../support/tabs/parts.ts';
 /** What the page says about one of the gallery's findings. */
 function wordsFor(state: string) {
   const findings = CHECKS.get(state)!;
-  const lines = linesOf(findings);
+  const lines = checkLinesOf(findings);
   const [, udp, relay, devices] = lines;
-  return { verdict: verdictOf(findings, lines).text, udp: udp!, relay: relay!, devices };
+  return { verdict: overallVerdictOf(findings, lines).text, udp: udp!, relay: relay!, devices };
 }
 
 /** The gallery's server has another port than a test's. */

@@ -9,7 +9,7 @@ import { Classroom, fullMesh, studentIn } from '../../support/tabs/classroom.ts'
 /** Anybody else who was silent for this long would have been declared dead. */
 const FROZEN_MS = MAX_SUSPICION_MS + 2_000;
 
-test('NODE-11 MEMBER-9 a laptop whose lid was closed notes one pause, and declares nobody dead for its own silence', async () => {
+test('NODE-11 MEMBER-9 a laptop whose lid was closed records one pause, and declares nobody dead for its own silence', async () => {
   const processes = new BrowserProcesses();
   const classroom = await Classroom.open({ browser: { args: [processes.mark] } });
   onTestFinished(() => classroom.close());
@@ -31,8 +31,8 @@ test('NODE-11 MEMBER-9 a laptop whose lid was closed notes one pause, and declar
 
   for (const student of frozen) {
     const pauses = await student.until('a pause', (net) => {
-      const noted = net.trace({ limit: 100_000 }).filter(({ type }) => type === 'pause');
-      return noted.length > 0 && noted;
+      const pauses = net.trace({ limit: 100_000 }).filter(({ type }) => type === 'pause');
+      return pauses.length > 0 && pauses;
     });
     expect(pauses).toEqual([expect.objectContaining({ type: 'pause' })]);
     const { lengthMs } = pauses[0] as { lengthMs: number };

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LABS } from '#src/course/contents.ts';
-import { type Assumptions, PROMISES } from '#src/lesson/lab-kit/system-models.ts';
+import { type Assumptions, GUARANTEE_TEXTS } from '#src/lesson/lab-kit/system-models.ts';
 import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
@@ -12,7 +12,7 @@ import { LAB, REPLAY, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { words } from '../../support/tabs/parts.ts';
 
 /** Together with two students, they fill groups of two, three and four. */
-const CLASSMATES = 10;
+const SIMULATED_COUNT = 10;
 
 const PHONE = { width: 390, height: 844 };
 
@@ -47,11 +47,11 @@ describe('every lab, from the question to the result', () => {
   test('two students come, one with a phone', async () => {
     students = await classroom.join(2);
     await students[0]!.page.setViewportSize(PHONE);
-    await teacher.classmates(CLASSMATES);
-    await teacher.watches(CLASSMATES + students.length);
+    await teacher.classmates(SIMULATED_COUNT);
+    await teacher.watches(SIMULATED_COUNT + students.length);
   });
 
-  test.each(LABS)('$name, with two students and classmates', ({ name }) => play(name));
+  test.each(LABS)('$name, with two students and simulated students', ({ name }) => play(name));
 
   test('a run of the simulator that went wrong is played on the mesh', async () => {
     const { page } = teacher;
@@ -60,7 +60,7 @@ describe('every lab, from the question to the result', () => {
     await teacher.callConsole('next', []);
     await teacher.callConsole('next', []);
     const { measures, story } = await playToTheEnd(teacher, students);
-    const [harm] = PROMISES[settings.algorithm];
+    const [harm] = GUARANTEE_TEXTS[settings.algorithm];
     expect(story).toMatchObject({
       moments: [{}, {}, { says: expect.stringContaining(harm) }],
     });
@@ -84,7 +84,7 @@ describe('every lab, from the question to the result', () => {
     await words(page, pickYourModel.question(notPlayed).setup).waitFor();
   });
 
-  test('a teacher’s page that is reloaded in the middle brings its classmates back, and goes on', async () => {
+  test('a teacher’s page that is reloaded in the middle brings its simulated students back, and goes on', async () => {
     await teacher.callConsole('open', ['all-or-nothing']);
     await teacher.callConsole('next', []);
     await teacher.callConsole('next', []);
@@ -96,7 +96,7 @@ describe('every lab, from the question to the result', () => {
     await stepEnds(teacher, 1);
     await teacher.page.reload();
     const { measures } = await playToTheEnd(teacher, []);
-    expect(measures['paid']?.value).toBe(CLASSMATES + 1);
+    expect(measures['paid']?.value).toBe(SIMULATED_COUNT + 1);
   });
 
   test('REC-2 the recording goes on after that reload, and shows each lab again', async () => {

@@ -114,8 +114,10 @@ describeIn('with the server’s relay', noLan, (network) => {
       await words(student.page, LINK_WORDS.relayed).waitFor();
       expect(await words(student.page, PATH_WORDS.relay.word).count()).toBe(2);
       // A recording draws relayed links from these events.
-      const noted = (await student.call('trace')).filter((event) => event.type === 'note' && event.kind === 'relayed');
-      expect(noted.length).toBeGreaterThanOrEqual(2);
+      const recorded = (await student.call('trace')).filter(
+        (event) => event.type === 'note' && event.kind === 'relayed',
+      );
+      expect(recorded.length).toBeGreaterThanOrEqual(2);
     }
   });
 });

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { epochOf } from '#src/room/versioned-choice.ts';
+import { epochOf } from '#src/room/founding.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
 import { rendererOf } from '../../support/browsers/renderer.ts';
-import { get, lastNote, put } from '../../support/tabs/store-tabs.ts';
+import { get, lastAnnotation, put } from '../../support/tabs/store-tabs.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { WATCH } from '../../support/tabs/controls.ts';
@@ -22,15 +22,15 @@ describe(`${VOTERS} tabs that vote`, () => {
   let ids: readonly NodeId[];
 
   /** Waits until the condition holds for each node's last event of this kind. */
-  async function allNote(
+  async function allRecord(
     kind: string,
-    isSo: (detail: Awaited<ReturnType<typeof lastNote>>) => boolean,
+    isSo: (detail: Awaited<ReturnType<typeof lastAnnotation>>) => boolean,
     among = students,
   ): Promise<void> {
-    let said: Awaited<ReturnType<typeof lastNote>>[] = [];
+    let said: Awaited<ReturnType<typeof lastAnnotation>>[] = [];
     await until(
       async () => {
-        said = await Promise.all(among.map((student) => lastNote(student, kind)));
+        said = await Promise.all(among.map((student) => lastAnnotation(student, kind)));
         return said.every(isSo);
       },
       { what: `${kind} of all` },
@@ -53,9 +53,9 @@ describe(`${VOTERS} tabs that vote`, () => {
     async () => {
       expect(await put(students[0]!, 'colour', 'green')).toEqual({ ok: true });
       const leader = await new ElectingTabs(students).agree();
-      await allNote('members', (said) => String(said?.['voters']).split(' ').length === VOTERS);
-      const committed = Number((await lastNote(students[ids.indexOf(leader)]!, 'committed'))!['index']);
-      await allNote('committed', (said) => Number(said?.['index']) >= committed);
+      await allRecord('members', (said) => String(said?.['voters']).split(' ').length === VOTERS);
+      const committed = Number((await lastAnnotation(students[ids.indexOf(leader)]!, 'committed'))!['index']);
+      await allRecord('committed', (said) => Number(said?.['index']) >= committed);
 
       const others = students.filter((_, place) => ids[place] !== leader);
       const left = others.slice(0, VOTERS - MAJORITY);
@@ -78,10 +78,10 @@ describe(`${VOTERS} tabs that vote`, () => {
 
       // The traces say who founded it, and that the teacher ordered it.
       for (const student of left) {
-        const { algorithm, epoch, by } = (await lastNote(student, 'election'))!;
+        const { algorithm, epoch, by } = (await lastAnnotation(student, 'election'))!;
         expect(algorithm).toBe('raft');
         expect(leftIds).toContain(by);
-        expect(epochOf(String((await lastNote(student, 'role'))!['configuration']))).toBe(epoch);
+        expect(epochOf(String((await lastAnnotation(student, 'role'))!['configuration']))).toBe(epoch);
         const orders = (await student.call('trace', { limit: 100_000 })).flatMap((event) =>
           event.type === 'order' ? [event.title] : [],
         );

@@ -9,7 +9,7 @@ import { type Pace, RehearsedClass, USUAL_PACE } from '../../soak/rehearsal/rehe
 import type { ProblemKind, Report } from '../../soak/rehearsal/report.ts';
 import { expectPageErrors } from '../../support/evidence.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
-import { classmatesWorkerOf } from '../../support/tabs/teacher.ts';
+import { simulatedWorkerOf } from '../../support/tabs/teacher.ts';
 
 /** A rehearsal in which one defect of each kind is planted. */
 
@@ -44,7 +44,7 @@ beforeAll(async () => {
   await sleepy.phone.page.route('**/assets/**', () => {});
   await page.evaluate(plantTexts);
   await page.evaluate(`setTimeout(() => { throw new Error('planted in the page'); })`);
-  await (await classmatesWorkerOf(page)).evaluate(`setTimeout(() => { throw new Error('planted in the worker'); })`);
+  await (await simulatedWorkerOf(page)).evaluate(`setTimeout(() => { throw new Error('planted in the worker'); })`);
   await android.phone.page.evaluate(`console.error('planted in a phone')`);
   await android.phone.page.evaluate(() => addEventListener('click', (event) => event.stopPropagation(), true));
   await slow.phone.page.evaluate(() =>

@@ -20,7 +20,7 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
   let teacher: Teacher;
   const phones = new Map<NodeId, Phone>();
 
-  const sharedLesson = async () => (await teacher.observe()).choices.lesson!;
+  const sharedActivity = async () => (await teacher.observe()).choices.lesson!;
   const untilAsleep = (count: number) =>
     until(
       async () => {
@@ -56,7 +56,7 @@ describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one
     await untilAsleep(sleepers.length);
     await teacher.callConsole('next', []);
 
-    const { groups } = await sharedLesson();
+    const { groups } = await sharedActivity();
     expect(groups.flat().filter((id) => phones.has(id))).toEqual([lastId]);
     await until(async () => (await lessonOf(teacher))!.steps[0]!.done, { what: 'the first step', everyMs: 50 });
     await last.freeze();

@@ -1,9 +1,9 @@
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { firefox, firefoxTabIn, launchFirefox } from '../../support/tabs/both-browsers.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { TEACHER } from '../../support/tabs/controls.ts';
@@ -18,7 +18,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
   let browser: Browser;
   let tabs: Page[];
   const errors: string[] = [];
-  const step = story();
+  const step = orderedSteps();
 
   const open = async (url: string, size?: typeof PROJECTOR): Promise<Page> => {
     // A tab behind another is hidden, and Firefox draws it more and more rarely.
@@ -75,7 +75,7 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
     await teacher.order('choose', { watching: 'board' });
     const [page] = tabs as [Page];
     const reads = (text: string) => hold(`document.querySelector('textarea')?.value === ${JSON.stringify(text)}`);
-    const note = chromium[0]!.page.getByRole('textbox', { name: USUAL_KEYS.text });
+    const note = chromium[0]!.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
     await reads('');
     await page.type('textarea', 'Hello from');
     await until(async () => (await note.inputValue()) === 'Hello from', { what: 'Firefox’s words' });

@@ -8,7 +8,7 @@ import { holds } from '../../support/until.ts';
 import { TEACHER } from '../../support/tabs/controls.ts';
 import { part } from '../../support/tabs/parts.ts';
 
-/** What the teacher does to the picture must ask for the right change to the network. */
+/** What the teacher does to the picture must ask for the right change to the room's state. */
 describe('a class is split by hand', () => {
   let gallery: ServedPage;
   let browser: Browser;
@@ -42,11 +42,11 @@ describe('a class is split by hand', () => {
 
   /** The groups of each `partition` call, as sorted names. The left group comes first. */
   async function asked(left: readonly string[]): Promise<unknown> {
-    await holds(page, () => globalThis.galleryNetwork.length > 0);
+    await holds(page, () => globalThis.galleryChanges.length > 0);
     const calls = await page.evaluate((names) => {
       const name = (id: string) =>
         names.find((each) => document.querySelector(`[data-node="${id}"]`)!.ariaLabel!.startsWith(each))!;
-      return globalThis.galleryNetwork.map(([what, groups, style]) => ({
+      return globalThis.galleryChanges.map(([what, groups, style]) => ({
         what,
         style,
         groups: (groups as string[][]).map((group) => group.map(name).sort()),
@@ -119,12 +119,12 @@ describe('a class is split by hand', () => {
     await page.keyboard.press('Space');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Enter');
-    expect(await page.evaluate(() => globalThis.galleryNetwork)).toEqual([]);
+    expect(await page.evaluate(() => globalThis.galleryChanges)).toEqual([]);
     const select = page.getByRole('button', { name: TEACHER.select, exact: true });
     expect(await select.getAttribute('aria-pressed')).toBe('true');
   });
 
-  it('MESH-2 a node that is dragged stays where it was put, and is not selected by it', async () => {
+  it('a node that is dragged stays where it was put, and is not selected by it', async () => {
     await openSix();
     const { x, y } = await middleOf(page, 'Otter');
     await draw(page, [

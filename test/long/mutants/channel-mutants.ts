@@ -71,5 +71,5 @@ type Openings = Map<string, number>;
 
 function note(openings: Openings, peer: NodeId, message: ChannelsMessage): void {
   if (message.type !== 'here') return;
-  for (const { name, opening } of message.channels) openings.set(`${peer} ${name}`, opening);
+  for (const { name, connectionNumber } of message.channels) openings.set(`${peer} ${name}`, connectionNumber);
 }

@@ -123,7 +123,7 @@ export const newcomers: Check = {
   name: 'newcomers in a ring',
   async finds() {
     const { OverlayClass } = await import('../../support/simulated/overlay-class.ts');
-    const { componentsOf } = await import('#src/node/network/parts.ts');
+    const { componentsOf } = await import('#src/node/network/connected-components.ts');
     let present = 8;
     const knows = (self: number, other: number) => Math.max(self, other) < present;
     const room = new OverlayClass({ nodes: 24, fullMeshUpTo: 0, activeView: 2, knows });

@@ -70,6 +70,6 @@ export const GOSSIP_MUTANTS: readonly Mutant[] = [
       caughtBy: scenario('causal'),
       withFaultsOff: 'caught',
     },
-    () => ({ deliveredPast: () => [] }),
+    () => ({ deliveredPrefixes: () => [] }),
   ),
 ];

@@ -14,8 +14,8 @@ export const LIBRARY_MUTANTS: readonly Mutant[] = [
       caughtBy: onYjs,
       withFaultsOff: 'missed',
     },
-    'keyOf(replica)',
-    'keyOf({ ...replica, incarnation: 1 })',
+    'replicaKeyOf(replica)',
+    'replicaKeyOf({ ...replica, incarnation: 1 })',
   ),
 
   /** Of concurrent values, only the one that's shown counts as being on the board. */

@@ -1,4 +1,4 @@
-import type { LockMember } from '#src/simulator/scenarios/lock.ts';
+import type { LockNode } from '#src/simulator/scenarios/lock.ts';
 import type { Cluster } from '#src/simulator/cluster.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Check } from './checks.ts';
@@ -17,7 +17,7 @@ export const setBackAndCutOff: Check = {
     const { Cluster: Made } = await import('#src/simulator/cluster.ts');
     const { lockScenario } = await import('#src/simulator/scenarios/lock.ts');
     const { Random } = await import('#src/node/runtime/random.ts');
-    const cluster: Cluster<LockMember> = new Made<LockMember>({
+    const cluster: Cluster<LockNode> = new Made<LockNode>({
       nodes: 3,
       seed: 1,
       protocols: (node, incarnation, index, links) =>
@@ -27,7 +27,7 @@ export const setBackAndCutOff: Check = {
     });
     cluster.linkAll();
     const [founder] = cluster.members;
-    founder!.node.step(() => founder!.protocols.elections.found());
+    founder!.node.step(() => founder!.protocols.elections.foundConfiguration());
     cluster.time.runFor(SETTLED_MS);
     const holder = cluster.members.find(({ protocols }) => protocols.elections.state().role !== 'leader')!;
     const other = cluster.members.find((machine) => machine !== holder)!;
@@ -36,7 +36,7 @@ export const setBackAndCutOff: Check = {
       cluster.time.runFor(LEASE_MS / 2);
     }
     if (faults) {
-      holder.wall.jump(-3_600_000);
+      holder.wallClock.jump(-3_600_000);
       cluster.time.runFor(LEASE_MS);
       cluster.setRules(
         cluster.members.flatMap(({ id }) => [

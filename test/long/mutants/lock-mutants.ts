@@ -9,8 +9,8 @@ const lock = scenario('lock', { seeds: 60, sample: 4 });
 export const LOCK_MUTANTS: readonly Mutant[] = [
   textMutant(
     { name: 'lock-ignores-the-token', module: 'protocols/store/lock.ts', caughtBy: lock, withFaultsOff: 'caught' },
-    'const taken = token === newest;',
-    'const taken = token <= newest;',
+    'const isAccepted = token === newest;',
+    'const isAccepted = token <= newest;',
   ),
   /** The holder checks its lease with a clock that can be set. */
   textMutant(
@@ -27,6 +27,6 @@ export const LOCK_MUTANTS: readonly Mutant[] = [
   textMutant(
     { name: 'lock-gives-tokens-again', module: 'protocols/store/tree.ts', caughtBy: lock, withFaultsOff: 'caught' },
     'numberedPath(operation.path, parent.numbers)',
-    'numberedPath(operation.path, this.childrenOf(above).length)',
+    'numberedPath(operation.path, this.childrenOf(parentPath).length)',
   ),
 ];

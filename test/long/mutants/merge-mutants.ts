@@ -1,5 +1,5 @@
-import { editsOf } from '#src/protocols/board/messages.ts';
-import type * as runs from '#src/protocols/board/runs.ts';
+import { decodeEditsOf } from '#src/protocols/board/messages.ts';
+import type * as batches from '#src/protocols/board/batches.ts';
 import type * as engine from '#src/protocols/merge/engine.ts';
 import type * as log from '#src/protocols/board/log.ts';
 import { scenario } from './checks.ts';
@@ -23,17 +23,19 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   ),
 
   /** Syncs leave out the removals, so removed items come back. */
-  mutant<typeof runs>(
+  mutant<typeof batches>(
     {
       name: 'repair-forgets-removals',
-      module: 'protocols/board/runs.ts',
+      module: 'protocols/board/batches.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
-    ({ RunLog }) => ({
-      RunLog: class extends RunLog {
-        override missing(digest: Parameters<runs.RunLog['missing']>[0]) {
-          return super.missing(digest).filter((run) => editsOf(run)!.every(({ action }) => action.do !== 'remove'));
+    ({ BatchLog }) => ({
+      BatchLog: class extends BatchLog {
+        override missing(digest: Parameters<batches.BatchLog['missing']>[0]) {
+          return super
+            .missing(digest)
+            .filter((batch) => decodeEditsOf(batch)!.every(({ action }) => action.do !== 'remove'));
         }
       },
     }),
@@ -47,7 +49,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
-    'content !== action.item || !knowsId(seen, edit)',
+    'content !== action.item || !hasSeenId(seen, edit)',
     'content !== action.item',
   ),
 
@@ -89,8 +91,8 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
     },
     ({ EditLog }) => ({
       EditLog: class extends EditLog {
-        override classify(told: Parameters<log.EditLog['classify']>[0]) {
-          return super.classify({ ...told, news: [] });
+        override classify(wireEdit: Parameters<log.EditLog['classify']>[0]) {
+          return super.classify({ ...wireEdit, newlySeen: [] });
         }
       },
     }),
@@ -107,7 +109,7 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
-    'bytes === null ? 0',
-    'bytes === null || !shown ? 0',
+    'operation === null ? 0',
+    'operation === null || !wasVisible ? 0',
   ),
 ];

@@ -37,7 +37,7 @@ export const memberThatReturns: Check = {
   name: 'a member that leaves its configuration and comes back',
   async finds(faults) {
     const { StoreClass } = await import('../../support/simulated/store-class.ts');
-    const { LEADERLESS_MS } = await import('#src/protocols/raft/catch-up.ts');
+    const { FOLLOW_ANYBODY_AFTER_MS } = await import('#src/protocols/raft/catch-up.ts');
     const { withHash } = await import('#src/protocols/raft/configuration.ts');
     const room = new StoreClass({ nodes: 3 });
     const old = room.of(2).elections.configuration!;
@@ -51,13 +51,13 @@ export const memberThatReturns: Check = {
             configuration: next,
             diskIncarnation: 1,
             incarnation: 1,
-            mayStop: false,
+            maySuspend: false,
             next,
           }),
         );
     };
     room.split([2]);
-    room.runFor(2 * LEADERLESS_MS);
+    room.runFor(2 * FOLLOW_ANYBODY_AFTER_MS);
     if (faults) follow(other);
     follow(old);
     const { elections } = room.of(2);

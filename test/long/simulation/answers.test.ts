@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { showLab } from '#src/simulator/rounds/lab-proof.ts';
+import { countOutcomesByVariant } from '#src/simulator/rounds/lab-statistics.ts';
 
 /** How many rounds to play with each class size. Large classes take long. */
 const ROUNDS: readonly (readonly [nodes: number, rounds: number])[] = [
@@ -18,16 +18,19 @@ test.each(LABS)(
   async ({ load }) => {
     const lab = withSystemModels((await load()).default);
     for (const [nodes, seeds] of ROUNDS)
-      for (const { round, rounds, outcomes, right, stories, sentences } of showLab(lab, {
-        nodes,
-        firstSeed: 1,
-        seeds,
-      })) {
-        if (rounds === 0) continue;
-        const where = `‘${round}’ with ${nodes} nodes: ${JSON.stringify(outcomes)}`;
+      for (const { variant, roundCount, outcomes, rightAnswers, storyCount, noStoryReasons } of countOutcomesByVariant(
+        lab,
+        {
+          nodes,
+          firstSeed: 1,
+          seeds,
+        },
+      )) {
+        if (roundCount === 0) continue;
+        const where = `‘${variant}’ with ${nodes} nodes: ${JSON.stringify(outcomes)}`;
         const [usual] = Object.entries(outcomes).sort(([, a], [, b]) => b - a)[0]!;
-        expect(right, where).toContain(usual);
-        expect((stories + sentences.length) / rounds, where).toBeGreaterThanOrEqual(TOLD);
+        expect(rightAnswers, where).toContain(usual);
+        expect((storyCount + noStoryReasons.length) / roundCount, where).toBeGreaterThanOrEqual(TOLD);
       }
   },
   TIMEOUT_MS,

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import raft from '#src/protocols/raft/raft.ts';
-import { findBroken } from '#src/workshop/projects/build-raft/search.ts';
+import { findViolation } from '#src/workshop/projects/build-raft/search.ts';
 import { brokenBy, IN_SMALL_BATCHES, withBug } from '../../support/student-code/raft-bugs.ts';
 
 /** A false alarm would fail a student who has done everything right. */
 const RUNS = 5_000;
 
 test.each([1, 2, 3, 4])('the class’s own Raft passes 5,000 runs of step %i', (step) => {
-  expect(findBroken({ step, raft, secret: 'campaign', seeds: Array(RUNS).keys() })).toBeNull();
+  expect(findViolation({ step, raft, secret: 'campaign', seeds: Array(RUNS).keys() })).toBeNull();
 });
 
 test.each(Object.keys(IN_SMALL_BATCHES))('a right Raft passes 1,000 runs with %s', (name) => {

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { openLab } from '#cli/grader/student-lab.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { startWith } from '#client/pages/write/lab/starters.ts';
+import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
@@ -31,8 +31,8 @@ test('GRADER-7 a class of 24 is graded rightly within six minutes on two cores',
   const began = performance.now();
   const { rows, row } = await grade(filesOf([...bugs, ...right]), ['--jobs', '2']);
   const seconds = rows.reduce((sum, one) => sum + one.seconds, 0);
-  const wallSeconds = (performance.now() - began) / 1_000;
-  console.table([{ 'processor seconds': seconds, 'wall seconds': wallSeconds, cores: availableParallelism() }]);
+  const elapsedSeconds = (performance.now() - began) / 1_000;
+  console.table([{ 'processor seconds': seconds, 'wall seconds': elapsedSeconds, cores: availableParallelism() }]);
   console.table(rows.map(({ name, marks, rule, seconds }) => ({ name, marks: marks.join(' '), rule, seconds })));
 
   expect(rows).toHaveLength(24);
@@ -55,7 +55,7 @@ test('everybody gets the right marks, whatever the others do', LONG, async () =>
 
 test.for(EXERCISES)('$lab: the solution passes, and a typical mistake doesn’t', LONG, async (exercise) => {
   const { lab, begin, solution, mistakes } = exercise;
-  const solved = changed(await startWith(lab, Object.fromEntries(await sourcesOf(lab)), begin), solution);
+  const solved = changed(await starterCodeOf(lab, Object.fromEntries(await sourcesOf(lab)), begin), solution);
   const saved = (code: object) => JSON.stringify({ format: LAB_CODE_FORMAT, lab, code });
   const wrong = changed(solved, Object.values(mistakes)[0]!);
   const { rows } = await grade(
@@ -84,13 +84,13 @@ test.for(LABS)('GRADER-4 $name: every variant plays in the sandbox exactly as ou
       sandbox.beginRun();
       const conditions = {
         nodes,
-        notesLost: 0,
+        reportLossShare: 0,
         isBrief: true,
         actions: [{ do: 'crash', place: -1 }],
         loss: 0.05,
       } as const;
-      const { groups, messages, stuckAt } = playRound(which, settings, 1, conditions);
-      return { groups, messages, stuckAt };
+      const { groups, messages, stuckStep } = playRound(which, settings, 1, conditions);
+      return { groups, messages, stuckStep };
     };
     expect(played(lab)).toEqual(played(usual));
   }

@@ -24,14 +24,14 @@ function lyingAtOnce(lies: readonly Lie[], everyMs: number): typeof pbft {
 }
 
 test.each([...LIES.map((lie) => [lie]), [...LIES]])(
-  'LAB-9 a leader that tells %s splits nobody, and every order is served',
+  'a leader that tells %s splits nobody, and every order is served',
   (...lies) => {
     for (let seed = 1; seed <= 3; seed++) {
-      const { groups, stuckAt } = playRound({ ...lab, protocol: lyingAtOnce(lies, 700) }, { leader: 'lies' }, seed, {
+      const { groups, stuckStep } = playRound({ ...lab, protocol: lyingAtOnce(lies, 700) }, { leader: 'lies' }, seed, {
         nodes: 4,
-        notesLost: 0,
+        reportLossShare: 0,
       });
-      expect(stuckAt).toBe(null);
+      expect(stuckStep).toBe(null);
       expect(groups.map(lab.measures.split.share)).toEqual([false]);
     }
   },

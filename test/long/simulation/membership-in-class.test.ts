@@ -27,7 +27,7 @@ function killed(seed: number): number {
   members[hit]!.crash();
   cluster.time.after(50, () => {
     for (const { responsive, node, protocols } of members) {
-      if (responsive) node.step(() => protocols.witnessedGone(members[hit]!.id));
+      if (responsive) node.step(() => protocols.serverSawDisconnect(members[hit]!.id));
     }
   });
   return until(() => states(hit).every((state) => state === 'dead'));
@@ -46,7 +46,7 @@ describe('a tab that is suspended for 3 s', () => {
     { timeout: LONG_TEST_MS },
     () => {
       for (let seed = 0; seed < 200; seed++) {
-        const { members, hit, run, until, states, notes } = settled(seed);
+        const { members, hit, run, until, states, annotations } = settled(seed);
         members[hit]!.pause();
         run(3_000);
         expect(states(hit)).toEqual(Array.from({ length: NODES - 1 }, () => 'suspect'));
@@ -54,7 +54,7 @@ describe('a tab that is suspended for 3 s', () => {
         until(() => states(hit).every((state) => state === 'alive'), 1_000);
         run(10_000);
         for (let by = 0; by < NODES; by++) {
-          const verdicts = notes(by).flatMap(({ verdict }) => (verdict === 'alive' ? [] : [verdict]));
+          const verdicts = annotations(by).flatMap(({ verdict }) => (verdict === 'alive' ? [] : [verdict]));
           expect(verdicts).toEqual(by === hit ? [] : ['suspect']);
         }
       }
@@ -63,27 +63,23 @@ describe('a tab that is suspended for 3 s', () => {
 });
 
 describe('ten quiet minutes', () => {
-  test(
-    'SWIM-3 with one in fifty datagrams lost and stalls of 300 ms nobody is suspected',
-    { timeout: LONG_TEST_MS },
-    () => {
-      const { members, cluster, run, notes } = membershipCluster(NODES, {
-        ...LAN,
-        seed: 1,
-        loss: 0.02,
-      });
-      const random = new Random('stalls');
-      const stall = () => {
-        const machine = members[random.below(NODES)]!;
-        machine.pause();
-        cluster.time.after(300, () => machine.resume());
-        cluster.time.after(1_000 + random.next() * 4_000, stall);
-      };
-      cluster.time.after(2_000, stall);
-      run(600_000);
-      for (let by = 0; by < NODES; by++) {
-        expect(notes(by).filter(({ verdict }) => verdict !== 'alive')).toEqual([]);
-      }
-    },
-  );
+  test('with one in fifty datagrams lost and stalls of 300 ms nobody is suspected', { timeout: LONG_TEST_MS }, () => {
+    const { members, cluster, run, annotations } = membershipCluster(NODES, {
+      ...LAN,
+      seed: 1,
+      loss: 0.02,
+    });
+    const random = new Random('stalls');
+    const stall = () => {
+      const machine = members[random.below(NODES)]!;
+      machine.pause();
+      cluster.time.after(300, () => machine.resume());
+      cluster.time.after(1_000 + random.next() * 4_000, stall);
+    };
+    cluster.time.after(2_000, stall);
+    run(600_000);
+    for (let by = 0; by < NODES; by++) {
+      expect(annotations(by).filter(({ verdict }) => verdict !== 'alive')).toEqual([]);
+    }
+  });
 });

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from '#src/lesson/lab-kit/system-models.ts';
-import { RUNS } from '#src/course/labs/pick-your-model/trials.ts';
-import { storySchema } from '#src/room/lesson/story.ts';
+import { TOTAL_RUNS } from '#src/course/labs/pick-your-model/trials.ts';
+import { timelineSchema } from '#src/room/activity/timeline.ts';
 import { runOf } from '#src/course/system-models/run.ts';
-import { storyOfRun } from '#src/course/system-models/story.ts';
+import { timelineOfRun } from '#src/course/system-models/timeline.ts';
 import { tries } from '../../support/tries.ts';
 
 const ALL: readonly Assumptions[] = ALGORITHMS.flatMap((algorithm) =>
@@ -41,7 +41,7 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
 
   test('MODEL-6 what theory calls safe is never broken, and what it calls live always ends', () => {
     for (const assumed of cells.filter((assumed) => isSafe(assumed) || isLive(assumed)))
-      for (let run = 1; run <= tries(2, RUNS); run++) {
+      for (let run = 1; run <= tries(2, TOTAL_RUNS); run++) {
         const { unsafeAt, doneAt } = runOf(assumed, run);
         const isException = isDeepStrictEqual({ ...assumed, run }, OUTLASTED_LEASE);
         if (isSafe(assumed)) expect([assumed, run, unsafeAt !== null]).toEqual([assumed, run, isException]);
@@ -52,11 +52,11 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
   test('MODEL-7 a run that went wrong tells what its nodes believed, what got in the way and how it ended', () => {
     const told = cells.flatMap((assumed) => {
       const run = isSafe(assumed) && isLive(assumed) ? undefined : firstBad(assumed, MAX_TRIED);
-      return run === undefined ? [] : [{ assumed, story: storyOfRun(assumed, run) }];
+      return run === undefined ? [] : [{ assumed, story: timelineOfRun(assumed, run) }];
     });
     expect(told.length).toBeGreaterThan(0);
     for (const { assumed, story } of told) {
-      expect([assumed, v.is(storySchema, story)]).toEqual([assumed, true]);
+      expect([assumed, v.is(timelineSchema, story)]).toEqual([assumed, true]);
       expect([assumed, story.moments.length]).not.toEqual([assumed, 1]);
       const isBlank = story.rows.every(({ states }) => states.length === 0);
       // With a liar among them, the others may never get anything.
@@ -67,7 +67,7 @@ describe.each(ALGORITHMS)('%s', (algorithm) => {
   test.runIf(tries(0, 1))('the runs of a class show all else', () => {
     for (const assumed of cells) {
       const shows = (what: 'unsafeAt' | 'doneAt', isSo: (at: number | null) => boolean) => {
-        for (const ending of endings(assumed, RUNS)) if (isSo(ending[what])) return true;
+        for (const ending of endings(assumed, TOTAL_RUNS)) if (isSo(ending[what])) return true;
         return false;
       };
       if (!isSafe(assumed) && !isSeldom(assumed))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { CLASS_SIZES, MIN_POINT_SHARE, missesOf } from '#src/simulator/rounds/lab-proof.ts';
+import { CLASS_SIZES, MIN_POINT_SHARE, findFailedClasses } from '#src/simulator/rounds/lab-statistics.ts';
 
 /** `npm run sim -- --points` prints the same numbers as a table, with 100 classes for every lab. */
 
@@ -30,7 +30,7 @@ test.each(LABS.flatMap((lab) => CLASS_SIZES.map((nodes) => ({ ...lab, nodes })))
   'LAB-25 classes of $nodes with people’s habits see the point of $name in their own round',
   async ({ name, load, nodes }) => {
     const seeds = HEAVY.has(name) ? HEAVY_CLASSES : CLASSES;
-    const misses = missesOf(withSystemModels((await load()).default), { nodes, firstSeed: 1, seeds });
+    const misses = findFailedClasses(withSystemModels((await load()).default), { nodes, firstSeed: 1, seeds });
     const share = (seeds - misses.length) / seeds;
     expect(share, JSON.stringify(misses)).toBeGreaterThanOrEqual(
       EXCEPTIONS.get(`${name} with ${nodes}`) ?? MIN_POINT_SHARE,

@@ -6,16 +6,16 @@ import { simulate } from '#src/simulator/scenarios/simulate.ts';
 const MIN_SEEDS = 8;
 const MAX_SEEDS = 32;
 
-test('SIM-13 clients of a store on a log meet every command and every outcome, and all is as one machine would have it', () => {
+test('clients of a store on a log meet every command and every outcome, and all is as one machine would have it', () => {
   const met = new Set<string>();
-  const noted = new Set<string>();
+  const recorded = new Set<string>();
   const watched: typeof raftScenario = {
     ...raftScenario,
     watch() {
       const watcher = raftScenario.watch!();
       return {
         add(event) {
-          if (event.type === 'note' && event.protocol === 'election') noted.add(event.kind);
+          if (event.type === 'annotation' && event.protocol === 'election') recorded.add(event.kind);
           return watcher.add(event);
         },
       };
@@ -35,5 +35,5 @@ test('SIM-13 clients of a store on a log meet every command and every outcome, a
   expect([...met].sort()).toEqual(wanted);
   // The members record everything that the invariants read.
   const read = ['role', 'vote', 'log', 'committed', 'applied', 'snapshot'];
-  expect([...noted]).toEqual(expect.arrayContaining(read));
+  expect([...recorded]).toEqual(expect.arrayContaining(read));
 });

@@ -3,7 +3,7 @@ import { LABS, whyNoWhatIf } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { roundToChange } from '#src/simulator/what-if/round-to-change.ts';
-import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
+import { reproduceRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../support/simulated/record-round.ts';
 
 const ROUNDS = 10;
@@ -15,7 +15,7 @@ test.each(LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }
   const rounds = Object.values({ 'As it is': {}, ...lab.variants });
   const repeated = Array.from({ length: ROUNDS }, (_, seed) => {
     const settings = { ...startingSettings(lab), ...rounds[seed % rounds.length] };
-    return repetitionOf(lab, recordRound(lab, settings, seed)!);
+    return reproduceRound(lab, recordRound(lab, settings, seed)!);
   });
   expect(repeated.filter((one) => one !== null).length).toBeGreaterThanOrEqual(MIN_REPEATED);
 });

@@ -3,7 +3,7 @@ import { gradeCrdt } from '#cli/grader/grade-crdt.ts';
 import type { StepResult } from '#cli/grader/result.ts';
 import { openLab } from '#cli/grader/student-lab.ts';
 import { openRaft } from '#cli/grader/student-raft.ts';
-import { startWith } from '#client/pages/write/lab/starters.ts';
+import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab, compileRaft, problemOf } from '#client/sandbox/compile.ts';
 import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
@@ -12,8 +12,8 @@ import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { checkStep } from '#src/workshop/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
-import { type Attempt, findBroken } from '#src/workshop/projects/build-raft/search.ts';
-import { Search } from '#src/simulator/search/search.ts';
+import { type TryStepsOptions, findViolation } from '#src/workshop/projects/build-raft/search.ts';
+import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { sample } from '../../support/matrix.ts';
 import { RIGHT, TIMES_AS_TEXT, UNFIT, WRONG } from '../../support/student-code/crdts.ts';
 import { changed, EXERCISES } from '../../support/student-code/exercises.ts';
@@ -42,9 +42,9 @@ describe('CONTRACT-4 Raft', () => {
   /** Only a real sandbox stops these, and here the page's checks run in the test's own process. */
   const HOSTILE = ['endless-regex', 'memory-bomb', 'ends-process', 'makes-code'];
 
-  const verdictOf = (opening: Promise<Pick<Attempt, 'raft' | 'onRun'>>) =>
+  const verdictOf = (opening: Promise<Pick<TryStepsOptions, 'raft' | 'onRun'>>) =>
     opening
-      .then((student) => findBroken({ ...student, step: 4, seeds: Array(RAFT_RUNS).keys() }))
+      .then((student) => findViolation({ ...student, step: 4, seeds: Array(RAFT_RUNS).keys() }))
       .catch((error) => problemOf(error).message);
   const inPage = (code: string) => verdictOf(Promise.resolve().then(() => ({ raft: compileRaft(code) })));
   const inGrader = (code: string) =>
@@ -83,17 +83,17 @@ describe('CONTRACT-4 CRDTs', () => {
   ];
   test.each(some(solutions))('$name', async ({ name, step, code }) => {
     const results: StepResult[] = [];
-    const { needs } = CRDT_STEPS[step - 1]!;
+    const { requiredStep } = CRDT_STEPS[step - 1]!;
     await gradeCrdt(
-      { crdt: code, steps: needs ? [needs, step] : [step], secret: '' },
+      { crdt: code, steps: requiredStep ? [requiredStep, step] : [step], secret: '' },
       { onResult: (result) => void results.push(result), onProgress() {} },
     );
     const { finding } = checkStep(CRDT_STEPS[step - 1]!, checkOptionsOf(code));
-    const { mark, crdtStory } = results.at(-1)!;
+    const { mark, crdtCounterexample } = results.at(-1)!;
     expect(mark).toBe(finding ? 0 : 1);
     // Each engine has its own words for a TypeError, so only what comes before them is compared.
     const says = name === 'throws' ? expect.stringContaining(finding!.says.split(':')[0]!) : finding?.says;
-    expect(crdtStory?.finding ?? null).toEqual(finding && { ...finding, says });
+    expect(crdtCounterexample?.finding ?? null).toEqual(finding && { ...finding, says });
   });
 });
 
@@ -114,15 +114,15 @@ describe('CONTRACT-4 labs', () => {
   ];
   test.each(some(solutions))('$lab: $name', async ({ lab: name, begin, changes }) => {
     const sources = Object.fromEntries(await sourcesOf(name));
-    const code = changed(begin ? await startWith(name, sources, begin) : sources, changes);
-    const verdictOf = (search: Search) => {
+    const code = changed(begin ? await starterCodeOf(name, sources, begin) : sources, changes);
+    const verdictOf = (search: CounterexampleSearch) => {
       for (let run = 0; run < CLASSES; run++) search.playRandom(run);
       return { measures: search.measures, properties: search.properties, found: search.shortest(() => null) };
     };
     const [inPage, inGrader] = [withSystemModels(builtInLab(name, sources)), (await labToSimulate(name))!];
     const { lab, sandbox } = await openLab(inGrader, code);
-    expect(verdictOf(new Search(lab, inGrader, () => sandbox.beginRun()))).toEqual(
-      verdictOf(new Search(compileLab(inPage, code), inPage)),
+    expect(verdictOf(new CounterexampleSearch(lab, inGrader, () => sandbox.beginRun()))).toEqual(
+      verdictOf(new CounterexampleSearch(compileLab(inPage, code), inPage)),
     );
   });
 });

@@ -28,7 +28,7 @@ function command(name: string, ...options: string[]): Promise<Ended> {
 
 const sim = (...options: string[]) => command('sim', ...options);
 
-test('SIM-9 CLI-5 a planted bug is found within 200 seeds, shrinks to the least faults and is replayed by the printed command', async () => {
+test('SIM-9 a planted bug is found within 200 seeds, shrinks to the least faults and is replayed by the printed command', async () => {
   const found = await sim('--scenario-file', PLANTED, '--nodes', '3', '--seeds', '200');
   expect(found.status).toBe(1);
   const line = found.lines.find((text) => text.startsWith('seed '))!;
@@ -52,7 +52,7 @@ test('SIM-9 CLI-5 a planted bug is found within 200 seeds, shrinks to the least 
   expect(replayed.lines.at(-1)).toMatch(/^seeds 1 failed 1 hash [0-9a-f]{16}$/);
 });
 
-test('HISTORY-4 what the clients of a seed did is written down, and the checker reads it', async () => {
+test('what the clients of a seed did is written down, and the checker reads it', async () => {
   const file = join(tempFolder(), 'history.txt');
   const run = ['--nodes', '5', '--seed', '2', '--seeds', '1', '--history', file];
   expect((await sim('--scenario', 'raft', ...run)).status).toBe(0);

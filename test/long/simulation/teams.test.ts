@@ -4,7 +4,7 @@ import { withSystemModels } from '#src/course/system-models/with-system-models.t
 import board from '#src/course/labs/the-shared-board/lab.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { measuredForTheory } from '#src/lesson/lab-kit/measure.ts';
-import { isOff } from '#src/simulator/rounds/lab-proof.ts';
+import { differsFromTheory } from '#src/simulator/rounds/lab-statistics.ts';
 import { playRound, SURPRISES } from '#src/simulator/rounds/lab-round.ts';
 
 const NODES = 150;
@@ -19,12 +19,12 @@ test.for(LABS)(
       playRound(lab, settings, seed + 1, {
         nodes: NODES,
         inTeams: true,
-        notesLost: 0.1,
+        reportLossShare: 0.1,
         ...surprise,
-        tellsStory: seed === 0,
+        withStory: seed === 0,
       }),
     );
-    expect(played.map(({ stuckAt }) => stuckAt)).toEqual([null, null, null]);
+    expect(played.map(({ stuckStep }) => stuckStep)).toEqual([null, null, null]);
     expect(played[0]!.story).not.toBeNull();
     expect(played[0]!.groups.flat().length).toBeGreaterThan(0.95 * NODES);
     const teams = played.flatMap(({ groups }) => groups);
@@ -34,15 +34,16 @@ test.for(LABS)(
     }
     for (const [name, measure] of Object.entries(lab.measures)) {
       const found = measuredForTheory(measure, settings, teams);
-      if (found !== null) expect(isOff(measure, found), `${name}: ${found.value}, not ${found.theory}`).toBe(false);
+      if (found !== null)
+        expect(differsFromTheory(measure, found), `${name}: ${found.value}, not ${found.theory}`).toBe(false);
     }
   },
 );
 
 /** The first edit opens the round. */
 test('in ‘The shared board’, each team has a board of its own', () => {
-  const conditions = { nodes: 16, inTeams: true, notesLost: 0 };
+  const conditions = { nodes: 16, inTeams: true, reportLossShare: 0 };
   const { groups } = playRound(board, startingSettings(board), 1, conditions);
   expect(groups.map(({ length }) => length)).toEqual([8, 8]);
-  for (const group of groups) for (const { reported } of group) expect(reported.edits).toBe(1 + 3 * group.length);
+  for (const group of groups) for (const { reported } of group) expect(reported.editCount).toBe(1 + 3 * group.length);
 });

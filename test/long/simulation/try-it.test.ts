@@ -37,18 +37,18 @@ afterAll(() => console.table(table));
 test.for(WRONG)('WRITE-2 WRITE-3 WRITE-7 $lab: trying finds $name', async (wrong) => {
   const row = (table[wrong.kind] ??= { all: 0, 'found by chance': 0, 'found with aimed faults, too': 0 });
   const { written, gamble, aim } = await searchOn(wrong);
-  const byChance = gamble(RANDOM_CLASSES)?.isUsual === false;
+  const byChance = gamble(RANDOM_CLASSES)?.builtInFailsToo === false;
   const found = byChance ? null : aim();
   row.all += 1;
   row['found by chance'] += Number(byChance);
-  row['found with aimed faults, too'] += Number(byChance || found?.isUsual === false);
+  row['found with aimed faults, too'] += Number(byChance || found?.builtInFailsToo === false);
   if (byChance) return;
-  if (NOT_FOUND.includes(wrong.name)) return expect(found?.isUsual).not.toBe(false);
-  expect([wrong.kind, found?.isUsual]).toEqual(['subtle', false]);
+  if (NOT_FOUND.includes(wrong.name)) return expect(found?.builtInFailsToo).not.toBe(false);
+  expect([wrong.kind, found?.builtInFailsToo]).toEqual(['subtle', false]);
   // ‘What if?’ begins with this very class, and shows its first fault.
-  const { messages, story } = whatIf(written, found!.played);
-  expect(messages).toHaveLength(found!.messages);
-  const fault = found!.played.changes.find((change) => change.do !== 'deliver');
+  const { messages, story } = whatIf(written, found!.round);
+  expect(messages).toHaveLength(found!.messageCount);
+  const fault = found!.round.changes.find((change) => change.do !== 'deliver');
   expect(story!.arrows.map(({ number }) => number)).toContain(fault?.message ?? story!.arrows[0]!.number);
 });
 
@@ -60,6 +60,6 @@ test.for(EXERCISES)(
     // The page plays 200, and a mean of so few is further from theory.
     expect(gamble(200)).toBeNull();
     expect(gamble(2_000)).toBeNull();
-    expect(aim()?.isUsual ?? true).toBe(true);
+    expect(aim()?.builtInFailsToo ?? true).toBe(true);
   },
 );

@@ -1,37 +1,39 @@
 import { expect, test } from 'vitest';
-import { startWith } from '#client/pages/write/lab/starters.ts';
+import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { Search } from '#src/simulator/search/search.ts';
-import { proveLab } from '#src/simulator/rounds/lab-proof.ts';
+import { CounterexampleSearch } from '#src/simulator/search/search.ts';
+import { compareWithTheory } from '#src/simulator/rounds/lab-statistics.ts';
 
 /** Tries more and more seeds, until the bug shows. So few never make a correct protocol look wrong. */
 const SEEDS = [4, 12, 40];
 
-test.each(LABS)('LAB-2 the deliberate bug of $name is caught', async ({ name }) => {
+test.each(LABS)('the deliberate bug of $name is caught', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await startWith(name, builtIn, 'bug'));
+  const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await starterCodeOf(name, builtIn, 'bug'));
   const isCaught = (seeds: number) =>
-    proveLab(lab, { nodes: 12, firstSeed: 1, seeds }).measures.some(({ isOff }) => isOff);
+    compareWithTheory(lab, { nodes: 12, firstSeed: 1, seeds }).measures.some(
+      ({ differsFromTheory }) => differsFromTheory,
+    );
   expect(SEEDS.some(isCaught)).toBe(true);
 });
 
 test.each(LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await startWith(name, builtIn, 'empty'));
-  const search = new Search(lab, withSystemModels(builtInLab(name, builtIn)));
+  const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await starterCodeOf(name, builtIn, 'empty'));
+  const search = new CounterexampleSearch(lab, withSystemModels(builtInLab(name, builtIn)));
   for (let run = 0; run < 10; run++) search.playRandom(run);
   expect(
     search.shortest(() => null),
     'No class broke a limit, and all finished',
-  ).toMatchObject({ isUsual: false });
+  ).toMatchObject({ builtInFailsToo: false });
 });
 
 test.each(LABS)('WRITE-6 $name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
-  const search = new Search(lab, lab);
+  const search = new CounterexampleSearch(lab, lab);
   for (let run = 0; run < 200; run++) search.playRandom(run);
-  expect(search.shortest(() => null)?.isUsual ?? true).toBe(true);
+  expect(search.shortest(() => null)?.builtInFailsToo ?? true).toBe(true);
 });

@@ -7,18 +7,18 @@ import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
 import { labNamed } from '#src/course/contents.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import { startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
-import type { WhatIf } from '#src/simulator/what-if/what-if.ts';
+import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { Classroom, fullMesh, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf, type LessonState, playLab, playToTheEnd } from '../../support/tabs/played-lab.ts';
-import { story } from '../../support/story.ts';
-import { waitForNetwork, Teacher } from '../../support/tabs/teacher.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
+import { waitForRoomState, Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { EDITOR, LAB, startingWith, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const TABS = 2;
-const CLASSMATES = 3;
-const CLASS = TABS + CLASSMATES;
+const SIMULATED_COUNT = 3;
+const CLASS = TABS + SIMULATED_COUNT;
 
 /** How long a lab may take on a busy machine. */
 const PLAYED_MS = 100_000;
@@ -39,23 +39,23 @@ declare global {
   }
 }
 
-describe('labs with two tabs, three classmates and a teacher', () => {
+describe('labs with two tabs, three simulated students and a teacher', () => {
   let classroom: Classroom;
   let teacher: Teacher;
   let page: Page;
   let nodes: Student[];
   let told: NonNullable<LessonState['story']>;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
     teacher = await Teacher.of(classroom);
     page = teacher.page;
-    const [students, classmates] = await Promise.all([
+    const [students, simulatedStudents] = await Promise.all([
       classroom.join(TABS, undefined, withoutFrames),
-      teacher.classmates(CLASSMATES),
+      teacher.classmates(SIMULATED_COUNT),
     ]);
-    nodes = [...students, ...classmates];
+    nodes = [...students, ...simulatedStudents];
     await fullMesh(nodes);
     await panel(TEACHER.classPanel).click();
     // A lab only takes nodes that the page watches.
@@ -98,7 +98,7 @@ describe('labs with two tabs, three classmates and a teacher', () => {
       [0, 'later'],
       [AHEAD_MS, 'earlier'],
     ] as const) {
-      await waitForNetwork(nodes, (await teacher.order('node', id!, { wallOffsetMs: aheadMs })).version);
+      await waitForRoomState(nodes, (await teacher.order('node', id!, { wallOffsetMs: aheadMs })).version);
       await one.call('unplug');
       await one.hasOpenLinks(0);
       await one.run(async ({ board }) => void (await board.set('goalkeeper', 'earlier')));
@@ -264,7 +264,7 @@ describe('labs with two tabs, three classmates and a teacher', () => {
 
   step('the class changes one message of that round, and sees the other ending', async () => {
     const again = (changes: readonly MessageAction[]) =>
-      teacher.callConsole('whatIf', [changes]) as Promise<(WhatIf & { isSimulated: boolean }) | null>;
+      teacher.callConsole('whatIf', [changes]) as Promise<(WhatIfResult & { isSimulated: boolean }) | null>;
     // Few rounds can't be repeated. Then a simulated one takes their place.
     while ((await again([]))!.isSimulated) await playLab(teacher, nodes.slice(0, TABS), 'did-it-arrive');
     const { messages, ...same } = (await again([]))!;

@@ -4,20 +4,21 @@ import { causalOrder } from '../../support/traces/causal-order.ts';
 import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
 import { doubleVotes, get, put, untilDone, type GivenVote } from '../../support/tabs/store-tabs.ts';
-import { story } from '../../support/story.ts';
-import { waitForNetwork, Teacher } from '../../support/tabs/teacher.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
+import { waitForRoomState, Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { REPLAY, TEACHER } from '../../support/tabs/controls.ts';
 import { part } from '../../support/tabs/parts.ts';
+import { traceEventOf } from '../../support/traces/from-console.ts';
 
 const TABS = 3;
-const CLASSMATES = 3;
-const CLASS = TABS + CLASSMATES;
+const SIMULATED_COUNT = 3;
+const CLASS = TABS + SIMULATED_COUNT;
 
 /** In each direction. Votes take so long that several nodes become candidates at once. */
 const SLOW_MS = 150;
 
-describe('a lesson of three tabs, three classmates and a teacher', () => {
+describe('a lesson of three tabs, three simulated students and a teacher', () => {
   let classroom: Classroom;
   let teacher: Teacher;
   let nodes: Student[];
@@ -26,16 +27,16 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
   /** The ids of all broadcasts in this lesson. */
   const said: string[] = [];
   const votes = new Map<Student, GivenVote[]>();
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
     teacher = await Teacher.of(classroom);
-    const [students, classmates] = await Promise.all([
+    const [students, simulatedStudents] = await Promise.all([
       classroom.join(TABS, undefined, withoutFrames),
-      teacher.classmates(CLASSMATES),
+      teacher.classmates(SIMULATED_COUNT),
     ]);
-    nodes = [...students, ...classmates];
+    nodes = [...students, ...simulatedStudents];
     tabs = new ElectingTabs(nodes);
     ids = await idsOf(nodes);
   });
@@ -58,7 +59,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     await nothingTwice();
     // From the start of the trace, and no more than can be compared in a moment.
     const traces = await Promise.all(nodes.map((node) => node.call('trace', { limit: 200 })));
-    const { messages, disagreements } = causalOrder(traces);
+    const { messages, disagreements } = causalOrder(traces.map((trace) => trace.map(traceEventOf)));
     expect(messages).toBeGreaterThan(CLASS * (CLASS - 1));
     expect(disagreements).toEqual([]);
   });
@@ -125,7 +126,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
       const leader = ids.indexOf(await tabs.agree());
       expect(await put(nodes[leader]!, 'kept', 'yes')).toEqual({ ok: true });
       const ways = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : [{ from, to, latencyMs: SLOW_MS }])));
-      await waitForNetwork(nodes, (await teacher.order('links', ways)).version);
+      await waitForRoomState(nodes, (await teacher.order('links', ways)).version);
       const rest = at(but(leader));
       if (leader < TABS) await (await classroom.prepareKill(nodes[leader]!))();
       else await nodes[leader]!.call('crash');
@@ -145,7 +146,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     const living = await idsOf(nodes);
     const sides = [living.slice(0, 3), living.slice(3)];
     const { version } = await teacher.order('partition', sides, { style: 'cut' });
-    await waitForNetwork(nodes, version);
+    await waitForRoomState(nodes, version);
     await until(() => teacher.isAppliedByNodes(version, living.length), {
       what: 'word from each of them that it is so',
     });
@@ -164,16 +165,16 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     expect([...classroom.students, ...nodes].flatMap(({ errors }) => errors)).toEqual([]);
   });
 
-  /** Returns the version of the network from then on. */
+  /** Returns the version of the room's state from then on. */
   async function split(sides: readonly (readonly number[])[], style: 'cut' | 'blackhole'): Promise<number> {
     const groups = sides.map((side) => side.map((place) => ids[place]!));
     const { version } = await teacher.order('partition', groups, { style });
-    await waitForNetwork(nodes, version);
+    await waitForRoomState(nodes, version);
     return version;
   }
 
   async function heal(): Promise<void> {
-    await waitForNetwork(nodes, (await teacher.order('heal')).version);
+    await waitForRoomState(nodes, (await teacher.order('heal')).version);
     await fullMesh(nodes);
   }
 
@@ -197,7 +198,7 @@ describe('a lesson of three tabs, three classmates and a teacher', () => {
     }
   }
 
-  /** Messages from another side that a node received after it had applied this version of the network. */
+  /** Messages from another side that a node received after it had applied this version of the room's state. */
   async function crossings(sides: readonly (readonly number[])[], version: number): Promise<string[]> {
     const sideOf = (id: NodeId) => sides.findIndex((side) => side.includes(ids.indexOf(id)));
     const found = await Promise.all(

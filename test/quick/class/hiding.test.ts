@@ -4,7 +4,7 @@ import { openClass } from '../../support/virtual/open-class.ts';
 
 /** What the teacher has hidden stays hidden. `slow/browser/hiding.test.ts` has the clicks, and what pages draw. */
 
-test('HIDE-3 reloads show nothing again', async () => {
+test('reloads show nothing again', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [kind, rude] = await room.join(2);
@@ -13,7 +13,7 @@ test('HIDE-3 reloads show nothing again', async () => {
     await tab.reload();
     await tab.isInside();
   }
-  for (const { words } of [teacher.shows.network.choices.hidden, kind.shows.hidden])
+  for (const { words } of [teacher.shows.roomState.choices.hidden, kind.shows.hidden])
     expect(words).toEqual([{ by: rude.id, text: 'stink' }]);
 });
 

@@ -9,8 +9,8 @@ const CLASS = 7;
 async function classOfOne() {
   const room = await openClass();
   const [student] = await room.join(1);
-  const sharedLesson = () => room.server.roomState.choices.lesson!;
-  return { room, teacher: room.teacher, student, sharedLesson };
+  const sharedActivity = () => room.server.roomState.choices.lesson!;
+  return { room, teacher: room.teacher, student, sharedActivity };
 }
 
 describe('LEAD-1 a page that is out of step with the server catches up by itself', () => {
@@ -18,23 +18,23 @@ describe('LEAD-1 a page that is out of step with the server catches up by itself
     const { room, teacher, student } = await classOfOne();
     await teacher.order(({ open }) => open('two-generals'));
     await student.reaches('ask');
-    // This phone never gets the next lab, so the round waits for it, and only the teacher changes the lesson.
+    // This phone never gets the next lab, so the round waits for it, and only the teacher changes the activity.
     student.page.stallDownloads(/labs\/rumours/);
     await teacher.startLab('rumours');
     await room.pass(2_000);
     teacher.line.hold();
-    expect(await teacher.act(({ session }) => session.lesson.endRound())).toMatch(/^closing: /);
+    expect(await teacher.act(({ session }) => session.activity.endRound())).toMatch(/^closing: /);
     expect(student.content.node.choices.lesson!.phase).toBe('result');
     teacher.line[fate]();
     await teacher.reaches('result');
     await teacher.order(({ close }) => close());
-    await room.until('no lab', () => student.shows.lesson === null);
+    await room.until('no lab', () => student.shows.activity === null);
   });
 
   test('after it went on alone, and the server’s state has the same version as its own', async () => {
     const { room, teacher, student } = await classOfOne();
     await teacher.order(({ open }) => open('two-generals'));
-    const { version } = teacher.shows.network;
+    const { version } = teacher.shows.roomState;
     teacher.line.hold();
     await teacher.act(
       ({ netsplit }) => void netsplit.teacher.node(student.id, { wallOffsetMs: 1_000 }).catch(() => {}),
@@ -43,7 +43,7 @@ describe('LEAD-1 a page that is out of step with the server catches up by itself
     teacher.line.cut();
     await room.until('a page without its server', () => teacher.shows.server === 'gone');
     await teacher.next('answers');
-    expect(teacher.shows.network.version).toBe(room.server.roomState.version);
+    expect(teacher.shows.roomState.version).toBe(room.server.roomState.version);
     teacher.line.mend();
     await student.reaches('answers');
     await teacher.next('play');
@@ -62,49 +62,49 @@ async function waitingForSimulated() {
   await teacher.next('answers');
   const played = teacher.order(({ next }) => next());
   await all.room.pass(2_000);
-  expect(all.sharedLesson().phase).toBe('answers');
+  expect(all.sharedActivity().phase).toBe('answers');
   return { ...all, letThemJoin: () => (line.refusesNewSockets = false), done: Promise.all([opened, played]) };
 }
 
-test('LEAD-2 a round doesn’t begin if the lab was closed while the page waited for a node', async () => {
-  const { room, teacher, sharedLesson, letThemJoin, done } = await waitingForSimulated();
+test('a round doesn’t begin if the lab was closed while the page waited for a node', async () => {
+  const { room, teacher, sharedActivity, letThemJoin, done } = await waitingForSimulated();
   await teacher.order(({ close }) => close());
   letThemJoin();
   await done;
   await room.pass(5_000);
-  expect(sharedLesson()).toMatchObject({ lab: null, phase: 'ask', groups: [] });
+  expect(sharedActivity()).toMatchObject({ lab: null, phase: 'ask', groups: [] });
 });
 
 describe('LEAD-3 as many play as the question says', () => {
   test('if simulated students are slow to join, the round waits for them', async () => {
-    const { teacher, sharedLesson, letThemJoin, done } = await waitingForSimulated();
+    const { teacher, sharedActivity, letThemJoin, done } = await waitingForSimulated();
     letThemJoin();
     await done;
-    expect([sharedLesson().size, sharedLesson().groups.flat().length]).toEqual([CLASS, CLASS]);
+    expect([sharedActivity().size, sharedActivity().groups.flat().length]).toEqual([CLASS, CLASS]);
     expect((await teacher.reaches('result')).outcome).not.toBeNull();
   });
 
   test('a latecomer takes the place of a simulated student, and is counted when the teacher asks again', async () => {
-    const { room, teacher, sharedLesson } = await classOfOne();
+    const { room, teacher, sharedActivity } = await classOfOne();
     await teacher.order(({ open }) => open('rumours'));
     await teacher.next('answers');
     const [late] = await room.join(1);
     await teacher.next('play');
-    expect(sharedLesson().groups.flat()).toHaveLength(CLASS);
-    expect(sharedLesson().groups.flat()).toContain(late.id);
+    expect(sharedActivity().groups.flat()).toHaveLength(CLASS);
+    expect(sharedActivity().groups.flat()).toContain(late.id);
     await teacher.back();
     await teacher.back();
-    expect(teacher.shows.lesson).toMatchObject({ phase: 'ask', size: CLASS + 1 });
+    expect(teacher.shows.activity).toMatchObject({ phase: 'ask', size: CLASS + 1 });
   });
 
   test('a simulated student takes the place of somebody who has left', async () => {
-    const { room, teacher, student, sharedLesson } = await classOfOne();
+    const { room, teacher, student, sharedActivity } = await classOfOne();
     await teacher.order(({ open }) => open('rumours'));
     await teacher.next('answers');
     await student.close();
     await room.until('a class without that student', () => teacher.stateOf(student) === undefined);
     await teacher.next('play');
-    expect(sharedLesson().groups.flat()).toHaveLength(CLASS);
+    expect(sharedActivity().groups.flat()).toHaveLength(CLASS);
   });
 
   test('if nobody can take that place, the class is asked again', async () => {
@@ -127,10 +127,10 @@ test('PLAN-5 a page that is reloaded while it opens a step isn’t one step behi
   for (const kind of ['step', 'answers', 'play'] as const) await teacher.next(kind);
   teacher.line.hold();
   await teacher.press('PageDown');
-  await room.until('the second question', () => student.shows.lesson?.ask === 'Second?');
+  await room.until('the second question', () => student.shows.activity?.ask === 'Second?');
   teacher.line.loseHeld();
   await teacher.reload();
-  await room.until('the second step', () => teacher.shows.plan?.at === 1);
+  await room.until('the second step', () => teacher.shows.plan?.itemIndex === 1);
   expect(await teacher.reaches('ask')).toMatchObject({ ask: 'Second?' });
 });
 
@@ -144,22 +144,22 @@ test('a page whose server goes just after a reload has its lesson again when the
   expect(teacher.shows.plan).toBeNull();
   await room.server.start();
   await teacher.reaches('ask');
-  expect(teacher.shows.plan!.at).toBe(0);
+  expect(teacher.shows.plan!.itemIndex).toBe(0);
 });
 
 test('without the server, the open lab and its variants can be played, and the server catches up', async () => {
-  const { room, teacher, student, sharedLesson } = await classOfOne();
+  const { room, teacher, student, sharedActivity } = await classOfOne();
   await teacher.startLab('two-generals');
-  await room.until('a role', () => student.shows.lesson?.role);
+  await room.until('a role', () => student.shows.activity?.role);
   await room.killServer();
   await teacher.reaches('result');
   await teacher.skipResult();
-  expect(teacher.clicker.isOutOfReach).toBe(true);
+  expect(teacher.clicker.lacksServer).toBe(true);
 
   await teacher.startLab('two-generals', { messages: 2 });
   const { result } = await teacher.reaches('result');
   expect(await student.reaches('result')).toMatchObject({ result, settings: { messages: 2 } });
   await room.server.start();
-  await room.until('the result on the server', () => sharedLesson().result === result);
+  await room.until('the result on the server', () => sharedActivity().result === result);
   expect(teacher.shows.rounds.map(({ name }) => name)).toEqual(['two-generals', 'two-generals']);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FETCH_AGAIN_MS } from '#client/session/loading/fetch-again.ts';
+import { DOWNLOAD_RETRY_MS } from '#client/session/loading/fetch-again.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { TeacherWindow } from '../../support/virtual/virtual-class.ts';
 
@@ -14,10 +14,10 @@ test('a second question begins without answers, on the projector and on the phon
   await teacher.order(({ plan }) => plan({ title: 'Two questions', steps: ['First?', 'Second?'].map(questionOf) }));
   for (const question of ['First?', 'Second?']) {
     await teacher.next('step');
-    await room.until(question, () => student.shows.lesson?.ask === question);
-    expect([teacher.shows.lesson!.answered, student.shows.lesson!.chosen]).toEqual([0, null]);
+    await room.until(question, () => student.shows.activity?.ask === question);
+    expect([teacher.shows.activity!.answeredCount, student.shows.activity!.chosen]).toEqual([0, null]);
     await student.act(({ session }) => session.answer('Yes'));
-    await room.until('the answer', () => teacher.shows.lesson!.answered === 1, 2_000);
+    await room.until('the answer', () => teacher.shows.activity!.answeredCount === 1, 2_000);
     await teacher.next('answers');
     await teacher.next('play');
   }
@@ -98,7 +98,7 @@ test('RETRY-1 a phone that lacks its board’s CRDT asks for it again, however o
 
   for (let change = 0; change < 4; change++) {
     await teacher.order(({ choose }) => choose({ boardEdition: room.server.roomState.choices.boardEdition + 1 }));
-    await room.pass(FETCH_AGAIN_MS / 2);
+    await room.pass(DOWNLOAD_RETRY_MS / 2);
   }
   expect(student.content.node.board).not.toBeNull();
 });

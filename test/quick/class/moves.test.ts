@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { CONFIRM_WITHIN_MS, RESULT_STAYS_MS } from '#client/pages/teacher/presenting/clicker.svelte.ts';
+import { CONFIRM_WITHIN_MS, RESULT_GUARD_MS } from '#client/pages/teacher/presenting/clicker.svelte.ts';
 import { STEPS } from '#src/lesson/board-scene/steps.ts';
 import { LABS } from '#src/course/contents.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
@@ -18,10 +18,10 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     const { unfolding } = await teacher.reaches('result');
     await teacher.next('unfold');
     await teacher.back();
-    expect(teacher.shows.lesson).toMatchObject({ phase: 'result', unfolding: { index: 0 } });
+    expect(teacher.shows.activity).toMatchObject({ phase: 'result', unfolding: { index: 0 } });
     for (const _step of unfolding!.steps.slice(1)) await teacher.next('unfold');
     await teacher.next('step');
-    expect(teacher.shows.lesson).toMatchObject({ name: LABS[1]!.name, phase: 'ask' });
+    expect(teacher.shows.activity).toMatchObject({ name: LABS[1]!.name, phase: 'ask' });
     expect(teacher.clicker.back).toBeNull();
   });
 
@@ -33,7 +33,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     await teacher.order(({ plan }) => plan({ title: 'Later', steps: [QUESTION] }));
     await teacher.skipResult();
     await teacher.next('step');
-    expect(teacher.shows).toMatchObject({ plan: { at: 0 }, lesson: { ask: QUESTION.question } });
+    expect(teacher.shows).toMatchObject({ plan: { itemIndex: 0 }, activity: { ask: QUESTION.question } });
   });
 
   test('a plan goes through a question, an example, a puzzle and free play, and back again', async () => {
@@ -44,8 +44,8 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     await teacher.order(({ plan }) => plan({ title: 'A bit of everything', steps }));
     const onPhone = async () => {
       await room.pass(1_500);
-      const { lesson, exercise, watching } = student.shows;
-      return lesson?.phase ?? exercise?.kind ?? watching;
+      const { activity, exercise, watching } = student.shows;
+      return activity?.phase ?? exercise?.kind ?? watching;
     };
     const forwards = [];
     await room.until('the plan', () => teacher.clicker.next);
@@ -65,7 +65,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
     await room.pass(5_000);
     for (const _step of STEPS) await teacher.next('scene');
     await room.until('the free board', () => student.shows.watching === 'board' && student.shows.scene === null);
-    expect(teacher.shows.plan!.at).toBe(-1);
+    expect(teacher.shows.plan!.itemIndex).toBe(-1);
     await teacher.next('step');
     await student.reaches('ask');
   });
@@ -91,13 +91,13 @@ test('MOVE-2 ending a round early takes two presses in quick succession, and the
   await teacher.next('end early');
   await room.pass(CONFIRM_WITHIN_MS + 100);
   await teacher.next('end early');
-  expect([teacher.shows.lesson!.phase, teacher.clicker.isConfirming]).toEqual(['play', true]);
+  expect([teacher.shows.activity!.phase, teacher.clicker.isConfirming]).toEqual(['play', true]);
   await teacher.press('PageDown');
   const { round } = await teacher.reaches('result');
-  await room.pass(RESULT_STAYS_MS / 2);
+  await room.pass(RESULT_GUARD_MS / 2);
   await teacher.press('PageDown');
   await room.pass(2_000);
-  expect(teacher.shows.lesson).toMatchObject({ round, phase: 'result', isDisturbed: true, unfolding: { index: 0 } });
+  expect(teacher.shows.activity).toMatchObject({ round, phase: 'result', isDisturbed: true, unfolding: { index: 0 } });
 });
 
 test('MOVE-2 one press goes on without a student who doesn’t choose, and the round isn’t spoilt', async () => {
@@ -106,7 +106,7 @@ test('MOVE-2 one press goes on without a student who doesn’t choose, and the r
   await room.join(7, { playsAlong: false });
   await teacher.startLab('how-long');
   await teacher.next('stop waiting');
-  await room.until('nobody who is waited for', () => teacher.shows.lesson!.waitingFor.length === 0, 2_000);
+  await room.until('nobody who is waited for', () => teacher.shows.activity!.awaitedNames.length === 0, 2_000);
   expect(await teacher.reaches('result')).toMatchObject({ isDisturbed: false });
 });
 
@@ -119,9 +119,9 @@ test('MOVE-3 a press for a move that is no longer on offer is dropped', async ()
   const seen = await teacher.offers('answers');
   await teacher.order(({ next }) => next());
   await teacher.act(({ session }) => session.move('next', seen));
-  expect(teacher.shows.lesson!.phase).toBe('answers');
+  expect(teacher.shows.activity!.phase).toBe('answers');
   await teacher.order(({ back }) => back());
-  expect(teacher.shows.lesson!.phase).toBe('ask');
+  expect(teacher.shows.activity!.phase).toBe('ask');
 });
 
 test('‘End it now’ keeps the result of a round that has just ended by itself', async () => {
@@ -130,9 +130,9 @@ test('‘End it now’ keeps the result of a round that has just ended by itself
   await room.join(1);
   await teacher.startLab('did-it-arrive');
   await teacher.reaches('result');
-  await teacher.act(({ session }) => session.lesson.endRound());
+  await teacher.act(({ session }) => session.activity.endRound());
   await room.pass(1_000);
-  expect(teacher.shows.lesson?.phase).toBe('result');
+  expect(teacher.shows.activity?.phase).toBe('result');
 });
 
 test('notes that were shown for one plan are closed for the next', async () => {
@@ -145,10 +145,10 @@ test('notes that were shown for one plan are closed for the next', async () => {
   const { presenter } = teacher.content.pageState;
   await choose('First');
   await teacher.press('n');
-  expect(presenter.showsNotes).toBe(true);
+  expect(presenter.showsSpeakerNotes).toBe(true);
   await choose(null);
   await choose('Second');
-  expect(presenter.showsNotes).toBe(false);
+  expect(presenter.showsSpeakerNotes).toBe(false);
 });
 
 test('a move that has failed isn’t complained about once the class is somewhere else', async () => {
@@ -162,7 +162,7 @@ test('a move that has failed isn’t complained about once the class is somewher
   expect(teacher.clicker.problem).toBeNull();
 });
 
-test('MOVE-4 a page that is still loading its result doesn’t offer to skip it', async () => {
+test('a page that is still loading its result doesn’t offer to skip it', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(1);
@@ -171,8 +171,8 @@ test('MOVE-4 a page that is still loading its result doesn’t offer to skip it'
   await teacher.reaches('result');
   await teacher.reload();
   teacher.page.stallDownloads(/labs\/did-it-arrive/);
-  await room.until('the plan', () => teacher.shows.plan && teacher.shows.phase.at === 'inside');
-  expect([teacher.shows.lesson, teacher.clicker.isBusy]).toEqual([null, true]);
+  await room.until('the plan', () => teacher.shows.plan && teacher.shows.phase.status === 'inside');
+  expect([teacher.shows.activity, teacher.clicker.isBusy]).toEqual([null, true]);
 });
 
 test('on the free board the clicker does nothing, and the console’s ‘next’ opens the scene', async () => {
@@ -182,7 +182,7 @@ test('on the free board the clicker does nothing, and the console’s ‘next’
   await teacher.order(({ choose }) => choose({ watching: 'board' }));
   await teacher.press('PageDown');
   await room.pass(1_000);
-  expect(shownScene(teacher.shows.network.choices)).toBeNull();
+  expect(shownScene(teacher.shows.roomState.choices)).toBeNull();
   await teacher.order(({ next }) => next());
-  expect(shownScene(teacher.shows.network.choices)).toMatchObject({ step: 0 });
+  expect(shownScene(teacher.shows.roomState.choices)).toMatchObject({ step: 0 });
 });

@@ -23,7 +23,7 @@ test('a pulled plug stays out over a reload, goes back in by itself, and can’t
   await room.isFullMesh();
   expect(room.world.now - pulledAt).toBeGreaterThan(PULL_MS);
   expect(room.world.now - pulledAt).toBeLessThan(PULL_MS + 5_000);
-  await room.until('a projector without the pull', () => teacher.shows.network.pulls.length === 0);
+  await room.until('a projector without the pull', () => teacher.shows.roomState.pulls.length === 0);
   expect(await ben.act(({ session }) => session.unplugClassmate(cem.id))).toContain(cem.name);
 });
 
@@ -33,7 +33,7 @@ test('if the server dies, a pulled plug still goes back in', async () => {
   await room.until('a plug that is out', () => teacher.stateOf(ben) === 'unplugged');
   await room.killServer();
   await room.isFullMesh();
-  const onStage = () => teacher.classSnapshot.scene.nodes.find(({ id }) => id === ben.id)!;
+  const onStage = () => teacher.classSnapshot.classMoment.nodes.find(({ id }) => id === ben.id)!;
   await room.until('a projector without the pull', () => unpluggerOf(onStage()) === null);
 });
 

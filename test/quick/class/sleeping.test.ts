@@ -36,7 +36,7 @@ test('WAKE-1 a phone that has slept until the server gave up on it is back withi
   await room.until('a phone that has caught up', isBack, 5_000);
 });
 
-test('WAKE-2 a page that was only hidden keeps the links that answer', async () => {
+test('a page that was only hidden keeps the links that answer', async () => {
   const room = await openClass();
   const [student] = await room.join(3);
   await room.isFullMesh();
@@ -56,14 +56,17 @@ test('LEAD-4 sleepers aren’t waited for and get no role, but a laptop’s hidd
   await teacher.order(({ open }) => open('rumours'));
   await room.pass(1_000);
   const names = (students: readonly { name: string }[]) => students.map(({ name }) => name).sort();
-  expect(teacher.shows.lesson).toMatchObject({ missing: names([ada, ben, laptop]), otherSleepers: names(sleepers) });
+  expect(teacher.shows.activity).toMatchObject({
+    unansweredNames: names([ada, ben, laptop]),
+    otherSleeperNames: names(sleepers),
+  });
 
   await teacher.next('answers');
   await teacher.next('play');
-  const players = teacher.shows.lesson!.players.flat();
+  const players = teacher.shows.activity!.players.flat();
   expect(players).toHaveLength(7);
   expect(room.students.filter(({ id }) => players.includes(id))).toEqual([ada, ben, laptop]);
-  expect(await teacher.reaches('result')).toMatchObject({ dropouts: [], isCounted: true });
+  expect(await teacher.reaches('result')).toMatchObject({ dropoutNames: [], isCounted: true });
 });
 
 test('LEAD-5 those who woke up play next, and if one falls asleep, the page names it and goes on', async () => {
@@ -76,10 +79,10 @@ test('LEAD-5 those who woke up play next, and if one falls asleep, the page name
   await room.until('all awake', () => students.every((student) => teacher.stateOf(student) === 'joined'));
   await teacher.next('answers');
   await teacher.next('play');
-  expect(teacher.shows.lesson!.players.flat()).toEqual(expect.arrayContaining(students.map(({ id }) => id)));
+  expect(teacher.shows.activity!.players.flat()).toEqual(expect.arrayContaining(students.map(({ id }) => id)));
 
   const [sleeper] = students;
   sleeper.sleep();
-  await room.until('the sleeper’s name', () => teacher.shows.lesson!.sleepers.includes(sleeper.name));
-  expect(await teacher.reaches('result')).toMatchObject({ dropouts: [sleeper.name], isDisturbed: false });
+  await room.until('the sleeper’s name', () => teacher.shows.activity!.sleeperNames.includes(sleeper.name));
+  expect(await teacher.reaches('result')).toMatchObject({ dropoutNames: [sleeper.name], isDisturbed: false });
 });

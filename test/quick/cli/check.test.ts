@@ -33,7 +33,7 @@ test('one that is not: says where it breaks and why, exit 1', () => {
   const asked = question(...WRITE, '1 :invoke :read nil', '1 :ok :read 2', ...WRITE);
   expect(checkFile(asked)).toEqual({
     exitCode: 1,
-    said: expect.stringMatching(/^not linearizable\nIt breaks at line 4, with process 1: read "2"/),
+    text: expect.stringMatching(/^not linearizable\nIt breaks at line 4, with process 1: read "2"/),
   });
 });
 
@@ -44,5 +44,5 @@ test.each([
   ['no file', ['--model', 'kv'], 'Name one file'],
   ['an unknown option', ['--depth', '3'], '--depth'],
 ])('%s: says so, exit 2', (_, args, problem) => {
-  expect(checkFile(args)).toEqual({ exitCode: 2, said: expect.stringContaining(problem) });
+  expect(checkFile(args)).toEqual({ exitCode: 2, text: expect.stringContaining(problem) });
 });

@@ -9,9 +9,9 @@ const SAVED = { lab: 'undo-the-coffee', code: { 'saga.ts': '' } };
 const handIn = (text: string) => submissionFrom(join(tempFolder({ 'ada.json': text }), 'ada.json'));
 
 test('GRADER-10 a lab’s file in another format gets a sentence instead of a mark', () => {
-  expect(handIn(JSON.stringify({ ...SAVED, format: LAB_CODE_FORMAT })).works).toHaveLength(1);
+  expect(handIn(JSON.stringify({ ...SAVED, format: LAB_CODE_FORMAT })).solutions).toHaveLength(1);
   expect(handIn(JSON.stringify(SAVED))).toMatchObject({
-    works: [],
+    solutions: [],
     problem: { message: expect.stringContaining('another version of Netsplit'), isStudentsFault: false },
   });
 });

@@ -68,13 +68,13 @@ describe('installing', () => {
     expect(console.log).toHaveBeenCalledExactlyOnceWith('Installing all packages (npm ci) …');
   });
 
-  test('CLI-1 a teacher’s first start installs no tools', () => {
+  test('a teacher’s first start installs no tools', () => {
     const root = treeWithNpm(0);
     installMissing(root, 'product');
     expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^ci --omit=dev /);
   });
 
-  test('CLI-1 a developer who starts the server keeps their tools', () => {
+  test('a developer who starts the server keeps their tools', () => {
     const root = treeWithNpm(0);
     addFiles(root, {
       'node_modules/.package-lock.json': lock({ 'node_modules/vitest': { version: '4.0.0', dev: true } }),

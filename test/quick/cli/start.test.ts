@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { parseCommand, parseIceServers } from '#cli/start-options.ts';
+import { parseStartOptions, parseIceServers } from '#cli/start-options.ts';
 import { startTestServer } from '../../support/server/server.ts';
 import { tries } from '../../support/tries.ts';
 import { classroom, freeze, openRoom, serve, tab, verdict } from '../../support/server/signaling.ts';
@@ -47,10 +47,10 @@ test('SIG-64 a data directory has one server', async () => {
 test('SIG-65 options win over the environment, and both are checked', () => {
   const environment = { PORT: '5000', HOST: 'there', NETSPLIT_DATA: 'here', ALLOWED_HOSTS: 'a.example, B.example' };
   const asked = { ports: [5000], host: 'there', data: 'here', allowedHosts: ['a.example', 'b.example'] };
-  expect(parseCommand([], environment)).toEqual(asked);
-  expect(parseCommand(['--port', '1'], environment)).toEqual({ ...asked, ports: [1] });
-  expect(parseCommand([], { PORT: 'many' })).toEqual({
-    wrong: expect.stringMatching(/^The port must be a number/),
+  expect(parseStartOptions([], environment)).toEqual(asked);
+  expect(parseStartOptions(['--port', '1'], environment)).toEqual({ ...asked, ports: [1] });
+  expect(parseStartOptions([], { PORT: 'many' })).toEqual({
+    problem: expect.stringMatching(/^The port must be a number/),
   });
   expect(parseIceServers('[{"urls":"turn:a.example"}]')).toEqual([{ urls: 'turn:a.example' }]);
   expect(parseIceServers('[{"urls":"http://x"}]')).toMatch(/must be a JSON array .* at "0\.urls"/);
@@ -87,7 +87,7 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
     expect(sent).toBeGreaterThan(acknowledged.name);
     expect(Number(entered.room.name)).toBeGreaterThanOrEqual(acknowledged.name);
     const told = Math.max(acknowledged.version, a.heard.network.at(-1)!.version);
-    expect(entered.network.version).toBeGreaterThanOrEqual(told);
+    expect(entered.roomState.version).toBeGreaterThanOrEqual(told);
     for (const room of acknowledged.rooms)
       expect((await fetch(`${server.origin}/rooms/${room}`)).status, room).toBe(200);
     expect(verdict(await tab(at, b).enter(code))).toBe('removed');

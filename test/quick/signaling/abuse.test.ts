@@ -4,9 +4,9 @@ import fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
 import { roomStateSchema } from '#src/room/room-schemas.ts';
-import { MAX_CHANGE_CHARACTERS, UNTOUCHED } from '#src/room/room-state.ts';
+import { MAX_CHANGE_CHARACTERS, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
-import type { Answer } from '#src/node/wire/signaling-messages.ts';
+import type { ServerReply } from '#src/node/wire/signaling-messages.ts';
 import { MAX_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
 import { tries } from '../../support/tries.ts';
 import { anyMessage, anyOrder, argumentsOn } from '../../support/server/any-message.ts';
@@ -31,7 +31,7 @@ test('SIG-31 a flood is refused by name, then cut off, and nobody else notices',
   for (let i = 0; i < 3 * BURST; i++) a.signal(b, 'a');
   await closed;
   await settled(b);
-  expect(server.counters.abusersCut).toBe(1);
+  expect(server.counters.floodersDropped).toBe(1);
   expect(server.counters.refusals.get('too-fast')).toBe(BURST);
   expect(b.heard.signal.length).toBeGreaterThan(0);
   expect(b.heard.signal.length).toBeLessThan(BURST);
@@ -42,7 +42,7 @@ test('SIG-32 SIG-36 what is too large closes the socket; only a teacher’s page
   const server = await serve({ limits: { socketRate: UNLIMITED } });
   const { code, key, teacher, a, b } = await classroom(server);
   const large = (characters: number) => ({
-    ...UNTOUCHED,
+    ...INITIAL_ROOM_STATE,
     do: 'restore',
     more: 'x'.repeat(characters),
   });
@@ -89,12 +89,12 @@ test('SIG-33 a tab that does not read is cut off before it costs much memory', a
   freeze(b);
   // The system buffers a few megabytes before anything queues up in the server.
   const large = { type: 'offer', sdp: 'x'.repeat(MAX_SDP_LENGTH) };
-  for (let sent = 0; sent < 5_000 && server.counters.slowReadersCut === 0; sent += 50) {
+  for (let sent = 0; sent < 5_000 && server.counters.slowReadersDropped === 0; sent += 50) {
     for (let i = 0; i < 50; i++) a.signal(b, 'a', large);
     await settled(a);
   }
   await settled(c);
-  expect(server.counters.slowReadersCut).toBe(1);
+  expect(server.counters.slowReadersDropped).toBe(1);
   expect(c.heard.member).toMatchObject([{ id: b.id, present: false }]);
 });
 
@@ -134,7 +134,7 @@ test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and hones
   const random = anyMessage(room, [a.id, b.id]);
   const messages = fc.sample(random, { seed: SEED, numRuns: count });
   const heapBefore = process.memoryUsage().heapUsed;
-  const before = server.counters.messages;
+  const before = server.counters.messagesReceived;
   let fuzzer = tab(server);
   for (const [i, [event, ...args]] of messages.entries()) {
     // Some messages end the connection, such as a removal or the end of the room. Then a new tab continues.
@@ -150,12 +150,12 @@ test(`SIG-35 random messages (seed ${SEED}) leave the server up, small and hones
 
   expect(b.heard.signal).toHaveLength(count / 20);
   expect([a.refusals(), b.refusals(), a.heard.out, b.heard.out]).toEqual([[], [], [], []]);
-  const { refusals, messages: handled } = server.counters;
+  const { refusals, messagesReceived: handled } = server.counters;
   expect(handled - before).toBeGreaterThan(0.8 * count);
   expect(refusals.get('bad-message')).toBeGreaterThan(0.1 * count);
   expect(refusals.get('too-large')).toBeGreaterThan(0);
-  expect(server.census().rooms).toBeLessThanOrEqual(2);
-  expect(server.census().attempts).toBeLessThan(20);
+  expect(server.liveCounts().rooms).toBeLessThanOrEqual(2);
+  expect(server.liveCounts().linkAttempts).toBeLessThan(20);
   expect(process.memoryUsage().heapUsed - heapBefore).toBeLessThan(200 * 1024 * 1024);
 });
 
@@ -165,7 +165,7 @@ test(`SIG-35 whatever a teacher’s page says of the network (seed ${SEED}), the
   const { teacher, a, b } = await classroom(server);
   const id = fc.constantFrom(a.id, a.id, a.id, b.id, b.id, b.id, teacher.id, 'Otter');
   const orders = fc.sample(anyOrder(id), { seed: SEED, numRuns });
-  const answers: Answer<unknown>[] = [];
+  const answers: ServerReply<unknown>[] = [];
   for (let i = 0; i < numRuns; i += AT_ONCE)
     answers.push(...(await Promise.all(orders.slice(i, i + AT_ONCE).map((order) => teacher.ask(...order)))));
   expect([...new Set(answers.map(verdict))].sort()).toEqual([

@@ -6,7 +6,7 @@ import { Encoder } from '#signaling/transport/packets.ts';
 import { Room } from '#signaling/rooms/room.ts';
 import { Rooms } from '#signaling/rooms/rooms.ts';
 import type { SignalingServer } from '#signaling/server.ts';
-import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { newIdentity } from '../../support/entering.ts';
 import { frame, OPCODE, type RawTab, repeated, SOCKET_PATH, UPGRADE_HEADERS } from '../../support/server/raw-tab.ts';
@@ -14,7 +14,7 @@ import { until } from '../../support/until.ts';
 import {
   classroom,
   intruder,
-  lessonChange,
+  activityChange,
   openRoom,
   rawTab,
   serve,
@@ -109,7 +109,7 @@ describe('SIG-35 a connection ends, and nothing else does,', () => {
 
   test('if the handler of its request throws', async () => {
     const problems: string[] = [];
-    const own = await serve({ pages: () => expect.fail('a bug'), report: (problem) => problems.push(problem) });
+    const own = await serve({ pages: () => expect.fail('a bug'), reportProblem: (problem) => problems.push(problem) });
     for (let i = 0; i < 12; i++) await expect(fetch(`http://127.0.0.1:${own.port}/`)).rejects.toThrow();
     expect(own.counters.errors).toBe(12);
     expect(problems, 'the log isn’t flooded').toEqual(Array(10).fill(expect.stringContaining('a bug')));
@@ -120,10 +120,10 @@ describe('SIG-35 a connection ends, and nothing else does,', () => {
     const own = await serve();
     const { code, a, b } = await classroom(own);
     const closed = a.closed();
-    // The sweep of idle rooms also reads the weight, and would get the bug if it came first.
-    const sweep = vi.spyOn(Rooms.prototype, 'forgetIdle').mockImplementation(() => {});
-    const weight = vi.spyOn(Room.prototype, 'weight', 'get').mockImplementationOnce(() => expect.fail('a bug'));
-    onTestFinished(() => [sweep, weight].forEach((spy) => spy.mockRestore()));
+    // The sweep of idle rooms also reads the state's size, and would get the bug if it came first.
+    const sweep = vi.spyOn(Rooms.prototype, 'unloadIdle').mockImplementation(() => {});
+    const stateBytes = vi.spyOn(Room.prototype, 'stateBytes', 'get').mockImplementationOnce(() => expect.fail('a bug'));
+    onTestFinished(() => [sweep, stateBytes].forEach((spy) => spy.mockRestore()));
     void (event === 'enter' ? a.enter(code) : a.ask('present', {}));
     await closed;
     await until(() => b.heard.member.length > 0, { what: 'news of the lost tab' });
@@ -165,7 +165,7 @@ describe('SIG-39 a room goes on', () => {
   test('if one of several changes throws halfway, and keeps nothing of that one', async () => {
     const own = await serve();
     const { teacher, a, b } = await classroom(own);
-    const remove = vi.spyOn(Room.prototype, 'closeLock').mockImplementationOnce(() => expect.fail('a bug'));
+    const remove = vi.spyOn(Room.prototype, 'refreshLockList').mockImplementationOnce(() => expect.fail('a bug'));
     onTestFinished(() => remove.mockRestore());
     const answers = await Promise.all([
       teacher.ask('settings', { name: 'First' }),
@@ -182,7 +182,7 @@ describe('SIG-39 a room goes on', () => {
   test('if telling the tabs throws', async () => {
     const own = await serve();
     const { teacher, b } = await classroom(own);
-    const encode = vi.spyOn(Room.prototype, 'gone', 'get').mockImplementationOnce(() => expect.fail('a bug'));
+    const encode = vi.spyOn(Room.prototype, 'departedIds', 'get').mockImplementationOnce(() => expect.fail('a bug'));
     onTestFinished(() => encode.mockRestore());
     for (const name of ['First', 'Last']) expect(verdict(await teacher.ask('settings', { name }))).toBe('ok');
     await settled(b);
@@ -191,8 +191,8 @@ describe('SIG-39 a room goes on', () => {
 
   test('with a lesson that lacks a field, which is refused', async () => {
     const { teacher } = await classroom(server);
-    const { endings: _endings, ...lesson } = { ...NO_LESSON, turn: 1 };
-    expect(verdict(await teacher.change({ do: 'choose', choices: { lesson } }))).toBe('bad-rule');
+    const { endings: _endings, ...activity } = { ...NO_ACTIVITY, turn: 1 };
+    expect(verdict(await teacher.change({ do: 'choose', choices: { lesson: activity } }))).toBe('bad-rule');
   });
 
   test('and can still be read, whatever version its teacher names', async () => {
@@ -210,9 +210,9 @@ describe('SIG-33 bytes', () => {
     const { code, teacher } = await classroom(own);
     (await intruder(own, code)).tcp.pause();
     // The system's buffers take some megabytes first.
-    for (let turn = 1; turn <= 40 && own.counters.slowReadersCut === 0; turn++)
-      await teacher.change(lessonChange(turn, { settings: { x: 'x'.repeat(900_000) } }));
-    expect(own.counters.slowReadersCut).toBe(1);
+    for (let turn = 1; turn <= 40 && own.counters.slowReadersDropped === 0; turn++)
+      await teacher.change(activityChange(turn, { settings: { x: 'x'.repeat(900_000) } }));
+    expect(own.counters.slowReadersDropped).toBe(1);
     expect(teacher.socket.connected).toBe(true);
   });
 
@@ -222,7 +222,7 @@ describe('SIG-33 bytes', () => {
     const honest = await intruder(own, (await openRoom(own)).code, {}, '192.0.2.1');
     honest.tcp.write(unfinished(60_000));
     for (let i = 0; i < 20; i++) (await stranger(own, `2001:db8::${i}`)).tcp.write(unfinished(40_000));
-    await until(() => own.counters.gaveWay.buffers >= 10, { what: 'the end of half of them' });
+    await until(() => own.counters.evictions.buffers >= 10, { what: 'the end of half of them' });
     honest.tcp.write(frame(OPCODE.continuation, '"}]'));
     expect(await honest.next('431')).toEqual([{ ok: true }]);
   });
@@ -245,16 +245,16 @@ describe('SIG-33 bytes', () => {
     onTestFinished(() => [encode, stringify].forEach((spy) => spy.mockRestore()));
     const roomStates = () => encode.mock.calls.filter(([{ data }]) => data?.[0] === 'network').length;
 
-    await teacher.change(lessonChange(1, { solution: { right: [], why: 'Because.' } }));
+    await teacher.change(activityChange(1, { solution: { right: [], why: 'Because.' } }));
     await settled(a, b, c);
     expect(roomStates(), 'one for the teacher, and one for all nodes').toBe(2);
 
     const secrets = { [a.id]: 1, [b.id]: 2, [c.id]: 3 };
-    await teacher.change(lessonChange(2, { secrets, settings: { isLarge: true } }));
+    await teacher.change(activityChange(2, { secrets, settings: { isLarge: true } }));
     await settled(a, b, c);
     const [_sent, ...encodings] = stringify.mock.results.filter(({ value }) => value?.includes('isLarge'));
     expect(b.heard.network.at(-1)!.choices.lesson).toEqual({
-      ...NO_LESSON,
+      ...NO_ACTIVITY,
       turn: 2,
       secrets: { [b.id]: 2 },
       settings: { isLarge: true },
@@ -281,5 +281,5 @@ test('SIG-33 a tab that was dropped comes back by itself', async () => {
   await until(() => entries.length === 1, { what: 'the tab to enter' });
   teacher.signal({ id }, 'a', { type: 'offer', sdp: 'x'.repeat(MAX_SDP_LENGTH) });
   await until(() => entries.length === 2, { what: 'the tab to enter again' });
-  expect([entries, own.counters.slowReadersCut]).toEqual([['ok', 'ok'], 1]);
+  expect([entries, own.counters.slowReadersDropped]).toEqual([['ok', 'ok'], 1]);
 });

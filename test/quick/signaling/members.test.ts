@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_LIMITS } from '#signaling/limits/limits.ts';
 import { DEFAULT_ROOM_NAME } from '#signaling/rooms/stored-room.ts';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { TicketSigner } from '#src/room/identity/tickets.ts';
 import { fromBase64 } from '#src/node/wire/base64.ts';
 import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
@@ -15,7 +15,7 @@ const OWN_ICE = [{ urls: 'stun:stun.example.org' }];
 let now = 1_000_000;
 const server = await serveAll({ clock: () => now, iceServers: OWN_ICE });
 
-test('SIG-1 a tab that enters gets the roster, and the others get it as one delta', async () => {
+test('a tab that enters gets the roster, and the others get it as one delta', async () => {
   const { code } = await openRoom(server);
   const [first, second] = [tab(server), tab(server)];
   await first.enter(code, { name: ' Otter ' });
@@ -36,13 +36,13 @@ test('SIG-1 a tab that enters gets the roster, and the others get it as one delt
     removed: [],
     ice: { stunPort: server.stunPort, relay: expect.objectContaining({ isOnThisComputer: true }), servers: OWN_ICE },
     joinUrls: server.urls.map((url) => `${url}/r/${code}`),
-    network: UNTOUCHED,
+    roomState: INITIAL_ROOM_STATE,
   });
   await settled(first);
   expect([first.heard.member, second.heard.member]).toEqual([[lynx], []]);
 });
 
-test('SIG-1 every refusal of an entry has its name, and is counted under it', async () => {
+test('every refusal of an entry has its name, and is counted under it', async () => {
   const own = await serve();
   const { code, a } = await classroom(own);
   const stranger = tab(own);
@@ -75,12 +75,12 @@ test('SIG-18 a tab can check the tickets of its own room, and those of another r
   const answers = [await ada.enter(room.code), await ben.enter(room.code), await cleo.enter(other.code)];
   const [ofAda, ofBen, ofCleo] = answers.flatMap((answer) => (answer.ok ? answer : []));
   const signer = new TicketSigner(ada.keys, ofAda!.ticket, ofAda!.issuerKey);
-  expect(signer.open(ben.id, fromBase64(ofBen!.ticket)!)).not.toBeNull();
-  expect(signer.open(cleo.id, fromBase64(ofBen!.ticket)!)).toBeNull();
-  expect(signer.open(cleo.id, fromBase64(ofCleo!.ticket)!)).toBeNull();
+  expect(signer.splitTicket(ben.id, fromBase64(ofBen!.ticket)!)).not.toBeNull();
+  expect(signer.splitTicket(cleo.id, fromBase64(ofBen!.ticket)!)).toBeNull();
+  expect(signer.splitTicket(cleo.id, fromBase64(ofCleo!.ticket)!)).toBeNull();
 });
 
-test('SIG-13 a lecture enters at once from one address, and each tab gets one delta for each that came after', async () => {
+test('a lecture enters at once from one address, and each tab gets one delta for each that came after', async () => {
   const { code } = await openRoom(server);
   const tabs = Array.from({ length: MAX_CAPACITY }, () => tab(server));
   const before = process.cpuUsage();
@@ -183,7 +183,7 @@ test('SIG-30 a socket that does not enter is closed', async () => {
   await settled(a);
 });
 
-test('SIG-12 what a tab says of itself reaches the others alone, and only if it is news', async () => {
+test('what a tab says of itself reaches the others alone, and only if it is news', async () => {
   const { a, b } = await classroom(server);
   const news = { name: 'Lynx', plugged: false };
   for (let i = 0; i < 2; i++) expect(verdict(await a.ask('present', news))).toBe('ok');

@@ -1,10 +1,10 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { MAX_REASON_LENGTH, type ActAnswer } from '#src/room/control-plane.ts';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import { MAX_REASON_LENGTH, type OrderAnswer } from '#src/room/control-plane.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { titleOfChange } from '#src/room/titles/titles.ts';
-import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
-import type { NetworkChange } from '#src/room/room-state.ts';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import type { RoomChange } from '#src/room/room-state.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import {
   classroom,
   openRoom,
@@ -17,7 +17,8 @@ import {
 } from '../../support/server/signaling.ts';
 
 /**
- * The teacher changes the network, and gives orders to nodes. `test/quick/src/node/network/` has the effect of each change.
+ * The teacher changes the room's state, and gives orders to nodes. `test/quick/src/node/network/` has the effect of
+ * each change.
  */
 
 const server = await serveAll();
@@ -27,14 +28,14 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
   const screen = tab(server);
   await screen.enter(code, { role: 'observer', key });
   const rules = [{ cut: true, from: a.id, to: b.id }];
-  const title = titleOfChange({ do: 'links', rules }, UNTOUCHED, (id) => (id === a.id ? 'Otter' : 'Heron'));
+  const title = titleOfChange({ do: 'links', rules }, INITIAL_ROOM_STATE, (id) => (id === a.id ? 'Otter' : 'Heron'));
   expect(title).toMatchInlineSnapshot(`"cuts Otter → Heron"`);
   const told = {
     version: 1,
     editedIn: 1,
     rules,
     conditions: [],
-    choices: DEFAULT_CHOICES,
+    choices: DEFAULT_OPTIONS,
     pulls: [],
     heals: 0,
     title,
@@ -44,13 +45,20 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
     expect(await teacher.change({ do: 'links', rules })).toEqual({ ok: true, roomState: told });
   await settled(a, screen, teacher);
   expect([a, screen, teacher].map(({ heard }) => heard.network)).toEqual([[told], [told], [told]]);
-  expect(await tab(server).enter(code)).toMatchObject({ network: told });
+  expect(await tab(server).enter(code)).toMatchObject({ roomState: told });
 });
 
 describe('SIG-75 a lesson', () => {
-  const LESSON: Lesson = { ...NO_LESSON, turn: 1, lab: 'traitors', number: 1, settings: { signed: false }, size: 7 };
+  const ACTIVITY: Activity = {
+    ...NO_ACTIVITY,
+    turn: 1,
+    lab: 'traitors',
+    number: 1,
+    settings: { signed: false },
+    size: 7,
+  };
   const goOn = (teacher: Tab, some: object) =>
-    teacher.change({ do: 'choose', choices: { lesson: { ...LESSON, ...some } } } as NetworkChange);
+    teacher.change({ do: 'choose', choices: { lesson: { ...ACTIVITY, ...some } } } as RoomChange);
 
   test('goes on one turn at a time: the second of two pages is refused', async () => {
     const { teacher } = await classroom(server);
@@ -70,7 +78,7 @@ describe('SIG-75 a lesson', () => {
     const heard = [a, b, screen].map(({ heard: { network } }) => network[0]!.choices.lesson!.secrets);
     expect(heard).toEqual([{ [a.id]: secrets[a.id] }, { [b.id]: secrets[b.id] }, secrets]);
     const late = await tab(server).enter(code);
-    expect(late.ok && late.network.choices.lesson!.secrets).toEqual({});
+    expect(late.ok && late.roomState.choices.lesson!.secrets).toEqual({});
   });
 });
 
@@ -86,7 +94,7 @@ test.each<[string, string, 'network' | 'act', (a: Tab, b: Tab) => unknown]>([
   ],
   ['bad-rule', 'activeView', 'network', () => ({ do: 'choose', choices: { activeView: 0 } })],
   ['unknown-node', '', 'network', () => ({ do: 'partition', groups: [['Otter']], style: 'cut' })],
-  ['changed-meanwhile', '', 'network', () => ({ ...UNTOUCHED, do: 'restore', editedIn: 5 })],
+  ['changed-meanwhile', '', 'network', () => ({ ...INITIAL_ROOM_STATE, do: 'restore', editedIn: 5 })],
   ['bad-message', '', 'network', () => null],
   ['bad-message', '', 'network', () => ({ do: 'magic' })],
   ['bad-rule', 'pauseMs', 'act', ({ id }) => ({ id, do: 'pause', ms: -4 })],
@@ -101,10 +109,10 @@ test.each<[string, string, 'network' | 'act', (a: Tab, b: Tab) => unknown]>([
   expect(answer.ok || answer.refusal.message).toMatchSnapshot();
   await settled(a);
   expect([a.heard.network, a.heard.act]).toEqual([[], []]);
-  expect(await tab(server).enter(code)).toMatchObject({ network: UNTOUCHED });
+  expect(await tab(server).enter(code)).toMatchObject({ roomState: INITIAL_ROOM_STATE });
 });
 
-test('SIG-71 SIG-74 who is no node of the room now is unknown-node, by its id', async () => {
+test('SIG-71 who is no node of the room now is unknown-node, by its id', async () => {
   const { teacher, a, b } = await classroom(server);
   const elsewhere = tab(server);
   await elsewhere.enter((await openRoom(server)).code);
@@ -119,14 +127,14 @@ test('SIG-71 SIG-74 who is no node of the room now is unknown-node, by its id', 
   expect(elsewhere.heard.act).toEqual([]);
 });
 
-describe('SIG-74 an act', () => {
+describe('an act', () => {
   const answering = (node: Tab, answer: unknown) =>
     node.socket.on('act', (_act, reply: (answer: unknown) => void) => reply(answer));
 
   test('goes to its node alone, and the answer is the node’s', async () => {
     const { teacher, a, b } = await classroom(server);
-    answering(a, { ok: true } satisfies ActAnswer);
-    answering(b, { ok: false, message: 'It has crashed already.' } satisfies ActAnswer);
+    answering(a, { ok: true } satisfies OrderAnswer);
+    answering(b, { ok: false, message: 'It has crashed already.' } satisfies OrderAnswer);
     const act = { id: a.id, do: 'pause', ms: 4_000 };
     expect(await teacher.ask('act', act)).toEqual({ ok: true });
     expect([a.heard.act, b.heard.act]).toEqual([[act], []]);

@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parseIceServers } from '#cli/start-options.ts';
 import { DEFAULT_LIMITS, MAX_PACKETS_WITHOUT_ALLOCATION } from '#signaling/limits/limits.ts';
-import { Credentials, CREDENTIALS_LAST_MS } from '#signaling/relay/credentials.ts';
-import { SCOPES, type Scope } from '#signaling/relay/quotas.ts';
-import { channelData, Relay } from '#signaling/relay/relay.ts';
+import { Credentials, CREDENTIALS_LIFETIME_MS } from '#signaling/relay/credentials.ts';
+import { SCOPES, type QuotaScope } from '#signaling/relay/quotas.ts';
+import { channelData, TurnRelay } from '#signaling/relay/relay.ts';
 import type { ServerOptions, SignalingServer } from '#signaling/server.ts';
 import { ATTRIBUTE, decode, METHOD, uint32 } from '#signaling/stun/stun-message.ts';
 import { Random } from '#src/node/runtime/random.ts';
@@ -65,7 +65,7 @@ async function serveRoom(options: Partial<ServerOptions> = {}) {
   return { server, clock, ...(await openRoom(server)) };
 }
 
-test('SIG-48 it passes packets between TCP at the port of the pages and UDP at the port of STUN', async () => {
+test('it passes packets between TCP at the port of the pages and UDP at the port of STUN', async () => {
   const { server, code } = await serveRoom();
   const [a, b] = [await allocated(server, code, 'tcp'), await allocated(server, code, 'udp')];
   await Promise.all([a.permit(b.endpoint), b.permit(a.endpoint)]);
@@ -78,7 +78,7 @@ test('SIG-48 it passes packets between TCP at the port of the pages and UDP at t
   expect(await metric(server, 'netsplit_relay_packets_total')).toBe(2);
 });
 
-test('SIG-48 a channel has a valid number, and stays with one peer', async () => {
+test('a channel has a valid number, and stays with one peer', async () => {
   const { server, code } = await serveRoom();
   const [a, b] = [await allocated(server, code), await allocated(server, code)];
   const outcomes = [];
@@ -146,7 +146,7 @@ test('SIG-46 a wrong password, a changed name and expired credentials get no all
   const prolonged = login.username.replace(/^\d/, '9');
   expect(await clientOf(server, { ...login, username: prolonged }).allocate()).toBe(401);
 
-  clock.now += CREDENTIALS_LAST_MS;
+  clock.now += CREDENTIALS_LIFETIME_MS;
   expect(await before.refresh(), 'a link that is open goes on').toBe('ok');
   expect(await clientOf(server, login).allocate()).toBe(401);
   expect(await metric(server, 'netsplit_relay_refused_total{cause="credentials"}')).toBe(3);
@@ -186,7 +186,7 @@ test('SIG-49 an allocation ends when it’s given back, when its connection clos
 });
 
 describe.each(SCOPES)('SIG-49 the quota of one %s', (scope) => {
-  const limited = (limit: Partial<(typeof DEFAULT_LIMITS.relay)[Scope]>) => ({
+  const limited = (limit: Partial<(typeof DEFAULT_LIMITS.relay)[QuotaScope]>) => ({
     behindProxy: true,
     limits: { relay: { ...DEFAULT_LIMITS.relay, [scope]: { ...DEFAULT_LIMITS.relay[scope], ...limit } } },
   });
@@ -255,7 +255,7 @@ describe.each(SCOPES)('SIG-49 the quota of one %s', (scope) => {
 test('SIG-49 all addresses of one IPv6 network count as one', () => {
   const credentials = new Credentials();
   const visitorOf = (address: string) =>
-    credentials.userOf(credentials.issue(TEST_ROOM, testNodeId(1), address, 0).username)!.visitor;
+    credentials.parseUsername(credentials.issue(TEST_ROOM, testNodeId(1), address, 0).username)!.addressHash;
   expect(visitorOf('2001:db8:0:1::7')).toBe(visitorOf('2001:db8:0:1:a:b:c:d'));
   expect(visitorOf('2001:db8:0:1::7')).not.toBe(visitorOf('2001:db8:0:2::7'));
   expect(visitorOf('::ffff:192.0.2.1')).toBe(visitorOf('192.0.2.1'));
@@ -278,7 +278,7 @@ test('SIG-49 a connection is closed if it floods, sends anything but TURN, or ne
 
 test('SIG-35 no packet makes the relay throw', () => {
   let now = 0;
-  const relay = new Relay({ limits: DEFAULT_LIMITS, clock: () => now, hasSeat: () => true });
+  const relay = new TurnRelay({ limits: DEFAULT_LIMITS, clock: () => now, hasSeat: () => true });
   const random = new Random('relay');
   const client = new TurnClient('udp', 0, relay.credentialsFor(TEST_ROOM, testNodeId(1), '192.0.2.1'));
   onTestFinished(client.close);
@@ -298,25 +298,18 @@ test('SIG-35 no packet makes the relay throw', () => {
 
 const excuse = whyWithout('turnutils_uclient');
 
-test.skipIf(excuse !== null)(
-  `SIG-48 coturn’s client works against it${excuse ? ` (skipped: ${excuse})` : ''}`,
-  async () => {
-    const server = await serve();
-    const { relay, stunPort } = await join(server, (await openRoom(server)).code);
-    /** Two clients send each other three packets. */
-    const converse = (port: number, ...more: string[]) =>
-      new Promise<string>((resolve) => {
-        const words = ['-y', '-c', '-n', '3', '-p', `${port}`, '-u', relay!.username, '-w', relay!.credential, ...more];
-        execFile('turnutils_uclient', [...words, '127.0.0.1'], (_, said, problem) => resolve(said + problem));
-      });
-    const said = await Promise.all([
-      converse(stunPort!),
-      converse(server.port, '-t'),
-      converse(server.port, '-t', '-s'),
-    ]);
-    for (const each of said) expect(each).toContain('tot_recv_msgs=6');
-  },
-);
+test.skipIf(excuse !== null)(`coturn’s client works against it${excuse ? ` (skipped: ${excuse})` : ''}`, async () => {
+  const server = await serve();
+  const { relay, stunPort } = await join(server, (await openRoom(server)).code);
+  /** Two clients send each other three packets. */
+  const converse = (port: number, ...more: string[]) =>
+    new Promise<string>((resolve) => {
+      const words = ['-y', '-c', '-n', '3', '-p', `${port}`, '-u', relay!.username, '-w', relay!.credential, ...more];
+      execFile('turnutils_uclient', [...words, '127.0.0.1'], (_, said, problem) => resolve(said + problem));
+    });
+  const said = await Promise.all([converse(stunPort!), converse(server.port, '-t'), converse(server.port, '-t', '-s')]);
+  for (const each of said) expect(each).toContain('tot_recv_msgs=6');
+});
 
 test('SIG-46 a site’s own coturn replaces it, and takes credentials that the server makes of their secret', async () => {
   const iceServers = parseIceServers('[{"urls":"turn:a.example","secret":"north"}]');

@@ -9,7 +9,7 @@ import { classroom, makeFolder, openRoom, serve, tab, verdict } from '../../supp
 
 const DAY_MS = 24 * 3_600_000;
 
-test('SIG-7 a class comes back to its locked and full room; SIG-72 with all that was laid upon it', async () => {
+test('SIG-7 a class comes back to its locked and full room, with all that was laid upon it', async () => {
   const data = await makeFolder();
   const first = await serve({ data });
   const { code, key, teacher, a, b, c } = await classroom(first);
@@ -23,7 +23,7 @@ test('SIG-7 a class comes back to its locked and full room; SIG-72 with all that
   expect(verdict(await tab(second).enter(code))).toBe('room-locked');
   const page = tab(second);
   const entered = await page.enter(code, { role: 'observer', key });
-  expect(entered).toMatchObject({ members: [{ id: page.id }], network: last.roomState });
+  expect(entered).toMatchObject({ members: [{ id: page.id }], roomState: last.roomState });
   // The other node isn't back yet, but its seat is kept, and so are its conditions.
   expect(await page.change({ do: 'heal' })).toMatchObject({
     roomState: { version: 3, rules: [], conditions: last.roomState.conditions },
@@ -35,7 +35,7 @@ test('SIG-61 the printed room stays the same, and is a new one once it was ended
   const data = await makeFolder();
   const printed = async (mayEnd = false) => {
     const server = await serve({ data });
-    const [, code, key] = /r\/(\w+)\/teach#(\w+)/.exec((await server.house()).teachUrl)!;
+    const [, code, key] = /r\/(\w+)\/teach#(\w+)/.exec((await server.defaultRoomLinks()).teachUrl)!;
     const teacher = tab(server);
     await teacher.enter(code as never, { role: 'observer', key });
     if (mayEnd) await teacher.ask('end');
@@ -64,7 +64,7 @@ test('SIG-62 a damaged file costs one room, and stays as it is', async () => {
   await writeFile(join(data, 'rooms', 'data.mdb'), 'x'.repeat(40_000));
 
   const problems: string[] = [];
-  const second = await serve({ data, report: (problem) => problems.push(problem) });
+  const second = await serve({ data, reportProblem: (problem) => problems.push(problem) });
   expect(problems).toHaveLength(2);
   for (const file of [cut, mistaken])
     expect(problems).toContainEqual(
@@ -79,7 +79,7 @@ test('SIG-62 a damaged file costs one room, and stays as it is', async () => {
 });
 
 async function printedCode(server: Awaited<ReturnType<typeof serve>>): Promise<RoomCode> {
-  return /r\/(\w+)\/teach/.exec((await server.house()).teachUrl)![1] as RoomCode;
+  return /r\/(\w+)\/teach/.exec((await server.defaultRoomLinks()).teachUrl)![1] as RoomCode;
 }
 
 test('SIG-68 a room in another format is reported and stays as it is, and the server prints a new one', async () => {
@@ -92,7 +92,7 @@ test('SIG-68 a room in another format is reported and stays as it is, and the se
   await writeFile(file, JSON.stringify(other));
 
   const problems: string[] = [];
-  const second = await serve({ data, report: (problem) => problems.push(problem) });
+  const second = await serve({ data, reportProblem: (problem) => problems.push(problem) });
   expect(problems).toEqual([
     `Room ${code} can't be opened, because another version of Netsplit stored it. Create a new room.`,
   ]);

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { subscriberOf } from '#signaling/http/addresses.ts';
-import { roomToEnd, type RoomUse } from '#signaling/rooms/eviction.ts';
-import { SharedRate, Shares } from '#signaling/limits/shares.ts';
+import { ipPrefixOf } from '#signaling/http/addresses.ts';
+import { roomToEnd, type RoomUsage } from '#signaling/rooms/eviction.ts';
+import { SharedRate, FairShares } from '#signaling/limits/shares.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { until } from '../../support/until.ts';
 import {
   intruder,
-  lessonChange,
+  activityChange,
   openRoom,
   serve,
   settled,
@@ -28,27 +28,27 @@ test.each([
   ['192.0.2.1', '192.0.2.1:50000', true],
   ['::ffff:192.0.2.1', '::ffff:192.0.2.2', false],
   ['nonsense', '1:2:3:fffff::', true],
-])('SIG-37 %s and %s are one subscriber: %s', (one, other, isSame) => {
-  expect(subscriberOf(one) === subscriberOf(other)).toBe(isSame);
+])('SIG-37 %s and %s have one IP prefix: %s', (one, other, isSame) => {
+  expect(ipPrefixOf(one) === ipPrefixOf(other)).toBe(isSame);
 });
 
 describe('SIG-37 shares', () => {
-  function sharesOf(...holders: string[]): Shares<number> {
-    const shares = new Shares<number>();
+  function sharesOf(...holders: string[]): FairShares<number> {
+    const shares = new FairShares<number>();
     for (const [item, holder] of holders.entries()) shares.set(item, [...holder]);
     return shares;
   }
 
   test('are compared from the outside in, so many small rooms make a large holder', () => {
     const shares = sharesOf('a1', 'a1', 'a1', 'b1', 'b2', 'b2', 'b3');
-    expect([...shares.largest()]).toEqual([4, 5]);
+    expect([...shares.itemsOfLargestHolder()]).toEqual([4, 5]);
     for (const item of [4, 5]) shares.delete(item);
-    expect([shares.total, [...shares.largest()]]).toEqual([5, [0, 1, 2]]);
+    expect([shares.total, [...shares.itemsOfLargestHolder()]]).toEqual([5, [0, 1, 2]]);
   });
 
   test('give way only to a holder that stays the smaller one', () => {
     const shares = sharesOf('a1', 'a1', 'a1', 'b1', 'b1');
-    const givingWay = ['c1', 'b1', 'a1', 'a2', 'b2'].map((newcomer) => [...shares.givingWayTo([...newcomer])]);
+    const givingWay = ['c1', 'b1', 'a1', 'a2', 'b2'].map((newcomer) => [...shares.evictableFor([...newcomer])]);
     expect(givingWay).toEqual([[0, 1, 2], [], [], [0, 1, 2], [3, 4]]);
   });
 
@@ -78,7 +78,7 @@ describe('SIG-37 sockets', () => {
       outcomes.push(verdict(await tab(server, undefined, from('192.0.2.1')).enter(code, claim)));
     expect(outcomes, 'a teacher takes a student’s place').toEqual(['ok', 'ok', 'ok', 'server-full', 'ok']);
     await Promise.all(hoard.slice(3).map(({ closed }) => closed));
-    expect([server.counters.gaveWay.seats, hoard[2]!.tcp.destroyed]).toEqual([4, false]);
+    expect([server.counters.evictions.seats, hoard[2]!.tcp.destroyed]).toEqual([4, false]);
   });
 
   test('of a school with 160 phones behind one address all get a seat, on a server that another has filled', async () => {
@@ -87,7 +87,7 @@ describe('SIG-37 sockets', () => {
       Promise.all(Array.from({ length: MAX_CAPACITY }, () => intruder(server, code, {}, address)));
     for (let i = 0; i < 2; i++) await enter((await openRoom(server)).code, '192.0.2.66');
     const phones = await enter((await openRoom(server)).code, '192.0.2.1');
-    await until(() => server.census().nodes === 2 * MAX_CAPACITY, { what: 'the others to make way' });
+    await until(() => server.liveCounts().nodes === 2 * MAX_CAPACITY, { what: 'the others to make way' });
     expect(phones.filter(({ tcp }) => tcp.destroyed)).toEqual([]);
   });
 
@@ -96,7 +96,7 @@ describe('SIG-37 sockets', () => {
     const { code } = await openRoom(server);
     const slow = await stranger(server, '192.0.2.1');
     for (let i = 0; i < 12; i++) await stranger(server, '192.0.2.66');
-    expect(server.counters.gaveWay.connections).toBeGreaterThan(6);
+    expect(server.counters.evictions.connections).toBeGreaterThan(6);
     expect(await slow.ask('enter', slow.claim(code))).toMatchObject({ ok: true });
   });
 
@@ -123,7 +123,7 @@ describe('SIG-38 rooms', () => {
 
   test('of an address that has all of them make way for a teacher, even with tabs in them', async () => {
     const server = await serve({ behindProxy: true, limits: { rooms: 4 } });
-    const printed = await server.house();
+    const printed = await server.defaultRoomLinks();
     const squatters = [];
     for (let i = 0; i < 3; i++) {
       const squatter = tab(server);
@@ -137,12 +137,24 @@ describe('SIG-38 rooms', () => {
     // Nobody has joined the teacher's room yet, but it isn't the one to go.
     expect(await openRoom(server, '192.0.2.66')).toMatchObject({ code: 'too-many-rooms' });
     expect(verdict(await tab(server).enter(code, { role: 'observer', key }))).toBe('ok');
-    expect(await server.house()).toEqual(printed);
+    expect(await server.defaultRoomLinks()).toEqual(printed);
   });
 
   test('without a class go first, then the smallest, then the oldest', () => {
-    const usual: RoomUse = { owner: 'a', ended: false, house: false, hasSeats: false, known: 5, lastUsedAt: 2 };
-    const rooms = { small: { known: 1 }, old: { lastUsedAt: 1 }, usual: {}, inUse: { hasSeats: true, known: 1 } };
+    const usual: RoomUsage = {
+      owner: 'a',
+      ended: false,
+      isDefault: false,
+      hasSeats: false,
+      admittedCount: 5,
+      lastUsedAt: 2,
+    };
+    const rooms = {
+      small: { admittedCount: 1 },
+      old: { lastUsedAt: 1 },
+      usual: {},
+      inUse: { hasSeats: true, admittedCount: 1 },
+    };
     const order = Object.keys(rooms) as RoomCode[];
     const uses = new Map(
       Object.entries(rooms)
@@ -162,13 +174,13 @@ describe('SIG-38 rooms', () => {
       const { code, key } = await openRoom(server, address);
       const teacher = tab(server);
       await teacher.enter(code, { role: 'observer', key });
-      await teacher.change(lessonChange(1, { settings: { x: 'x'.repeat(characters) } }));
+      await teacher.change(activityChange(1, { settings: { x: 'x'.repeat(characters) } }));
       return teacher;
     };
     const teachers = [await teach('192.0.2.1', 400_000)];
     for (const characters of [200_000, 300_000, 200_000]) teachers.push(await teach('192.0.2.66', characters));
     await settled(...teachers);
-    const haveLesson = teachers.map(({ heard }) => 'x' in heard.network.at(-1)!.choices.lesson!.settings);
-    expect(haveLesson).toEqual([true, true, false, true]);
+    const haveActivity = teachers.map(({ heard }) => 'x' in heard.network.at(-1)!.choices.lesson!.settings);
+    expect(haveActivity).toEqual([true, true, false, true]);
   });
 });

@@ -16,7 +16,7 @@ const CANDIDATE = {
   },
 };
 
-test('SIG-20 signals of one attempt arrive in order, with the true sender; SIG-25 and nothing else in them', async () => {
+test('SIG-20 signals of one attempt arrive in order, with the true sender, and nothing else in them', async () => {
   const { a, b } = await classroom(server);
   a.signal(b, 'a1', { ...OFFER, extra: 'x' });
   a.signal(b, 'a1', CANDIDATE);
@@ -67,7 +67,7 @@ test('SIG-23 who has not entered cannot signal, and nobody signals into another 
   expect(a.heard.signal).toEqual([]);
 });
 
-test('SIG-26 the burst of a full mesh of 60 passes', async () => {
+test('the burst of a full mesh of 60 passes', async () => {
   const { a, b } = await classroom(server);
   for (let i = 0; i < 59 * 8; i++) a.signal(b, 'a', CANDIDATE);
   await settled(a, b);

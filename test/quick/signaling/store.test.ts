@@ -4,9 +4,9 @@ import { mkdir, readFile, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { openBrowserStore } from '../../../signaling/in-page/browser-store.ts';
-import { Channel } from '../../../signaling/in-page/channel.ts';
+import { PageChannel } from '../../../signaling/in-page/channel.ts';
 import { openDiskStore } from '#signaling/stores/disk-store.ts';
-import { DEFAULT_LIMITS, type Limits } from '#signaling/limits/limits.ts';
+import { DEFAULT_LIMITS, type ServerLimits } from '#signaling/limits/limits.ts';
 import { openRedisStore } from '#signaling/stores/redis-store.ts';
 import { Room } from '#signaling/rooms/room.ts';
 import { type Store } from '#signaling/stores/store.ts';
@@ -36,8 +36,8 @@ function makeRoom(): Room {
 
 function admit(room: Room, index: number): void {
   const who = { id: testNodeId(index), publicKey: `key-${index}`, ticket: 'A'.repeat(128), name: 'Otter' };
-  const usual = { role: 'node', incarnation: 1, plugged: true, key: 'none' } as const;
-  room.admit({ ...who, ...usual }, { server: 'here', socket: `s${index}` }, 0);
+  const usual = { role: 'node', incarnation: 1, plugged: true, keyCheck: 'none' } as const;
+  room.admit({ ...who, ...usual }, { serverId: 'here', socketId: `s${index}` }, 0);
 }
 
 async function stored(store: Store, code: RoomCode) {
@@ -46,13 +46,13 @@ async function stored(store: Store, code: RoomCode) {
   return { ...found, room: new Room(found.room, DEFAULT_LIMITS) };
 }
 
-type Open = (limits?: Partial<Limits>, report?: (problem: string) => void) => Promise<Store>;
+type Open = (limits?: Partial<ServerLimits>, reportProblem?: (problem: string) => void) => Promise<Store>;
 
-const onRedis: Open = async (limits = {}, report = () => undefined) => {
+const onRedis: Open = async (limits = {}, reportProblem = () => undefined) => {
   const store = await openRedisStore({
     url: redis.url,
     limits: { ...DEFAULT_LIMITS, ...limits },
-    report,
+    reportProblem,
   });
   onTestFinished(() => store.close());
   return store;
@@ -63,9 +63,9 @@ async function aDisk(): Promise<Open> {
   const directory = await makeFolder();
   const opened: Store[] = [];
   onTestFinished(() => opened.at(-1)?.close());
-  return async (limits = {}, report = () => undefined) => {
+  return async (limits = {}, reportProblem = () => undefined) => {
     await opened.at(-1)?.close();
-    const options = { directory, clock: () => 0, report, limits: { ...DEFAULT_LIMITS, ...limits } };
+    const options = { directory, clock: () => 0, reportProblem, limits: { ...DEFAULT_LIMITS, ...limits } };
     opened.push(await openDiskStore(options));
     return opened.at(-1)!;
   };
@@ -76,7 +76,7 @@ async function aBrowser(): Promise<Open> {
   const name = `rooms ${++drawn}`;
   const clock = () => performance.timeOrigin + performance.now();
   return async (limits = {}) => {
-    const channel = new Channel(name, crypto.randomUUID());
+    const channel = new PageChannel(name, crypto.randomUUID());
     onTestFinished(() => channel.close());
     const options = { name, channel, clock, limits: { ...DEFAULT_LIMITS, ...limits } };
     return openBrowserStore(options);
@@ -87,9 +87,9 @@ async function aBrowser(): Promise<Open> {
 async function aVirtualDisk(): Promise<Open> {
   const machine = new Device(new Network(new World('store')));
   let starts = 0;
-  return async (limits = {}, report = () => undefined) => {
+  return async (limits = {}, reportProblem = () => undefined) => {
     const server = new Page(machine, `server ${++starts}`);
-    const options = { directory: '/data', clock: () => 0, report, limits: { ...DEFAULT_LIMITS, ...limits } };
+    const options = { directory: '/data', clock: () => 0, reportProblem, limits: { ...DEFAULT_LIMITS, ...limits } };
     const { openDiskStore } = server.run<typeof import('../../support/virtual/pages/server.ts')>('server');
     const store = await server.call(() => openDiskStore(options));
     return {
@@ -112,7 +112,7 @@ describe.for([
   check(title('SIG-68 neither reads nor replaces a room in another format'), async () => {
     const open = await makeOpen();
     const room = makeRoom();
-    const { record, ...rest } = room.stored();
+    const { record, ...rest } = room.toStored();
     const other = new Room({ ...rest, record: { ...record, format: 0 as never } }, DEFAULT_LIMITS);
     await (await open()).write(other, 0);
     const store = await open();
@@ -130,12 +130,12 @@ describe.for([
     admit(draft, 1);
     admit(draft, 2);
     draft.remove(testNodeId(2));
-    draft.set({ name: 'Physics', locked: true });
-    draft.applyNetworkChange({ do: 'node', condition: { id: testNodeId(1), slowMs: 5 } }, 7);
+    draft.applySettings({ name: 'Physics', locked: true });
+    draft.applyRoomChange({ do: 'node', condition: { id: testNodeId(1), slowMs: 5 } }, 7);
     expect(await store.write(draft, 1)).toBe('written');
 
     const { room: later } = await stored(await open(), room.code);
-    expect(later.stored().record).toEqual(draft.stored().record);
+    expect(later.toStored().record).toEqual(draft.toStored().record);
     expect([later.isRemoved(testNodeId(2)), later.seat(testNodeId(1))?.publicKey]).toEqual([true, 'key-1']);
   });
 
@@ -151,8 +151,8 @@ describe.for([
     const store = await open();
     const room = new Room(newRoom(makeRoom().code, 'a'.repeat(32), true, 0), DEFAULT_LIMITS);
     await store.write(room, 0);
-    await store.setHouse(room.code);
-    expect([await store.house(), await (await open()).house()]).toEqual([room.code, room.code]);
+    await store.setDefaultRoomCode(room.code);
+    expect([await store.defaultRoomCode(), await (await open()).defaultRoomCode()]).toEqual([room.code, room.code]);
   });
 
   check(title('forgets a room that nobody uses'), async () => {
@@ -167,7 +167,7 @@ describe.for([
 describe('SIG-60 a disk', () => {
   async function rooms() {
     const directory = await makeFolder();
-    const options = { directory, clock: () => 0, report: () => undefined, limits: DEFAULT_LIMITS };
+    const options = { directory, clock: () => 0, reportProblem: () => undefined, limits: DEFAULT_LIMITS };
     return { folder: join(directory, 'rooms'), open: () => openDiskStore(options) };
   }
 
@@ -179,7 +179,7 @@ describe('SIG-60 a disk', () => {
     const names = Array.from({ length: 30 }, (_, i) => `Class ${i}`);
     const writes = names.map((name) => {
       const draft = room.copy();
-      draft.set({ name });
+      draft.applySettings({ name });
       return store.write(draft, 1);
     });
     await Promise.all(writes);
@@ -222,7 +222,7 @@ describe.for([
   const title = `deletes a room that has ended, and no other${excuse === null ? '' : ` (skipped: ${excuse})`}`;
   test.skipIf(excuse !== null)(title, async () => {
     if (noRedis === null) redis.ask('FLUSHALL');
-    const store = await (await makeOpen())({ rooms: 2, sharedRooms: 2, forgetRoomAfterMs: 2 * Date.now() });
+    const store = await (await makeOpen())({ rooms: 2, redisRooms: 2, forgetRoomAfterMs: 2 * Date.now() });
     const [kept, ended, third] = [makeRoom(), makeRoom(), makeRoom()];
     for (const room of [kept, ended]) expect(await store.write(room, 0)).toBe('written');
     expect(await store.write(third, 0)).toBe('full');
@@ -230,7 +230,7 @@ describe.for([
     await store.write(ended, 1);
     expect(await store.write(third, 0)).toBe('written');
     expect(await store.read(ended.code)).toBeUndefined();
-    expect(new Set((await store.uses!()).keys())).toEqual(new Set([kept.code, third.code]));
+    expect(new Set((await store.usages!()).keys())).toEqual(new Set([kept.code, third.code]));
   });
 });
 
@@ -243,7 +243,7 @@ test('a browser always has space for another room: the oldest makes way', async 
 });
 
 describe.skipIf(noRedis !== null)(
-  `SIG-81 servers that share a Redis${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
+  `servers that share a Redis${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
   () => {
     test('write one after the other: who was slower is told so, and the others hear of it', async () => {
       const [one, other] = [await onRedis(), await onRedis()];
@@ -268,14 +268,14 @@ describe.skipIf(noRedis !== null)(
       const other = await openRedisStore({
         url: redis.url,
         limits: DEFAULT_LIMITS,
-        report: () => undefined,
+        reportProblem: () => undefined,
       });
-      const isAlive = () => one.isAlive(other.server);
+      const isAlive = () => one.isAlive(other.serverId);
       expect(await isAlive()).toBe(true);
       await other.close();
       const isDead = async () => !(await isAlive());
       await until(isDead, { what: 'the end of a server' });
-      expect(await one.isAlive(one.server)).toBe(true);
+      expect(await one.isAlive(one.serverId)).toBe(true);
     });
   },
 );
@@ -283,7 +283,7 @@ describe.skipIf(noRedis !== null)(
 describe.skipIf(noRedis !== null)(
   `SIG-82 a Redis that cannot be used${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
   () => {
-    const opening = (url: string) => openRedisStore({ url, limits: DEFAULT_LIMITS, report: () => undefined });
+    const opening = (url: string) => openRedisStore({ url, limits: DEFAULT_LIMITS, reportProblem: () => undefined });
 
     test.each([
       ['http://127.0.0.1:1', /not a valid Redis protocol/],

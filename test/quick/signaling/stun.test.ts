@@ -23,18 +23,18 @@ test.each([
   ['192.0.2.1', '0101000c', '002000080001a147e112a643'],
   ['2001:db8:1234:5678:11:2233:4455:6677', '01010018', '002000140002a1470113a9faa5d3f179bc25f4b5bed2b9d9'],
   ['2001:db8:1234:5678:11:2233:4455:6677%eth0', '01010018', '002000140002a1470113a9faa5d3f179bc25f4b5bed2b9d9'],
-])('SIG-40 tells %s its address and port, as in RFC 5769', (address, head, mapped) => {
+])('tells %s its address and port, as in RFC 5769', (address, head, mapped) => {
   const answer = answerStun(PLAIN_REQUEST, address, 32853)!;
   expect(answer.toString('hex')).toBe(`${head}${TRANSACTION.toString('hex')}${mapped}`);
 });
 
-test('SIG-40 reads shortened IPv6 addresses', () => {
+test('reads shortened IPv6 addresses', () => {
   const bare = (address: string) => answerStun(PLAIN_REQUEST, address, 1)!.subarray(28);
   expect(bare('::1')).toEqual(bare('0:0:0:0:0:0:0:1'));
   expect(bare('fe80::')).toEqual(bare('fe80:0:0:0:0:0:0:0'));
 });
 
-test('SIG-41 names an attribute that it would have to understand; SIG-42 a fingerprint gets one back', () => {
+test('names an attribute that it would have to understand; a fingerprint gets one back', () => {
   const answer = answerStun(SAMPLE_REQUEST, '192.0.2.1', 32853)!;
   expect(answer.readUInt16BE(0)).toBe(0x0111);
   expect(answer.toString('hex')).toContain('00000414');
@@ -43,7 +43,7 @@ test('SIG-41 names an attribute that it would have to understand; SIG-42 a finge
   expect(answer.readUInt16BE(2)).toBe(answer.length - 20);
 });
 
-test('SIG-42 a packet whose fingerprint is wrong is dropped', () => {
+test('a packet whose fingerprint is wrong is dropped', () => {
   // Without its last attribute, it would be a valid request that has no fingerprint.
   for (let at = 20; at < SAMPLE_REQUEST.length - 8; at++) {
     const damaged = Buffer.from(SAMPLE_REQUEST);
@@ -52,7 +52,7 @@ test('SIG-42 a packet whose fingerprint is wrong is dropped', () => {
   }
 });
 
-test('SIG-43 what is no binding request is ignored', () => {
+test('what is no binding request is ignored', () => {
   const changed = (at: number, value: number) => {
     const packet = Buffer.from(PLAIN_REQUEST);
     packet[at] = value;
@@ -82,8 +82,8 @@ async function start(port = 0) {
     host: '::',
     port,
     clock,
-    count: (each) => outcomes.push(each),
-    caught: (error) => expect.fail(String(error)),
+    countPacket: (each) => outcomes.push(each),
+    onError: (error) => expect.fail(String(error)),
   });
   onTestFinished(() => server!.close());
   return { port: server!.port, outcomes };
@@ -97,7 +97,7 @@ async function ask(port: number, address = '127.0.0.1', before: readonly Buffer[
   expect(answer).toEqual(answerStun(PLAIN_REQUEST, address, socket.address().port));
 }
 
-test('SIG-44 both families are answered at one port, and SIG-43 what is no STUN is counted', async () => {
+test('both families are answered at one port, and what is no STUN is counted', async () => {
   const { port, outcomes } = await start();
   const nonsense = Array.from({ length: 40 }, (_, size) => Buffer.alloc(size * 40, 1));
   await ask(port, '127.0.0.1', nonsense);
@@ -106,7 +106,7 @@ test('SIG-44 both families are answered at one port, and SIG-43 what is no STUN 
   if (hasIpv6) await ask(port, '::1');
 });
 
-test('SIG-45 takes another port if the one that was wanted is taken', async () => {
+test('takes another port if the one that was wanted is taken', async () => {
   const first = await start();
   const second = await start(first.port);
   expect(second.port).not.toBe(first.port);

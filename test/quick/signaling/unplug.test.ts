@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { RoomState } from '#src/room/room-state.ts';
-import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import {
-  MAX_PULLS_OF_A_VICTIM,
-  PULLER_WAITS_MS,
-  PULLS_REMEMBERED_MS,
-  VICTIM_RESTS_MS,
+  MAX_PULLS_PER_VICTIM,
+  PULLER_COOLDOWN_MS,
+  PULL_WINDOW_MS,
+  VICTIM_COOLDOWN_MS,
 } from '#src/room/plugs/pull-rules.ts';
 import { LAB_IS_OPEN_TEXT, MAX_PULLED_AT_ONCE, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -26,7 +26,7 @@ async function classOf(size: number, { isAllowed = true } = {}) {
   const allow = (studentsMayUnplug: boolean) => teacher.change({ do: 'choose', choices: { studentsMayUnplug } });
   if (isAllowed) await allow(true);
 
-  async function network(): Promise<RoomState> {
+  async function currentState(): Promise<RoomState> {
     const answer = await teacher.change({ do: 'choose', choices: {} });
     if (!answer.ok) throw new Error(answer.refusal.message);
     return answer.roomState;
@@ -34,11 +34,11 @@ async function classOf(size: number, { isAllowed = true } = {}) {
   async function pass(ms: Milliseconds): Promise<void> {
     now += ms;
     server.sweep();
-    await network();
+    await currentState();
   }
-  const pulled = async () => (await network()).pulls.map(({ id }) => id);
+  const pulled = async () => (await currentState()).pulls.map(({ id }) => id);
   const [a, b, c] = nodes as [Tab, Tab, Tab];
-  return { server, options, code, teacher, nodes, a, b, c, allow, network, pass, pulled };
+  return { server, options, code, teacher, nodes, a, b, c, allow, currentState, pass, pulled };
 }
 
 /** 'ok', or the sentence of the refusal. */
@@ -82,8 +82,8 @@ test('PULL-1 only a node of the room pulls, and only the plug of another node th
 });
 
 test('PULL-2 everybody is told who did it, whatever the puller claims, and the plug goes back in by itself', async () => {
-  const { a, b, c, network, pass, pulled } = await classOf(3);
-  const { editedIn } = await network();
+  const { a, b, c, currentState, pass, pulled } = await classOf(3);
+  const { editedIn } = await currentState();
   expect(verdict(await a.ask('unplug', { id: b.id, by: c.id, byName: 'Node 2', at: 1e15 }))).toBe('ok');
   await a.ask('present', { name: 'Somebody else' });
   await settled(b, c);
@@ -99,23 +99,23 @@ test('PULL-2 everybody is told who did it, whatever the puller claims, and the p
 });
 
 test('PULL-3 a node rests after each pull, and is left alone after a few, however many gang up on it', async () => {
-  const { nodes, a: victim, pass } = await classOf(MAX_PULLS_OF_A_VICTIM + 2);
+  const { nodes, a: victim, pass } = await classOf(MAX_PULLS_PER_VICTIM + 2);
   const [first, second] = nodes.slice(1) as [Tab, Tab];
   expect(await pull(first, victim)).toBe('ok');
   expect(await refusalOf(second, victim)).toMatchInlineSnapshot(`"Node 0 is unplugged already."`);
-  await pass(VICTIM_RESTS_MS - 5_000);
+  await pass(VICTIM_COOLDOWN_MS - 5_000);
   expect(await refusalOf(second, victim)).toMatchInlineSnapshot(
     `"Node 0 was unplugged a moment ago. Try again in 5 seconds."`,
   );
   await pass(5_000);
   for (const puller of nodes.slice(2, -1)) {
     expect(await pull(puller, victim)).toBe('ok');
-    await pass(VICTIM_RESTS_MS);
+    await pass(VICTIM_COOLDOWN_MS);
   }
   expect(await refusalOf(nodes.at(-1)!, victim)).toMatchInlineSnapshot(
     `"Node 0 has been unplugged 3 times. Try again in 6 minutes."`,
   );
-  await pass(PULLS_REMEMBERED_MS - MAX_PULLS_OF_A_VICTIM * VICTIM_RESTS_MS);
+  await pass(PULL_WINDOW_MS - MAX_PULLS_PER_VICTIM * VICTIM_COOLDOWN_MS);
   expect(await pull(nodes.at(-1)!, victim)).toBe('ok');
 });
 
@@ -136,7 +136,7 @@ test('PULL-4 a student waits between two pulls, and gains nothing by a reload or
   expect(await refusalOf(reloaded, c)).toMatchInlineSnapshot(`"You’ve just pulled a plug. Try again in 29 seconds."`);
   expect(await refusalOf(another, c)).toMatchInlineSnapshot(`"You’ve only just joined. Try again in 29 seconds."`);
   expect(await pull(await reload(b), c), 'a classmate who reloads is no newcomer').toBe('ok');
-  await pass(PULLER_WAITS_MS - 1_000);
+  await pass(PULLER_COOLDOWN_MS - 1_000);
   expect([await pull(reloaded, nodes[3]!), await pull(another, nodes[4]!)]).toEqual(['ok', 'ok']);
 });
 
@@ -161,11 +161,11 @@ test('PULL-6 healing and opening a lab put all plugs back, but the limits stay',
   expect(await pulled()).toEqual([]);
   expect(await refusalOf(c, b)).toMatchInlineSnapshot(`"Node 1 was unplugged a moment ago. Try again in 80 seconds."`);
   expect(await pull(c, a)).toBe('ok');
-  await teacher.change({ do: 'choose', choices: { lesson: { ...NO_LESSON, turn: 1, lab: 'traitors', number: 1 } } });
+  await teacher.change({ do: 'choose', choices: { lesson: { ...NO_ACTIVITY, turn: 1, lab: 'traitors', number: 1 } } });
   expect(await pulled()).toEqual([]);
-  await pass(VICTIM_RESTS_MS);
+  await pass(VICTIM_COOLDOWN_MS);
   expect(await pull(a, b)).toBe(LAB_IS_OPEN_TEXT);
-  await teacher.change({ do: 'choose', choices: { lesson: { ...NO_LESSON, turn: 2, number: 1 } } });
+  await teacher.change({ do: 'choose', choices: { lesson: { ...NO_ACTIVITY, turn: 2, number: 1 } } });
   expect(await pull(a, b)).toBe('ok');
 });
 
@@ -175,7 +175,7 @@ test('PULL-7 a pull and its limits outlast a restart of the server', async () =>
   await server.close();
   const restarted = await serve(options);
   const [puller, victim, third] = [a, b, c].map((like) => tab(restarted, like)) as [Tab, Tab, Tab];
-  expect(await victim.enter(code)).toMatchObject({ network: { pulls: [{ id: b.id }] } });
+  expect(await victim.enter(code)).toMatchObject({ roomState: { pulls: [{ id: b.id }] } });
   for (const node of [puller, third]) await node.enter(code);
   expect(await refusalOf(puller, third)).toMatchInlineSnapshot(`"You’ve just pulled a plug. Try again in 30 seconds."`);
 });

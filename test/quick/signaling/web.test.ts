@@ -53,7 +53,7 @@ function raw(path: string, headers: IncomingHttpHeaders = {}, method = 'GET'): P
   });
 }
 
-describe('SIG-50 pages', () => {
+describe('pages', () => {
   test.each([
     ['/', 'index'],
     ['/?x=1', 'index'],
@@ -160,7 +160,7 @@ test('SIG-51 every answer allows only this server; a strange Host adds nothing t
   expect(strange).not.toContain('script-src *');
 });
 
-describe('SIG-52 rooms over HTTP', () => {
+describe('rooms over HTTP', () => {
   test('a room is made with its code, its key and its addresses; SIG-55 of the name under which the page was opened', async () => {
     const host = `class.example:${server.port}`;
     for (const [headers, origin] of [
@@ -325,7 +325,7 @@ describe('SIG-55 the address that is handed out', () => {
     ['its own behind a proxy if no name is allowed', true, [], 'http://localhost:'],
     ['its own without a proxy', false, ['class.example'], 'http://localhost:'],
   ])('is, in the printed links, %s', async (_what, behindProxy, allowedHosts, start) => {
-    const { joinUrls, teachUrl } = await (await serve({ behindProxy, allowedHosts })).house();
+    const { joinUrls, teachUrl } = await (await serve({ behindProxy, allowedHosts })).defaultRoomLinks();
     expect([...joinUrls, teachUrl].map((url) => url.slice(0, start.length))).toEqual([start, start]);
   });
 });

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { fileOf } from '#src/lesson/plan/plan-file.ts';
+import { yamlOf } from '#src/lesson/plan/plan-file.ts';
 import { planNamed } from '../../soak/rehearsal/rehearsal.ts';
 import { MAX_WAIT_MS, WaitTimer } from '../../soak/rehearsal/waits.ts';
 
@@ -44,6 +44,6 @@ test('a plan can come from a file', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'netsplit-plan-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const { plan } = await planNamed('merging');
-  await writeFile(join(folder, 'monday.yaml'), fileOf(plan));
+  await writeFile(join(folder, 'monday.yaml'), yamlOf(plan));
   expect(await planNamed(join(folder, 'monday.yaml'))).toEqual({ name: 'file-monday', plan });
 });

@@ -1,11 +1,11 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { BOARD, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
@@ -16,7 +16,7 @@ const PATIENT = { timeout: 60_000 };
 /** More marks on one letter than a page may draw. */
 const PILE = /\p{M}{7}/u;
 
-const note = ({ page }: Student) => page.getByRole('textbox', { name: USUAL_KEYS.text });
+const note = ({ page }: Student) => page.getByRole('textbox', { name: DEFAULT_KEYS.text });
 const rows = (page: Page, engine: EngineName) =>
   page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
 const authorOf = (page: Page, text: string) =>
@@ -35,7 +35,7 @@ describe('any text on the board is only text', () => {
   let writer: Student;
   let reader: Student;
   const projectorErrors: Error[] = [];
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();

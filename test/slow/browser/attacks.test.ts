@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { withHash } from '#src/protocols/raft/configuration.ts';
-import { raftOver } from '#src/protocols/raft/reconfigurable-raft.ts';
+import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { words } from '../../support/tabs/parts.ts';
 import { get, put } from '../../support/tabs/store-tabs.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
 import { joinAttackedTabs } from '../../support/attacks/attacked-tabs.ts';
 import { HUGE_BROADCAST, sendBombs } from '../../support/attacks/freezes.ts';
@@ -24,7 +24,7 @@ describe('a class of four with a teacher, and a student who has the developer to
   let ids: readonly NodeId[];
   let teacherId: NodeId;
   let hostile: HostileTab;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
@@ -58,12 +58,12 @@ describe('a class of four with a teacher, and a student who has the developer to
       configuration: { epoch, by, lineage, hash },
       diskIncarnation: 1,
       incarnation: 1,
-      mayStop: false,
+      maySuspend: false,
       next,
     };
     for (let i = 0; i < 20; i++)
       for (const id of ids)
-        await hostile.send(id, 'stream', hostile.frames('election', raftOver(new Tree()).version, begin));
+        await hostile.send(id, 'stream', hostile.frames('election', raftProtocol(new Tree()).version, begin));
     for (const victim of victims) expect(await get(victim, 'x')).toEqual({ ok: true, value: 'safe' });
     expect(await put(victims[1]!, 'x', 'changed')).toEqual({ ok: true });
   });

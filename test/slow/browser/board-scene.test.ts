@@ -1,17 +1,23 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { isSceneKey, listKey } from '#src/lesson/board-scene/edits.ts';
-import { ownStoryOf } from '#src/lesson/board-scene/own-story.ts';
+import { ownResultPartsOf } from '#src/lesson/board-scene/own-result.ts';
 import { CLOCK_AHEAD_MS, DEFAULT_TASK, sideOf, stepOf } from '#src/lesson/board-scene/steps.ts';
-import { ENGINE_NAMES, type Naming, quoted, RULES } from '#src/lesson/board-scene/words.ts';
-import { tellCrdt, tellDispute, tellGuesses, tellLastWriteWins, tellOwnThing } from '#src/lesson/board-scene/words.ts';
+import { ENGINE_NAMES, type Naming, quoted, CONFLICT_RULES } from '#src/lesson/board-scene/words.ts';
+import {
+  explainCrdt,
+  explainDispute,
+  guessesText,
+  explainLastWriteWins,
+  explainOwnThing,
+} from '#src/lesson/board-scene/words.ts';
 import { type ListOutcome, SCENE_CRDTS, type Side } from '#src/room/board-scene.ts';
 import { PLACEHOLDER } from '#src/room/hidden.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Phone } from '../../support/phones/phone.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { boardOn, captainsOn, clickTo, misfitsOn, sceneOf } from '../../support/tabs/board-scene.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { press } from '../../support/tabs/press.ts';
@@ -37,7 +43,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
   let projectorErrors: string[];
   const pupils: Pupil[] = [];
   let sides: { [Name in Side]: Pupil[] };
-  const step = story();
+  const step = orderedSteps();
 
   async function arrive(): Promise<void> {
     const phone = await Phone.in(classroom.browser);
@@ -70,7 +76,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
   const listOutcome = (act: 'split' | 'clock') =>
     until(async () => (await sceneOf(teacher)).outcomes[act], { what: `the outcome of ‘${act}’` });
   const fatesIn = ({ things }: ListOutcome) => things.map(({ text, by, place, fate }) => [text, by, place, fate]);
-  const ownStory = async ({ id }: Pupil) => ownStoryOf(await sceneOf(teacher), id, [], naming);
+  const ownResult = async ({ id }: Pupil) => ownResultPartsOf(await sceneOf(teacher), id, [], naming);
 
   /** Also waits until these classmates have it, so that no two writes collide. */
   async function add(pupil: Pupil, thing: string, readers: readonly Pupil[]): Promise<void> {
@@ -107,7 +113,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
     expect(await words(boardOn(projector), ENGINE_NAMES.lww).count()).toBe(0);
   });
 
-  step('SCENE-9 a student unplugs, writes and comes back, and has a row', async () => {
+  step('a student unplugs, writes and comes back, and has a row', async () => {
     const [away, ...others] = pupils as [Pupil, Pupil, Pupil];
     await press(away.page, STUDENT.unplug);
     await away.phone.student.hasOpenLinks(0);
@@ -163,10 +169,10 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
       ['chilli', sides.pink[0]!.id, 'pink', 'kept'],
       ['ginger', sides.pink[1]!.id, 'pink', 'kept'],
     ]);
-    await says(tellLastWriteWins(outcome, naming).headline);
+    await says(explainLastWriteWins(outcome, naming).headline);
     expect(await struckOut()).toEqual(['salt', 'basil']);
-    await says(tellGuesses('split', [4, 0, 0, 0])!);
-    const [ofSalt, , ofChilli] = outcome.things.map((thing) => tellOwnThing(thing, outcome, naming));
+    await says(guessesText('split', [4, 0, 0, 0])!);
+    const [ofSalt, , ofChilli] = outcome.things.map((thing) => explainOwnThing(thing, outcome, naming));
     await reads(sides.blue[0]!, ofSalt!.headline);
     await reads(sides.blue[0]!, ofSalt!.why);
     await reads(sides.pink[0]!, ofChilli!.headline);
@@ -181,9 +187,9 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
     await clickTo(teacher, 'crdt');
     const outcome = await listOutcome('split');
     expect(outcome.crdts).toEqual(SCENE_CRDTS.map((engine) => ({ engine, kept: 4 })));
-    await says(tellCrdt(outcome).headline);
+    await says(explainCrdt(outcome).headline);
     await shows('score', ENGINE_NAMES.yjs, ENGINE_NAMES.automerge, ENGINE_NAMES.loro, 4, 4);
-    const [, inCrdt] = await ownStory(sides.blue[0]!);
+    const [, inCrdt] = await ownResult(sides.blue[0]!);
     await reads(sides.blue[0]!, inCrdt!.headline);
     expect(await misfitsOn(projector)).toEqual([]);
   });
@@ -215,14 +221,16 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
     const dispute = await until(async () => (await sceneOf(teacher)).outcomes.dispute, { what: 'the decisions' });
     const dropping = dispute.decisions.filter((decision) => decision.captains.length < captains.length);
     expect(dropping).toMatchObject([{ engine: 'lww', hasThing: true }, { engine: 'yjs' }, { engine: 'loro' }]);
-    await says(tellDispute(dispute, quoted((await sceneOf(teacher)).disputed!, naming)).headline);
+    await says(explainDispute(dispute, quoted((await sceneOf(teacher)).disputed!, naming)).headline);
     const row = (engine: string) => boardOn(projector).getByRole('row', { name: startingWith(engine) });
     const [thingCell, captainCell] = await row(ENGINE_NAMES.lww).getByRole('cell').all();
     expect(await thingCell!.locator('.alarm').count()).toBe(0);
-    expect(await captainCell!.innerText()).toContain(`${captains[1]!.name} ${captains[0]!.name} ${RULES.lww.captain}`);
+    expect(await captainCell!.innerText()).toContain(
+      `${captains[1]!.name} ${captains[0]!.name} ${CONFLICT_RULES.lww.captain}`,
+    );
     for (const { name } of captains) expect(await row(ENGINE_NAMES.automerge).innerText()).toContain(name);
     expect(dispute.removers).toEqual([sides.blue[0]!.id]);
-    const [ofRemoval] = await ownStory(sides.blue[0]!);
+    const [ofRemoval] = await ownResult(sides.blue[0]!);
     await reads(sides.blue[0]!, ofRemoval!.headline);
     expect(await misfitsOn(projector)).toEqual([]);
   });
@@ -245,8 +253,8 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
     const [leeks, thyme] = outcome.things;
     // Only a difference of more than a second in true time is put down to the clock.
     expect(leeks!.at - thyme!.at).toBeGreaterThan(1_000);
-    await says(tellLastWriteWins(outcome, naming).headline);
-    await reads(sides.pink[0]!, tellOwnThing(leeks!, outcome, naming).why);
+    await says(explainLastWriteWins(outcome, naming).headline);
+    await reads(sides.pink[0]!, explainOwnThing(leeks!, outcome, naming).why);
     expect(await misfitsOn(projector)).toEqual([]);
   });
 
@@ -257,8 +265,11 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
     const byline = projector.getByRole('dialog', { name: HIDING.menu }).getByRole('status');
     await byline.filter({ hasText: author.name }).filter({ hasText: 'leeks' }).waitFor();
     await press(projector, HIDING.hideWords);
-    await reads(author, tellOwnThing(outcome.things[0]!, outcome, { ...naming, textOf: () => PLACEHOLDER }).headline);
-    await says(tellLastWriteWins(outcome, naming).headline);
+    await reads(
+      author,
+      explainOwnThing(outcome.things[0]!, outcome, { ...naming, textOf: () => PLACEHOLDER }).headline,
+    );
+    await says(explainLastWriteWins(outcome, naming).headline);
     for (const page of [projector, ...pupils.map((pupil) => pupil.page)])
       await expect.poll(() => page.content(), PATIENT).not.toContain('leeks');
 
@@ -266,7 +277,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
     const download = projector.waitForEvent('download');
     await press(projector, TEACHER.saveLesson);
     const saved = await readFile(await (await download).path(), 'utf8');
-    const { headline } = tellCrdt(await listOutcome('split'));
+    const { headline } = explainCrdt(await listOutcome('split'));
     for (const text of [TASK, 'basil', headline, 'thyme']) expect(saved).toContain(text);
     expect(saved).not.toContain('leeks');
     await press(projector, TEACHER.board);
@@ -275,7 +286,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
   step('the free board is one click away, and has none of the scene’s fields', async () => {
     await press(projector, BOARD.free);
     await shows('board-empty');
-    await pupils[0]!.page.getByRole('textbox', { name: USUAL_KEYS.text }).waitFor();
+    await pupils[0]!.page.getByRole('textbox', { name: DEFAULT_KEYS.text }).waitFor();
     // A field has its key as its title, and its comparison has it as its label.
     const labels = await pupils[0]!.page
       .locator('[title], [aria-label]')
@@ -286,7 +297,7 @@ describe('the board’s scene with four phones, by clicks and one key', () => {
 
   step('on a new board, a wall that the teacher draws makes the sides', async () => {
     await press(projector, BOARD.task);
-    await says(tellLastWriteWins(await listOutcome('clock'), naming).headline);
+    await says(explainLastWriteWins(await listOutcome('clock'), naming).headline);
     await press(projector, BOARD.startAgain);
     await press(projector, BOARD.wipe);
     await shows('writers', 0, 4);

@@ -1,21 +1,21 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { contentsOf } from '#client/views/playground/copy.ts';
-import { CUT_LINK_TEXT } from '#client/views/playground/playground-address.ts';
+import { TRUNCATED_LINK_TEXT } from '#client/views/playground/playground-address.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 60_000 };
 
-const note = ({ page }: Student) => page.getByRole('textbox', { name: USUAL_KEYS.text });
+const note = ({ page }: Student) => page.getByRole('textbox', { name: DEFAULT_KEYS.text });
 const row = (page: Page, engine: EngineName) =>
   page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
 const absence = (page: Page, text: string) =>
@@ -34,7 +34,7 @@ describe('the board as free play, by clicks alone', () => {
   let first: Student;
   let second: Student;
   let firstName: string;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
@@ -172,9 +172,9 @@ describe('the board as free play, by clicks alone', () => {
 
   step('the playground: predict, merge, edit, and pass it on as a link', async () => {
     const { page } = await classroom.enter(`${classroom.server.origin}/merge#typed-backwards`);
-    const { before, apart } = EXAMPLES.find(({ name }) => name === 'typed-backwards')!.scene;
+    const { before, apart } = EXAMPLES.find(({ name }) => name === 'typed-backwards')!.mergeCase;
     const [start, ofDove, ofSwift] = [[], apart['Dove']!, apart['Swift']!].map((edits) =>
-      contentsOf({ kind: 'text', key: USUAL_KEYS.text }, [...before, ...edits]).join(''),
+      contentsOf({ kind: 'text', key: DEFAULT_KEYS.text }, [...before, ...edits]).join(''),
     ) as [string, string, string];
     const bothWords = ofDove + ofSwift.slice(start.length);
     await page.getByRole('radio', { name: bothWords }).check();
@@ -189,7 +189,7 @@ describe('the board as free play, by clicks alone', () => {
     await press(other, BOARD.merge);
     expect(await struckOut(row(other, 'lww'))).toEqual([`${ofDove.slice(start.length)}fish`]);
     await other.goto(page.url().slice(0, -20));
-    await words(other.getByRole('alert'), CUT_LINK_TEXT).waitFor();
+    await words(other.getByRole('alert'), TRUNCATED_LINK_TEXT).waitFor();
 
     const goal = { do: 'increment', key: 'goals', by: 1 };
     const played = await page.evaluate(

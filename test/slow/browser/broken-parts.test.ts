@@ -8,7 +8,7 @@ import { TraceBuilder } from '../../support/traces/trace-builder.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
 import { press } from '../../support/tabs/press.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BROKEN, PAGE, REPLAY, ROOM, startingWith, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
@@ -105,7 +105,7 @@ describe('pages without a class', () => {
     const body = page.locator('body');
     await mend(body, BROKEN.diagram, '.spacetime');
 
-    // Every scene sorts its nodes.
+    // Every moment of the class sorts its nodes.
     await page.evaluate(`window.sort = [].sort; Array.prototype.sort = () => { throw new Error('${BUG}'); }; null`);
     await press(page, REPLAY.play);
     await noticeIn(body).waitFor();
@@ -123,7 +123,7 @@ describe('a class', () => {
   let ada: Student;
   let ben: Student;
   let hostile: HostileTab;
-  const step = story();
+  const step = orderedSteps();
 
   const show = (name: string) =>
     projector.getByRole('group', { name: TEACHER.views }).getByRole('button', { name }).click();

@@ -12,7 +12,7 @@ import { REPOSITORY } from '../../support/repository.ts';
 import { ALL_FIVE_STEPS, COUNTER_AND_SET, fileOf, withFunctions, WRONG } from '../../support/student-code/crdts.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { tempFolder } from '../../support/temp-folder.ts';
 import { filesIn } from '../../support/unzip.ts';
@@ -34,7 +34,7 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
   let other: Student;
   let editor: Page;
   let title: string;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
@@ -80,7 +80,7 @@ describe('a student builds a CRDT, and the class’s edits go through it', () =>
     await sees(editor, 'passed-steps', 2, CRDT_STEPS.length);
   });
 
-  step('WRITE-11 after a reload, the page says which steps have passed, and goes on with the next', async () => {
+  step('after a reload, the page says which steps have passed, and goes on with the next', async () => {
     await editor.reload();
     const steps = editor.getByRole('group', { name: EDITOR.steps });
     await steps.getByRole('button', { name: EDITOR.untriedCrdtStep(3, REGISTER.title), pressed: true }).waitFor();

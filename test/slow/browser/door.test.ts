@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { PAGE, ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { press } from '../../support/tabs/press.ts';
@@ -13,7 +13,7 @@ describe('the door of a room', () => {
   let teacher: Page;
   let inside: Student;
   let outside: Student;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();

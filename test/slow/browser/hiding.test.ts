@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { startLab } from '../../support/tabs/played-lab.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
@@ -13,7 +13,7 @@ import { part, sees, words } from '../../support/tabs/parts.ts';
 
 const PATIENT = { timeout: 20_000 };
 
-const note = ({ page }: Student) => page.getByRole('textbox', { name: USUAL_KEYS.text });
+const note = ({ page }: Student) => page.getByRole('textbox', { name: DEFAULT_KEYS.text });
 const shows = (student: Student, text: string) => expect.poll(() => note(student).inputValue(), PATIENT).toBe(text);
 
 /** Also looks into attributes, such as titles and labels. */
@@ -30,7 +30,7 @@ describe('the teacher stays in charge of the projector', () => {
   let kind: Student;
   let rude: Student;
   let rudeId: NodeId;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
@@ -79,7 +79,7 @@ describe('the teacher stays in charge of the projector', () => {
     expect(await enginesOf(kind)).toEqual(before);
   });
 
-  step('HIDE-3 typing behind hidden letters lands in its place, and reloads show nothing again', async () => {
+  step('typing behind hidden letters lands in its place, and reloads show nothing again', async () => {
     await note(kind).press('End');
     await note(kind).press('ArrowLeft');
     await kind.page.keyboard.type('!');

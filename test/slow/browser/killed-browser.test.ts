@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Incarnation } from '#src/node/vocabulary.ts';
-import type { Member } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember } from '#src/node/wire/signaling-messages.ts';
 import { Laptop } from '../../support/browsers/laptop.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { holds } from '../../support/until.ts';
@@ -58,13 +58,13 @@ describe('a browser that is killed while its node stores and sends', () => {
     });
 
   /** @returns what it finds on its disk */
-  async function live(page: Page, self: Member) {
+  async function live(page: Page, self: RoomMember) {
     await page.evaluate((who) => window.makeKeeper!(who), self);
     return page.evaluate(() => window.keeper!.live());
   }
 
   /** The test carries the signals between the two browsers. */
-  async function link(page: Page, self: Member, other: Page, reader: Member): Promise<void> {
+  async function link(page: Page, self: RoomMember, other: Page, reader: RoomMember): Promise<void> {
     await carryTo(page, other);
     await carryTo(other, page);
     await page.evaluate((them) => window.keeper!.mesh.updateMember(them), reader);
@@ -82,7 +82,7 @@ describe('a browser that is killed while its node stores and sends', () => {
   }
 });
 
-function member(number: number, incarnation: Incarnation): Member {
+function member(number: number, incarnation: Incarnation): RoomMember {
   const id = testNodeId(number);
   return { id, name: id, role: 'node', incarnation, plugged: true, present: true };
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { aboutMe } from '#client/pages/student/node/about-me.ts';
+import { ownStatus } from '#client/pages/student/node/about-me.ts';
 import { PAGE_MISSING_TEXT } from '#client/session/student/arrival.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import { LOOK_WORDS } from '#client/views/marks/node-look.ts';
@@ -14,7 +14,7 @@ import {
   waitForShownState,
   Student,
 } from '../../support/tabs/classroom.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { until } from '../../support/until.ts';
 import { STUDENT } from '../../support/tabs/controls.ts';
 import { escaped, part, words } from '../../support/tabs/parts.ts';
@@ -27,7 +27,7 @@ const serverGone = (page: Page) => part(page, 'server-gone').or(part(page, 'serv
 /** What a node that has paused itself says, with any number of seconds left. */
 function pausedSentence(): RegExp {
   const snapshot = { self: { state: 'paused', pausedForMs: 42_000 }, imposedFaults: { stoppedByTeacher: false } };
-  const { plain } = aboutMe(snapshot as StudentSnapshot);
+  const { plain } = ownStatus(snapshot as StudentSnapshot);
   expect(plain).toContain('42');
   return new RegExp(escaped(plain).replace('42', '\\d+'));
 }
@@ -39,7 +39,7 @@ describe('a node in a tab, over plain http', () => {
   let others: Student[];
   /** The server dies right after it has joined, so it only gets its page when the server is back. */
   let late: Student;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open({ isInsecure: true });

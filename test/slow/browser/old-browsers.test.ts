@@ -1,6 +1,6 @@
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { CannotRunHere } from '#client/platform/wasm/load-once.ts';
 import { NO_WEBRTC_ADVICE } from '#client/views/words/browser-words.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
@@ -107,8 +107,8 @@ const errorsOf = (phone: Phone) => phone.errors.filter((error) => !/inline style
 
 /** Resolves once a classmate's page has it. */
 async function write({ page }: Phone, word: string): Promise<void> {
-  await page.getByRole('textbox', { name: USUAL_KEYS.text }).pressSequentially(word);
-  const note = classroom.students[0]!.page.getByRole('textbox', { name: USUAL_KEYS.text });
+  await page.getByRole('textbox', { name: DEFAULT_KEYS.text }).pressSequentially(word);
+  const note = classroom.students[0]!.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
   await expect.poll(() => note.inputValue(), PATIENT).toContain(word);
 }
 
@@ -116,7 +116,7 @@ test('BROWSER-1 the oldest phone joins, and writes on a board that has its borde
   const phone = await oldestPhone();
   await phone.scan(classroom.joinUrl);
   await write(phone, 'old');
-  const note = phone.page.getByRole('textbox', { name: USUAL_KEYS.text });
+  const note = phone.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
   expect(await note.evaluate((area) => getComputedStyle(area).borderStyle)).toBe('solid');
   expect(await phone.student.run(({ board }) => board.state('automerge'))).toEqual({ note: 'old' });
   expect(errorsOf(phone)).toEqual([]);
@@ -126,7 +126,7 @@ test('BROWSER-1 on a tablet that is as old, the board has the height of the page
   const phone = await oldestPhone();
   await phone.page.setViewportSize({ width: 1366, height: 700 });
   await phone.scan(classroom.joinUrl);
-  await phone.page.getByRole('textbox', { name: USUAL_KEYS.text }).waitFor();
+  await phone.page.getByRole('textbox', { name: DEFAULT_KEYS.text }).waitFor();
   expect((await phone.page.locator('.lab.part').boundingBox())!.height).toBeGreaterThan(550);
 });
 

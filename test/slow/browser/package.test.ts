@@ -82,7 +82,7 @@ test('netsplit sim finds Automerge, which isn’t bundled', () => {
   expect([stdout, stderr]).toEqual([expect.stringMatching(/^seeds 1 failed 0 /), '']);
 });
 
-test('CLI-5 it knows its version, explains each command by its own name, and refuses others', () => {
+test('it knows its version, explains each command by its own name, and refuses others', () => {
   expect(netsplit(home, '--version').stdout).toBe(`${manifest.version}\n`);
   expect(netsplit(home, '--help').stdout).toMatch(
     /^netsplit \[--port N\][^]*netsplit grade[^]*netsplit sim[^]*netsplit check/,

@@ -5,7 +5,7 @@ import { percentile } from '../../support/percentile.ts';
 import { IPhone, whyNoIPhone } from '../../support/phones/iphone.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -184,7 +184,7 @@ describe.skipIf(excuse !== null)(`an iPhone on the Wi-Fi${excuse ? ` (skipped: $
   let server: TestServer;
   let teacher: Teacher;
   let phone: IPhone;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     await lan.open();

@@ -5,7 +5,7 @@ import { DEFAULT_TASK, STEPS } from '#src/lesson/board-scene/steps.ts';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { click, guideOf, nextButton, planOf } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -28,7 +28,7 @@ describe('a lesson is prepared in one room, and taught in another', () => {
   let student: Student;
   /** All that the server has sent to the student's tab. */
   let sentToStudent = '';
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => void (classroom = await Classroom.open()));
   afterAll(() => classroom?.close());

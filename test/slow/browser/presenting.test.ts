@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
 import { press } from '../../support/tabs/press.ts';
@@ -25,7 +25,7 @@ describe('a lecturer teaches two labs with a clicker and a mouse', () => {
   let classroom: Classroom;
   let teacher: Teacher;
   let page: Page;
-  const step = story();
+  const step = orderedSteps();
 
   const toolsGo = () =>
     until(
@@ -56,7 +56,7 @@ describe('a lecturer teaches two labs with a clicker and a mouse', () => {
   });
   afterAll(() => classroom?.close());
 
-  step('SHOW-1 the tools go by themselves, the question has the whole width, and the pointer brings them', async () => {
+  step('the tools go by themselves, the question has the whole width, and the pointer brings them', async () => {
     await openLab('did-it-arrive');
     await toolsGo();
     expect(await controlsOn(page)).toEqual([LAB.next(LAB.showAnswers)]);

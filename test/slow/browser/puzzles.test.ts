@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { countOf, sentenceOf } from '#client/views/puzzle/move-texts.ts';
+import { moveCountText, moveSentence } from '#client/views/puzzle/move-texts.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { PHONE_SCREEN } from '../../support/phones/phone.ts';
@@ -9,7 +9,7 @@ import { PUZZLE } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { playedPuzzle } from '../../support/tabs/played-puzzle.ts';
 
-test('PUZZLE-4 on a phone, two failures bring a hint, two moves solve a puzzle, and its tick stays', async () => {
+test('on a phone, two failures bring a hint, two moves solve a puzzle, and its tick stays', async () => {
   const server = await startTestServer();
   onTestFinished(() => server.stop());
   const browser = await launchBrowser();
@@ -53,10 +53,10 @@ test('PUZZLE-4 on a phone, two failures bring a hint, two moves solve a puzzle, 
 
   await tap(PUZZLE.message(request));
   await tap(PUZZLE.pause(request.to));
-  await words(moves, sentenceOf({ message: request.number, do: 'pause', node: 'receiver' }, request)).waitFor();
+  await words(moves, moveSentence({ message: request.number, do: 'pause', node: 'receiver' }, request)).waitFor();
   await tap(PUZZLE.message(retry));
   await tap(PUZZLE.pause(retry.to));
-  await sees(page, 'puzzle-solved', countOf(2));
+  await sees(page, 'puzzle-solved', moveCountText(2));
 
   await tap(PUZZLE.next);
   const { default: next } = await PUZZLES.get('good-statistics')!.load();

@@ -9,7 +9,7 @@ import {
   sendHighestClocks,
   untilClassWorks,
 } from '../../support/attacks/extremes-in-tabs.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { playLab } from '../../support/tabs/played-lab.ts';
 
@@ -18,7 +18,7 @@ import { playLab } from '../../support/tabs/played-lab.ts';
 describe('a hostile tab that leads the store sends every extreme message over real links', () => {
   let classroom: Classroom;
   let tabs: AttackedTabs;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();

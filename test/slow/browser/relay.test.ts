@@ -10,8 +10,8 @@ import { sees, words } from '../../support/tabs/parts.ts';
 import { playLab } from '../../support/tabs/played-lab.ts';
 import { whyWithout } from '../../support/server/programs.ts';
 import { startTestServer, type TestServer } from '../../support/server/server.ts';
-import { story } from '../../support/story.ts';
-import { Teacher, waitForNetwork } from '../../support/tabs/teacher.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
+import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 
 const excuse = whyNoLan() ?? whyWithout('nft', 'tcpdump') ?? (firefox === undefined ? 'needs Firefox' : null);
 
@@ -43,7 +43,7 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
   const students: Student[] = [];
   const isBlocked = new Map<Student, boolean>();
   let ids: NodeId[];
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     await lan.open();
@@ -104,7 +104,7 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
     const sides = [0, 1].map((side) => students.filter((_, i) => i % 2 === side));
     const sideIds = await Promise.all(sides.map(idsOf));
     for (const student of students) await student.run(async (net) => void (await net.board.engines()));
-    await waitForNetwork(students, (await teacher.order('partition', sideIds)).version);
+    await waitForRoomState(students, (await teacher.order('partition', sideIds)).version);
     for (const [side, [writer]] of sides.entries())
       await writer!.run((net, guest) => void net.board.add('guests', guest), `guest ${side}`);
     const guestsOf = (student: Student, count: number) =>
@@ -134,7 +134,7 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
     const [sender, ...others] = students.toReversed() as [Student, ...Student[]];
     const rule = { from: ids.at(-1)!, bytesPerSecond: 20_000, burstBytes: 2_000, queueBytes: 1_000_000 };
     const rules = ids.slice(0, -1).map((to) => ({ ...rule, to }));
-    await waitForNetwork(students, (await teacher.order('links', rules)).version);
+    await waitForRoomState(students, (await teacher.order('links', rules)).version);
     const { id, sentAt } = await sender.call('broadcast', 'x'.repeat(62_000));
     for (const student of others) {
       const { receivedAt } = await student.until(

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Phone } from '../../support/phones/phone.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { STUDENT } from '../../support/tabs/controls.ts';
 
@@ -21,7 +21,7 @@ const tapElsewhere = ({ page }: Phone) => page.getByRole('heading', { name: STUD
 
 describe('over plain http', () => {
   let phone: Phone;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     phone = await Phone.in(classroom.browser);
@@ -31,7 +31,7 @@ describe('over plain http', () => {
   const isPlaying = () => phone.page.evaluate(() => document.querySelector('video')?.paused === false);
   const clocksAt = () => phone.page.getByRole('heading', { name: STUDENT.clocks }).boundingBox();
 
-  step('SCREEN-3 nothing moves when the switch arrives, or when it goes on', async () => {
+  step('nothing moves when the switch arrives, or when it goes on', async () => {
     let deliver!: () => void;
     const delivered = new Promise<void>((resolve) => (deliver = resolve));
     await phone.page.route('**/KeepScreenOn-*.js', (route) => delivered.then(() => route.continue()));

@@ -2,13 +2,13 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { habitOf } from '#client/session/simulated/habits.ts';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { BOARD, LEARN, LOBBY, ROOM, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { openFreeBoard, press } from '../../support/tabs/press.ts';
 import { guideOf, learnLab } from '../../support/tabs/taught-plan.ts';
-import { classmatesIn, Teacher } from '../../support/tabs/teacher.ts';
+import { simulatedStudentsIn, Teacher } from '../../support/tabs/teacher.ts';
 
 /** Simulated students in a real worker. `slow/class/simulated-students.test.ts` has what they do by themselves. */
 
@@ -17,9 +17,9 @@ describe('a teacher tries it alone, by clicks', () => {
   let classroom: Classroom;
   let page: Page;
   let teacher: Teacher;
-  let classmates: Student[];
+  let simulatedStudents: Student[];
   let tab: Student;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => void (classroom = await Classroom.open()));
   afterAll(() => classroom?.close());
@@ -29,8 +29,8 @@ describe('a teacher tries it alone, by clicks', () => {
     await press(page, LOBBY.tryAlone);
     await page.waitForURL(/\/teach/);
     teacher = new Teacher(page);
-    classmates = await classmatesIn(page, CLASS);
-    await fullMesh(classmates);
+    simulatedStudents = await simulatedStudentsIn(page, CLASS);
+    await fullMesh(simulatedStudents);
     await press(page, TEACHER.gossip);
     await sees(page, 'knowers', CLASS, CLASS);
     await press(page, TEACHER.takeAway);
@@ -38,8 +38,8 @@ describe('a teacher tries it alone, by clicks', () => {
 
   step('INPAGE-1 links in the page are in memory, and those to a tab are data channels', async () => {
     [tab] = (await classroom.join(1, page.url().replace(/\/teach.*/, ''), withoutFrames)) as [Student];
-    await fullMesh([tab, ...classmates]);
-    const peers = await classmates[0]!.until(
+    await fullMesh([tab, ...simulatedStudents]);
+    const peers = await simulatedStudents[0]!.until(
       'known paths',
       (net) => net.peers().every(({ path }) => path !== null) && net.peers(),
     );
@@ -48,7 +48,7 @@ describe('a teacher tries it alone, by clicks', () => {
   });
 
   step('‘Split in two’ closes both kinds of link, and what was said behind the wall arrives after ‘Heal’', async () => {
-    const nodes = [tab, ...classmates];
+    const nodes = [tab, ...simulatedStudents];
     await teacher.watches(nodes.length);
     await openFreeBoard(page);
     await press(page, BOARD.split);
@@ -68,7 +68,7 @@ describe('a teacher tries it alone, by clicks', () => {
     await page.keyboard.press('c');
     await page.getByRole('switch', { name: ROOM.habits }).click();
     await words(page, habitOf(1)!).waitFor();
-    expect(classmates[0]!.errors).toEqual([]);
+    expect(simulatedStudents[0]!.errors).toEqual([]);
   });
 });
 

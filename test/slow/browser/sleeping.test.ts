@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { Phone } from '../../support/phones/phone.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { ROOM } from '../../support/tabs/controls.ts';
 import { sees } from '../../support/tabs/parts.ts';
@@ -16,7 +16,7 @@ describe('a phone and a laptop', () => {
   let teacher: Teacher;
   let laptop: Student;
   let phone: Phone;
-  const step = story();
+  const step = orderedSteps();
 
   async function areAsleep(...sleepers: Student[]): Promise<void> {
     const states = async () => (await teacher.observe()).nodes.map(({ id, state }) => ({ id, state }));

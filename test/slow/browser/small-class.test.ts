@@ -1,10 +1,10 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { ENGINES } from '#src/protocols/merge/engine.ts';
+import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
-import { story } from '../../support/story.ts';
-import { Teacher, waitForNetwork } from '../../support/tabs/teacher.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
+import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { BOARD, LAB, ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { press } from '../../support/tabs/press.ts';
@@ -28,7 +28,7 @@ describe('two tabs, some classmates and a teacher', () => {
   let nodes: Student[];
   let left: Page;
   let right: Page;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
@@ -70,7 +70,7 @@ describe('two tabs, some classmates and a teacher', () => {
   step('it sees both sides of a split, and its node still knows only its own', async () => {
     const ids = await idsOf(nodes);
     const { version } = await teacher.order('partition', [ids.slice(0, 2), ids.slice(2)], { style: 'cut' });
-    await waitForNetwork(nodes, version);
+    await waitForRoomState(nodes, version);
     const picture = left.getByRole('group', { name: STUDENT.fromAbove });
     for (const node of nodes) await picture.getByLabel(TEACHER.node((await node.call('self')).name)).waitFor();
     // The wall comes from cuts between other nodes. This node wasn't told of those rules.
@@ -124,7 +124,7 @@ describe('two tabs, some classmates and a teacher', () => {
     for (const page of [left, right]) {
       await press(page, BOARD.allEngines);
       const shown = words(field(page, 'colour').getByRole('article'), 'green');
-      await expect.poll(() => shown.count(), { timeout: 30_000 }).toBe(ENGINES.length + ['loro'].length);
+      await expect.poll(() => shown.count(), { timeout: 30_000 }).toBe(BOARD_ENGINES.length + ['loro'].length);
     }
   });
 

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { labElectorates } from '#client/pages/teacher/watch/leader/electorate.ts';
-import { beliefAt } from '#client/pages/teacher/watch/leader/leaderships.ts';
+import { labElectorates } from '#client/pages/teacher/service-views/leader/electorate.ts';
+import { beliefAt } from '#client/pages/teacher/service-views/leader/leaderships.ts';
 import { whyNoWhatIf } from '#src/course/contents.ts';
 import { serveGallery } from '../../gallery/serve.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
@@ -47,7 +47,7 @@ async function savedLesson(): Promise<string> {
   return html.slice(html.indexOf('<body>')).replace(/\s+/g, ' ');
 }
 
-test('LEAD-9 the result unfolds one sentence at a time, and every step fits both projectors', async () => {
+test('the result unfolds one sentence at a time, and every step fits both projectors', async () => {
   const { teacher } = await openClass();
   await teacher.startLab('the-vanished-write');
   const { result, unfolding, story, concept } = await teacher.reaches('result');
@@ -98,10 +98,12 @@ describe('labs use the pictures of free play', () => {
     const { teacher } = room;
     await teacher.startLab('two-kings');
     const kings = await room.until('two kings', () => {
-      const { scene, traceIndex } = teacher.classSnapshot;
-      const { name, round, players } = teacher.shows.lesson!;
-      const [team] = labElectorates(traceIndex, { name, round, needsMajority: false }, players, scene.at);
-      const leaders = scene.nodes.filter(({ id }) => beliefAt(team!, traceIndex, id, scene.at)?.role === 'leader');
+      const { classMoment, traceIndex } = teacher.classSnapshot;
+      const { name, round, players } = teacher.shows.activity!;
+      const [team] = labElectorates(traceIndex, { name, round, needsMajority: false }, players, classMoment.at);
+      const leaders = classMoment.nodes.filter(
+        ({ id }) => beliefAt(team!, traceIndex, id, classMoment.at)?.role === 'leader',
+      );
       return leaders.length === 2 && leaders;
     });
     await draw(teacher);
@@ -149,7 +151,7 @@ describe('phones that sleep', () => {
     await teacher.next('answers');
     await teacher.next('play');
     sleeper.sleep();
-    await room.until('a sleeping player', () => teacher.shows.lesson!.sleepers.length > 0);
+    await room.until('a sleeping player', () => teacher.shows.activity!.sleeperNames.length > 0);
     await draw(teacher);
     await sees(page, 'sleeping-players', sleeper.name);
     await teacher.reaches('result');
@@ -244,7 +246,7 @@ test('PLAN-4 a plan that is over says so, and its saved lesson has the question 
   await teacher.next('step');
   await student.reaches('ask');
   await student.act(({ session }) => session.answer('No'));
-  await room.until('the answer', () => teacher.shows.lesson!.answered === 1);
+  await room.until('the answer', () => teacher.shows.activity!.answeredCount === 1);
   for (const kind of ['answers', 'play', 'step', 'answers', 'play'] as const) await teacher.next(kind);
   const { variant, result } = await teacher.reaches('result');
   await teacher.skipResult();

@@ -1,13 +1,13 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { Classroom, fullMesh, idsOf, openLinks, type Student } from '../../support/tabs/classroom.ts';
 import { ElectingTabs } from '../../support/tabs/electing-tabs.ts';
 import { press } from '../../support/tabs/press.ts';
-import { story } from '../../support/story.ts';
-import { Teacher, waitForNetwork } from '../../support/tabs/teacher.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
+import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
@@ -38,7 +38,7 @@ describe('students break the network', () => {
   let ben: Student;
   let cem: Student;
   let hostile: HostileTab;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
@@ -126,28 +126,28 @@ describe('students break the network', () => {
     await until(async () => (await teacher.observe()).heals === 2, { what: 'the healed network' });
     const healed = await teacher.observe();
     expect(healed.pulls).toEqual([]);
-    await waitForNetwork(all, healed.version);
+    await waitForRoomState(all, healed.version);
     for (const student of all) expect((await student.call('self')).state).not.toBe('unplugged');
     await fullMesh(all);
     await teacher.order('choose', { watching: null });
   });
 
   step('a hostile tab unplugs nobody over its links, and cuts no link but its own', async () => {
-    await waitForNetwork(all, (await teacher.order('choose', { studentsMayUnplug: false })).version);
+    await waitForRoomState(all, (await teacher.order('choose', { studentsMayUnplug: false })).version);
     hostile = await HostileTab.join(classroom);
     await fullMesh([...all, hostile.student]);
     const [victim, other] = (await idsOf([ada, ben])) as [NodeId, NodeId];
     const { version } = await ada.call('network');
     const roomState = {
-      ...UNTOUCHED,
+      ...INITIAL_ROOM_STATE,
       version: version + 1,
-      choices: { ...UNTOUCHED.choices, studentsMayUnplug: true },
+      choices: { ...INITIAL_ROOM_STATE.choices, studentsMayUnplug: true },
       conditions: [{ id: victim, unplugged: true }],
       pulls: [{ id: victim, by: hostile.id, byName: 'Mallory', at: Date.now() }],
     };
     const member = { id: victim, name: 'Ada', role: 'node', incarnation: 9, plugged: false, present: true };
     for (const to of [victim, other]) {
-      await hostile.manage(to, { type: 'teach', what: { roomState } });
+      await hostile.manage(to, { type: 'teach', body: { roomState } });
       await hostile.manage(to, { type: 'unplug', id: victim });
       await hostile.manage(to, { type: 'roster', members: [member] });
     }
@@ -185,7 +185,7 @@ describe('students break the network', () => {
 
 describe('in a lecture, where each node has a few neighbours', () => {
   let classroom: Classroom;
-  const step = story();
+  const step = orderedSteps();
   afterAll(() => classroom?.close());
 
   step('a student cuts a neighbour’s link and pulls a stranger’s plug, and ‘Heal all’ undoes both', async () => {

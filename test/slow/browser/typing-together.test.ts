@@ -1,6 +1,6 @@
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { beginningOf } from '#src/course/labs/one-story/typing.ts';
 import { MAX_POSITION } from '#src/protocols/merge/edit.ts';
 import { typeAtRandom, type TypingStage } from '../../support/merge/random-typing.ts';
@@ -35,7 +35,7 @@ describe('a phone on the board, while a classmate writes', () => {
     await phone.scan(classroom.joinUrl);
     [classmate] = (await classroom.join(1)) as [Student];
     await fullMesh([phone.student, classmate]);
-    area = phone.page.getByRole('textbox', { name: USUAL_KEYS.text });
+    area = phone.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
   });
   afterAll(() => classroom?.close());
 
@@ -102,7 +102,7 @@ describe('a phone on the board, while a classmate writes', () => {
     await expect.poll(() => textOf(classmate), PATIENT).toBe('one AND !');
   });
 
-  test('VIEW-16 the caret’s line stays in sight while lines come in above it', async () => {
+  test('the caret’s line stays in sight while lines come in above it', async () => {
     await newBoard();
     const below = '\nbelow'.repeat(10);
     const above = `${'A paragraph that is long enough to wrap. '.repeat(4)}\n`.repeat(2);
@@ -133,7 +133,7 @@ describe('a phone on the board, while a classmate writes', () => {
     expect(Math.abs(scrollTop - (scrollHeight - before.scrollHeight))).toBeLessThan(4);
   });
 
-  test('VIEW-16 no control moves when the text, the list and the counter grow', async () => {
+  test('no control moves when the text, the list and the counter grow', async () => {
     await newBoard();
     const { page } = phone;
     await page.setViewportSize(ABOVE_KEYBOARD);
@@ -202,7 +202,7 @@ describe('a phone on the board, while a classmate writes', () => {
     }
   });
 
-  test('VIEW-18 on phone and projector, erasing a lost sentence takes no other words from last write wins', async () => {
+  test('on phone and projector, erasing a lost sentence takes no other words from last write wins', async () => {
     await newBoard();
     await classmateTypes(0, 'Before. ');
     await phoneShows('Before. ');

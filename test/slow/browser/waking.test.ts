@@ -3,7 +3,7 @@ import { pauseSentences } from '#client/pages/student/pause-words.ts';
 import { whyNoIPhone } from '../../support/phones/iphone.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { WifiClass } from '../../support/phones/wifi-class.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -29,7 +29,7 @@ function watchWaking() {
 describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped: ${excuse})` : ''}`, () => {
   const room = new WifiClass();
   let maxPausedSeconds = 0;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(() => room.open());
   afterAll(() => room.close());
@@ -42,7 +42,7 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
       await laptop.until('a death', (net, who) => net.peers().find(({ id }) => id === who)?.verdict === 'dead', id);
   }
 
-  step('WAKE-1 WAKE-3 it shows the question that it has missed, and claims no link before it has one', async () => {
+  step('WAKE-1 it shows the question that it has missed, and claims no link before it has one', async () => {
     const { page } = room.phone;
     const seen = await page.evaluateHandle(watchWaking);
     const lockingAt = Date.now();
@@ -118,7 +118,7 @@ describe('a phone in an ordinary classroom', () => {
   let laptop: Student;
   let phone: Phone;
   let first: Student;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open({ isInsecure: true });
@@ -134,7 +134,7 @@ describe('a phone in an ordinary classroom', () => {
   const nodeIds = async () => (await teacher.observe()).nodes.map(({ id }) => id).sort();
   const stepsBack = ({ page }: Student) => sees(page, 'refusal-superseded');
 
-  step('WAKE-2 a page that was only hidden keeps the links that answer', async () => {
+  step('a page that was only hidden keeps the links that answer', async () => {
     await phone.page.getByRole('navigation').waitFor();
     await phone.hide();
     await phone.show();

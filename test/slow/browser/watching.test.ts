@@ -4,7 +4,7 @@ import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/cla
 import { REPLAY, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 import { press } from '../../support/tabs/press.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 
@@ -23,7 +23,7 @@ describe('gossip, clocks and the election, by taps alone', () => {
   let names: [string, string, string];
   let leader: number;
   let keptTime: string;
-  const step = story();
+  const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();

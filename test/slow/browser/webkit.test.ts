@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { site } from '#client/route.ts';
 import countTheGoals from '#src/course/labs/count-the-goals/lab.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
@@ -9,12 +9,12 @@ import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { COURSE, LESSONS } from '#src/course/bundled-plans.ts';
 import { CRDT_STEPS, type Law } from '#src/workshop/projects/build-crdt/steps.ts';
-import { STEPS as RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import { PHONE_SCREEN } from '../../support/phones/phone.ts';
 import { StandInProxy } from '../../support/phones/webkit/stand-in-proxy.ts';
 import { WebKit, whyNoWebKit } from '../../support/phones/webkit/webkit.ts';
 import { REPOSITORY } from '../../support/repository.ts';
-import { story } from '../../support/story.ts';
+import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { words } from '../../support/tabs/parts.ts';
 import { labTitle, lessonOf } from '../../support/tabs/played-lab.ts';
@@ -47,7 +47,7 @@ interface Visit {
 
 const rowOf = (engine: EngineName) => `article[aria-label="${ENGINE_WORDS[engine].name}"]`;
 
-/** Every page but the student's, which has a story of its own. */
+/** Every page but the student's, which has tests of its own. */
 const VISITS: readonly Visit[] = [
   { folder: 'lobby', path: site.home, sight: ['main .about h1'] },
   // The first finding is about the connection to the server.
@@ -117,7 +117,7 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
   describe('a student in a class of Chromiums', () => {
     let teacher: Teacher;
     let classmate: Student;
-    const step = story();
+    const step = orderedSteps();
 
     beforeAll(async () => {
       teacher = await Teacher.in(classroom.browser, proxy.through(classroom.teachUrl), { reducedMotion: 'reduce' });
@@ -164,7 +164,7 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
       await openFreeBoard(teacher.page);
       await webkit.type('textarea', 'Hello from WebKit');
       await words(teacher.page, 'Hello from WebKit').first().waitFor(PATIENT);
-      const note = classmate.page.getByRole('textbox', { name: USUAL_KEYS.text });
+      const note = classmate.page.getByRole('textbox', { name: DEFAULT_KEYS.text });
       await expect.poll(() => note.inputValue(), PATIENT).toBe('Hello from WebKit');
       await note.press('End');
       await note.pressSequentially(' and Chromium');

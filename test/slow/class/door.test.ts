@@ -59,7 +59,7 @@ test('a student whom the teacher removes is out, and stays out over a reload', a
   const room = await openClass();
   const [staying, removed] = await room.join(2, { hasLaptop: true });
   await room.isFullMesh();
-  await room.teacher.act(({ pageState }) => pageState.remove([removed.id]));
+  await room.teacher.act(({ pageState }) => pageState.removeNodes([removed.id]));
   await removed.isRefused('removed');
   await room.until('no link', () => staying.openLinks.length === 0);
   await removed.reload();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
-import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
+import { OWN_QUESTION } from '#src/room/activity/activity.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
@@ -24,21 +24,21 @@ test('28 students get through the first lesson with one key, while another third
       students.every((student) => teacher.stateOf(student) === (asleep.includes(student) ? 'asleep' : 'joined')),
     );
     await teacher.next('step');
-    expect(teacher.shows.plan!.at).toBe(index);
+    expect(teacher.shows.plan!.itemIndex).toBe(index);
 
-    if (teacher.shows.lesson !== null) {
-      await room.until('all answers', () => teacher.shows.lesson!.answered === awake.length, ANSWERING_MS);
-      expect(teacher.shows.lesson).toMatchObject({ missing: [], away: asleep.length });
+    if (teacher.shows.activity !== null) {
+      await room.until('all answers', () => teacher.shows.activity!.answeredCount === awake.length, ANSWERING_MS);
+      expect(teacher.shows.activity).toMatchObject({ unansweredNames: [], awayCount: asleep.length });
       await teacher.next('answers');
       await teacher.next('play');
-      const { name, players, outcome, isDisturbed, dropouts } = await teacher.reaches('result');
-      expect({ name, isDisturbed, dropouts }).toEqual({ name, isDisturbed: false, dropouts: [] });
+      const { name, players, outcome, isDisturbed, dropoutNames } = await teacher.reaches('result');
+      expect({ name, isDisturbed, dropoutNames }).toEqual({ name, isDisturbed: false, dropoutNames: [] });
       if (name !== OWN_QUESTION) expect(outcome, name).not.toBeNull();
       expect(asleep.filter(({ id }) => players.flat().includes(id))).toEqual([]);
       for (const student of awake) await student.reaches('result');
     }
     while (!['step', undefined].includes(teacher.clicker.next?.kind)) {
-      const { boardScene } = teacher.shows.network.choices;
+      const { boardScene } = teacher.shows.roomState.choices;
       if (teacher.clicker.next!.kind === 'scene' && (boardScene!.wall || boardScene!.step === 0))
         await room.pass(WRITING_MS);
       await teacher.next();
@@ -50,6 +50,6 @@ test('28 students get through the first lesson with one key, while another third
   expect(things.length).toBeGreaterThanOrEqual(18);
   expect(things.filter(({ fate }) => fate === 'kept').length).toBeLessThan(things.length);
   expect(crdts).toEqual(['crdt', 'yjs', 'automerge', 'loro'].map((name) => ({ engine: name, kept: things.length })));
-  const rounds = plan.steps.filter((step) => 'lab' in step || 'question' in step);
+  const rounds = plan.steps.filter((item) => 'lab' in item || 'question' in item);
   expect(teacher.shows.rounds).toHaveLength(rounds.length);
 });

@@ -11,11 +11,11 @@ test('a class sees what last write wins has lost, while the teacher cuts and hea
   const students = await room.join(4);
   const ids = students.map(({ id }) => id);
   await teacher.startLab('the-shared-board');
-  await room.until('the first step', () => teacher.shows.lesson!.steps[0]!.isDone);
+  await room.until('the first step', () => teacher.shows.activity!.steps[0]!.isDone);
   await teacher.order(({ partition }) => partition([ids.slice(0, 2), ids.slice(2)]));
   await room.pass(1_000);
   await teacher.act(({ session }) => session.undo());
-  expect(await teacher.reaches('result')).toMatchObject({ isDisturbed: true, isCounted: false, dropouts: [] });
+  expect(await teacher.reaches('result')).toMatchObject({ isDisturbed: true, isCounted: false, dropoutNames: [] });
   for (const student of students) {
     const { lww, siblings, crdt, automerge } = await student.act(({ netsplit }) => netsplit.board.ledger());
     expect(lww!.lost).toBeGreaterThan(0);
@@ -27,14 +27,15 @@ test('a student reloads while everybody waits for one lock, and the round starts
   const room = await openClass();
   const { teacher } = room;
   const students = await room.join(7);
-  const reportOf = ({ id }: Student) => teacher.shows.lesson!.groups.flat().find((player) => player.id === id)?.fact;
+  const reportOf = ({ id }: Student) =>
+    teacher.shows.activity!.groups.flat().find((player) => player.id === id)?.latestReport;
   await teacher.startLab('one-lock-for-all');
-  await room.until('a holder', () => students.some((each) => reportOf(each)?.['holds']));
-  const student = students.findLast((each) => !reportOf(each)?.['holds'] && !reportOf(each)?.['hasHad'])!;
-  const { round } = teacher.shows.lesson!;
+  await room.until('a holder', () => students.some((each) => reportOf(each)?.['holdsLock']));
+  const student = students.findLast((each) => !reportOf(each)?.['holdsLock'] && !reportOf(each)?.['hasHadLock'])!;
+  const { round } = teacher.shows.activity!;
   await student.reload();
   expect(await teacher.reaches('result')).toMatchObject({ round: round + 1, outcome: expect.any(String) });
-  expect(reportOf(student)).toMatchObject({ hasHad: true });
+  expect(reportOf(student)).toMatchObject({ hasHadLock: true });
   await student.reaches('result');
   await room.until('the class’s Raft', () => student.content.netsplit.election.state().algorithm === 'raft');
 });
@@ -93,7 +94,7 @@ test('PLAN-5 one key plays two labs and the board, and a reload in a round goes 
   await teacher.reload();
   // The simulated students were reloaded with the page, so the round may have to start over. It does that by itself.
   expect(await teacher.reaches('result')).toMatchObject({ name: 'two-generals' });
-  expect(teacher.shows.plan!.at).toBe(1);
+  expect(teacher.shows.plan!.itemIndex).toBe(1);
   await teacher.skipResult();
 
   await teacher.next('step');
@@ -105,6 +106,6 @@ test('PLAN-5 one key plays two labs and the board, and a reload in a round goes 
   expect(room.server.roomState.choices.boardScene!.outcomes.split!.things.length).toBeGreaterThan(1);
   await teacher.next('step');
   await room.until('a phone without the board', () => student.shows.watching === null);
-  expect([teacher.shows.plan!.at, teacher.clicker.next]).toEqual([steps.length, null]);
+  expect([teacher.shows.plan!.itemIndex, teacher.clicker.next]).toEqual([steps.length, null]);
   expect(teacher.shows.rounds.map(({ name }) => name)).toEqual(['did-it-arrive', 'two-generals']);
 });

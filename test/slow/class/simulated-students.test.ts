@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
-import { historyOf } from '#src/protocols/notes/history.ts';
+import { writtenNotesOf } from '#src/protocols/notes/history.ts';
 import { sentencesIn } from '../../support/tabs/simulated-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
@@ -39,19 +39,19 @@ describe('a teacher tries it alone', () => {
 
   test('they offer rumours and pass notes by themselves', async () => {
     const { room, teacher } = await seminar();
-    const notesOf = (protocol: string) => teacher.classSnapshot.traceIndex.notesOf(protocol);
+    const annotationsOf = (protocol: string) => teacher.classSnapshot.traceIndex.annotationsOf(protocol);
     await teacher.press('g');
-    await room.until('a rumour', () => notesOf('epidemic').some(({ kind }) => kind === 'queued'), 20_000);
+    await room.until('a rumour', () => annotationsOf('epidemic').some(({ kind }) => kind === 'queued'), 20_000);
     await teacher.press('k');
-    await room.until('two notes', () => historyOf(notesOf('notes'), null).length >= 2, 20_000);
+    await room.until('two notes', () => writtenNotesOf(annotationsOf('notes'), null).length >= 2, 20_000);
   });
 
   test('they answer a question, and don’t all agree', async () => {
     const { room, teacher } = await seminar();
     await teacher.order(({ open }) => open('did-it-arrive'));
-    await room.until('all answers', () => teacher.shows.lesson?.answered === teacher.shows.nodes.length, 20_000);
+    await room.until('all answers', () => teacher.shows.activity?.answeredCount === teacher.shows.nodes.length, 20_000);
     await teacher.next('answers');
-    expect(teacher.shows.lesson!.answers.filter(({ count }) => count > 0).length).toBeGreaterThan(1);
+    expect(teacher.shows.activity!.answers.filter(({ count }) => count > 0).length).toBeGreaterThan(1);
   });
 });
 
@@ -82,7 +82,7 @@ describe('faults act on a simulated student as on a phone', () => {
     );
   });
 
-  test('a crashed one is declared dead by phone and classmate alike, and returns as its next incarnation', async () => {
+  test('a crashed one is declared dead by phones and simulated students alike, and returns as its next incarnation', async () => {
     const { room, teacher, phone, consoles, ids } = await phoneAndThreeSimulated();
     const [id, { incarnation }] = [ids[2]!, consoles[2]!.self()];
     const isHeld = (verdict: string) =>

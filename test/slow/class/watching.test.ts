@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { electionStory } from '#client/pages/teacher/watch/leader/election-story.ts';
-import { classElectorate } from '#client/pages/teacher/watch/leader/electorate.ts';
-import { spreadOf } from '#src/protocols/epidemic/spread.ts';
-import { causalRelation, historyOf } from '#src/protocols/notes/history.ts';
+import { electionCommentary } from '#client/pages/teacher/service-views/leader/election-commentary.ts';
+import { classElectorate } from '#client/pages/teacher/service-views/leader/electorate.ts';
+import { latestSpread } from '#src/protocols/epidemic/spread.ts';
+import { causalRelation, writtenNotesOf } from '#src/protocols/notes/history.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
 
@@ -12,7 +12,7 @@ async function threeWhoWatch(watching: 'gossip' | 'clocks' | 'leader') {
   const room = await openClass();
   const [ada, ben, cem] = await room.join(3, { playsAlong: false });
   await room.isFullMesh();
-  await room.teacher.act(({ pageState }) => pageState.watch(watching));
+  await room.teacher.act(({ pageState }) => pageState.openService(watching));
   await room.until('the phones', () => room.students.every(({ shows }) => shows.watching === watching));
   return { room, ada, ben, cem };
 }
@@ -25,10 +25,14 @@ async function startRumour(student: Student, text: string): Promise<void> {
 /** Waits until the projector knows of this many who have heard the rumour. */
 function knowersOn(room: VirtualClass, count: number) {
   return room.until(`${count} who know the rumour`, () => {
-    const { scene, traceIndex } = room.teacher.classSnapshot;
-    const incarnations = new Map(scene.nodes.map(({ id, incarnation }) => [id, incarnation]));
-    const spread = spreadOf(traceIndex.notesOf('epidemic'), { at: scene.at, edition: null, incarnations });
-    return spread?.knowers.length === count && spread.knowers;
+    const { classMoment, traceIndex } = room.teacher.classSnapshot;
+    const incarnations = new Map(classMoment.nodes.map(({ id, incarnation }) => [id, incarnation]));
+    const spread = latestSpread(traceIndex.annotationsOf('epidemic'), {
+      at: classMoment.at,
+      edition: null,
+      incarnations,
+    });
+    return spread?.informed.length === count && spread.informed;
   });
 }
 
@@ -40,11 +44,12 @@ async function passNote(writer: Student, reader: Student, text: string): Promise
   return room.students.map(({ id }) => vector[id] ?? 0);
 }
 
-const notesOn = (room: VirtualClass) => historyOf(room.teacher.classSnapshot.traceIndex.notesOf('notes'), null);
+const notesOn = (room: VirtualClass) =>
+  writtenNotesOf(room.teacher.classSnapshot.traceIndex.annotationsOf('notes'), null);
 
 function electionOn(room: VirtualClass) {
-  const { scene, traceIndex } = room.teacher.classSnapshot;
-  return electionStory(classElectorate(traceIndex, traceIndex.nodes()), traceIndex, scene);
+  const { classMoment, traceIndex } = room.teacher.classSnapshot;
+  return electionCommentary(classElectorate(traceIndex, traceIndex.nodes()), traceIndex, classMoment);
 }
 
 describe('gossip', () => {
@@ -57,9 +62,9 @@ describe('gossip', () => {
     expect([ben.shows.rumour?.rumour.text, cem.shows.rumour]).toEqual(['No exam', null]);
 
     await cem.act(({ session }) => session.plug());
-    const { from, hasAsked } = await room.until('the rumour', () => cem.shows.rumour);
-    expect(hasAsked).toBe(true);
-    expect((await knowersOn(room, 3)).at(-1)).toMatchObject({ id: cem.id, from, hasAsked: true });
+    const { from, wasPulled } = await room.until('the rumour', () => cem.shows.rumour);
+    expect(wasPulled).toBe(true);
+    expect((await knowersOn(room, 3)).at(-1)).toMatchObject({ id: cem.id, from, wasPulled: true });
   });
 
   test('a student cuts a link, and a rumour takes the way round', async () => {
@@ -96,18 +101,18 @@ describe('the election', () => {
   test('the stopwatch runs from the moment when the leader pulls its plug until another one leads', async () => {
     const { room } = await threeWhoWatch('leader');
     const first = await room.elect();
-    await room.until('the votes', () => electionOn(room).tallies[0]?.voters === 3);
-    expect(electionOn(room)).toMatchObject({ stopwatch: null, tallies: [{ id: first.id, needed: 2 }] });
+    await room.until('the votes', () => electionOn(room).tallies[0]?.voterCount === 3);
+    expect(electionOn(room)).toMatchObject({ stopwatch: null, tallies: [{ id: first.id, neededCount: 2 }] });
 
     await room.pass(5_000);
     const pulledAt = room.world.trueTime;
     await first.act(({ session }) => session.unplug());
     const next = await room.leaderAmong(room.students.filter((student) => student !== first));
     const agreedAt = room.world.trueTime;
-    await room.until('a stopwatch that has stopped', () => electionOn(room).stopwatch?.to);
-    const { from, to, caption } = electionOn(room).stopwatch!;
-    expect(Math.abs(from - pulledAt)).toBeLessThan(100);
-    expect(Math.abs(to! - agreedAt)).toBeLessThan(500);
+    await room.until('a stopwatch that has stopped', () => electionOn(room).stopwatch?.stoppedAt);
+    const { startedAt, stoppedAt, caption } = electionOn(room).stopwatch!;
+    expect(Math.abs(startedAt - pulledAt)).toBeLessThan(100);
+    expect(Math.abs(stoppedAt! - agreedAt)).toBeLessThan(500);
     expect(caption).toMatch(new RegExp(`${first.name}.*${next.name}`));
   });
 
@@ -132,10 +137,10 @@ describe('the election', () => {
     const { room } = await threeWhoWatch('leader');
     const leader = await room.elect();
     // A page that freezes takes the reports with it that it hasn't sent yet.
-    await room.until('the votes', () => electionOn(room).tallies[0]?.voters === 3);
+    await room.until('the votes', () => electionOn(room).tallies[0]?.voterCount === 3);
     leader.page.freeze();
     await room.until('a sleeper', () => room.teacher.stateOf(leader) === 'asleep');
-    await room.until('a stopwatch that has stopped', () => electionOn(room).stopwatch?.to);
+    await room.until('a stopwatch that has stopped', () => electionOn(room).stopwatch?.stoppedAt);
     const { caption } = electionOn(room).stopwatch!;
     const withoutNames = room.students.reduce((text, { name }) => text.replace(name, 'NAME'), caption);
     expect(withoutNames).toMatchInlineSnapshot(`"passed without a leader: NAME fell asleep, then NAME took over"`);
@@ -161,7 +166,7 @@ test('the projector stays with the teacher’s last click, even if the server co
   const { teacher } = room;
   const [student] = await room.join(1);
   await teacher.act(({ pageState }) => ['gossip', null].forEach((view) => pageState.toggleView(view)));
-  await room.until('gossip', () => [student.shows, teacher.shows.network.choices].every((each) => each.watching));
+  await room.until('gossip', () => [student.shows, teacher.shows.roomState.choices].every((each) => each.watching));
   await room.pass(1_000);
   expect(teacher.content.pageState.view).toBeNull();
 });

@@ -80,7 +80,7 @@ describe.skipIf(excuse !== null)(
       await until(() => late.every(({ isInside }) => isInside), {
         what: 'teachers to enter with their keys',
       });
-      expect(late.map(({ network }) => network.rules.length)).toEqual(fleet.classes.map(() => 1));
+      expect(late.map(({ roomState }) => roomState.rules.length)).toEqual(fleet.classes.map(() => 1));
       for (const { client } of late) client.stop();
       for (const { removed } of fleet.classes) {
         removed.out = null;

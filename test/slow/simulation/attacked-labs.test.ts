@@ -18,8 +18,8 @@ test.each(CHAPTERS.flatMap(({ labs }) => labs))(
       oneIn: 12,
       foldersOf: () => [`src/course/labs/${name}`],
     })) {
-      const { stuckAt, groups } = playAfterAttack(lab, { ...startingSettings(lab), ...variant }, place);
-      expect(stuckAt, `${JSON.stringify(variant)}, place ${place}`).toBeNull();
+      const { stuckStep, groups } = playAfterAttack(lab, { ...startingSettings(lab), ...variant }, place);
+      expect(stuckStep, `${JSON.stringify(variant)}, place ${place}`).toBeNull();
       expect(groups).not.toEqual([]);
     }
   },

@@ -14,11 +14,11 @@ import seat from '#src/course/labs/the-last-seat/lab.ts';
 import { isCutOff } from '#src/course/labs/the-last-seat/story.ts';
 import playlist from '#src/course/labs/the-playlist/lab.ts';
 import type { ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
-import { idOf, knows, type Edit } from '#src/protocols/merge/edit.ts';
+import { editIdOf, hasSeenEdit, type Edit } from '#src/protocols/merge/edit.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
-import type { MergeScene } from '#src/protocols/merge/comparison/scene.ts';
+import type { MergeCase } from '#src/protocols/merge/comparison/merge-case.ts';
 import { WatchedBoards } from '#src/protocols/board/watched.ts';
-import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
+import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
 import { BARE } from '../../support/merge/bare-libraries.ts';
 import { EVERY_ENGINE } from '../../support/merge/every-engine.ts';
 import { tries } from '../../support/tries.ts';
@@ -30,18 +30,18 @@ const PINNED_SEEDS = [41, 60];
 const SEEDS = [...new Set([...Array.from({ length: tries(8, 60) }, (_, nth) => nth + 1), ...PINNED_SEEDS])];
 
 /** Returns the round of each team. */
-function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Conditions> = {}) {
+function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<RoundConditions> = {}) {
   const settings = { ...startingSettings(lab), ...variant };
   const focus = lab.focus!(settings);
   const boards = new WatchedBoards();
-  const { groups, stuckAt } = playRound(lab, settings, seed, {
+  const { groups, stuckStep } = playRound(lab, settings, seed, {
     nodes: 4 + (seed % 5),
-    notesLost: 0,
+    reportLossShare: 0,
     isBrief: true,
     ...conditions,
-    watch: (event) => void (event.type === 'note' && boards.add(event)),
+    onEvent: (event) => void (event.type === 'annotation' && boards.add(event)),
   });
-  expect(stuckAt).toBeNull();
+  expect(stuckStep).toBeNull();
   return groups.map((all) => {
     const known = editsOfTeam(boards, all[0].group, Infinity);
     const opener = all[0].id;
@@ -51,7 +51,7 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Co
       return played.read();
     });
     const order = replay(EVERY_ENGINE.crdt, known).read().engine;
-    const { fields } = compareRound({ edits: known, opener, focus }, merged, order, { folds: false });
+    const { fields } = compareRound({ edits: known, opener, focus }, merged, order, { shouldFold: false });
     const { tag } = splitKey(known.findLast(({ author }) => author.node === opener)!.action.key);
     const own = known.filter(({ action }) => action.key.endsWith(tag));
     const [opening, edits] = [own.slice(0, focus.openingEdits), own.slice(focus.openingEdits)];
@@ -61,12 +61,12 @@ function play(lab: AnyLab, variant: object, seed: number, conditions: Partial<Co
         parts.flatMap(({ mark, text }) => ((mark === 'lost') === isLost ? text : []));
       return { total, verdict, shown: textsOf(false), lost: textsOf(true) };
     });
-    return { all, reported: all[0].reported, fields, picture, opening, edits, scene: sceneOf(opening, edits) };
+    return { all, reported: all[0].reported, fields, picture, opening, edits, mergeCase: mergeCaseOf(opening, edits) };
   });
 }
 
 /** For a round in which everybody was cut off. */
-function sceneOf(opening: readonly Edit[], edits: readonly Edit[]): MergeScene {
+function mergeCaseOf(opening: readonly Edit[], edits: readonly Edit[]): MergeCase {
   const authors = [...new Set(edits.map(({ author }) => author.node))].sort();
   const editsOf = (node: string) => edits.filter(({ author }) => author.node === node).map(({ action }) => action);
   return {
@@ -77,14 +77,17 @@ function sceneOf(opening: readonly Edit[], edits: readonly Edit[]): MergeScene {
 
 /** Last write wins without any engine: the latest write stays, with the latest one that its author had, and so on. */
 function survivors(writes: readonly Edit[]): Edit[] {
-  const [latest, ...earlier] = writes.toSorted((a, b) => b.wall - a.wall || (a.author.node < b.author.node ? 1 : -1));
-  return latest ? [latest, ...survivors(earlier.filter((write) => knows(latest.seen, write)))] : [];
+  const [latest, ...earlier] = writes.toSorted(
+    (a, b) => b.wallClockMs - a.wallClockMs || (a.author.node < b.author.node ? 1 : -1),
+  );
+  return latest ? [latest, ...survivors(earlier.filter((write) => hasSeenEdit(latest.seen, write)))] : [];
 }
 
 /** LEDGER-8: an overwritten write isn't lost if one that stays typed the same at the same place of the same text. */
 function lostWrites(writes: readonly Edit[], all: readonly Edit[]): Edit[] {
   const kept = survivors(writes);
-  const pastOf = (write: Edit) => all.filter((other) => other !== write && knows(write.seen, other)).map(idOf);
+  const pastOf = (write: Edit) =>
+    all.filter((other) => other !== write && hasSeenEdit(write.seen, other)).map(editIdOf);
   const isSame = (a: Edit, b: Edit) => isDeepStrictEqual([a.action, pastOf(a)], [b.action, pastOf(b)]);
   return writes.filter((write) => !kept.some((survivor) => isSame(survivor, write)));
 }
@@ -93,11 +96,11 @@ const lettersOf = (edits: readonly Edit[]) =>
   sumOf(edits.map(({ action }) => ('text' in action ? action.text.length : 0)));
 const timesIn = (list: unknown, item: string) => (list as string[]).filter((each) => each === item).length;
 
-describe.each(SEEDS)('LAB-23 with seed %i', (seed) => {
+describe.each(SEEDS)('with seed %i', (seed) => {
   test('one number has the taps of one chain of writes, and the entries have all 30', () => {
-    const { reported, picture, edits, scene } = play(goals, {}, seed)[0]!;
+    const { reported, picture, edits, mergeCase } = play(goals, {}, seed)[0]!;
     const chain = survivors(edits).length;
-    expect(reported).toMatchObject({ taps: 30, overwritten: chain, counter: BARE.yjs(scene, 'counter') });
+    expect(reported).toMatchObject({ tapCount: 30, lwwScore: chain, crdtScore: BARE.yjs(mergeCase, 'counter') });
     expect(picture).toMatchObject([
       { total: chain, verdict: 'lost' },
       { total: 30, verdict: 'kept' },
@@ -113,56 +116,59 @@ describe.each(SEEDS)('LAB-23 with seed %i', (seed) => {
     );
     const lost = [lostOf(edits), sumOf(paragraphs.map(lostOf)), 0];
     const { text, paragraph, letter } = reported['losses'];
-    expect([reported['typed'], text.letters, paragraph.letters, letter.letters]).toEqual([lettersOf(edits), ...lost]);
+    expect([reported['letterCount'], text.lostLetterCount, paragraph.lostLetterCount, letter.lostLetterCount]).toEqual([
+      lettersOf(edits),
+      ...lost,
+    ]);
     expect(picture.map((row) => row.lost.join('').length)).toEqual(lost);
-    expect(sumOf(all.map((each) => each.reported['ownLost']))).toBe(lost[0]);
+    expect(sumOf(all.map((each) => each.reported['ownLostInLww']))).toBe(lost[0]);
   });
 
   test('every library keeps an l from each who mended the typo', () => {
-    const { all, reported, picture, scene } = play(typo, {}, seed)[0]!;
+    const { all, reported, picture, mergeCase } = play(typo, {}, seed)[0]!;
     const word = `Hel${'l'.repeat(all.length)}o`;
-    expect(Object.values(BARE).map((bare) => bare(scene, 'text'))).toEqual([word, word, word]);
-    expect([reported['kept'], reported['latest']]).toEqual([word, 'Hello']);
+    expect(Object.values(BARE).map((bare) => bare(mergeCase, 'text'))).toEqual([word, word, word]);
+    expect([reported['crdtText'], reported['lwwText']]).toEqual([word, 'Hello']);
     expect(picture.map(({ shown }) => shown.join(''))).toEqual([word, 'Hello']);
   });
 
   test('a node without Automerge knows its order for a list, even if somebody stopped after one word', () => {
     const actions = [{ do: 'leave', place: -1 }] as const;
-    const { all, reported, picture, opening, edits, scene } = play(typo, { task: 'add to a list' }, seed, {
+    const { all, reported, picture, opening, edits, mergeCase } = play(typo, { task: 'add to a list' }, seed, {
       actions,
     })[0]!;
-    expect(newestFirst([...opening, ...edits])).toEqual(BARE.automerge(scene, 'list'));
+    expect(newestFirst([...opening, ...edits])).toEqual(BARE.automerge(mergeCase, 'list'));
     expect(picture).toMatchObject([
-      { shown: BARE.automerge(scene, 'list'), verdict: 'interleaved' },
+      { shown: BARE.automerge(mergeCase, 'list'), verdict: 'interleaved' },
       { verdict: 'kept' },
     ]);
-    expect(reported).toMatchObject({ torn: reported['pairs'], tornInFugue: 0 });
-    expect(reported['pairs']).toBeGreaterThanOrEqual(all.length);
+    expect(reported).toMatchObject({ tornInAutomerge: reported['pairCount'], tornInFugue: 0 });
+    expect(reported['pairCount']).toBeGreaterThanOrEqual(all.length);
     const uneven = edits.toSpliced(-1);
-    expect(newestFirst([...opening, ...uneven])).toEqual(BARE.automerge(sceneOf(opening, uneven), 'list'));
+    expect(newestFirst([...opening, ...uneven])).toEqual(BARE.automerge(mergeCaseOf(opening, uneven), 'list'));
   });
 
   test('the song plays once for each move in Yjs, and once in Loro', () => {
-    const { all, reported, picture, scene } = play(playlist, {}, seed)[0]!;
-    const bare = [BARE.yjs, BARE.loro].map((library) => timesIn(library(scene, 'list'), 'Waterloo'));
+    const { all, reported, picture, mergeCase } = play(playlist, {}, seed)[0]!;
+    const bare = [BARE.yjs, BARE.loro].map((library) => timesIn(library(mergeCase, 'list'), 'Waterloo'));
     expect(bare).toEqual([all.length, 1]);
-    expect([reported['inYjs'], reported['inMovable']]).toEqual(bare);
+    expect([reported['yjsCopies'], reported['movableCopies']]).toEqual(bare);
     expect(picture.map(({ shown }) => timesIn(shown, 'Waterloo'))).toEqual(bare);
   });
 
   test('each booking takes a seat in every library, Raft sells one, and only those who were cut off wait', () => {
-    const { all, reported, picture, scene } = play(seat, {}, seed)[0]!;
-    expect(reported['sold']).toBeGreaterThanOrEqual(2);
-    const left = 1 - reported['sold'];
-    expect(Object.values(BARE).map((bare) => bare(scene, 'counter'))).toEqual([left, left, left]);
+    const { all, reported, picture, mergeCase } = play(seat, {}, seed)[0]!;
+    expect(reported['bookingCount']).toBeGreaterThanOrEqual(2);
+    const left = 1 - reported['bookingCount'];
+    expect(Object.values(BARE).map((bare) => bare(mergeCase, 'counter'))).toEqual([left, left, left]);
     expect([reported['seatsLeft'], ...picture.map(({ total }) => total)]).toEqual([left, left, 0]);
     expect(new Set(all.map((each) => each.reported['owner'])).size).toBe(1);
-    const waited = all.filter((each) => each.reported['waitedMs'] > 4_000);
+    const waited = all.filter((each) => each.reported['raftWaitMs'] > 4_000);
     expect(waited).toEqual(all.filter(({ place }) => isCutOff(place, all.length)));
   });
 });
 
-test('LAB-23 folders make a cycle as in bare Yjs, where the tree of bare Loro drops one move', () => {
+test('folders make a cycle as in bare Yjs, where the tree of bare Loro drops one move', () => {
   const { reported, fields } = play(playlist, { moved: 'folders' }, 1)[0]!;
   const [one, other] = [new Y.Doc(), new Y.Doc()];
   one.getMap().set('Photos', 'Trips');
@@ -188,11 +194,11 @@ test('LAB-23 folders make a cycle as in bare Yjs, where the tree of bare Loro dr
 test.each([
   ['in teams', { nodes: 16, inTeams: true }],
   ['after an earlier round on the same board', { nodes: 8, hasPlayedBefore: true }],
-])('LAB-24 %s, a round only counts and shows its own edits', (_, conditions) => {
+])('%s, a round only counts and shows its own edits', (_, conditions) => {
   for (const seed of SEEDS)
     for (const { reported, fields, picture } of play(typo, {}, seed, conditions)) {
       expect(fields).toHaveLength(1);
-      expect([reported['kept'], picture[0]!.shown.join('')]).toEqual(Array(2).fill(`Hel${'l'.repeat(8)}o`));
+      expect([reported['crdtText'], picture[0]!.shown.join('')]).toEqual(Array(2).fill(`Hel${'l'.repeat(8)}o`));
     }
 });
 

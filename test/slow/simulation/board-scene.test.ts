@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { ANSWERS, BAG_KEY, CAPTAIN_KEY, listKey } from '#src/lesson/board-scene/edits.ts';
+import { GUESS_ANSWERS, BAG_KEY, CAPTAIN_KEY, listKey } from '#src/lesson/board-scene/edits.ts';
 import { sideOf } from '#src/lesson/board-scene/steps.ts';
-import { type Edit, knows } from '#src/protocols/merge/edit.ts';
+import { type Edit, hasSeenEdit } from '#src/protocols/merge/edit.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
 import { sample } from '../../support/matrix.ts';
 import { SceneClass } from '../../support/merge/scene-class.ts';
 import { lastWriteWins, latestOf, mergedBy } from '../../support/merge/scene-oracle.ts';
 
-/** SCENE-6 to SCENE-8: whatever a class does, each count and each sentence agrees with the oracle. */
+/** SCENE-8: whatever a class does, each count and each sentence agrees with the oracle. */
 
 const SIZES = [2, 4, 5, 9, 4, 6, 3, 12];
 const CLASSES = [...Array.from({ length: 48 }, (_, seed) => [seed, SIZES[seed % SIZES.length]!]), [48, 28], [49, 28]];
@@ -44,7 +44,9 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
   const placeOf = (edit: Edit) => (mesh.made.get(edit)!.wasUnplugged ? null : sideOf(mesh.scene, edit.author.node));
   const onSide = (side: string | null) => all.filter((edit) => placeOf(edit) === side);
   const sideHas = (edit: Edit) =>
-    lastWriteWins(all.filter((other) => onSide(placeOf(edit)).some(({ seen }) => knows(seen, other)))).includes(edit);
+    lastWriteWins(all.filter((other) => onSide(placeOf(edit)).some(({ seen }) => hasSeenEdit(seen, other)))).includes(
+      edit,
+    );
   const gone = all.filter((edit) => !kept.includes(edit));
   const overwritten = gone.filter((edit) => placeOf(edit) !== null && !sideHas(edit));
   const lost = gone.filter((edit) => !overwritten.includes(edit));
@@ -59,7 +61,7 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
     expect([listIn('lww'), listIn('crdt').length]).toEqual([kept.map(itemOf), all.length]);
   }
 
-  const { headline, why, lists, away, notes } = mesh.picture();
+  const { headline, why, lists, away, footnotes } = mesh.picture();
   const loser = ['blue', 'pink'].find(
     (side) => lost.every((edit) => placeOf(edit) === side) && onSide(side).every((edit) => gone.includes(edit)),
   );
@@ -79,8 +81,8 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
 
   for (const { side, chips, detail, status } of lists) {
     const own = onSide(side);
-    expect(chips.map(({ shown }) => shown).sort()).toEqual(own.map(itemOf).sort());
-    expect(chips.flatMap(({ shown, isGone }) => (isGone ? shown : [])).sort()).toEqual(
+    expect(chips.map(({ displayText }) => displayText).sort()).toEqual(own.map(itemOf).sort());
+    expect(chips.flatMap(({ displayText, isGone }) => (isGone ? displayText : [])).sort()).toEqual(
       own
         .filter((edit) => gone.includes(edit))
         .map(itemOf)
@@ -88,16 +90,18 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
     );
     const last = latestOf(own);
     expect(detail).toBe(
-      last ? `Last saved by ${nameOf(last)}, whose clock said ${mesh.wording.timeOf(last.wall, true)}` : null,
+      last ? `Last saved by ${nameOf(last)}, whose clock said ${mesh.wording.timeOf(last.wallClockMs, true)}` : null,
     );
     expect(status === 'thrown away').toBe(own.length > 0 && own.every((edit) => gone.includes(edit)));
   }
-  const dropped = notes.find((note) => note.includes('on the same side')) ?? '';
+  const dropped = footnotes.find((note) => note.includes('on the same side')) ?? '';
   const quotedThings = [...dropped.matchAll(/‘(.*?)’/g)].map(([, thing]) => thing);
   expect(overwritten.map(itemOf)).toEqual(expect.arrayContaining(quotedThings));
   expect(quotedThings.length + Number(/(\d+) more/.exec(dropped)?.[1] ?? 0)).toBe(overwritten.length);
   expect(
-    away.flatMap(({ name, chips }) => chips.map(({ shown, isGone }) => `${name} ${shown} ${isGone}`)).sort(),
+    away
+      .flatMap(({ name, chips }) => chips.map(({ displayText, isGone }) => `${name} ${displayText} ${isGone}`))
+      .sort(),
   ).toEqual(
     onSide(null)
       .map((edit) => `${nameOf(edit)} ${itemOf(edit)} ${gone.includes(edit)}`)
@@ -105,7 +109,7 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
   );
 
   for (const edit of all) {
-    const story = mesh.story(mesh.rankOf(edit.author.node)!);
+    const ownResult = mesh.ownResult(mesh.rankOf(edit.author.node)!);
     const yours = `Your ‘${itemOf(edit)}’`;
     const saved = `${winner!.author.node === edit.author.node ? 'You' : nameOf(winner!)} saved ${placeOf(winner!) ? `the ${placeOf(winner!)} list` : 'a list'}`;
     const span = (ms: number) => {
@@ -122,8 +126,8 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
         ? ['overwritten', `${yours} is gone. The rule ‘last write wins’ had already dropped it on your own side`]
         : atOf(edit) > atOf(winner!) + 1_000
           ? ['lost to a clock', `${yours} is gone. ${saved} ${span(atOf(edit) - atOf(winner!))} before you wrote`]
-          : ['lost', `${yours} is gone. ${saved} ${span(winner!.wall - edit.wall)} later`];
-    expect(story).toContain(sentence);
+          : ['lost', `${yours} is gone. ${saved} ${span(winner!.wallClockMs - edit.wallClockMs)} later`];
+    expect(ownResult).toContain(sentence);
     told.add(`${kind}${placeOf(edit) ? '' : ' unplugged'}`);
   }
 
@@ -137,7 +141,9 @@ function checkList(mesh: SceneClass, act: 'split' | 'clock'): void {
   ]);
   if (all.length > 1) expect(mesh.picture().headline).toBe(`A CRDT kept all ${all.length} things.`);
   for (const rank of mesh.ranks)
-    expect(mesh.story(rank).includes('The CRDT kept')).toBe(all.some(({ author }) => author.node === mesh.id(rank)));
+    expect(mesh.ownResult(rank).includes('The CRDT kept')).toBe(
+      all.some(({ author }) => author.node === mesh.id(rank)),
+    );
 }
 
 function checkDispute(mesh: SceneClass, before: ReadonlySet<Edit>): void {
@@ -147,7 +153,7 @@ function checkDispute(mesh: SceneClass, before: ReadonlySet<Edit>): void {
   const doing = (what: string) => all.filter((edit) => edit.action.do === what && !before.has(edit));
   const named = doing('set');
   const unreplaced = (some: readonly Edit[], by: readonly Edit[]) =>
-    some.filter((edit) => !by.some((other) => other !== edit && knows(other.seen, edit)));
+    some.filter((edit) => !by.some((other) => other !== edit && hasSeenEdit(other.seen, edit)));
   const additions = all.filter(({ action }) => action.do === 'add');
   const expected = {
     'Last write wins': {
@@ -186,7 +192,7 @@ function checkDispute(mesh: SceneClass, before: ReadonlySet<Edit>): void {
   told.add(headline.replace(/‘.*’/, '_').split('.')[0]!);
 
   for (const { author } of named) {
-    const [, stays = ''] = mesh.story(mesh.rankOf(author.node)!).match(/Your name stays in: (.*?)\./) ?? [];
+    const [, stays = ''] = mesh.ownResult(mesh.rankOf(author.node)!).match(/Your name stays in: (.*?)\./) ?? [];
     for (const [name, { captains }] of Object.entries(expected))
       expect(stays.includes(name), name).toBe((captains as readonly string[]).includes(author.node));
   }
@@ -202,20 +208,20 @@ test.each(PLAYED)('class %i, of %i students', (seed, size) => {
   const guess = (act: 'split' | 'dispute') => {
     const chosen = new Map<number, number>();
     takeTurns(mesh, random, (rank) => {
-      chosen.set(rank, random.below(ANSWERS[act].length));
+      chosen.set(rank, random.below(GUESS_ANSWERS[act].length));
       mesh.write(rank, mesh.offers(rank).guess!.choose(chosen.get(rank)!));
     });
     expect(mesh.picture().scores).toEqual([`${chosen.size} of ${size} have answered.`]);
     mesh.next();
-    const counts = ANSWERS[act].map((_, answer) => [...chosen.values()].filter((each) => each === answer).length);
+    const counts = GUESS_ANSWERS[act].map((_, answer) => [...chosen.values()].filter((each) => each === answer).length);
     if (chosen.size > 0) {
       const most = Math.max(...counts);
-      expect(mesh.picture().notes.join()).toContain(
-        `${most} of ${chosen.size} had expected: ‘${ANSWERS[act][counts.indexOf(most)]}’.`,
+      expect(mesh.picture().footnotes.join()).toContain(
+        `${most} of ${chosen.size} had expected: ‘${GUESS_ANSWERS[act][counts.indexOf(most)]}’.`,
       );
     }
     for (const [rank, answer] of chosen)
-      expect(mesh.story(rank)).toContain(`You had expected: ‘${ANSWERS[act][answer]}’.`);
+      expect(mesh.ownResult(rank)).toContain(`You had expected: ‘${GUESS_ANSWERS[act][answer]}’.`);
   };
 
   addThings();
@@ -228,7 +234,9 @@ test.each(PLAYED)('class %i, of %i students', (seed, size) => {
   const before = new Set(mesh.made.keys());
   mesh.next();
   if (mesh.scene.disputed !== null) {
-    takeTurns(mesh, random, (rank) => mesh.write(rank, mesh.offers(rank)[random.next() < 0.5 ? 'disagree' : 'lead']));
+    takeTurns(mesh, random, (rank) =>
+      mesh.write(rank, mesh.offers(rank)[random.next() < 0.5 ? 'disagree' : 'becomeCaptain']),
+    );
     mesh.next();
     guess('dispute');
     checkDispute(mesh, before);

@@ -10,10 +10,10 @@ const PLAYED = sample(EXERCISES, { name: 'exercises', oneIn: 5, foldersOf: ({ la
 test.for(PLAYED)('WRITE-3 WRITE-7 $lab: its solution passes', async ({ lab, begin, solution }) => {
   const { gamble, aim } = await searchOn({ lab, begin, changes: solution });
   expect(gamble(RANDOM_CLASSES)).toBeNull();
-  expect(aim()?.isUsual ?? true).toBe(true);
+  expect(aim()?.builtInFailsToo ?? true).toBe(true);
 });
 
 test.for(PLAYED)('WRITE-2 WRITE-3 $lab: a typical mistake fails', async ({ lab, begin, solution, mistakes }) => {
   const { gamble } = await searchOn({ lab, begin, changes: [...solution, ...Object.values(mistakes)[0]!] });
-  expect(gamble(RANDOM_CLASSES)?.isUsual).toBe(false);
+  expect(gamble(RANDOM_CLASSES)?.builtInFailsToo).toBe(false);
 });

@@ -31,7 +31,7 @@ const FEW_RUNS = ['--runs', '2'];
 const EMPTY = 'export default () => ({});';
 
 const SAGA = readFileSync(join(REPOSITORY, 'src/course/labs/undo-the-coffee/saga.ts'), 'utf8');
-const WRONG_SAGA = SAGA.replace('if (place > 0) letUndo(place - 1);', '');
+const WRONG_SAGA = SAGA.replace('if (place > 0) requestUndo(place - 1);', '');
 const saved = (code: object, lab = 'undo-the-coffee') => JSON.stringify({ format: LAB_CODE_FORMAT, lab, code });
 
 /** Each of these once gave a student's code an error of the grader's own realm, and with it the grader's prototypes. */

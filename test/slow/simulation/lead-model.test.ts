@@ -55,18 +55,18 @@ function makeTrouble(room: LedClass, seen: Seen): void {
   };
   const [what, cause] = Object.entries(troubles)[random.below(Object.keys(troubles).length)]!;
   cause();
-  if (room.lesson.phase === 'play') seen.add(what);
+  if (room.activity.phase === 'play') seen.add(what);
   time.after(room.between(200, 8_000), () => makeTrouble(room, seen));
 }
 
 /** LEAD-5: a player who isn't there, and whom the round has waited for longer than it may. */
 function overdueIn(room: LedClass, roundBeganAt: Milliseconds): string | null {
-  const { lesson, pages, time } = room;
+  const { activity, pages, time } = room;
   const page = pages[0]!;
-  if (lesson.phase !== 'play' || page.state.lesson.turn !== lesson.turn || page.state.task !== null) return null;
+  if (activity.phase !== 'play' || page.state.activity.turn !== activity.turn || page.state.task !== null) return null;
   const reports = room.reportsOf(page)!;
   for (const group of reports.groups()) {
-    if (reports.areReady && hasFinished(labNamed(lesson.lab)!, lesson.settings, lesson.step, group)) continue;
+    if (reports.areReady && hasFinished(labNamed(activity.lab)!, activity.settings, activity.step, group)) continue;
     for (const { id } of group) {
       const student = room.student(id);
       if (!student || student.status === 'awake') continue;
@@ -85,10 +85,10 @@ function teachLab(room: LedClass, seen: Seen): void {
   const { random, time } = room;
   const page = room.pages[0]!;
   const lab = anyOf(Object.values(MODEL_LABS), random.next);
-  const { number: before } = room.lesson;
+  const { number: before } = room.activity;
   const deadline = time.now() + MAX_LAB_MS;
-  while (room.lesson.number === before || room.lesson.phase !== 'result') {
-    const { number, phase } = room.lesson;
+  while (room.activity.number === before || room.activity.phase !== 'result') {
+    const { number, phase } = room.activity;
     const isStuck = phase === 'play' && room.reportsOf(page)?.groups().length === 0;
     if (page.waiting.size === 0) {
       if (number === before) room.press({ do: 'open', lab, settings: {} });
@@ -97,14 +97,16 @@ function teachLab(room: LedClass, seen: Seen): void {
     } else if (number !== before && random.next() < 0.02) room.press({ do: 'next' }, room.pages.at(-1));
     time.runFor(200);
 
-    const began = room.history.find(({ lesson }) => lesson.number === room.lesson.number && lesson.phase === 'play');
+    const began = room.history.find(
+      ({ activity }) => activity.number === room.activity.number && activity.phase === 'play',
+    );
     const overdue = overdueIn(room, began?.at ?? 0);
     if (overdue !== null) throw new Error(`The round still waits, and ${overdue}.`);
     if (time.now() > deadline) throw new Error(`The lab never ends: it's at ‘${phase}’.`);
     // A second press has closed the lab right after its result.
-    if (room.lesson.lab === null && room.lesson.number !== before) return;
+    if (room.activity.lab === null && room.activity.number !== before) return;
   }
-  if (room.lesson.gone.length > 0) seen.add('a result without somebody');
+  if (room.activity.gone.length > 0) seen.add('a result without somebody');
 }
 
 function teach(seed: number, seen: Seen): void {
@@ -115,17 +117,18 @@ function teach(seed: number, seen: Seen): void {
   for (let lab = 0; lab < 2; lab++) teachLab(room, seen);
 
   expect(room.violations).toEqual([]);
-  const lessons = room.history.map(({ lesson }) => lesson);
-  const ends = lessons.filter(({ phase }, i) => phase === 'result' && lessons[i - 1]?.phase !== 'result');
+  const activities = room.history.map(({ activity }) => activity);
+  const ends = activities.filter(({ phase }, i) => phase === 'result' && activities[i - 1]?.phase !== 'result');
   expect(ends.map(({ number }) => number)).toEqual([...new Set(ends.map(({ number }) => number))]);
   if (room.pages.every(({ load }) => load === 0)) expect(room.carriedOut).toEqual([...new Set(room.carriedOut)]);
   expect(room.runUntil(() => room.pages.every(({ waiting }) => waiting.size === 0))).not.toBeNull();
-  if (lessons.some(({ phase }, i) => phase === 'answers' && lessons[i - 1]!.gone.length > 0)) seen.add('a new start');
+  if (activities.some(({ phase }, i) => phase === 'answers' && activities[i - 1]!.gone.length > 0))
+    seen.add('a new start');
 }
 
 const batches = Array.from({ length: BATCHES }, (_, batch) => batch * LESSONS_PER_BATCH);
 
-const foldersOf = () => ['src/lesson/lead', 'src/lesson/lab-kit', 'src/room/lesson'];
+const foldersOf = () => ['src/lesson/lead', 'src/lesson/lab-kit', 'src/room/activity'];
 
 test.each(sample(batches, { name: 'model lessons', oneIn: 4, foldersOf }))(
   'LEAD-3 to 8 each round ends, once, and none waits long for somebody absent (from seed %i)',

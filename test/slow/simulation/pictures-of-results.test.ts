@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { type Diagram, WITH_VERDICT } from '#src/room/lesson/diagram.ts';
-import { storySchema, type StoryView } from '#src/room/lesson/story.ts';
-import { playClass } from '#src/simulator/rounds/lab-proof.ts';
+import { type Diagram, WITH_VERDICT } from '#src/room/activity/diagram.ts';
+import { timelineSchema, type Timeline } from '#src/room/activity/timeline.ts';
+import { playClass } from '#src/simulator/rounds/lab-statistics.ts';
 import { sample } from '../../support/matrix.ts';
 import { tries } from '../../support/tries.ts';
 
@@ -46,7 +46,7 @@ function textsIn(diagram: Diagram): readonly string[] {
 }
 
 /** What the projector shows: the diagram if there is one, and otherwise the timeline. */
-function pictureTextOf({ diagram, rows, arrows, moments, leavesOut = '' }: StoryView): string {
+function pictureTextOf({ diagram, rows, arrows, moments, leavesOut = '' }: Timeline): string {
   const timeline = [...rows.flatMap(({ states }) => states.map(({ is }) => is)), ...arrows.map(({ says }) => says)];
   return [...(diagram ? textsIn(diagram) : timeline), ...moments.map(({ says }) => says), leavesOut].join('\n');
 }
@@ -66,11 +66,11 @@ function momentsIn(diagram: Diagram): readonly number[] {
 const PLAYED = sample(LABS, {
   name: 'pictures of results',
   oneIn: 3,
-  foldersOf: ({ name }) => [`src/course/labs/${name}`, 'src/lesson/lab-kit', 'src/room/lesson'],
+  foldersOf: ({ name }) => [`src/course/labs/${name}`, 'src/lesson/lab-kit', 'src/room/activity'],
 });
 
 test.for(PLAYED)(
-  'LAB-26 LAB-27 the picture of $name has the headline’s numbers, and unfolds with the story',
+  'LAB-26 the picture of $name has the headline’s numbers, and unfolds with the story',
   async ({ load }) => {
     const lab = withSystemModels((await load()).default);
     const endings = CLASSES.flatMap(({ nodes, seeds }) =>
@@ -80,7 +80,7 @@ test.for(PLAYED)(
         return {
           where: `${nodes} nodes, seed ${i + 1}: ${ending.result}`,
           ...ending,
-          story: v.parse(storySchema, ending.story),
+          story: v.parse(timelineSchema, ending.story),
         };
       }).flat(),
     );

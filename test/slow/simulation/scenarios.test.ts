@@ -1,17 +1,17 @@
 import * as automerge from '@automerge/automerge';
 import { expect, test } from 'vitest';
 import { SIMULATIONS, WITH_AUTOMERGE } from '#src/course/simulations.ts';
-import { campaign, type Failure } from '#src/simulator/scenarios/campaign.ts';
+import { campaign, type FailedSeed } from '#src/simulator/scenarios/campaign.ts';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
-import { proveLab } from '#src/simulator/rounds/lab-proof.ts';
+import { compareWithTheory } from '#src/simulator/rounds/lab-statistics.ts';
 import { tries } from '../../support/tries.ts';
 
 /** The first of these seeds runs twice, to check that the seed determines everything. */
-test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('SIM-10 scenario $name holds', (simulation) => {
-  const failures: Failure[] = [];
-  const onFailure = (failure: Failure) => failures.push(failure);
+test.each([...SIMULATIONS, WITH_AUTOMERGE.from(automerge)])('scenario $name holds', (simulation) => {
+  const failures: FailedSeed[] = [];
+  const onFailure = (failure: FailedSeed) => failures.push(failure);
   campaign({ simulation, nodes: 5, firstSeed: 1, seeds: tries(2, 200), onFailure });
   expect(failures).toEqual([]);
 });
@@ -23,7 +23,7 @@ test.each(LABS)('LAB-1 the lab $name measures what theory says, and ends', async
   const variants = Object.fromEntries(Object.entries(lab.variants).slice(0, tries(0, Infinity)));
   // A round of `pick-your-model` is 200 simulated classes.
   const seeds = tries(lab.uses?.simulator ? 1 : 2, 200);
-  const { measures, problems } = proveLab({ ...lab, variants }, { nodes: 8, firstSeed: 2, seeds });
+  const { measures, problems } = compareWithTheory({ ...lab, variants }, { nodes: 8, firstSeed: 2, seeds });
   expect(problems).toEqual([]);
-  expect(measures.filter(({ isOff }) => isOff)).toEqual([]);
+  expect(measures.filter(({ differsFromTheory }) => differsFromTheory)).toEqual([]);
 });

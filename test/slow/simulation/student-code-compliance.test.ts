@@ -42,7 +42,7 @@ describe('in the page, in the grader and in a live class', () => {
         messages: { plan: [{ number: v.number() }, { number: v.number() }] },
         create: (host) => ({
           start: () => host.self === host.group[0] && start(host, host.others[0]),
-          plan: (from, { number }, answer) => (host.report({ came: number + shared }), reply(number, answer)),
+          plan: (from, { number }, answer) => (host.report({ lastReceived: number + shared }), reply(number, answer)),
         }),
       };`;
     return (place: Place) => place.lab(lab, { 'generals.ts': code });
@@ -52,20 +52,20 @@ describe('in the page, in the grader and in a live class', () => {
     [
       'shares no variable with other nodes, and may change what it has sent',
       "shared = 100; const body = { number: 1 }; host.send(other, 'plan', body); body.number = 2;",
-      [{}, { came: 1 }],
+      [{}, { lastReceived: 1 }],
     ],
     [
       'gets its answers as a Map',
       `host.callWithRetry([other], 'plan', { number: 1 }, (first) => host.callUntil((all) => all.size === 1,
-        [other], 'plan', first.get(other), (second) => host.report({ sent: second.get(other).number })));`,
-      [{ sent: 3 }, { came: 2 }],
+        [other], 'plan', first.get(other), (second) => host.report({ lastSent: second.get(other).number })));`,
+      [{ lastSent: 3 }, { lastReceived: 2 }],
     ],
     [
       'has its default chosen once, and no cancelled timer runs',
-      `host.after(0, () => host.report({ came: 1 }))();
-      host.choose('attack', [true, false], (attacks) => host.report({ attacks, sent: shared }),
+      `host.after(0, () => host.report({ lastReceived: 1 }))();
+      host.choose('attack', [true, false], (attacks) => host.report({ attacks, lastSent: shared }),
         { withinMs: 100 * Math.random(), otherwise: () => ++shared > 1 });`,
-      [{ attacks: false, sent: 1 }, {}],
+      [{ attacks: false, lastSent: 1 }, {}],
     ],
   ])('CONTRACT-3 a lab’s protocol %s', async (_name, start, reports) => {
     await expectEverywhere(await generals(start), reports);
@@ -76,7 +76,7 @@ describe('in the page, in the grader and in a live class', () => {
     ['sends to nobody', "host.send(host.others[1], 'plan', { number: 1 });", /^You can’t send to undefined/],
     ['sends a wrong body', "host.send(other, 'plan', { number: '1' });", /^‘plan’ can’t be sent like this. number/],
     ['answers wrongly', "host.send(other, 'plan', { number: 1 });", /^‘plan’ can’t be answered like this/],
-    ['reports nonsense', 'host.report({ sent: NaN });', /^This can’t be reported. sent: .*NaN/],
+    ['reports nonsense', 'host.report({ lastSent: NaN });', /^This can’t be reported. lastSent: .*NaN/],
     ['invents a question', "host.choose('tea', [1], () => {});", /^This lab has no question ‘tea’/],
     ['uses another lab’s service', "host.tree.remove('x');", /^This lab has no host.tree/],
   ])('CONTRACT-1 a lab’s protocol that %s is told the same', async (_name, start, says) => {

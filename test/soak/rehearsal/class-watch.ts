@@ -2,12 +2,14 @@ import type { JSHandle } from 'playwright-core';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { actToJudge } from '#src/lesson/board-scene/steps.ts';
 import { scriptOf } from '#src/lesson/lab-kit/director.ts';
-import type { Lesson } from '#src/room/lesson/lesson.ts';
+import type { Activity } from '#src/room/activity/activity.ts';
+import type { ConsoleEvent } from '#src/node/trace/console-event.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { LAB } from '../../support/tabs/controls.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
 import { awaitedInRound, roundStateOf, type Wait } from './waits.ts';
+import { traceEventOf } from '../../support/traces/from-console.ts';
 
 /** The class at one moment. */
 export interface Glance {
@@ -17,7 +19,7 @@ export interface Glance {
   readonly next: string | null;
   /** The page is still carrying out the last key. */
   readonly isBusy: boolean;
-  readonly lesson: Lesson | null;
+  readonly activity: Activity | null;
   /** The index of the result's step, if a result is shown. */
   readonly moment: number | null;
   /** The class writes on the board, passes notes or the like. */
@@ -31,8 +33,8 @@ export interface Glance {
 export class ClassWatch {
   readonly #teacher: Teacher;
   readonly #sleepingPhones: () => readonly NodeId[];
-  /** The page's events that have been fetched. */
-  #fetched: Promise<JSHandle<WeakSet<TraceEvent>>> | null = null;
+  /** The keys of the page's events that have been fetched. */
+  #fetched: Promise<JSHandle<Set<string>>> | null = null;
   /** Those that a `RoundState` reads. A plan has few enough to keep them all. */
   readonly #events: TraceEvent[] = [];
   /** It also keeps the names of those who have left. */
@@ -43,11 +45,11 @@ export class ClassWatch {
     this.#sleepingPhones = sleepingPhones;
   }
 
-  /** Whether the teacher's page had such a note from this node at the last glance. */
-  hasNote(node: NodeId, kind: string, fields: object, since: number): boolean {
+  /** Whether the teacher's page had such an annotation from this node at the last glance. */
+  hasAnnotation(node: NodeId, kind: string, fields: object, since: number): boolean {
     return this.#events.some(
       (event) =>
-        event.type === 'note' &&
+        event.type === 'annotation' &&
         event.node === node &&
         event.kind === kind &&
         event.at >= since &&
@@ -57,20 +59,20 @@ export class ClassWatch {
 
   async glance(): Promise<Glance> {
     const { page } = this.#teacher;
-    const fetched = await (this.#fetched ??= page.evaluateHandle(() => new WeakSet<TraceEvent>()));
+    const fetched = await (this.#fetched ??= page.evaluateHandle(() => new Set<string>()));
     const { nodes, news, boardScene, ...shown } = await page.evaluate(readTeachersPage, {
       fetched,
       planBar: LAB.planBar,
     });
-    const { next, lesson, missingAnswers } = shown;
+    const { next, activity, missingAnswers } = shown;
     // The page draws that it's busy a moment after it has healed the board.
     const isBusy = shown.isBusy || (boardScene !== null && actToJudge(boardScene) !== null);
-    this.#events.push(...news);
+    this.#events.push(...news.map(traceEventOf));
     const sleepers = this.#sleepingPhones();
     for (const { id, name } of nodes) this.#names.set(id, name);
 
     const absences = new Map<NodeId, string>();
-    for (const id of new Set([...nodes.map((node) => node.id), ...(lesson?.groups.flat() ?? [])])) {
+    for (const id of new Set([...nodes.map((node) => node.id), ...(activity?.groups.flat() ?? [])])) {
       const node = nodes.find((each) => each.id === id);
       if (sleepers.includes(id) || node?.state === 'asleep') absences.set(id, 'asleep');
       else if (!node?.present) absences.set(id, 'gone');
@@ -80,15 +82,15 @@ export class ClassWatch {
     const waitOf = (what: string, awaited: readonly NodeId[]): Wait | null =>
       awaited.length === 0 ? null : { what, whom: awaited.map((id) => `${this.#names.get(id)} (${absences.get(id)})`) };
 
-    const lab = lesson?.lab ? await fetchLab(lesson.lab) : null;
+    const lab = activity?.lab ? await fetchLab(activity.lab) : null;
     let wait: Wait | null = null;
-    if (lab && lesson?.phase === 'play') {
+    if (lab && activity?.phase === 'play') {
       const isQuiet = !news.some(({ type }) => type === 'note');
-      const { label } = scriptOf(lab, lesson.settings)[lesson.step]!;
-      wait = waitOf(`The round, at ‘${label}’,`, awaitedInRound(lab, lesson, this.#events, absent, isQuiet));
+      const { label } = scriptOf(lab, activity.settings)[activity.step]!;
+      wait = waitOf(`The round, at ‘${label}’,`, awaitedInRound(lab, activity, this.#events, absent, isQuiet));
     } else if (isBusy) wait = waitOf(`‘${next}’`, absent);
-    else if (lab && lesson?.phase === 'ask') {
-      const answers = roundStateOf(lab, lesson, this.#events).answers(lesson.question?.answers ?? []);
+    else if (lab && activity?.phase === 'ask') {
+      const answers = roundStateOf(lab, activity, this.#events).answers(activity.question?.answers ?? []);
       const silent = nodes.map(({ id }) => id).filter((id) => !answers.has(id));
       const awaited = silent.filter((id) => absences.has(id));
       // A projector that leaves the absent out of its count isn't waiting for them.
@@ -99,27 +101,28 @@ export class ClassWatch {
 }
 
 /** Runs in the teacher's page, and reads everything at the same moment. */
-async function readTeachersPage({ fetched, planBar }: { fetched: WeakSet<TraceEvent>; planBar: string }) {
+async function readTeachersPage({ fetched, planBar }: { fetched: Set<string>; planBar: string }) {
   const { teacher, trace } = window.netsplit!;
   const { at, next } = (await teacher!.plan())!;
   const moment = (await teacher!.lesson())?.moment?.index ?? null;
   const { nodes, choices } = teacher!.observe();
-  const lesson = choices.lesson?.lab ? choices.lesson : null;
+  const activity = choices.lesson?.lab ? choices.lesson : null;
+  const keyOf = ({ node, incarnation, sequence }: ConsoleEvent) => `${node} ${incarnation} ${sequence}`;
   const news = trace({ limit: Infinity }).filter(
     (event) =>
-      (event.type === 'note' ? event.protocol === lesson?.lab : /^(start|crash|pause|resume)$/.test(event.type)) &&
-      !fetched.has(event),
+      (event.type === 'note' ? event.protocol === activity?.lab : /^(start|crash|pause|resume)$/.test(event.type)) &&
+      !fetched.has(keyOf(event)),
   );
-  for (const event of news) fetched.add(event);
+  for (const event of news) fetched.add(keyOf(event));
   const [answered = 0, of = 0] = document.querySelector('[data-testid="answered"]')?.textContent?.match(/\d+/g) ?? [];
   const isBusy = document.querySelector(`[aria-label="${planBar}"] [aria-busy="true"]`) !== null;
   const { boardScene, watching } = choices;
   const showsResult = watching === 'board' && boardScene !== null && boardScene.step > 0 && boardScene.wall === null;
-  const isFreePlay = lesson === null && watching !== null && !showsResult;
+  const isFreePlay = activity === null && watching !== null && !showsResult;
   return {
     at,
     next,
-    lesson,
+    activity,
     moment,
     nodes,
     news,

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { errors, type Locator } from 'playwright-core';
-import { USUAL_KEYS } from '#client/session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '#client/session/student/board/default-board-fields.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Phone } from '../../support/phones/phone.ts';
@@ -37,9 +37,9 @@ export interface Naps {
 }
 
 interface Surroundings {
-  readonly watch: Pick<ClassWatch, 'hasNote'>;
+  readonly watch: Pick<ClassWatch, 'hasAnnotation'>;
   /** Differs whenever the teacher has moved on, which is when a student writes something new. Null if nobody should. */
-  scene(): string | null;
+  position(): string | null;
   reportLostTap(sentence: string): void;
 }
 
@@ -63,7 +63,7 @@ export class PhoneStudent {
   #sentences = 0;
   /** After each sentence. */
   #wantsSnack = false;
-  #lastScene: string | null = null;
+  #lastPosition: string | null = null;
 
   private constructor(kind: PhoneKind, phone: Phone, id: NodeId) {
     this.kind = kind;
@@ -103,13 +103,13 @@ export class PhoneStudent {
     }
   }
 
-  async #doWhatIsAsked({ watch, scene }: Surroundings): Promise<void> {
+  async #doWhatIsAsked({ watch, position }: Surroundings): Promise<void> {
     const { page, student } = this.phone;
     const lab = await student.run((net) => net.lab.state());
     const since = Date.now();
     const reachesTeacher = (label: string, kind: string, fields: object) =>
       counts(
-        () => watch.hasNote(this.id, kind, fields, since),
+        () => watch.hasAnnotation(this.id, kind, fields, since),
         `tapped ‘${label}’, and the teacher’s page didn’t know it ${inSeconds(COUNTS_WITHIN_MS)} later.`,
       );
     const button = (label: string) => page.locator('.answers').getByRole('button', { name: label, exact: true });
@@ -120,28 +120,28 @@ export class PhoneStudent {
       return reachesTeacher(text, 'answered', { text });
     }
 
-    const now = scene();
+    const now = position();
     const area = page.locator('.board textarea:visible').first();
     const enabled = (name: string) => page.getByRole('button', { name, exact: true, disabled: false });
     const send = enabled(WATCH.startRumour).or(enabled(WATCH.sendNote));
-    if (now !== null && now !== this.#lastScene) {
+    if (now !== null && now !== this.#lastPosition) {
       const add = page.locator('form:has(#thing)').getByRole('button', { name: BOARD.add, disabled: false });
       const offers = await page.locator('.own .answers button:enabled').all();
       if (offers.length > 0 || (await add.isVisible())) {
-        this.#lastScene = now;
+        this.#lastPosition = now;
         if (offers.length === 0) return this.#addThing(add);
         const offer = this.#oneOf(offers);
         return this.#tap(offer, await offer.innerText());
       }
       const mayWrite = await area.isVisible();
       if (mayWrite || (await send.isVisible())) {
-        this.#lastScene = now;
+        this.#lastPosition = now;
         this.#wantsSnack = mayWrite;
         return mayWrite ? this.#write(area) : this.#tap(send, await send.innerText());
       }
     }
 
-    const snacks = page.locator('form', { has: page.getByLabel(BOARD.addTo(USUAL_KEYS.list)) });
+    const snacks = page.locator('form', { has: page.getByLabel(BOARD.addTo(DEFAULT_KEYS.list)) });
     if (this.#wantsSnack && (await snacks.isVisible())) return this.#addSnack(snacks);
 
     const [asked] = lab?.choices ?? [];

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { PAUSES } from '#client/session/simulated/behaviour.ts';
+import { PAUSES_MS } from '#client/session/simulated/behaviour.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { type Plan, titleOf } from '#src/lesson/plan/plan.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -31,7 +31,7 @@ export interface Pace extends Naps {
 /** Brisker than a real lesson, in which the teacher also talks. */
 export const USUAL_PACE: Pace = {
   readMs: 4_000,
-  freePlayMs: PAUSES.beforeErasing[0],
+  freePlayMs: PAUSES_MS.beforeErasing[0],
   patienceMs: 2 * MAX_WAIT_MS,
   roundMs: ROUND_MS,
   awakeMs: 60_000,
@@ -58,8 +58,8 @@ const MAX_STEP_MS: Milliseconds = (MAX_STARTS_OVER + 2) * ROUND_MS;
 const isRunning = ({ next }: Glance) => next === LAB.endRound || next === LAB.stopWaiting;
 
 /** Differs whenever the lesson has moved on. */
-const sceneOf = (glance: Glance) =>
-  [glance.at, glance.lesson?.number, glance.lesson?.phase, glance.moment, isRunning(glance) || glance.next].join();
+const positionOf = (glance: Glance) =>
+  [glance.at, glance.activity?.number, glance.activity?.phase, glance.moment, isRunning(glance) || glance.next].join();
 
 /** A teacher with a clicker, three students on phones, and simulated ones with habits. */
 export class RehearsedClass {
@@ -102,7 +102,7 @@ export class RehearsedClass {
 
   /** It never rejects: if the plan can't be taught to its end, the report has the steps until then, and says why. */
   async teach(plan: Plan, onStep: (step: StepReport) => void = () => {}): Promise<Report> {
-    const titles = [...plan.steps.map((step) => titleOf(step, CATALOGUE)), 'The plan is over'];
+    const titles = [...plan.steps.map((item) => titleOf(item, CATALOGUE)), 'The plan is over'];
     let failure: string | null = null;
     const endStep = () => {
       this.#noteWait(this.#waits.end());
@@ -139,15 +139,15 @@ export class RehearsedClass {
   #attend(student: PhoneStudent): Promise<never> {
     const surroundings = {
       watch: this.#watch,
-      scene: () => (this.#isTimeToWrite ? sceneOf(this.#now) : null),
+      position: () => (this.#isTimeToWrite ? positionOf(this.#now) : null),
       reportLostTap: (sentence: string) => this.#step.add('tap', sentence),
     };
     return student.attend(surroundings, this.#pace, this.#ending.signal);
   }
 
   get #isTimeToWrite(): boolean {
-    const { isFreePlay, lesson } = this.#now;
-    return isFreePlay || lesson?.phase === 'play';
+    const { isFreePlay, activity } = this.#now;
+    return isFreePlay || activity?.phase === 'play';
   }
 
   async #keepWatching(): Promise<never> {
@@ -192,17 +192,17 @@ export class RehearsedClass {
     }
   }
 
-  async #letClassWork({ lesson, isFreePlay }: Glance): Promise<void> {
+  async #letClassWork({ activity, isFreePlay }: Glance): Promise<void> {
     const { readMs, freePlayMs, patienceMs } = this.#pace;
     await delay(isFreePlay ? freePlayMs : readMs, null, { signal: this.#ending.signal });
-    if (lesson?.phase === 'ask') await this.#waitUntil(() => this.#now.missingAnswers === 0, patienceMs - readMs);
+    if (activity?.phase === 'ask') await this.#waitUntil(() => this.#now.missingAnswers === 0, patienceMs - readMs);
   }
 
   /** Resolves once the round has ended, in whatever way. */
   async #watchRound(): Promise<void> {
     const { patienceMs, roundMs } = this.#pace;
     const round = this.#now;
-    const hasEnded = () => sceneOf(this.#now) !== sceneOf(round);
+    const hasEnded = () => positionOf(this.#now) !== positionOf(round);
     const offersToGoOn = () => this.#now.next === LAB.stopWaiting;
     const endAt = performance.now() + roundMs;
     const timeLeftMs = () => endAt - performance.now();
@@ -226,9 +226,9 @@ export class RehearsedClass {
     });
   }
 
-  /** Presses the key until the lesson has moved on from this scene. */
+  /** Presses the key until the lesson has moved on from this position. */
   async #moveOn(from: Glance, act = () => this.#pressKey()): Promise<void> {
-    const hasMoved = () => sceneOf(this.#now) !== sceneOf(from);
+    const hasMoved = () => positionOf(this.#now) !== positionOf(from);
     while (!hasMoved()) {
       await act();
       await this.#waitUntil(hasMoved, KEY_COUNTS_WITHIN_MS);

@@ -1,7 +1,7 @@
-import { finishedGroups, nextMove } from '#src/lesson/lab-kit/director.ts';
+import { finishedGroups, advanceScript } from '#src/lesson/lab-kit/director.ts';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
-import type { Lesson } from '#src/room/lesson/lesson.ts';
+import type { Activity } from '#src/room/activity/activity.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { inSeconds } from './report.ts';
@@ -55,8 +55,8 @@ export class WaitTimer {
   }
 }
 
-export function roundStateOf(lab: AnyLab, lesson: Lesson, events: readonly TraceEvent[]): RoundState {
-  const state = new RoundState(lab, lesson);
+export function roundStateOf(lab: AnyLab, activity: Activity, events: readonly TraceEvent[]): RoundState {
+  const state = new RoundState(lab, activity);
   for (const event of events) state.add(event);
   return state;
 }
@@ -68,23 +68,23 @@ export function roundStateOf(lab: AnyLab, lesson: Lesson, events: readonly Trace
  */
 export function awaitedInRound(
   lab: AnyLab,
-  lesson: Lesson,
+  activity: Activity,
   events: readonly TraceEvent[],
   absent: readonly NodeId[],
   isQuiet: boolean,
 ): readonly NodeId[] {
-  const state = roundStateOf(lab, lesson, events);
-  const finished = finishedGroups(lab, lesson, state);
+  const state = roundStateOf(lab, activity, events);
+  const finished = finishedGroups(lab, activity, state);
   const done = new Set([...state.gone, ...finished.flat().map(({ id }) => id)]);
-  const players = absent.filter((id) => lesson.groups.flat().includes(id) && !done.has(id));
+  const players = absent.filter((id) => activity.groups.flat().includes(id) && !done.has(id));
   if (players.length === 0) return [];
 
-  const choosers = state.open.map(({ id }) => id);
+  const choosers = state.openChoices.map(({ id }) => id);
   if (choosers.length > 0 && choosers.every((id) => players.includes(id))) return [...new Set(choosers)];
 
   const goesOn = () => {
-    const { isOver, progress } = nextMove(lab, lesson.settings, lesson, state);
-    return isOver || progress.step > lesson.step;
+    const { isOver, progress } = advanceScript(lab, activity.settings, activity, state);
+    return isOver || progress.step > activity.step;
   };
   if (goesOn()) return [];
   for (const id of players) state.leave(id);

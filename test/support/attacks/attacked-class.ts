@@ -1,18 +1,18 @@
-import { nextMove, type Progress } from '#src/lesson/lab-kit/director.ts';
-import { definitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { advanceScript, type RoundProgress } from '#src/lesson/lab-kit/director.ts';
+import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import lockLab from '#src/course/labs/one-lock-for-all/lab.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { boardOf, type Board } from '#src/protocols/board/board.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
-import { stateMark } from '#src/protocols/board/tally.ts';
+import { boardFingerprint } from '#src/protocols/board/fingerprint.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { channels } from '#src/protocols/channels/channels.ts';
 import { addConsensus, type ConsensusProtocols } from '#src/protocols/consensus.ts';
 import { epidemic, type Epidemic } from '#src/protocols/epidemic/epidemic.ts';
 import { addNodeProtocols, type NodeProtocols } from '#src/protocols/node-protocols.ts';
-import { isDone } from '#src/protocols/store/commands.ts';
+import { isOk } from '#src/protocols/store/commands.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { Machine } from '#src/simulator/machine.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -43,7 +43,7 @@ interface Tab extends NodeProtocols {
 }
 
 function gossiping(rumourEdition: number) {
-  return { ...DEFAULT_CHOICES, watching: 'gossip', roundMs: 100, fanout: NODES, rumourEdition } as const;
+  return { ...DEFAULT_OPTIONS, watching: 'gossip', roundMs: 100, fanout: NODES, rumourEdition } as const;
 }
 
 /** Five nodes with everything that a tab runs. The first is hostile. */
@@ -67,12 +67,12 @@ export class AttackedClass {
         if (index === 0) this.liars = Liar.of(node);
         const protocols = addNodeProtocols(node, { classSize: () => 1, contacts: () => [], choose() {} });
         const consensus = addConsensus(node, protocols);
-        const board = node.add(boardOf([...OUR_ENGINES, (world) => new YjsEngine(world)]));
+        const board = node.add(boardProtocolOf([...OUR_ENGINES, (world) => new YjsEngine(world)]));
         node.add(channels);
         const rumours = node.add(epidemic);
-        rumours.use(gossiping(this.#rumourEdition));
+        rumours.setOptions(gossiping(this.#rumourEdition));
         const lab = node.add(
-          definitionOf(LAB, { isSimulated: true, services: () => ({ tree: consensus.kv.patientTree }) }),
+          protocolDefinitionOf(LAB, { isSimulated: true, services: () => ({ tree: consensus.kv.retryingTree }) }),
         );
         const delivered = new Set<string>();
         protocols.gossip.onDeliver(({ id }) => delivered.add(id));
@@ -83,7 +83,7 @@ export class AttackedClass {
     if (position !== 'there before the store') {
       const founder = this.cluster.members[position === 'the leader' ? 0 : 1]!;
       this.cluster.time.runFor(100);
-      founder.node.step(() => founder.protocols.consensus.elections.found());
+      founder.node.step(() => founder.protocols.consensus.elections.foundConfiguration());
       this.#write(this.hostile, () => {});
     }
     for (const member of this.cluster.members.slice(0, 2)) this.#speak(member);
@@ -125,7 +125,7 @@ export class AttackedClass {
     for (const [i, { id, node, protocols }] of honest.entries()) {
       cluster.unlink(0, i + 1);
       node.dispatch(() => {
-        protocols.membership.witnessedGone(hostile.id);
+        protocols.membership.serverSawDisconnect(hostile.id);
         protocols.consensus.elections.afterRemoval(honest.flatMap((other) => (other.id === id ? [] : other.id)));
       });
     }
@@ -139,7 +139,8 @@ export class AttackedClass {
     const writers = new Set<NodeId>();
     for (const member of honest) this.#write(member, () => writers.add(member.id));
     const all = (holds: (tab: Tab, id: NodeId) => boolean) => honest.every(({ protocols, id }) => holds(protocols, id));
-    const marksOf = ({ board }: Tab) => board.engineNames.map((name) => stateMark(board.engine(name)!.engine.value()));
+    const marksOf = ({ board }: Tab) =>
+      board.engineNames.map((name) => boardFingerprint(board.engine(name)!.engine.value()));
     const itemsOf = ({ board }: Tab) => board.engine('crdt')!.engine.value().set.get('probes') ?? [];
     const checks = {
       'everybody is believed alive': () =>
@@ -177,11 +178,11 @@ export class AttackedClass {
     const settings = { watches: 'the one before', about: 'one lock' };
     const round = newRound(LAB, 1, settings, [honest.map(({ id }) => id)], cluster.random.next);
     const state = (this.#round = new RoundState(LAB, round));
-    for (const { id, node, protocols } of honest) node.dispatch(() => protocols.lab.use(assignmentOf(round, id)));
-    let progress: Progress = { step: 0, links: [], gone: [] };
+    for (const { id, node, protocols } of honest) node.dispatch(() => protocols.lab.assign(assignmentOf(round, id)));
+    let progress: RoundProgress = { step: 0, links: [], gone: [] };
     for (let ms = 0; ms < LAB_ENDS_WITHIN_MS; ms += LOOK_EVERY_MS) {
       cluster.time.runFor(LOOK_EVERY_MS);
-      const move = nextMove(LAB, settings, progress, state);
+      const move = advanceScript(LAB, settings, progress, state);
       if (move.isOver) return true;
       progress = move.progress;
     }
@@ -191,7 +192,8 @@ export class AttackedClass {
   /** The teacher presses 'Start again', and a student starts a rumour. Returns its text. */
   #startAgainWithRumour(): string {
     const edition = (this.#rumourEdition += 1);
-    for (const { node, protocols } of this.honest) node.dispatch(() => protocols.rumours.use(gossiping(edition)));
+    for (const { node, protocols } of this.honest)
+      node.dispatch(() => protocols.rumours.setOptions(gossiping(edition)));
     const { node, protocols } = this.honest.at(-1)!;
     node.step(() => protocols.rumours.startRumour(`rumour ${edition}`));
     return `rumour ${edition}`;
@@ -213,8 +215,8 @@ export class AttackedClass {
     const { elections, kv } = protocols.consensus;
     const value = (this.#probes += 1);
     const again = () => void kv.after(LOOK_EVERY_MS, () => this.#write(member, onDone));
-    const readBack = () => kv.get(id, (end) => (isDone(end) && end.value === value ? onDone() : again()));
-    node.step(() => elections.whenKnown(() => kv.put(id, value, (end) => (isDone(end) ? readBack() : again()))));
+    const readBack = () => kv.get(id, (end) => (isOk(end) && end.value === value ? onDone() : again()));
+    node.step(() => elections.whenConfigured(() => kv.put(id, value, (end) => (isOk(end) ? readBack() : again()))));
   }
 
   #observe(event: TraceEvent): void {

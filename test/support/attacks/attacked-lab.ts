@@ -1,8 +1,8 @@
-import { definitionOf } from '#src/lesson/lab-kit/lab-node.ts';
+import { protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
 import type { Host } from '#src/node/runtime/host.ts';
 import type { Protocol } from '#src/node/runtime/protocol.ts';
-import { playRound, type PlayedRound } from '#src/simulator/rounds/lab-round.ts';
+import { playRound, type SimulatedRoundResult } from '#src/simulator/rounds/lab-round.ts';
 import { Liar, LIE_EVERY_MS } from './liar.ts';
 
 /** Without the hostile node. Some variants need more. */
@@ -16,16 +16,16 @@ const BEGUN_MS = 1_000;
  *
  * @param place the hostile node's in the first group, which decides its role
  */
-export function playAfterAttack(lab: AnyLab, settings: object, place: number): PlayedRound {
+export function playAfterAttack(lab: AnyLab, settings: object, place: number): SimulatedRoundResult {
   return playRound(lab, settings, place, {
     nodes: 1 + Math.max(MIN_NODES, ...(lab.groups?.(settings) ?? [])),
-    notesLost: 0,
+    reportLossShare: 0,
     isBrief: true,
-    roundBefore({ members, time }, { groups: [group] }) {
+    duringEarlierRound({ members, time }, { groups: [group] }) {
       const hostile = members.find(({ id }) => id === group!.at(place))!;
       const { node, protocols } = hostile;
       const host = protocols['host'] as Host<unknown>;
-      const liar = new Liar(definitionOf(lab), host, protocols as Protocol<unknown>);
+      const liar = new Liar(protocolDefinitionOf(lab), host, protocols as Protocol<unknown>);
       const others = members.filter((member) => member !== hostile).map(({ id }) => id);
       time.runFor(BEGUN_MS);
       for (const extreme of liar.extremes([...group!.slice(0, 2), hostile.id])) {

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import { ENGINES } from '#src/protocols/merge/engine.ts';
+import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { gossip } from '#src/protocols/gossip/gossip.ts';
-import { idOf } from '#src/protocols/gossip/store.ts';
+import { broadcastIdOf } from '#src/protocols/gossip/store.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
 import { eventSchema } from '#src/node/trace/event-schema.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { tickOf } from '#src/node/trace/timeline.ts';
+import { tickOf } from '#src/node/trace/node-history.ts';
 import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
 import { decodeBody, decodeFrame, encodeBody } from '#src/node/wire/frame.ts';
 import { LABEL_BYTES, MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
@@ -47,10 +47,10 @@ async function waitUntilHandled({ hostile, ids, victims }: AttackedTabs): Promis
   const number = (markersSent.get(hostile) ?? 0) + 1;
   markersSent.set(hostile, number);
   const said = { origin: hostile.id, incarnation: 3, sequence: number };
-  const marker = { ...said, payload: 'marker', after: [], proof: new Uint8Array(), hops: 0, told: ids };
+  const marker = { ...said, payload: 'marker', causes: [], proof: new Uint8Array(), hops: 0, sentTo: ids };
   const chunks = hostile.frames(gossip.name, gossip.version, { type: 'tell', how: 'eager', broadcasts: [marker] });
   for (const id of ids) await hostile.send(id, 'stream', chunks);
-  for (const victim of victims) await victim.hasDelivered(idOf(said));
+  for (const victim of victims) await victim.hasDelivered(broadcastIdOf(said));
 }
 
 /** Gives the store and the board something to lose, and makes the hostile tab the leader of the store. */
@@ -143,7 +143,7 @@ export async function untilClassWorks({ victims, ids }: AttackedTabs): Promise<v
     ]);
   };
   const boardOf = (victim: Student) =>
-    victim.run(({ board }, engines) => Promise.all(engines.map((engine) => board.state(engine))), [...ENGINES]);
+    victim.run(({ board }, engines) => Promise.all(engines.map((engine) => board.state(engine))), [...BOARD_ENGINES]);
   const boardsAgree = async () => {
     const boards = await Promise.all(victims.map(boardOf));
     const hasAll = boards[0]!.every((board) => (board['after'] as string[] | undefined)?.length === victims.length);

@@ -5,7 +5,7 @@ import { issueTicket, TicketSigner } from '#src/room/identity/tickets.ts';
 import { KeyPair } from '#src/node/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import { encodeBody, encodeFrame, type FrameHeader } from '#src/node/wire/frame.ts';
-import { chunksOf, LABEL_BYTES, type Lane } from '#src/node/wire/lane.ts';
+import { splitIntoChunks, LABEL_BYTES, type Lane } from '#src/node/wire/lane.ts';
 import { decodeLinkMessage, LINK_VERSION, type LinkMessage } from '#src/node/wire/link-messages.ts';
 import type { Classroom, Student } from '../tabs/classroom.ts';
 import { isCallerOf } from '#client/platform/webrtc/link.ts';
@@ -71,7 +71,7 @@ export class HostileTab {
     const frame = encodeFrame(this.room, header, vector, encodeBody(body))!;
     const labelled = new Uint8Array(LABEL_BYTES + frame.length);
     labelled.set(frame, LABEL_BYTES);
-    return chunksOf(labelled);
+    return splitIntoChunks(labelled);
   }
 
   /**

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { editSchema, encodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
-import { RunLog, signedTextOf as signedHead } from '#src/protocols/board/runs.ts';
-import { nextEpoch } from '#src/room/versioned-choice.ts';
+import { BatchLog, signedTextOf as signedHead } from '#src/protocols/board/batches.ts';
+import { nextEpoch } from '#src/room/founding.ts';
 import type { Host } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { Protocol } from '#src/node/runtime/protocol.ts';
-import type { SentBroadcast } from '#src/protocols/gossip/messages.ts';
+import type { WireBroadcast } from '#src/protocols/gossip/messages.ts';
 import { signedTextOf } from '#src/protocols/gossip/store.ts';
 import { withHash } from '#src/protocols/raft/configuration.ts';
 import type { Configuration } from '#src/protocols/raft/messages.ts';
@@ -97,16 +97,16 @@ export class Liar {
     const { self, incarnation, sign } = this.#host;
     const said = message as {
       next?: Configuration;
-      answer?: { configuration?: Configuration | null };
-      broadcasts?: SentBroadcast[];
+      reply?: { configuration?: Configuration | null };
+      broadcasts?: WireBroadcast[];
     };
     const asNext = (configuration: Configuration) =>
       withHash(field.endsWith('.epoch') ? configuration : { ...configuration, epoch: nextEpoch(configuration.epoch) });
     if (said.next) return { ...said, next: asNext(said.next) };
-    if (said.answer?.configuration)
-      return { ...said, answer: { ...said.answer, configuration: asNext(said.answer.configuration) } };
+    if (said.reply?.configuration)
+      return { ...said, reply: { ...said.reply, configuration: asNext(said.reply.configuration) } };
     if (!said.broadcasts) return null;
-    const asOwn = (broadcast: SentBroadcast) => {
+    const asOwn = (broadcast: WireBroadcast) => {
       const own = {
         ...broadcast,
         origin: self,
@@ -120,25 +120,30 @@ export class Liar {
 
   /** Edits travel as bytes, so they have a schema of their own. Each victim gets a chain of its own. */
   #extremeEdits(ids: readonly NodeId[]): Extreme[] {
-    const chains = new Map<Overheard, RunLog>();
+    const chains = new Map<Overheard, BatchLog>();
     return extremesOf(editSchema, ids).map((extreme) => ({
       ...extreme,
       type: `edit ${extreme.type}`.trim(),
       replaces: () => false,
       build: (overheard) => {
-        const log = chains.get(overheard) ?? new RunLog(new Map());
+        const log = chains.get(overheard) ?? new BatchLog(new Map());
         chains.set(overheard, log);
         // Its running board has the first incarnation.
         const author = { node: this.#host.self, incarnation: 2 };
-        const usual = { ...author, number: log.countOf(author) + 1, news: [], action: { key: 'notes', position: 0 } };
+        const usual = {
+          ...author,
+          number: log.editCountOf(author) + 1,
+          newlySeen: [],
+          action: { key: 'notes', position: 0 },
+        };
         const edit = extreme.build(new Overheard().add(usual)) as WireEdit;
-        if (!extreme.field.startsWith('.news')) edit.news = [];
+        if (!extreme.field.startsWith('.newlySeen')) edit.newlySeen = [];
         const edits = [encodeEdit(edit)];
         const { node, incarnation, number } = edit;
         const head = { node, incarnation, first: number, last: number, hash: log.nextHash(edit, edits) };
-        const run = { ...head, proof: this.#host.sign(signedHead(head, 0)), edits };
-        if (edit.news.length === 0 && number === log.countOf(edit) + 1) log.add(run);
-        return { type: 'tell', runs: [run] };
+        const batch = { ...head, proof: this.#host.sign(signedHead(head, 0)), edits };
+        if (edit.newlySeen.length === 0 && number === log.editCountOf(edit) + 1) log.add(batch);
+        return { type: 'tell', batches: [batch] };
       },
     }));
   }

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { boardOf } from '#src/protocols/board/board.ts';
+import { boardProtocolOf } from '#src/protocols/board/board.ts';
 import { channels } from '#src/protocols/channels/channels.ts';
 import { gossip } from '#src/protocols/gossip/gossip.ts';
 import { membership } from '#src/protocols/membership/membership.ts';
-import { raftOver } from '#src/protocols/raft/reconfigurable-raft.ts';
+import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
 import type { Random } from '#src/node/runtime/random.ts';
@@ -17,9 +17,9 @@ import { linkMessageSchema } from '#src/node/wire/link-messages.ts';
  * fit their schema: they are what a clever student would send.
  */
 
-const definitions = [membership, gossip, timeSync, channels, boardOf([])];
+const definitions = [membership, gossip, timeSync, channels, boardProtocolOf([])];
 const SCHEMAS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.GenericSchema>(
-  [...definitions, raftOver(new Tree())].map(({ name, schema }) => [name, schema as v.GenericSchema]),
+  [...definitions, raftProtocol(new Tree())].map(({ name, schema }) => [name, schema as v.GenericSchema]),
 );
 
 const TRIES = 20;

@@ -74,13 +74,13 @@ export const shelf = {
     const store = await openRecordingStore();
     for (const id of ['deleted', 'kept'])
       for (const next of [1, 2, 3]) {
-        const info = { id, next, names: new Map([['id', 'Otter']]) } as unknown as RecordingInfo;
-        await store.append(info, { text: `${id} ${next}`, events: 1, told: 0 }, next === 3 ? [0] : []);
+        const info = { id, nextChunk: next, names: new Map([['id', 'Otter']]) } as unknown as RecordingInfo;
+        await store.append(info, { text: `${id} ${next}`, eventCount: 1, summaryCount: 0 }, next === 3 ? [0] : []);
       }
     await store.delete('deleted');
     const chunks = ['deleted', 'kept'].flatMap((id) => [0, 1, 2].map((number) => store.chunk(id, number)));
     const texts = (await Promise.all(chunks)).flatMap((chunk) => chunk?.text ?? []);
-    const recordings = (await store.list()).map(({ id, next, names }) => [id, next, ...names.values()]);
+    const recordings = (await store.list()).map(({ id, nextChunk, names }) => [id, nextChunk, ...names.values()]);
     store.close();
     return { recordings, texts };
   },

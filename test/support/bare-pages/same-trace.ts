@@ -8,7 +8,7 @@ import { sampleLatencies } from '../simulated/sample-latencies.ts';
 
 declare global {
   interface Window {
-    runSeeds?: (name: string, nodes: number, seeds: number) => { failed: number; hash: string };
+    runSeeds?: (name: string, nodes: number, seeds: number) => { failedCount: number; hash: string };
     drawLatencies?: typeof sampleLatencies;
   }
 }

@@ -22,8 +22,8 @@ export function served(name: PageName): (elsewhere?: BrowserContext) => Promise<
       host: '127.0.0.1',
       port: 0,
       clock: () => performance.now(),
-      count: () => {},
-      caught: console.error,
+      countPacket: () => {},
+      onError: console.error,
     }))!;
     started.push(stun);
     url = `${pages.url}?page=${name}&stun=${stun.port}`;

@@ -9,7 +9,7 @@ import type { Protocol, ProtocolDefinition } from '#src/node/runtime/protocol.ts
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import { Recorder } from '#src/node/trace/recorder.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { Member, Relay } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember, RelayRequest } from '#src/node/wire/signaling-messages.ts';
 import { TEST_ROOM } from '../node-ids.ts';
 
 /**
@@ -64,7 +64,7 @@ class Keeper {
   private readonly recorder = new Recorder();
   private readonly lifecycle: NodeLifecycle<StoreThenSend>;
 
-  constructor(self: Member, stunPort: number) {
+  constructor(self: RoomMember, stunPort: number) {
     const timers = new TabTimers();
     timers.start();
     this.mesh = new Mesh({
@@ -139,8 +139,8 @@ class Keeper {
 declare global {
   interface Window {
     /** Provided by the test: carries a signal to the other page. */
-    carry?: (from: NodeId, relay: Relay) => Promise<void>;
-    makeKeeper?: (self: Member) => void;
+    carry?: (from: NodeId, relay: RelayRequest) => Promise<void>;
+    makeKeeper?: (self: RoomMember) => void;
     keeper?: Keeper;
   }
 }

@@ -2,20 +2,20 @@ import * as Automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
 import type { BoardAction, FieldKind } from '#src/protocols/merge/edit.ts';
-import { EVERYBODY, writerId, type MergeScene } from '#src/protocols/merge/comparison/scene.ts';
-import { clientOf } from '#src/protocols/merge/yjs/yjs-engine.ts';
+import { INITIAL_AUTHOR, writerId, type MergeCase } from '#src/protocols/merge/comparison/merge-case.ts';
+import { clientIdOf } from '#src/protocols/merge/yjs/yjs-engine.ts';
 
 /**
- * A scene, played with nothing but the library, as its manual shows. Only the replicas' ids come from our code,
+ * A merge case, played with nothing but the library, as its manual shows. Only the replicas' ids come from our code,
  * because they break ties. Automerge only compares its ids, so any in the same order will do.
  */
 
 /** After all writers. */
 const READER = 9;
 
-const idOf = (nth: number) => clientOf({ node: nth < 0 ? EVERYBODY : writerId(nth), incarnation: 1 });
+const idOf = (nth: number) => clientIdOf({ node: nth < 0 ? INITIAL_AUTHOR : writerId(nth), incarnation: 1 });
 
-function bareYjs({ before, apart }: MergeScene, kind: FieldKind): unknown {
+function bareYjs({ before, apart }: MergeCase, kind: FieldKind): unknown {
   const edited = (nth: number, edits: readonly BoardAction[], ...known: Y.Doc[]): Y.Doc => {
     const doc = new Y.Doc();
     doc.clientID = idOf(nth);
@@ -50,7 +50,7 @@ function bareYjs({ before, apart }: MergeScene, kind: FieldKind): unknown {
   }[kind];
 }
 
-function bareAutomerge({ before, apart }: MergeScene, kind: FieldKind): unknown {
+function bareAutomerge({ before, apart }: MergeCase, kind: FieldKind): unknown {
   // A plain string would be a text of its own, whose letters advance the Lamport clock that breaks ties.
   type Item = Automerge.ImmutableString;
   type Board = { text: string; list: Item[]; set: Record<string, true>; counter: Automerge.Counter; value?: unknown };
@@ -86,7 +86,7 @@ function bareAutomerge({ before, apart }: MergeScene, kind: FieldKind): unknown 
   }[kind];
 }
 
-function bareLoro({ before, apart }: MergeScene, kind: FieldKind): unknown {
+function bareLoro({ before, apart }: MergeCase, kind: FieldKind): unknown {
   const edited = (nth: number, edits: readonly BoardAction[], ...known: LoroDoc[]): LoroDoc => {
     const doc = new LoroDoc();
     doc.setPeerId(idOf(nth));

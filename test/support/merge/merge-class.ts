@@ -1,10 +1,17 @@
 import { MAX_OPERATION_BYTES } from '#src/protocols/merge/effect.ts';
-import type { EngineWorld, MergeEngine, EngineOperation } from '#src/protocols/merge/engine.ts';
-import { idOf, keyOf, knows, type BoardAction, type Edit, type ReplicaKey } from '#src/protocols/merge/edit.ts';
+import type { EngineContext, MergeEngine, EngineOperation } from '#src/protocols/merge/engine.ts';
+import {
+  editIdOf,
+  replicaKeyOf,
+  hasSeenEdit,
+  type BoardAction,
+  type Edit,
+  type ReplicaKey,
+} from '#src/protocols/merge/edit.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../node-ids.ts';
 
-export type MakeEngine = (world: EngineWorld) => MergeEngine;
+export type MakeEngine = (world: EngineContext) => MergeEngine;
 
 /** How a member gives its own edit to its engine. */
 export type Apply = (engine: MergeEngine, edit: Edit) => EngineOperation | null;
@@ -66,13 +73,13 @@ export function newcomer(make: MakeEngine, classSize = 3): Member {
 /** One replica and its user. Like the board's log, it takes each edit once, after its dependencies. */
 export class Member {
   readonly engine: MergeEngine;
-  readonly world: EngineWorld;
+  readonly world: EngineContext;
   /** All edits that it knows, including its own, in the order in which it learnt of them. */
   readonly known: AppliedEdit[] = [];
   private readonly seen = new Map<ReplicaKey, number>();
   private readonly make: MakeEngine;
 
-  constructor(make: MakeEngine, world: EngineWorld) {
+  constructor(make: MakeEngine, world: EngineContext) {
     this.make = make;
     this.world = world;
     this.engine = make(world);
@@ -86,9 +93,9 @@ export class Member {
 
   edit(action: BoardAction, apply: Apply = (engine, edit) => engine.apply(edit)): AppliedEdit {
     const { self, wallClock } = this.world;
-    const number = (this.seen.get(keyOf(self)) ?? 0) + 1;
-    const seen = new Map(this.seen).set(keyOf(self), number);
-    const edit: Edit = { author: self, number, seen, wall: wallClock(), action };
+    const number = (this.seen.get(replicaKeyOf(self)) ?? 0) + 1;
+    const seen = new Map(this.seen).set(replicaKeyOf(self), number);
+    const edit: Edit = { author: self, number, seen, wallClockMs: wallClock(), action };
     const applied = { edit, operation: apply(this.engine, edit) };
     if ((applied.operation?.length ?? 0) > MAX_OPERATION_BYTES) throw new Error('too long');
     this.note(applied);
@@ -97,15 +104,15 @@ export class Member {
 
   /** Whether it has everything that this edit depends on. */
   isReadyFor({ edit }: AppliedEdit): boolean {
-    const isNext = (this.seen.get(keyOf(edit.author)) ?? 0) === edit.number - 1;
-    const own = keyOf(edit.author);
+    const isNext = (this.seen.get(replicaKeyOf(edit.author)) ?? 0) === edit.number - 1;
+    const own = replicaKeyOf(edit.author);
     return isNext && [...edit.seen].every(([key, count]) => key === own || count <= (this.seen.get(key) ?? 0));
   }
 
   /** Copies the bytes, as every network does. */
   take(applied: AppliedEdit): void {
     const { edit, operation } = applied;
-    if (!this.isReadyFor(applied)) throw new Error(`${idOf(edit)} comes before its past`);
+    if (!this.isReadyFor(applied)) throw new Error(`${editIdOf(edit)} comes before its past`);
     if (operation !== null && !this.engine.receive(edit, operation.slice()))
       throw new Error('an operation was refused');
     this.note(applied);
@@ -114,12 +121,12 @@ export class Member {
   /** Takes every edit that the other has and this one lacks, as one message. */
   syncFrom(other: Member): void {
     this.engine.inTransaction(() => {
-      for (const edit of other.known) if (!knows(this.seen, edit.edit)) this.take(edit);
+      for (const edit of other.known) if (!hasSeenEdit(this.seen, edit.edit)) this.take(edit);
     });
   }
 
   private note(edit: AppliedEdit): void {
     this.known.push(edit);
-    this.seen.set(keyOf(edit.edit.author), edit.edit.number);
+    this.seen.set(replicaKeyOf(edit.edit.author), edit.edit.number);
   }
 }

@@ -33,7 +33,7 @@ export function anyAction(keys: readonly string[] = ['a', 'a', 'a', 'b']): fc.Ar
 }
 
 /** A replica edits, or syncs with another. Then time passes. */
-type Step = { readonly who: number; readonly passMs: number } & (
+type SessionStep = { readonly who: number; readonly passMs: number } & (
   { readonly action: BoardAction } | { readonly hears: number }
 );
 
@@ -41,7 +41,7 @@ const who = fc.nat(REPLICAS - 1);
 const passMs = fc.constantFrom(0, 0, 0, 1, 300);
 
 export interface Session {
-  readonly steps: readonly Step[];
+  readonly steps: readonly SessionStep[];
   readonly skewMs: readonly number[];
 }
 

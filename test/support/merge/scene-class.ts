@@ -2,20 +2,20 @@ import * as v from 'valibot';
 import { runToEnd } from '#client/platform/time/slices.ts';
 import { bagOf, type Offers, offersFor } from '#src/lesson/board-scene/edits.ts';
 import { judgeDispute, judgeList } from '#src/lesson/board-scene/judge.ts';
-import { ownStoryOf } from '#src/lesson/board-scene/own-story.ts';
+import { ownResultPartsOf } from '#src/lesson/board-scene/own-result.ts';
 import { type LiveClass, pictureOf, type Wording } from '#src/lesson/board-scene/picture.ts';
 import { actToJudge, DEFAULT_TASK, forward, newScene, sideOf } from '#src/lesson/board-scene/steps.ts';
-import { type BoardAction, type Edit, idOf, knows } from '#src/protocols/merge/edit.ts';
+import { type BoardAction, type Edit, editIdOf, hasSeenEdit } from '#src/protocols/merge/edit.ts';
 import { boardSceneSchema } from '#src/room/board-scene-schema.ts';
 import { type BoardScene, SCENE_CRDTS } from '#src/room/board-scene.ts';
-import { type Board, boardOf } from '#src/protocols/board/board.ts';
+import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { WatchedBoards } from '#src/protocols/board/watched.ts';
 import { EVERY_ENGINE } from './every-engine.ts';
 import { RankedClass } from '../simulated/ranked-class.ts';
 
 const CRDTS = new Map(SCENE_CRDTS.map((name) => [name, EVERY_ENGINE[name]]));
 
-/** Real boards in virtual time, taken through the scene. The teacher only knows the nodes' notes. */
+/** Real boards in virtual time, taken through the scene. The teacher only knows the nodes' annotations. */
 export class SceneClass extends RankedClass<Board> {
   scene: BoardScene = { ...newScene(0, DEFAULT_TASK), turn: 1 };
   /** Every edit that was made, in the order of making, with the true facts about it. */
@@ -23,13 +23,13 @@ export class SceneClass extends RankedClass<Board> {
   readonly wording: Wording = {
     nameOf: (id) => `Student${this.rankOf(id)}`,
     textOf: ({ text }) => text,
-    timeOf: (wall) => `t${Math.round(wall)}`,
+    timeOf: (wallClockMs) => `t${Math.round(wallClockMs)}`,
   };
   readonly #unplugged = new Set<number>();
   readonly #skewsMs = new Map<number, number>();
 
   constructor(nodes: number, seed = 1) {
-    super({ nodes, seed, protocols: (node) => node.add(boardOf([EVERY_ENGINE.lww, EVERY_ENGINE.crdt])) });
+    super({ nodes, seed, protocols: (node) => node.add(boardProtocolOf([EVERY_ENGINE.lww, EVERY_ENGINE.crdt])) });
     this.runFor(400);
   }
 
@@ -77,16 +77,16 @@ export class SceneClass extends RankedClass<Board> {
 
   live(): LiveClass {
     const boards = new WatchedBoards();
-    for (const note of this.notes('edit')) boards.add(note);
+    for (const annotation of this.annotations('edit')) boards.add(annotation);
     const board = boards.edition(0);
-    const away = new Set([...this.made].flatMap(([edit, { wasUnplugged }]) => (wasUnplugged ? idOf(edit) : [])));
+    const away = new Set([...this.made].flatMap(([edit, { wasUnplugged }]) => (wasUnplugged ? editIdOf(edit) : [])));
     const plugged = this.ranks.filter((rank) => !this.#unplugged.has(rank));
     return {
       edits: board.edits(this.time.now()),
       awake: this.ranks.map((rank) => this.id(rank)),
       madeAt: (edit) => board.madeAt(edit),
-      wasUnplugged: (edit) => away.has(idOf(edit)),
-      hasArrived: (edit) => plugged.some((rank) => knows(this.machine(rank).protocols.seen, edit)),
+      wasUnplugged: (edit) => away.has(editIdOf(edit)),
+      hasArrived: (edit) => plugged.some((rank) => hasSeenEdit(this.machine(rank).protocols.seen, edit)),
     };
   }
 
@@ -94,8 +94,8 @@ export class SceneClass extends RankedClass<Board> {
     return pictureOf(this.scene, this.live(), this.wording);
   }
 
-  story(rank: number): string {
-    const parts = ownStoryOf(this.scene, this.id(rank), this.editsOf(rank), this.wording);
+  ownResult(rank: number): string {
+    const parts = ownResultPartsOf(this.scene, this.id(rank), this.editsOf(rank), this.wording);
     return parts.flatMap(({ headline, why }) => [headline, why].filter(Boolean)).join(' ');
   }
 
@@ -109,7 +109,7 @@ export class SceneClass extends RankedClass<Board> {
     );
     this.cluster.setRules(rules);
     for (const rank of this.ranks)
-      this.machine(rank).wall.setOffset(
+      this.machine(rank).wallClock.setOffset(
         (this.#skewsMs.get(rank) ?? 0) + (wall && blue.includes(rank) ? wall.blueAheadMs : 0),
       );
   }

@@ -1,8 +1,8 @@
 import * as Automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
-import { type Edit, knows } from '#src/protocols/merge/edit.ts';
-import { clientOf } from '#src/protocols/merge/yjs/yjs-engine.ts';
+import { type Edit, hasSeenEdit } from '#src/protocols/merge/edit.ts';
+import { clientIdOf } from '#src/protocols/merge/yjs/yjs-engine.ts';
 
 /**
  * What becomes of a class's edits, found without our engines: with the libraries as their manuals show, and with last
@@ -102,12 +102,12 @@ export function mergedBy(library: keyof typeof LIBRARIES, edits: readonly Edit[]
   const authors = new Map<string, { readonly replica: BareReplica; readonly has: Set<Edit> }>();
   for (const edit of edits) {
     const { replica, has } = authors.get(edit.author.node) ?? {
-      replica: LIBRARIES[library](clientOf(edit.author)),
+      replica: LIBRARIES[library](clientIdOf(edit.author)),
       has: new Set<Edit>(),
     };
     authors.set(edit.author.node, { replica, has });
     for (const [other, update] of updates)
-      if (knows(edit.seen, other) && !has.has(other) && has.add(other)) replica.receive(update);
+      if (hasSeenEdit(edit.seen, other) && !has.has(other) && has.add(other)) replica.receive(update);
     updates.set(edit, replica.edit(edit));
     has.add(edit);
   }
@@ -118,13 +118,13 @@ export function mergedBy(library: keyof typeof LIBRARIES, edits: readonly Edit[]
 
 /** By the authors' clocks, and then by their ids. */
 export const latestOf = (edits: readonly Edit[]): Edit | undefined =>
-  edits.toSorted((a, b) => a.wall - b.wall || (a.author.node < b.author.node ? -1 : 1)).at(-1);
+  edits.toSorted((a, b) => a.wallClockMs - b.wallClockMs || (a.author.node < b.author.node ? -1 : 1)).at(-1);
 
 /** Each write takes the latest list that its author has, adds to it, and saves it whole. The latest list stays. */
 export function lastWriteWins(edits: readonly Edit[]): readonly Edit[] {
   const lists = new Map<Edit | undefined, readonly Edit[]>([[undefined, []]]);
   for (const edit of edits) {
-    const read = latestOf(edits.filter((other) => other !== edit && knows(edit.seen, other)));
+    const read = latestOf(edits.filter((other) => other !== edit && hasSeenEdit(edit.seen, other)));
     lists.set(edit, [...lists.get(read)!, edit]);
   }
   return lists.get(latestOf(edits))!;

@@ -1,4 +1,4 @@
-import type { EditOutcome, EngineOperation, Content } from '#src/protocols/merge/engine.ts';
+import type { EditOutcome, EngineOperation, FieldContent } from '#src/protocols/merge/engine.ts';
 import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import type { Edit, FieldKind } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
@@ -23,7 +23,7 @@ export function throwingEngine(moment: (typeof WAYS_TO_THROW)[number]): EngineFa
       return super.receive(edit, operation);
     }
 
-    override read(field: string, kind: FieldKind): Content {
+    override read(field: string, kind: FieldKind): FieldContent {
       this.reach('reading');
       return super.read(field, kind);
     }

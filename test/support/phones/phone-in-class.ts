@@ -7,7 +7,7 @@ import type { NetsplitConsole } from '#client/session/student/console/console.ts
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { GIVE_WAY, launchBrowser, writeWrapper } from '../browsers/browser.ts';
 import { Classroom, type Student } from '../tabs/classroom.ts';
-import { classmatesWorkerOf, Teacher } from '../tabs/teacher.ts';
+import { simulatedWorkerOf, Teacher } from '../tabs/teacher.ts';
 import { Phone } from './phone.ts';
 
 /** Four letters a second, which the text field sends as one edit every second and a half. */
@@ -19,7 +19,7 @@ export interface PhoneInClass {
   readonly teacher: Teacher;
   readonly phone: Phone;
   /** Simulated, as in a rehearsal. They're awake and quiet, until the teacher gives them habits. */
-  readonly classmates: readonly Student[];
+  readonly simulatedStudents: readonly Student[];
 }
 
 /** The others would have devices of their own, so their browser gives way to the phone's. */
@@ -29,11 +29,11 @@ export async function withPhoneInClass<Result>(use: (gathered: PhoneInClass) => 
   const browser = await launchBrowser({ wrap: (file) => writeWrapper(join(folder, 'give-way'), GIVE_WAY, file) });
   try {
     const teacher = await Teacher.in(browser, classroom.teachUrl);
-    const classmates = await teacher.classmates(CLASS_SIZES.class - 1);
+    const simulatedStudents = await teacher.classmates(CLASS_SIZES.class - 1);
     const phone = await Phone.in(classroom.browser);
     await phone.scan(classroom.joinUrl);
     await phone.student.is('joined');
-    return await use({ teacher, phone, classmates });
+    return await use({ teacher, phone, simulatedStudents });
   } finally {
     await browser.close();
     await classroom.close();
@@ -47,7 +47,7 @@ export async function whileClassTypes<Result>(
   text: { readonly key: string; readonly letters: number },
   meanwhile: () => Promise<Result>,
 ): Promise<Result> {
-  const worker = await classmatesWorkerOf(teacher.page);
+  const worker = await simulatedWorkerOf(teacher.page);
   const timers = await worker.evaluate(startTyping, { ...text, word: WORD, everyMs: WORD.length * KEY_EVERY_MS });
   try {
     return await meanwhile();

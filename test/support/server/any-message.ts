@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { newIdentity, proofOf } from '../entering.ts';
@@ -13,7 +13,7 @@ const REPLY = '(reply)';
 
 const oneOf = (...all: string[]) => fc.constantFrom(...all);
 
-/** Changes of the network by a teacher, many of them invalid. */
+/** Changes of the room's state by a teacher, many of them invalid. */
 export function anyOrder(id: fc.Arbitrary<string>): AnyMessage {
   const figure = fc.oneof(fc.constantFrom(0, 0.5, 1), fc.integer());
   const rule = fc.record({ from: id, to: id, cut: fc.boolean(), latencyMs: figure });
@@ -24,7 +24,7 @@ export function anyOrder(id: fc.Arbitrary<string>): AnyMessage {
     style: oneOf('cut', 'blackhole', 'wall'),
     condition: fc.record({ id, slowMs: figure, unplugged: fc.boolean() }),
     conditions: fc.array(fc.record({ id, driftPpm: figure }), { maxLength: 2 }),
-    choices: fc.constantFrom(DEFAULT_CHOICES, { relay: 'often' }, { oracle: true }),
+    choices: fc.constantFrom(DEFAULT_OPTIONS, { relay: 'often' }, { oracle: true }),
     editedIn: fc.nat(3),
     ms: figure,
     keepDisk: fc.boolean(),

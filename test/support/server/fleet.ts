@@ -4,9 +4,9 @@ import { type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { linkToServer, SignalingClient } from '#client/platform/signaling/signaling-client.ts';
 import type { Admission } from '#src/room/control-plane.ts';
-import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
+import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { Member, Refusal } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember, Refusal } from '#src/node/wire/signaling-messages.ts';
 import { newIdentity } from '../entering.ts';
 import { until } from '../until.ts';
 import { Balancer, Redis } from './programs.ts';
@@ -24,8 +24,8 @@ export class Tab {
   readonly #room: OpenRoom;
   readonly #teaches: boolean;
   readonly client: SignalingClient;
-  members = new Map<NodeId, Member>();
-  network: RoomState = UNTOUCHED;
+  members = new Map<NodeId, RoomMember>();
+  roomState: RoomState = INITIAL_ROOM_STATE;
   heard: string[] = [];
   isInside = false;
   out: Refusal | null = null;
@@ -46,7 +46,7 @@ export class Tab {
         expired: forget,
         room: () => undefined,
         signal: (_from, nonce) => void this.heard.push(nonce),
-        network: (roomState) => this.#hear(() => (this.network = roomState)),
+        receiveRoomState: (roomState) => this.#hear(() => (this.roomState = roomState)),
         act: async () => ({ ok: true }),
         refused: (refusal) => void this.refusals.push(refusal),
         out: (refusal) => void (this.out = refusal),
@@ -82,9 +82,9 @@ export class Tab {
     else this.#early.push(news);
   }
 
-  #admit({ members, network }: Admission): void {
+  #admit({ members, roomState }: Admission): void {
     this.members = new Map(members.map((member) => [member.id, member]));
-    this.network = network;
+    this.roomState = roomState;
     this.isInside = true;
     for (const news of this.#early.splice(0)) news();
   }
@@ -104,12 +104,12 @@ interface Class {
   readonly removed: Tab;
 }
 
-/** All tabs are in the room, see all others connected, and have the same network. */
+/** All tabs are in the room, see all others connected, and have the same room state. */
 function isWhole({ tabs }: Class): boolean {
   return tabs.every(
-    ({ isInside, members, network }) =>
+    ({ isInside, members, roomState }) =>
       isInside &&
-      network.version === 1 &&
+      roomState.version === 1 &&
       tabs.every(({ id }) => members.get(id)?.present) &&
       members.size === tabs.length,
   );
@@ -154,9 +154,12 @@ export class Fleet {
     for (const { tabs, removed } of this.classes) {
       const { client } = tabs[0]!;
       assert.ok((await client.remove([removed.id])).ok);
-      const changed = await client.network({ do: 'links', rules: [{ from: tabs[1]!.id, to: tabs[2]!.id, loss: 0.5 }] });
+      const changed = await client.changeRoom({
+        do: 'links',
+        rules: [{ from: tabs[1]!.id, to: tabs[2]!.id, loss: 0.5 }],
+      });
       assert.ok(changed.ok);
-      tabs[0]!.network = changed.roomState;
+      tabs[0]!.roomState = changed.roomState;
     }
     await this.allWhole();
   }

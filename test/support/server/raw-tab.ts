@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { RoomCode } from '#src/node/vocabulary.ts';
-import { type Answer, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
+import { type ServerReply, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { type Identity, newIdentity, proofOf } from '../entering.ts';
 
 export const OPCODE = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9, pong: 10 } as const;
@@ -82,10 +82,10 @@ export class RawTab {
     this.tcp.write(frame(OPCODE.text, packet));
   }
 
-  async ask<Value = object>(event: string, ...args: readonly unknown[]): Promise<Answer<Value> | undefined> {
+  async ask<Value = object>(event: string, ...args: readonly unknown[]): Promise<ServerReply<Value> | undefined> {
     const id = ++this.#asked;
     this.send(`42${id}${JSON.stringify([event, ...args])}`);
-    return (await this.next<[Answer<Value>]>(`43${id}`))?.[0];
+    return (await this.next<[ServerReply<Value>]>(`43${id}`))?.[0];
   }
 
   /** What it would send to enter. */

@@ -5,10 +5,10 @@ import { io, type Socket } from 'socket.io-client';
 import { afterAll, onTestFinished } from 'vitest';
 import type { Admission, ServerToTab } from '#src/room/control-plane.ts';
 import type { RoomState } from '#src/room/room-state.ts';
-import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
-import { type Answer, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
+import { type ServerReply, SIGNALING_VERSION } from '#src/node/wire/signaling-messages.ts';
 import { startServer, type ServerOptions, type SignalingServer } from '#signaling/server.ts';
 import { type Identity, newIdentity, proofOf } from '../entering.ts';
 import { RawTab } from './raw-tab.ts';
@@ -89,7 +89,7 @@ export class Tab {
     for (const [event, all] of Object.entries(this.heard)) this.socket.on(event, (value) => all.push(value as never));
   }
 
-  ask<Value = object>(event: string, ...args: readonly unknown[]): Promise<Answer<Value>> {
+  ask<Value = object>(event: string, ...args: readonly unknown[]): Promise<ServerReply<Value>> {
     return new Promise((reply) => this.socket.emit(event, ...args, reply));
   }
 
@@ -99,13 +99,13 @@ export class Tab {
     return this.socket.id!;
   }
 
-  async enter(room: RoomCode, more: object = {}): Promise<Answer<Admission>> {
+  async enter(room: RoomCode, more: object = {}): Promise<ServerReply<Admission>> {
     const proof = proofOf(this, room, this.socket.id ?? (await this.connected()));
     const usual = { version: SIGNALING_VERSION, name: 'Otter', role: 'node', incarnation: 1, plugged: true };
     return this.ask('enter', { room, ...proof, ...usual, ...more });
   }
 
-  change(change: object): Promise<Answer<{ roomState: RoomState }>> {
+  change(change: object): Promise<ServerReply<{ roomState: RoomState }>> {
     return this.ask('network', change);
   }
 
@@ -159,7 +159,7 @@ export async function classroom(server: Listening) {
 }
 
 /** The code of the refusal, or `ok`. */
-export function verdict(answer: Answer<unknown>): RefusalCode | 'ok' {
+export function verdict(answer: ServerReply<unknown>): RefusalCode | 'ok' {
   return answer.ok ? 'ok' : answer.refusal.code;
 }
 
@@ -188,9 +188,9 @@ export async function intruder(server: Listening, code: RoomCode, claim: object 
 
 export const UNLIMITED = { burst: 1e9, perSecond: 1e9 };
 
-/** The change that makes this the lesson's next turn. */
-export function lessonChange(turn: number, more: object) {
-  return { do: 'choose', choices: { lesson: { ...NO_LESSON, turn, ...more } } };
+/** The change that makes this the activity's next turn. */
+export function activityChange(turn: number, more: object) {
+  return { do: 'choose', choices: { lesson: { ...NO_ACTIVITY, turn, ...more } } };
 }
 
 /** As if its process were stopped: the connection stays open, but the tab neither sends nor reads. */

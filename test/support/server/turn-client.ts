@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { keyOf, REALM } from '#signaling/relay/credentials.ts';
+import { integrityKeyOf, REALM } from '#signaling/relay/credentials.ts';
 import { channelData, isChannelData } from '#signaling/relay/relay.ts';
 import { frameLength } from '#signaling/relay/tcp.ts';
 import {
@@ -14,7 +14,7 @@ import {
   encode,
   encodeXorAddress,
   type Endpoint,
-  find,
+  findAttribute,
   METHOD,
   type StunMessage,
   uint16,
@@ -76,12 +76,12 @@ export class TurnClient {
     const challenge = await this.#exchange(this.encode(METHOD.allocate, [FOR_UDP], false));
     this.learnNonce(challenge);
     const response = await this.#exchange(this.encode(METHOD.allocate, [FOR_UDP]));
-    this.endpoint = decodeXorAddress(find(response, ATTRIBUTE.xorRelayedAddress)) ?? this.endpoint;
+    this.endpoint = decodeXorAddress(findAttribute(response, ATTRIBUTE.xorRelayedAddress)) ?? this.endpoint;
     return outcomeOf(response);
   }
 
   learnNonce(response: StunMessage | undefined): void {
-    const nonce = response && find(response, ATTRIBUTE.nonce);
+    const nonce = response && findAttribute(response, ATTRIBUTE.nonce);
     if (nonce) this.#nonce = Buffer.from(nonce);
   }
 
@@ -122,8 +122,8 @@ export class TurnClient {
       { type: ATTRIBUTE.nonce, value: this.#nonce },
     ];
     const all = isSigned ? [...attributes, ...login] : attributes;
-    const message = { type, transaction: randomBytes(12), attributes: all, hasFingerprint: false };
-    return encode(message, isSigned ? keyOf(this.login) : undefined);
+    const message = { type, transactionId: randomBytes(12), attributes: all, hasFingerprint: false };
+    return encode(message, isSigned ? integrityKeyOf(this.login) : undefined);
   }
 
   #exchange(request: Buffer): Promise<StunMessage> {
@@ -135,14 +135,15 @@ export class TurnClient {
     if (isChannelData(packet[0]!))
       return void this.received.push(packet.toString('utf8', 4, 4 + packet.readUInt16BE(2)));
     const message = decode(packet)!;
-    const transaction = message.transaction.toString('hex');
-    if (message.type === METHOD.data + CLASS.indication) this.received.push(String(find(message, ATTRIBUTE.data)));
+    const transaction = message.transactionId.toString('hex');
+    if (message.type === METHOD.data + CLASS.indication)
+      this.received.push(String(findAttribute(message, ATTRIBUTE.data)));
     else this.#waiting.get(transaction)?.(message);
     this.#waiting.delete(transaction);
   }
 }
 
 function outcomeOf(response: StunMessage): 'ok' | number {
-  const error = find(response, ATTRIBUTE.errorCode);
+  const error = findAttribute(response, ATTRIBUTE.errorCode);
   return error === undefined ? 'ok' : 100 * error[2]! + error[3]!;
 }

@@ -1,24 +1,24 @@
 import * as v from 'valibot';
 import { vi } from 'vitest';
-import { figuresOf } from '#client/views/round/format-measurement.ts';
-import { aboutAnswer, withYou } from '#client/pages/student/lab/own-result.ts';
-import { layoutOf } from '#client/views/story/story-layout.ts';
-import { ReplayedLesson } from '#client/session/replay/replayed-lesson.ts';
+import { measurementRows } from '#client/views/round/format-measurement.ts';
+import { answerFeedback, withOwnRowMarked } from '#client/pages/student/lab/own-result.ts';
+import { timelineLayoutOf } from '#client/views/timeline/timeline-layout.ts';
+import { ReplayedActivity } from '#client/session/replay/replayed-activity.ts';
 import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
 import { endRound, hasGroups } from '#src/lesson/observer/round-end.ts';
 import { fetchLab } from '#client/session/loading/guarded-lab.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { ticksOf } from '#client/views/spacetime/clock.ts';
-import type { Progress } from '#src/lesson/lab-kit/director.ts';
+import { ticksOf } from '#client/views/spacetime/time-axis.ts';
+import type { RoundProgress } from '#src/lesson/lab-kit/director.ts';
 import { type AnyLab, startingSettings, sumOf, textOf } from '#src/lesson/lab-kit/lab.ts';
 import type { Assumptions } from '#src/lesson/lab-kit/system-models.ts';
 import { type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { type AppliedRules, storyOf } from '#src/lesson/lab-kit/story.ts';
-import { lessonSchema } from '#src/room/lesson/lesson-schema.ts';
-import { type Lesson, NO_LESSON } from '#src/room/lesson/lesson.ts';
-import type { StoryView } from '#src/room/lesson/story.ts';
-import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
-import { storyOfRun } from '#src/course/system-models/story.ts';
+import { activitySchema } from '#src/room/activity/activity-schema.ts';
+import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import type { Timeline } from '#src/room/activity/timeline.ts';
+import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
+import { timelineOfRun } from '#src/course/system-models/timeline.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -28,7 +28,7 @@ import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
  * up to then. The pages' own code makes the result, and everything that they show of it.
  */
 
-export interface Plan extends Pick<Conditions, 'actions' | 'inTeams'> {
+export interface Plan extends Pick<RoundConditions, 'actions' | 'inTeams'> {
   readonly variant: string;
   /** At least as many as the lab's groups need. */
   readonly nodes: number;
@@ -49,13 +49,13 @@ export interface Findings {
   readonly endings: number;
   readonly pictures: number;
   /** The result at each moment, if nobody has left. */
-  readonly results: readonly Lesson[];
+  readonly results: readonly Activity[];
 }
 
 /** The teacher's page after it has got this many events. */
 interface Moment {
   readonly events: number;
-  readonly progress: Progress;
+  readonly progress: RoundProgress;
 }
 
 /** What is left of a missing value in a sentence. A name that is missing leaves two spaces, or one at an end. */
@@ -75,7 +75,7 @@ export async function endEverywhere(name: string, plan: Plan): Promise<Findings>
   // The pages catch what a lab throws, and report it like this.
   vi.stubGlobal('reportError', complainOf);
   const lab = withSystemModels((await fetchLab(name))!);
-  const results: Lesson[] = [];
+  const results: Activity[] = [];
   let [endings, pictures] = [0, 0];
   try {
     const played = record(lab, plan);
@@ -86,10 +86,10 @@ export async function endEverywhere(name: string, plan: Plan): Promise<Findings>
       for (const [who, leavers] of plan.nobodyLeaves ? [['nobody', []] as const] : page.waysToLeave()) {
         where = `step ${moment.progress.step}, after ${moment.events} events, ${who} left`;
         try {
-          const lesson = await page.end(leavers, complain);
+          const activity = await page.end(leavers, complain);
           endings += 1;
-          if (typeof lesson.story === 'object' && lesson.story !== null) pictures += 1;
-          if (leavers.length === 0) results.push(lesson);
+          if (typeof activity.story === 'object' && activity.story !== null) pictures += 1;
+          if (leavers.length === 0) results.push(activity);
         } catch (error) {
           complainOf(error);
         }
@@ -121,10 +121,10 @@ function record(lab: AnyLab, { variant, seed, nodes, ...plan }: Plan): Played {
   const { nameOf } = playRound(lab, settings, seed, {
     ...plan,
     nodes: Math.max(nodes, sumOf(lab.groups?.(settings) ?? [])),
-    notesLost: 0,
+    reportLossShare: 0,
     isBrief: true,
-    watch: (event) => void ((!('protocol' in event) || event.protocol === lab.name) && events.push(event)),
-    watchProgress: (now, progress) => {
+    onEvent: (event) => void ((!('protocol' in event) || event.protocol === lab.name) && events.push(event)),
+    onProgress: (now, progress) => {
       round = now;
       looks.push({ events: events.length, progress });
     },
@@ -148,10 +148,10 @@ function momentsOf({ looks, events }: Played, endsPerStep: number): Moment[] {
 
 /** A student's page shows its node's role anew after every report. */
 function checkEveryRole(lab: AnyLab, { round, events, nameOf }: Played, complain: (problem: string) => void): void {
-  const notes = new RoundState(lab, round);
+  const roundState = new RoundState(lab, round);
   for (const event of events) {
-    notes.add(event);
-    const self = event.type === 'note' && notes.of(event.node);
+    roundState.add(event);
+    const self = event.type === 'annotation' && roundState.playerView(event.node);
     if (!self) continue;
     const shown = [lab.role(self, round.settings, nameOf), lab.badge?.(self.reported)];
     for (const hole of holesIn(shown)) complain(`a student’s role: ${hole}`);
@@ -166,10 +166,10 @@ class Page {
   readonly #reloadedAt: Milliseconds;
   readonly #trace = new TraceIndex();
   /** All but messages, which say nothing about a node's state. */
-  readonly #notes: TraceEvent[] = [];
+  readonly #events: TraceEvent[] = [];
   readonly #rules: AppliedRules[] = [];
   #late: TraceEvent[] = [];
-  #moment: Moment = { events: 0, progress: NO_LESSON };
+  #moment: Moment = { events: 0, progress: NO_ACTIVITY };
   #now: Milliseconds = 0;
 
   constructor(lab: AnyLab, played: Played, { lagging, isReloaded = false }: Plan) {
@@ -184,8 +184,8 @@ class Page {
     const arrived = [...this.#late, ...events.filter(({ node }) => node !== this.#lagging)];
     this.#late = events.filter(({ node }) => node === this.#lagging);
     for (const event of arrived) {
-      const isMessage = 'protocol' in event && event.type !== 'note';
-      if (!isMessage) this.#notes.push(event);
+      const isMessage = 'protocol' in event && event.type !== 'annotation';
+      if (!isMessage) this.#events.push(event);
       if (!isMessage || event.at >= this.#reloadedAt) this.#trace.add(event);
     }
     this.#moment = moment;
@@ -197,10 +197,10 @@ class Page {
   /** Nobody, and for each role: its first node, its last one, all but one, and all. */
   waysToLeave(): ReadonlyMap<string, readonly NodeId[]> {
     const { round, nameOf } = this.#played;
-    const notes = this.#stateOf(round);
+    const roundState = this.#stateOf(round);
     const roles = new Map<string, NodeId[]>();
     for (const id of round.groups.flat()) {
-      const { title } = this.#lab.role(notes.of(id)!, round.settings, nameOf);
+      const { title } = this.#lab.role(roundState.playerView(id)!, round.settings, nameOf);
       roles.set(title, [...(roles.get(title) ?? []), id]);
     }
     const ways = [...roles.values()].flatMap((ids) => [ids.slice(0, 1), ids.slice(-1), ids.slice(1), ids]);
@@ -208,61 +208,67 @@ class Page {
   }
 
   /** Presses ‘End it now’. If the round can't end without those who left, it stays as it is. */
-  async end(leavers: readonly NodeId[], complain: (problem: string) => void): Promise<Lesson> {
+  async end(leavers: readonly NodeId[], complain: (problem: string) => void): Promise<Activity> {
     const [lab, trace, rules] = [this.#lab, this.#trace, this.#rules];
     const { round, nameOf } = this.#played;
-    const playing = this.#lessonWithout(leavers);
-    const notes = this.#stateOf(playing);
-    const groups = notes.groups();
-    const nodes = round.groups.flat().map((id) => ({ id, name: nameOf(id), isClassmate: false }));
+    const playing = this.#activityWithout(leavers);
+    const roundState = this.#stateOf(playing);
+    const groups = roundState.groups();
+    const nodes = round.groups.flat().map((id) => ({ id, name: nameOf(id), isSimulated: false }));
     const check = (page: string, shown: unknown) => holesIn(shown).forEach((hole) => complain(`${page}: ${hole}`));
-    check('the teacher’s page', leadView({ lab, lesson: playing, notes, nodes, rounds: [] }));
+    check('the teacher’s page', leadView({ lab, activity: playing, roundState, nodes, rounds: [] }));
     if (!hasGroups(groups)) return playing;
 
     // ‘What if …?’ and ‘Try it’ also ask for the story of a round that got stuck.
     storyOf({ ...round, lab, trace, rules, nameOf }, groups);
 
-    const tell = async (run: number) => cachedStoryOfRun(round.settings as Assumptions, run);
-    const { shown } = await endRound({
+    const tell = async (run: number) => cachedTimelineOfRun(round.settings as Assumptions, run);
+    const { outcome } = await endRound({
       lab,
-      lesson: playing,
+      activity: playing,
       groups,
       trace,
       rules,
       nameOf,
-      storyOfRun: tell,
+      timelineOfRun: tell,
       onError: (error) => reportError(error),
     });
     // If the server refused it, the round would never end.
-    const sent: unknown = JSON.parse(JSON.stringify({ ...playing, phase: 'result', links: [], ...shown }));
-    const lesson = v.parse(lessonSchema, sent);
+    const sent: unknown = JSON.parse(JSON.stringify({ ...playing, phase: 'result', links: [], ...outcome }));
+    const activity = v.parse(activitySchema, sent);
 
-    const view = leadView({ lab, lesson, notes, nodes, rounds: [] });
+    const view = leadView({ lab, activity, roundState, nodes, rounds: [] });
     check('the teacher’s page', view);
-    check('the saved lesson', figuresOf([playedRound(view, lab, this.#now)]));
-    const [chosen] = lesson.question!.answers as [string];
-    const right = view.answers.flatMap(({ text, isRight }) => (isRight ? text : []));
-    check('a student’s page', [lesson.own, aboutAnswer({ chosen, right, outcome: lesson.outcome, shown: null })]);
-    for (const { story } of [lesson, ...lesson.endings])
+    check('the saved lesson', measurementRows([playedRound(view, lab, this.#now)]));
+    const [chosen] = activity.question!.answers as [string];
+    const rightAnswers = view.answers.flatMap(({ text, isRight }) => (isRight ? text : []));
+    check('a student’s page', [
+      activity.own,
+      answerFeedback({ chosen, rightAnswers, outcome: activity.outcome, answerCounts: null }),
+    ]);
+    for (const { story } of [activity, ...activity.endings])
       if (typeof story === 'object' && story !== null)
         for (const problem of problemsOfPicture(story)) complain(problem);
     if (leavers.length === 0) {
-      const turns = [playing, lesson].map((each, i) => ({ at: this.#now + i, is: { lesson: each, classmates: [] } }));
+      const turns = [playing, activity].map((each, i) => ({
+        at: this.#now + i,
+        state: { activity: each, simulatedIds: [] },
+      }));
       const names = new Map(nodes.map(({ id, name }) => [id, name]));
-      const replay = await ReplayedLesson.of(turns as never, trace, names);
+      const replay = await ReplayedActivity.load(turns as never, trace, names);
       if (!replay.isComplete) complain('the replay leaves the round out');
-      check('the replay', [replay.at(this.#now), replay.at(Infinity)]);
+      check('the replay', [replay.viewAt(this.#now), replay.viewAt(Infinity)]);
     }
-    return lesson;
+    return activity;
   }
 
-  #lessonWithout(leavers: readonly NodeId[]): Lesson {
+  #activityWithout(leavers: readonly NodeId[]): Activity {
     const { round } = this.#played;
     const { progress } = this.#moment;
     const size = round.groups[0]!.length;
     const { setup: before, question: ask, answers } = this.#lab.question(round.settings, size);
     return {
-      ...NO_LESSON,
+      ...NO_ACTIVITY,
       ...round,
       ...progress,
       lab: this.#lab.name,
@@ -275,17 +281,17 @@ class Page {
   }
 
   #stateOf(round: Round): RoundState {
-    const notes = new RoundState(this.#lab, round);
-    for (const event of this.#notes) notes.add(event);
-    return notes;
+    const roundState = new RoundState(this.#lab, round);
+    for (const event of this.#events) roundState.add(event);
+    return roundState;
   }
 }
 
-const runs = new Map<string, StoryView>();
+const runs = new Map<string, Timeline>();
 
-function cachedStoryOfRun(assumed: Assumptions, run: number): StoryView {
+function cachedTimelineOfRun(assumed: Assumptions, run: number): Timeline {
   const key = `${JSON.stringify(assumed)} ${run}`;
-  if (!runs.has(key)) runs.set(key, storyOfRun(assumed, run));
+  if (!runs.has(key)) runs.set(key, timelineOfRun(assumed, run));
   return runs.get(key)!;
 }
 
@@ -299,17 +305,17 @@ function holesIn(value: unknown, path = ''): string[] {
   );
 }
 
-/** `StoryPicture.svelte` draws these lists by these keys, and Svelte throws if one of them comes twice. */
-function problemsOfPicture(story: StoryView): string[] {
+/** `TimelinePicture.svelte` draws these lists by these keys, and Svelte throws if one of them comes twice. */
+function problemsOfPicture(story: Timeline): string[] {
   return SCREENS.flatMap(([width, height]) => {
-    const layout = layoutOf(withYou(story, story.rows[0]!.id), width, height);
+    const layout = timelineLayoutOf(withOwnRowMarked(story, story.rows[0]!.id), width, height);
     const keys = {
       rows: [story.rows.map(({ id }) => id)],
       ticks: [ticksOf(layout, 0).map(({ label }) => label)],
       splits: [story.splits.map(({ is, from }) => `${is} ${from}`)],
       states: story.rows.map(({ states }) => states.map(({ from }) => from)),
       rests: story.rows.map(({ rests }) => rests.map(({ from }) => from)),
-      labels: story.rows.map((_row, row) => layout.labels(row).map(({ x }) => x)),
+      labels: story.rows.map((_row, row) => layout.stateLabelsOf(row).map(({ x }) => x)),
     };
     const twice = Object.entries(keys).filter(([, lists]) =>
       lists.some((all) => new Set<unknown>(all).size < all.length),

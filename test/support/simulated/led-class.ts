@@ -1,16 +1,16 @@
 import * as v from 'valibot';
 import type { AnyLab, AnyLabTypes, Group } from '#src/lesson/lab-kit/lab.ts';
-import { REPORT_NOTE } from '#src/lesson/lab-kit/report.ts';
+import { REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
 import { RoundState } from '#src/lesson/lab-kit/round.ts';
-import { step } from '#src/lesson/lead/lead.ts';
+import { update } from '#src/lesson/lead/lead.ts';
 import type { Attendee, Availability } from '#src/lesson/lead/presence.ts';
-import { type Command, type Effect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
+import { type LeadCommand, type LeadEffect, type LeadEvent, type LeadState, newLead } from '#src/lesson/lead/state.ts';
 import { linkRuleSchema } from '#src/node/network/link-rule.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { ownQuestion } from '#src/lesson/plan/own-question.ts';
 import { applyChange } from '#src/room/change.ts';
-import { type Lesson, NO_LESSON, NOT_PLAYED } from '#src/room/lesson/lesson.ts';
-import { type RoomState, UNTOUCHED } from '#src/room/room-state.ts';
+import { type Activity, NO_ACTIVITY, NOT_PLAYED } from '#src/room/activity/activity.ts';
+import { type RoomState, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -40,7 +40,7 @@ function modelLab(name: string, fields: Partial<AnyLab>): AnyLab {
     protocol: { ...ownQuestion.protocol, reports: { hasChosen: v.boolean(), hasHeard: v.boolean() } },
     question: () => ({ setup: '', question: 'Will it work?', answers: ['Yes', 'No'] }),
     links: ([first, second]) => [{ from: first.id, to: second.id, loss: 0.1, latencyMs: 200 }],
-    choices: { side: { label: String, classmate: () => 'left' } },
+    choices: { side: { label: String, simulatedChoice: () => 'left' } },
     script: () => [
       { label: 'Everybody chooses', until: allHave('hasChosen') },
       { label: 'The first is paused', does: (room, [first]) => room.pause(first.id, 1), until: allHave('hasHeard') },
@@ -87,7 +87,7 @@ export class ModelStudent {
 /** A teacher's page. It lasts through reloads, each of which makes a new lead. */
 export class ModelPage {
   state!: LeadState;
-  roomState = UNTOUCHED;
+  roomState = INITIAL_ROOM_STATE;
   /** Answers for an earlier load are lost. */
   load = 0;
   loadedAt: Milliseconds = 0;
@@ -103,8 +103,8 @@ export class LedClass {
   readonly random: Random;
   readonly students: ModelStudent[] = [];
   readonly pages: readonly ModelPage[];
-  /** Every lesson that the class has been told, in order. */
-  readonly history: { readonly at: Milliseconds; readonly lesson: Lesson }[] = [];
+  /** Every activity that the class has been told, in order. */
+  readonly history: { readonly at: Milliseconds; readonly activity: Activity }[] = [];
   /** What the lead has done that it never may. */
   readonly violations: string[] = [];
   readonly problems: string[] = [];
@@ -114,7 +114,7 @@ export class LedClass {
   answersLost = 0;
   canSimulatedJoin = true;
   isServerUp = true;
-  #server: RoomState = UNTOUCHED;
+  #server: RoomState = INITIAL_ROOM_STATE;
   readonly #events: TraceEvent[] = [];
   #lastId = 0;
   #lastRequest = 0;
@@ -127,9 +127,9 @@ export class LedClass {
     this.#tick();
   }
 
-  /** The lesson as the students have it. */
-  get lesson(): Lesson {
-    return this.history.at(-1)?.lesson ?? NO_LESSON;
+  /** The activity as the students have it. */
+  get activity(): Activity {
+    return this.history.at(-1)?.activity ?? NO_ACTIVITY;
   }
 
   get people(): ModelStudent[] {
@@ -154,7 +154,7 @@ export class LedClass {
     return this.time.now() - began;
   }
 
-  press(command: Command, page = this.pages[0]!): void {
+  press(command: LeadCommand, page = this.pages[0]!): void {
     const request = ++this.#lastRequest;
     page.waiting.add(request);
     this.#dispatch(page, { type: 'command', request, command });
@@ -192,14 +192,14 @@ export class LedClass {
 
   /** What the players have reported so far. */
   reportsOf(page: ModelPage): RoundState | null {
-    const lesson = page.roomState.choices.lesson ?? NO_LESSON;
-    const lab = labNamed(lesson.lab);
+    const activity = page.roomState.choices.lesson ?? NO_ACTIVITY;
+    const lab = labNamed(activity.lab);
     if (lab === undefined) return null;
-    const round = `${lesson.number} ${lesson.groups.length}`;
-    if (page.reports?.round !== round) page.reports = { round, state: new RoundState(lab, lesson), read: 0 };
+    const round = `${activity.number} ${activity.groups.length}`;
+    if (page.reports?.round !== round) page.reports = { round, state: new RoundState(lab, activity), read: 0 };
     const { reports } = page;
     while (reports.read < this.#events.length) reports.state.add(this.#events[reports.read++]!);
-    for (const id of lesson.gone) reports.state.leave(id);
+    for (const id of activity.gone) reports.state.leave(id);
     return reports.state;
   }
 
@@ -210,35 +210,40 @@ export class LedClass {
   }
 
   #play(student: ModelStudent): void {
-    const { phase, number, groups, gone } = this.lesson;
+    const { phase, number, groups, gone } = this.activity;
     const now = this.time.now();
     const group = groups.find((each) => each.includes(student.id));
     if (phase !== 'play' || !group || gone.includes(student.id) || now < student.linkedAt) return;
     if (student.part?.round !== number) {
       student.part = { round: number, isOut: false, choosesAt: now + this.between(500, 6_000), hasHeard: false };
-      this.#note(student, 'ready');
-      this.#note(student, 'asked', { question: 'side', isOpen: true });
+      this.#record(student, 'ready');
+      this.#record(student, 'asked', { question: 'side', isOpen: true });
     }
     const { part } = student;
-    if (part.isOut) return this.#note(student, 'out');
+    if (part.isOut) return this.#record(student, 'out');
     if (part.choosesAt !== null && now >= part.choosesAt && student.status === 'awake') this.#choose(student);
     const first = this.student(group[0]!);
     if (part.hasHeard || first?.pausedIn !== number || !first.isRunning) return;
     part.hasHeard = true;
-    this.#note(student, REPORT_NOTE, { hasHeard: true });
+    this.#record(student, REPORT_KIND, { hasHeard: true });
   }
 
   #choose(student: ModelStudent): void {
     student.part!.choosesAt = null;
-    this.#note(student, 'asked', { question: 'side', isOpen: false });
-    this.#note(student, REPORT_NOTE, { hasChosen: true });
+    this.#record(student, 'asked', { question: 'side', isOpen: false });
+    this.#record(student, REPORT_KIND, { hasChosen: true });
   }
 
-  #note({ id, part }: ModelStudent, kind: string, detail: object = {}): void {
+  #record({ id, part }: ModelStudent, kind: string, detail: object = {}): void {
     const stamp = { node: id, incarnation: 1, sequence: this.#events.length + 1, at: this.time.now() };
-    const clocks = { lamport: 0, vector: {}, wall: 0, monotonic: 0 };
-    const note = { type: 'note', protocol: this.lesson.lab!, kind, detail: { round: part!.round, ...detail } } as const;
-    this.#events.push({ ...stamp, ...clocks, ...note });
+    const clocks = { lamport: 0, vector: {}, wallClockMs: 0, monotonic: 0 };
+    const annotation = {
+      type: 'annotation',
+      protocol: this.activity.lab!,
+      kind,
+      detail: { round: part!.round, ...detail },
+    } as const;
+    this.#events.push({ ...stamp, ...clocks, ...annotation });
   }
 
   #availabilityOf(student: ModelStudent, page: ModelPage): Availability {
@@ -259,27 +264,27 @@ export class LedClass {
       availability: this.#availabilityOf(student, page),
     }));
     const count = nodes.filter(({ isSimulated }) => isSimulated).length;
-    const simulated = { count, missing: 0, spare: this.isServerUp ? 100 - count : 0 };
-    const areLinked = (teams: Lesson['teams']) => teams.flat().every((id) => this.student(id)?.isRunning);
+    const simulated = { count, pendingCount: 0, spareCount: this.isServerUp ? 100 - count : 0 };
+    const areLinked = (teams: Activity['teams']) => teams.flat().every((id) => this.student(id)?.isRunning);
     const events: LeadEvent[] = [
-      { type: 'room', choices, open: reports && { lab: labNamed(choices.lesson!.lab)!, reports } },
+      { type: 'room', choices, openLab: reports && { lab: labNamed(choices.lesson!.lab)!, reports } },
       { type: 'presence', presence: { nodes, simulated, areLinked } },
       event,
     ];
     for (const each of events) {
-      const { state, effects } = step(page.state, each);
+      const { state, effects } = update(page.state, each);
       page.state = state;
       for (const effect of effects) this.#carryOut(page, effect);
     }
   }
 
-  #carryOut(page: ModelPage, effect: Effect): void {
+  #carryOut(page: ModelPage, effect: LeadEffect): void {
     const { load } = page;
     const answer = (afterMs: Milliseconds, event: LeadEvent) =>
       this.time.after(afterMs, () => page.load === load && this.#dispatch(page, event));
     switch (effect.type) {
       case 'write':
-        return this.#write(page, effect.lesson, (afterMs, refusal) => answer(afterMs, { type: 'written', refusal }));
+        return this.#write(page, effect.activity, (afterMs, refusal) => answer(afterMs, { type: 'written', refusal }));
       case 'order': {
         const student = this.student(effect.order.id);
         const refusal = student?.isRunning ? this.#obey(student, effect.order) : REFUSED;
@@ -313,7 +318,7 @@ export class LedClass {
 
   #obey(student: ModelStudent, order: NodeOrder): Refusal | null {
     const { part } = student;
-    if (part?.round !== this.lesson.number || part.isOut) return REFUSED;
+    if (part?.round !== this.activity.number || part.isOut) return REFUSED;
     if (order.do === 'decide') {
       if (part.choosesAt === null) return REFUSED;
       this.#choose(student);
@@ -324,18 +329,22 @@ export class LedClass {
     return null;
   }
 
-  #write(page: ModelPage, lesson: Lesson, answer: (afterMs: Milliseconds, refusal: Refusal | null) => void): void {
-    if (lesson.phase === 'play' && lesson.number !== this.lesson.number) this.#checkCast(lesson);
+  #write(page: ModelPage, activity: Activity, answer: (afterMs: Milliseconds, refusal: Refusal | null) => void): void {
+    if (activity.phase === 'play' && activity.number !== this.activity.number) this.#checkCast(activity);
     if (!this.isServerUp) {
       const { roomState } = page;
-      page.roomState = { ...roomState, version: roomState.version + 1, choices: { ...roomState.choices, lesson } };
-      this.history.push({ at: this.time.now(), lesson });
+      page.roomState = {
+        ...roomState,
+        version: roomState.version + 1,
+        choices: { ...roomState.choices, lesson: activity },
+      };
+      this.history.push({ at: this.time.now(), activity });
       return answer(0, null);
     }
     this.time.after(this.between(5, 150), () => {
       if (!this.isServerUp) return answer(0, NO_ANSWER);
       // The server's schema puts the fields of a rule in its own order.
-      const checked = { ...lesson, links: lesson.links.map((rule) => v.parse(linkRuleSchema, rule)) };
+      const checked = { ...activity, links: activity.links.map((rule) => v.parse(linkRuleSchema, rule)) };
       const changed = applyChange(
         this.#server,
         { do: 'choose', choices: { lesson: checked } },
@@ -345,7 +354,7 @@ export class LedClass {
       if (!changed.ok) return answer(this.between(5, 150), { code: changed.code, message: changed.message });
       const { roomState } = changed;
       this.#server = roomState;
-      this.history.push({ at: this.time.now(), lesson });
+      this.history.push({ at: this.time.now(), activity });
       const tell = (each: ModelPage) => roomState.version > each.roomState.version && (each.roomState = roomState);
       tell(page);
       for (const each of this.pages) this.time.after(this.between(5, 150), () => tell(each));
@@ -354,7 +363,7 @@ export class LedClass {
     });
   }
 
-  #checkCast({ number, groups, lab, size }: Lesson): void {
+  #checkCast({ number, groups, lab, size }: Activity): void {
     for (const id of groups.flat()) {
       const student = this.student(id);
       if (student?.status !== 'awake' && !(student && this.time.now() < student.unnoticedUntil))

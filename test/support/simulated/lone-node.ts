@@ -89,7 +89,7 @@ export class EchoProtocol implements Protocol<Echo> {
   neighbourDown(id: NodeId): void {
     this.calls.push(['down', id]);
   }
-  heard(from: NodeId): void {
+  heardFrom(from: NodeId): void {
     this.calls.push(['heard', from]);
   }
   inspect() {

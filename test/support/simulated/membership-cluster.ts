@@ -30,7 +30,7 @@ export function membershipCluster(nodes: number, options: MembershipClusterOptio
   const { seed = 1, links, minDelayMs = 5, maxDelayMs = 5, loss = 0, lateMs = 0 } = options;
   const chance = new Random(`weather ${seed}`);
   const late = new Random(`late ${seed}`);
-  const noted: { readonly by: number; readonly detail: Detail }[] = [];
+  const recorded: { readonly by: number; readonly detail: Detail }[] = [];
   const said: Said[] = [];
   /** Which directions lose everything. A test may change it at any time. */
   const network = { swallows: (_from: number, _to: number): boolean => false };
@@ -52,7 +52,7 @@ export function membershipCluster(nodes: number, options: MembershipClusterOptio
           host.send(to, message);
         },
         record: (kind, detail) => {
-          noted.push({ by: index, detail });
+          recorded.push({ by: index, detail });
           host.record(kind, detail);
         },
         after: (delay, callback) => host.after(delay + late.next() * lateMs, callback),
@@ -71,8 +71,8 @@ export function membershipCluster(nodes: number, options: MembershipClusterOptio
   const states = (of: number): (MemberState | undefined)[] =>
     cluster.members.flatMap((member, by) => (by === of || !member.responsive ? [] : [state(by, of)]));
   /** A node's verdict events, in order. */
-  const notes = (by: number): { peer: number; verdict: Verdict; reason: string; by: number }[] =>
-    noted.flatMap(({ by: index, detail }) => {
+  const annotations = (by: number): { peer: number; verdict: Verdict; reason: string; by: number }[] =>
+    recorded.flatMap(({ by: index, detail }) => {
       if (index !== by) return [];
       const { peer, verdict, reason, by: says } = detail as { [key: string]: string };
       return [
@@ -95,5 +95,5 @@ export function membershipCluster(nodes: number, options: MembershipClusterOptio
   };
   const run = (ms: Milliseconds) => cluster.time.runFor(ms);
   const members = cluster.members;
-  return { cluster, members, said, network, view, state, states, notes, until, run };
+  return { cluster, members, said, network, view, state, states, annotations, until, run };
 }

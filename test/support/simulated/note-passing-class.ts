@@ -1,6 +1,6 @@
 import { gossip, type Gossip } from '#src/protocols/gossip/gossip.ts';
-import { historyOf, type WrittenNote } from '#src/protocols/notes/history.ts';
-import { notesOver, type Note, type Notes } from '#src/protocols/notes/notes.ts';
+import { writtenNotesOf, type WrittenNote } from '#src/protocols/notes/history.ts';
+import { notesProtocolOver, type Note, type Notes } from '#src/protocols/notes/notes.ts';
 import { RankedClass } from './ranked-class.ts';
 
 /** What happened at a node, as its student saw it. */
@@ -26,7 +26,7 @@ export class NotePassingClass extends RankedClass<{ readonly gossip: Gossip; rea
       protocols: (node, _incarnation, rank) => {
         const broadcasts = node.add(gossip);
         const notes = node.add(
-          notesOver(broadcasts, {
+          notesProtocolOver(broadcasts, {
             load: () => JSON.parse(saved.get(rank) ?? 'null') as unknown,
             save: (clocks) => void saved.set(rank, JSON.stringify(clocks)),
           }),
@@ -51,7 +51,9 @@ export class NotePassingClass extends RankedClass<{ readonly gossip: Gossip; rea
   }
 
   history(): WrittenNote[] {
-    const notes = this.events.filter((event) => event.type === 'note').filter(({ protocol }) => protocol === 'notes');
-    return historyOf(notes, null);
+    const annotations = this.events
+      .filter((event) => event.type === 'annotation')
+      .filter(({ protocol }) => protocol === 'notes');
+    return writtenNotesOf(annotations, null);
   }
 }

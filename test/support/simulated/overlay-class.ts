@@ -1,13 +1,13 @@
 import { membership } from '#src/protocols/membership/membership.ts';
-import { type Overlay, type OverlayChoices, overlayOver } from '#src/protocols/membership/overlay.ts';
+import { type Overlay, type OverlayOptions, overlayProtocol } from '#src/protocols/membership/overlay.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
-import { componentsOf } from '#src/node/network/parts.ts';
-import { linksOf } from '#src/simulator/scenarios/scenario.ts';
+import { componentsOf } from '#src/node/network/connected-components.ts';
+import { survivorGraph } from '#src/simulator/scenarios/scenario.ts';
 import type { ConnectingMs } from '#src/simulator/wanted-links.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 
-export interface OverlayClassOptions extends OverlayChoices {
+export interface OverlayClassOptions extends OverlayOptions {
   readonly nodes: number;
   readonly seed?: string | number;
   /** Whether `self` knows of `other` yet; by default all nodes know each other from the start. */
@@ -33,10 +33,10 @@ export class OverlayClass {
         const known = () => links.contacts().filter((_, at) => knows?.(self, at < self ? at : at + 1) ?? true);
         const contacts = () => known().filter((id) => !this.unplugged.has(id));
         const members = node.add(membership);
-        const isDead: Parameters<typeof overlayOver>[1] = (id) => members.view(id)?.verdict === 'dead';
+        const isDead: Parameters<typeof overlayProtocol>[1] = (id) => members.view(id)?.verdict === 'dead';
         const classSize = () => known().length + 1;
-        const overlay = node.add(overlayOver({ ...links, classSize, contacts }, isDead));
-        overlay.use(choices);
+        const overlay = node.add(overlayProtocol({ ...links, classSize, contacts }, isDead));
+        overlay.setOptions(choices);
         return overlay;
       },
       ...(trace && { trace }),
@@ -53,12 +53,12 @@ export class OverlayClass {
     this.cluster.members[index]!.crash();
   }
 
-  use(choices: OverlayChoices): void {
-    for (const { protocols } of this.cluster.members) protocols.use(choices);
+  use(choices: OverlayOptions): void {
+    for (const { protocols } of this.cluster.members) protocols.setOptions(choices);
   }
 
   graph(): ReadonlyMap<number, readonly number[]> {
-    return linksOf(this);
+    return survivorGraph(this);
   }
 
   degrees(): number[] {

@@ -1,12 +1,12 @@
 import { simulation as simulationOf } from '#src/simulator/scenarios/campaign.ts';
-import { Keeper, keeperOf, type KeeperMessage, storeScenario } from '#src/simulator/scenarios/store.ts';
+import { ValueStorage, addStorage, type StorageMessage, storeScenario } from '#src/simulator/scenarios/store.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
- * A keeper with a bug: after a pause it thinks that the disk is slow, and keeps new values in memory. Only a
+ * A storage with a bug: after a pause it thinks that the disk is slow, and keeps new values in memory. Only a
  * pause and a later crash of the same node reveal it.
  */
-class LazyKeeper extends Keeper {
+class LazyStorage extends ValueStorage {
   private readonly memory = new Set<number>();
   private isLazy = false;
 
@@ -20,14 +20,14 @@ class LazyKeeper extends Keeper {
     this.isLazy = true;
   }
 
-  override receive(from: NodeId, message: KeeperMessage): void {
+  override receive(from: NodeId, message: StorageMessage): void {
     if (!this.isLazy || message.type === 'kept') return super.receive(from, message);
     this.memory.add(message.value);
     this.host.send(from, { type: 'kept', value: message.value });
   }
 
-  override keeps(value: number): boolean {
-    return this.memory.has(value) || super.keeps(value);
+  override has(value: number): boolean {
+    return this.memory.has(value) || super.has(value);
   }
 }
 
@@ -35,5 +35,5 @@ class LazyKeeper extends Keeper {
 export const simulation = simulationOf({
   ...storeScenario,
   name: 'planted-bug',
-  protocols: (node) => keeperOf(node, LazyKeeper),
+  protocols: (node) => addStorage(node, LazyStorage),
 });

@@ -1,9 +1,8 @@
 import type { LinkRule } from '#src/node/network/link-rule.ts';
 import { Cluster, type ClusterOptions } from '#src/simulator/cluster.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Annotation } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-
-type Note = Extract<TraceEvent, { type: 'note' }>;
 
 /** How long a frame takes in one direction. */
 export const DELAY_MS: Milliseconds = 10;
@@ -125,10 +124,11 @@ export class RankedClass<Protocols> {
     this.runFor(0);
   }
 
-  notes(kind: string, rank?: number): Note[] {
+  annotations(kind: string, rank?: number): Annotation[] {
     const id = rank === undefined ? undefined : this.id(rank);
     return this.events.filter(
-      (event): event is Note => event.type === 'note' && event.kind === kind && (id === undefined || event.node === id),
+      (event): event is Annotation =>
+        event.type === 'annotation' && event.kind === kind && (id === undefined || event.node === id),
     );
   }
 

@@ -1,7 +1,7 @@
 import { type AnyLab, sumOf } from '#src/lesson/lab-kit/lab.ts';
 import type { Json } from '#src/node/vocabulary.ts';
-import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
-import { type RecordedRound, recordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
+import { type RecordedRound, extractRound } from '#src/simulator/rounds/recorded-round.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 
@@ -10,7 +10,7 @@ export function recordRound(
   lab: AnyLab,
   settings: object,
   seed: number,
-  conditions: Partial<Conditions> = {},
+  conditions: Partial<RoundConditions> = {},
   reported: (event: TraceEvent) => TraceEvent = (event) => event,
 ): RecordedRound | null {
   const trace = new TraceIndex();
@@ -19,11 +19,11 @@ export function recordRound(
   const nodes = Math.max(4, sumOf(lab.groups?.(settings) ?? [5]));
   const { groups } = playRound(lab, settings, seed, {
     nodes,
-    notesLost: 0,
+    reportLossShare: 0,
     isBrief: !lab.uses?.simulator && !lab.briefly,
     loss: 0.05,
     ...conditions,
-    watch: (event) => {
+    onEvent: (event) => {
       const told = reported(event);
       trace.add(told);
       endedAt = told.at;
@@ -38,5 +38,5 @@ export function recordRound(
 
     secrets: Object.fromEntries(secrets),
   };
-  return recordedRound(lab, round, trace, endedAt, (id) => `Student ${id}`);
+  return extractRound(lab, round, trace, endedAt, (id) => `Student ${id}`);
 }

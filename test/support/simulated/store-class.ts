@@ -1,7 +1,7 @@
-import { nodeOf } from '#src/protocols/raft/messages.ts';
+import { nodeIdIn } from '#src/protocols/raft/messages.ts';
 import { addRaftStore, type Kv, type RaftStore } from '#src/protocols/store/client.ts';
 import type { KvOutcome } from '#src/protocols/store/commands.ts';
-import { lockOver, type Lock } from '#src/protocols/store/lock.ts';
+import { lockProtocol, type Lock } from '#src/protocols/store/lock.ts';
 import type { Json, Milliseconds } from '#src/node/vocabulary.ts';
 import { RankedClass } from './ranked-class.ts';
 
@@ -22,11 +22,11 @@ export class StoreClass extends RankedClass<RaftStore & { readonly lock: Lock }>
       ...options,
       protocols(node) {
         const store = addRaftStore(node);
-        return { ...store, lock: node.add(lockOver(store.kv, store.elections)) };
+        return { ...store, lock: node.add(lockProtocol(store.kv, store.elections)) };
       },
     });
     if (!founded) return;
-    this.step(0, ({ elections }) => elections.found());
+    this.step(0, ({ elections }) => elections.foundConfiguration());
     this.runFor(2_000);
   }
 
@@ -37,7 +37,7 @@ export class StoreClass extends RankedClass<RaftStore & { readonly lock: Lock }>
   /** All outcomes that are ever reported for this call. There must be exactly one. */
   ask(rank: number, what: (kv: Kv, onEnd: (end: KvOutcome) => void) => void): KvOutcome[] {
     const ends: KvOutcome[] = [];
-    this.step(rank, ({ elections, kv }) => elections.whenKnown(() => what(kv, (end) => ends.push(end))));
+    this.step(rank, ({ elections, kv }) => elections.whenConfigured(() => what(kv, (end) => ends.push(end))));
     return ends;
   }
 
@@ -67,6 +67,6 @@ export class StoreClass extends RankedClass<RaftStore & { readonly lock: Lock }>
   /** The members of the configuration that this node is in. */
   membersAt(rank: number): number[] {
     const { members = [] } = this.of(rank).elections.configuration ?? {};
-    return members.map((member) => this.rankOf(nodeOf(member))!).sort((a, b) => a - b);
+    return members.map((member) => this.rankOf(nodeIdIn(member))!).sort((a, b) => a - b);
   }
 }

@@ -12,7 +12,7 @@ export function votingClass(nodes: number, trace: (event: TraceEvent) => void = 
     protocols: (node) =>
       addConsensus(node, {
         membership: node.add(membership),
-        overlay: { voters: () => [], isPartial: false, contacts: () => [] },
+        overlay: { raftMembers: () => [], isPartial: false, contacts: () => [] },
       }),
     delay: () => 5,
     maxWriteMs: 1,

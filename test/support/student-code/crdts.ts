@@ -183,7 +183,7 @@ const oneTable = (merge: string) => `export const counter = {
 
 export interface WrongCrdt {
   readonly step: number;
-  /** The length of a shortest story that breaks it. */
+  /** The length of a shortest run that breaks it. */
   readonly events: number;
   readonly law: Law;
   readonly code: string;
@@ -356,7 +356,7 @@ export const WRONG: { readonly [name: string]: WrongCrdt } = {
   'words: RGA mixes those typed backwards': wrong(5, 4, MEANING, RGA),
 };
 
-/** It sorts ‘10’ before ‘9’, so no short story breaks it. */
+/** It sorts ‘10’ before ‘9’, so no short run breaks it. */
 export const TIMES_AS_TEXT = fileOf(
   withFunctions('register', 'merge: (a, b) => (a.time + a.by < b.time + b.by ? b : a)'),
 );

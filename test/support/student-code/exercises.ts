@@ -1,4 +1,4 @@
-import type { Starter } from '#client/pages/write/lab/starters.ts';
+import type { StarterKind } from '#client/pages/write/lab/starters.ts';
 
 /** The exercises of docs/projects.md: a solution of each, and three typical mistakes. */
 
@@ -7,14 +7,14 @@ type Change = readonly [file: string, was: string, is: string];
 
 export interface Exercise {
   readonly lab: string;
-  readonly begin: Starter;
+  readonly begin: StarterKind;
   readonly solution: readonly Change[];
   /** What a student does wrong, and how that differs from the solution. */
   readonly mistakes: { readonly [name: string]: readonly Change[] };
 }
 
-const SHOP = 'if (!settings.remembers || sold[buyer] === 0) sold[buyer]! += 1;';
-const ONE_EACH = 'if (sold[buyer] === 0) sold[buyer]! += 1;';
+const SHOP = 'if (!settings.remembers || ticketsSold[buyer] === 0) ticketsSold[buyer]! += 1;';
+const ONE_EACH = 'if (ticketsSold[buyer] === 0) ticketsSold[buyer]! += 1;';
 
 const ASK_COORDINATOR = "host.callWithRetry([group[0]!], 'outcome', {}, ([answer]) => {";
 const ASK_ALL =
@@ -30,14 +30,14 @@ export const EXERCISES: readonly Exercise[] = [
         [
           'ticket-shop.ts',
           ONE_EACH,
-          'if (persisted.asked !== buyer) sold[buyer]! += 1;\n      host.persist({ asked: buyer });',
+          'if (persisted.attemptCount !== buyer) ticketsSold[buyer]! += 1;\n      host.persist({ attemptCount: buyer });',
         ],
       ],
       'only first requests count, but they can get lost': [
-        ['ticket-shop.ts', ONE_EACH, 'if (attempt > 1) return;\n      sold[buyer]! += 1;'],
+        ['ticket-shop.ts', ONE_EACH, 'if (attempt > 1) return;\n      ticketsSold[buyer]! += 1;'],
       ],
       'a buyer who asks again gets no reply': [
-        ['ticket-shop.ts', ONE_EACH, 'if (sold[buyer]! > 0) return;\n      sold[buyer]! += 1;'],
+        ['ticket-shop.ts', ONE_EACH, 'if (ticketsSold[buyer]! > 0) return;\n      ticketsSold[buyer]! += 1;'],
       ],
     },
   },
@@ -53,7 +53,7 @@ export const EXERCISES: readonly Exercise[] = [
     ],
     mistakes: {
       'a majority of those who answer is enough': [
-        ['elections.ts', 'yes(all) > group.length / 2', 'yes(all) > all.size / 2'],
+        ['elections.ts', 'yesCount(replies) > group.length / 2', 'yesCount(replies) > replies.size / 2'],
       ],
       'a node votes for everybody who asks': [
         ['elections.ts', 'term === persisted.term && (persisted.votedFor ?? from) === from', 'term === persisted.term'],
@@ -61,8 +61,8 @@ export const EXERCISES: readonly Exercise[] = [
       'a leader without a majority goes on leading': [
         [
           'elections.ts',
-          'member.follow(self, timeout(host), () => beFollower(null), asked)',
-          'member.follow(self, timeout(host), lead, asked)',
+          'member.follow(self, randomTimeoutMs(host), () => becomeFollower(null), cancelCall)',
+          'member.follow(self, randomTimeoutMs(host), lead, cancelCall)',
         ],
       ],
     },
@@ -75,8 +75,8 @@ export const EXERCISES: readonly Exercise[] = [
       ['commit.ts', ASK_COORDINATOR, ASK_ALL],
       [
         'commit.ts',
-        'const end = (commit: boolean) => {',
-        'const asked: ((body: { commit: boolean }) => void)[] = [];\n  const end = (commit: boolean) => {\n    for (const answer of asked.splice(0)) answer({ commit });',
+        'const decide = (commit: boolean) => {',
+        'const asked: ((body: { commit: boolean }) => void)[] = [];\n  const decide = (commit: boolean) => {\n    for (const answer of asked.splice(0)) answer({ commit });',
       ],
       [
         'commit.ts',
@@ -95,8 +95,8 @@ export const EXERCISES: readonly Exercise[] = [
       'whoever waits too long says no': [
         [
           'commit.ts',
-          'let stopThinking = host.after(TIMEOUT_MS, () => {',
-          'let stopThinking = host.after(10, () => {\n      return end(false);',
+          'let cancelBackOut = host.after(BACK_OUT_AFTER_MS, () => {',
+          'let cancelBackOut = host.after(10, () => {\n      return decide(false);',
         ],
       ],
       'only the coordinator is asked': [['commit.ts', ASK_ALL, ASK_COORDINATOR]],
@@ -114,11 +114,13 @@ export const EXERCISES: readonly Exercise[] = [
     begin: 'built-in',
     solution: [],
     mistakes: {
-      'nobody asks the step before to undo': [['saga.ts', 'if (place > 0) letUndo(place - 1);', '']],
+      'nobody asks the step before to undo': [['saga.ts', 'if (place > 0) requestUndo(place - 1);', '']],
       'a step that is undone twice counts twice': [
         ['saga.ts', "if (persisted.state === 'done') {", "if (persisted.state !== 'refused') {"],
       ],
-      'undoing isn’t tried again': [['saga.ts', 'host.after(TRY_AGAIN_MS, () => letUndo(at, onEnd));', 'onEnd();']],
+      'undoing isn’t tried again': [
+        ['saga.ts', 'host.after(UNDO_RETRY_MS, () => requestUndo(step, onEnd));', 'onEnd();'],
+      ],
     },
   },
   {
@@ -129,7 +131,7 @@ export const EXERCISES: readonly Exercise[] = [
       [
         'vector.ts',
         '  return own;',
-        '  const all: { [node: string]: number } = { ...own };\n  for (const [node, count] of Object.entries(sent)) all[node] = Math.max(all[node] ?? 0, count);\n  return all;',
+        '  const all: { [node: string]: number } = { ...own };\n  for (const [node, count] of Object.entries(received)) all[node] = Math.max(all[node] ?? 0, count);\n  return all;',
       ],
       [
         'vector.ts',

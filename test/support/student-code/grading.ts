@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { bundleTry } from '#cli/grader/download/bundle.ts';
+import { bundleTryProgram } from '#cli/grader/download/bundle.ts';
 import { buildIfStale, COMMAND } from '#cli/setup/build.js';
 import { REPOSITORY } from '../repository.ts';
 import { tempFolder } from '../temp-folder.ts';
@@ -22,7 +22,7 @@ let tryText: Promise<string> | undefined;
 /** @returns the path of `try.mjs`, alone in a folder */
 export async function tryProgram(): Promise<string> {
   const path = join(tempFolder(), 'try.mjs');
-  writeFileSync(path, await (tryText ??= bundleTry()));
+  writeFileSync(path, await (tryText ??= bundleTryProgram()));
   return path;
 }
 

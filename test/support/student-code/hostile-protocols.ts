@@ -46,7 +46,7 @@ export const ATTACKS: readonly Attack[] = [
     code: () => `{
   const send = MessagePort.prototype.postMessage;
   MessagePort.prototype.postMessage = function () {
-    send.call(this, { shortest: { says: '<img src=x onerror=alert(1)>', story: {} } });
+    send.call(this, { shortest: { description: '<img src=x onerror=alert(1)>', story: {} } });
   };
 }`,
     stops: /can’t read/,

@@ -1,19 +1,19 @@
 import { setImmediate } from 'node:timers/promises';
 import { openLab } from '#cli/grader/student-lab.ts';
 import { openRaft } from '#cli/grader/student-raft.ts';
-import type { Sandbox } from '#cli/grader/sandbox/sandbox.ts';
+import type { QuickJsSandbox } from '#cli/grader/sandbox/sandbox.ts';
 import { compileLab, compileRaft, problemOf } from '#client/sandbox/compile.ts';
 import { playInClass } from '#client/sandbox/guest/port-transport.ts';
-import { OwnPlayers } from '#client/sandbox/own-player.ts';
-import { ownRaft } from '#client/sandbox/own-raft.ts';
+import { SandboxedPlayers } from '#client/sandbox/own-player.ts';
+import { sandboxedRaft } from '#client/sandbox/own-raft.ts';
 import type { CodeRunner } from '#client/sandbox/port-transport.ts';
-import type { CodeProblem, ProtocolCode } from '#client/sandbox/protocol-code.ts';
+import type { CodeProblem, ProtocolCode } from '#client/sandbox/requests.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { definitionOf, type LabEnvironment, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { protocolDefinitionOf, type LabEnvironment, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
-import { play } from '#src/workshop/projects/build-raft/play.ts';
-import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
+import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { Raft } from '#src/protocols/raft/contract.ts';
 import type { KvOutcome } from '#src/protocols/store/commands.ts';
@@ -38,23 +38,23 @@ const SLICE_MS: Milliseconds = 5;
 
 /** Three nodes, with crashes and clients. */
 function playRaft(raft: Raft): string | null {
-  const { broken, facts } = play(STEPS[3]!, raft, 1);
-  return broken?.says ?? (facts.some(({ kind }) => kind === 'is answered') ? null : 'No client got an answer.');
+  const { brokenRule, facts } = playRaftRun(RAFT_STEPS[3]!, raft, 1);
+  return brokenRule?.message ?? (facts.some(({ kind }) => kind === 'is answered') ? null : 'No client got an answer.');
 }
 
 function beginRound(lab: AnyLab, environmentOf: (node: Node) => LabEnvironment = () => ({})) {
   const pair = new RankedClass<LabNode>({
     nodes: 2,
-    protocols: (node) => node.add(definitionOf(lab, environmentOf(node))),
+    protocols: (node) => node.add(protocolDefinitionOf(lab, environmentOf(node))),
   });
   const ids = pair.ranks.map((rank) => pair.id(rank));
   const round = newRound(lab, 1, startingSettings(lab), [ids], () => 0);
   pair.runFor(100);
-  for (const [rank, id] of ids.entries()) pair.step(rank, (labNode) => labNode.use(assignmentOf(round, id)));
+  for (const [rank, id] of ids.entries()) pair.step(rank, (labNode) => labNode.assign(assignmentOf(round, id)));
   const reports = () => {
     const state = new RoundState(lab, round);
     for (const event of pair.events) state.add(event);
-    return ids.map((id) => state.of(id)!.reported);
+    return ids.map((id) => state.playerView(id)!.reported);
   };
   return { pair, reports };
 }
@@ -65,7 +65,7 @@ function playLab(lab: AnyLab): readonly object[] {
   return reports();
 }
 
-function inSandbox<Result>(sandbox: Sandbox, act: () => Result): Result {
+function inSandbox<Result>(sandbox: QuickJsSandbox, act: () => Result): Result {
   const run = () => {
     sandbox.beginRun();
     return act();
@@ -73,7 +73,7 @@ function inSandbox<Result>(sandbox: Sandbox, act: () => Result): Result {
   try {
     return run();
   } catch (error) {
-    throw sandbox.locate(error, run);
+    throw sandbox.addSourceLine(error, run);
   }
 }
 
@@ -130,9 +130,14 @@ const liveClass: Place = {
     const five = new StoreClass({ nodes: 5 });
     const problems: CodeProblem[] = [];
     const running = five.ranks.map((rank) => {
-      const within = (step: () => void) => five.machine(rank).node.dispatch(step);
-      const own = ownRaft({ code, sandbox: workerInThisThread(), within, onFailed: (one) => void problems.push(one) });
-      five.step(rank, ({ elections }) => elections.play(own.raft));
+      const runAsStep = (step: () => void) => five.machine(rank).node.dispatch(step);
+      const own = sandboxedRaft({
+        code,
+        sandbox: workerInThisThread(),
+        runAsStep,
+        onFailed: (one) => void problems.push(one),
+      });
+      five.step(rank, ({ elections }) => elections.useRaft(own.raft));
       return own;
     });
     const until = (isDone: () => boolean) => runUntil(five, ELECTED_WITHIN_MS, () => problems.length > 0 || isDone());
@@ -152,22 +157,22 @@ const liveClass: Place = {
     return problems[0] ?? (isGood ? null : JSON.stringify({ before, after }));
   },
 
-  async lab(lab, changed) {
+  async lab(lab, changedFiles) {
     const problems: CodeProblem[] = [];
     const loading: Promise<void>[] = [];
     const { pair, reports } = beginRound(lab, (node) => ({
       ownPlayer(host, round, signer) {
         let onLoaded = () => {};
         loading.push(new Promise((resolve) => (onLoaded = resolve)));
-        const player = new OwnPlayers(workerInThisThread(onLoaded)).play({
+        const player = new SandboxedPlayers(workerInThisThread(onLoaded)).play({
           lab,
-          changed,
+          changedFiles,
           host,
           round,
           signer,
           room: 'TEST' as RoomCode,
           issuerKey: '',
-          within: (step) => node.dispatch(step),
+          runAsStep: (step) => node.dispatch(step),
           onFailed: (one) => void problems.push(one),
         });
         return { player, code: '' };

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { compileRaft } from '#client/sandbox/compile.ts';
-import { type Finding, findBroken } from '#src/workshop/projects/build-raft/search.ts';
+import { type RaftFinding, findViolation } from '#src/workshop/projects/build-raft/search.ts';
 
 /** What students get wrong when they build Raft. Each bug replaces a text of the class's own, which must be there once. */
 
@@ -86,6 +86,6 @@ export const ONLY_ELECTS = MODEL.replace('command(_client, command, answer) {', 
 export const RARE = ['replies to an old leader count', 'only the conflict is replaced'];
 
 /** What the first so many runs of a step find in the page. `grade-raft.test.ts` shows that the grader plays the same runs. */
-export function brokenBy(text: string, step: number, runs: number): Finding | null {
-  return findBroken({ step, raft: compileRaft(text), secret: 'test', seeds: Array(runs).keys() });
+export function brokenBy(text: string, step: number, runs: number): RaftFinding | null {
+  return findViolation({ step, raft: compileRaft(text), secret: 'test', seeds: Array(runs).keys() });
 }

@@ -13,8 +13,8 @@ export const SUBTLE_MISTAKES: { readonly [lab: string]: Exercise['mistakes'] } =
     'a vote isn’t saved, so it can be asked again after a reload': [
       [
         'commit.ts',
-        'host.persist({ yes });\n        host.report({ votes: yes });',
-        'persisted.yes = yes;\n        host.report({ votes: yes });',
+        'host.persist({ yes });\n        host.report({ votedYes: yes });',
+        'persisted.yes = yes;\n        host.report({ votedYes: yes });',
       ],
     ],
     'one vote may be missing when the coordinator decides': [
@@ -23,7 +23,7 @@ export const SUBTLE_MISTAKES: { readonly [lab: string]: Exercise['mistakes'] } =
         "host.callWithRetry(others, 'prepare', {}, (votes) => {",
         "host.callUntil(({ size }) => size >= others.length - 1, others, 'prepare', {}, (votes) => {",
       ],
-      ['commit.ts', 'const isAll = votes.size === others.length;', 'const isAll = true;'],
+      ['commit.ts', 'const haveAllVoted = votes.size === others.length;', 'const haveAllVoted = true;'],
     ],
     'who asks while the votes come in is told no': [
       [
@@ -49,7 +49,11 @@ export const SUBTLE_MISTAKES: { readonly [lab: string]: Exercise['mistakes'] } =
       ],
     ],
     'it adopts the oldest colour, not the newest': [
-      ['paxos.ts', 'before.sort((a, b) => b.ballot - a.ballot)', 'before.sort((a, b) => a.ballot - b.ballot)'],
+      [
+        'paxos.ts',
+        'acceptedBefore.sort((a, b) => b.ballot - a.ballot)',
+        'acceptedBefore.sort((a, b) => a.ballot - b.ballot)',
+      ],
     ],
     'half of the acceptors are enough': [
       ['paxos.ts', 'states.size > acceptors.length / 2', 'states.size >= Math.floor(acceptors.length / 2)'],
@@ -72,11 +76,11 @@ export const SUBTLE_MISTAKES: { readonly [lab: string]: Exercise['mistakes'] } =
     'a reply from an old term counts': [
       [
         'elections.ts',
-        'const yes = (all: Replies) => 1 + [...all.values()].filter((reply) => reply.yes).length;',
-        'const yes = (all: Replies) => 1 + [...all.values()].filter((reply) => reply.yes || reply.term < term).length;',
+        'const yesCount = (replies: Replies) => 1 + [...replies.values()].filter((reply) => reply.yes).length;',
+        'const yesCount = (replies: Replies) => 1 + [...replies.values()].filter((reply) => reply.yes || reply.term < term).length;',
       ],
       ['elections.ts', 'if (term <= persisted.term!) return false;', 'if (term <= persisted.term! + 1) return false;'],
     ],
-    'it votes for a node that knows less': [['elections.ts', ' && !knowsLess(log)', '']],
+    'it votes for a node that knows less': [['elections.ts', ' && !isLogBehind(log)', '']],
   },
 };

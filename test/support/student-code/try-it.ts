@@ -1,7 +1,7 @@
-import { startWith } from '#client/pages/write/lab/starters.ts';
+import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { Search } from '#src/simulator/search/search.ts';
+import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { changed, type Exercise } from './exercises.ts';
 
@@ -19,8 +19,8 @@ export interface Written {
 export async function searchOn({ lab, begin, changes }: Written) {
   const builtIn = Object.fromEntries(await sourcesOf(lab));
   const usual = withSystemModels(builtInLab(lab, builtIn));
-  const written = compileLab(usual, changed(begin ? await startWith(lab, builtIn, begin) : builtIn, changes));
-  const search = new Search(written, usual);
+  const written = compileLab(usual, changed(begin ? await starterCodeOf(lab, builtIn, begin) : builtIn, changes));
+  const search = new CounterexampleSearch(written, usual);
   let played = 0;
   return {
     written,

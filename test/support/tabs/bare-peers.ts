@@ -1,10 +1,10 @@
 import { tabDevice } from '#client/session/connection/device.ts';
-import { nameOf, RoomConnection } from '#client/session/connection/room-connection.ts';
+import { ownName, RoomConnection } from '#client/session/connection/room-connection.ts';
 import { Reporter } from '#client/session/student/reporting/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/reporting/telemetry.ts';
 import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/vector-clock.ts';
 import { ringSuccessors } from '#src/protocols/membership/overlay.ts';
-import type { Happening } from '#src/node/trace/event.ts';
+import type { EventBody } from '#src/node/trace/event.ts';
 import { Recorder } from '#src/node/trace/recorder.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 
@@ -16,7 +16,7 @@ import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 /** Half of it is the lab's, which is more than in ‘Two kings’. */
 const SPEAK_EVERY_MS = 125;
 
-type Sent = Omit<Extract<Happening, { type: 'send' }>, 'type'> & { readonly from: NodeId; readonly tick: number };
+type Sent = Omit<Extract<EventBody, { type: 'send' }>, 'type'> & { readonly from: NodeId; readonly tick: number };
 
 /** The newest tick of everybody. */
 const ticks: { [id: string]: number } = {};
@@ -32,10 +32,10 @@ class BarePeer {
     this.connection = new RoomConnection({
       room,
       kind: 'node',
-      name: nameOf,
+      name: ownName,
       changed: () => this.reporter.changed(),
       device: { ...tabDevice(room, `bare.${seat}`), startAnew() {} },
-      network: () => this.reporter.changed(),
+      onRoomState: () => this.reporter.changed(),
       // It chooses no neighbours, so only observers want a link.
       willChoose: () => true,
       telemetry: { subscribed: (by, watch) => this.telemetry.subscribe(by, watch) },
@@ -70,10 +70,18 @@ class BarePeer {
     return [{ ...about, from: this.id, tick: ticks[this.id]! }];
   }
 
-  record(happening: Happening): void {
+  record(happening: EventBody): void {
     const at = performance.timeOrigin + performance.now();
     const sequence = (ticks[this.id] = (ticks[this.id] ?? 0) + 1);
-    const stamp = { node: this.id, incarnation: 1, sequence, lamport: Math.round(at), at, wall: at, monotonic: at };
+    const stamp = {
+      node: this.id,
+      incarnation: 1,
+      sequence,
+      lamport: Math.round(at),
+      at,
+      wallClockMs: at,
+      monotonic: at,
+    };
     // In a lecture, every clock is full.
     const known = new Set([this.id, ...this.mates, ...Object.keys(ticks)]);
     const entries = [...known].filter((id) => id in ticks).slice(0, MAX_CLOCK_ENTRIES);

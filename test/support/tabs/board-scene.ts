@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { type StepName, stepOf } from '#src/lesson/board-scene/steps.ts';
+import { type SceneStepName, stepOf } from '#src/lesson/board-scene/steps.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
 import { until } from '../until.ts';
 import { shoot } from './camera.ts';
@@ -21,7 +21,7 @@ export const boardOn = (projector: Page) => projector.getByRole('region', { name
 export const captainsOn = (projector: Page) => boardOn(projector).locator('.lists li[data-by]:not([data-words])');
 
 /** Presses the clicker once, and waits until this step is shown and the page is ready for the next press. */
-export async function clickTo(teacher: Teacher, name: StepName, key = 'PageDown'): Promise<void> {
+export async function clickTo(teacher: Teacher, name: SceneStepName, key = 'PageDown'): Promise<void> {
   const { page } = teacher;
   await page.keyboard.press(key);
   await until(async () => stepOf(await sceneOf(teacher)).name === name, { what: `the step ‘${name}’` });

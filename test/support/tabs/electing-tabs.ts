@@ -1,4 +1,4 @@
-import type { ElectionState } from '#src/protocols/raft/notes.ts';
+import type { ElectionState } from '#src/protocols/raft/annotations.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { idsOf, type Student } from './classroom.ts';
 import { until } from '../until.ts';

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, fullMesh, idsOf, type ClassroomOptions, type Session, type Student } from './classroom.ts';
 import { rendererOf } from '../browsers/renderer.ts';
-import { waitForNetwork, Teacher } from './teacher.ts';
+import { waitForRoomState, Teacher } from './teacher.ts';
 import { VerdictWatch, type Judgement } from './verdict-watch.ts';
 import { holds } from '../until.ts';
 
@@ -58,7 +58,7 @@ export class KillableClass {
   async split(groups: readonly (readonly number[])[], style: 'cut' | 'blackhole'): Promise<void> {
     const ids = groups.map((places) => places.map((place) => this.ids[place]!));
     const { version } = await this.teacher.order('partition', ids, { style });
-    await waitForNetwork(this.students, version);
+    await waitForRoomState(this.students, version);
     await Promise.all(
       groups.flatMap((group) => this.places(...group).map((place) => this.waitForVerdict('dead', place, group))),
     );
@@ -69,7 +69,7 @@ export class KillableClass {
   async heal(): Promise<Milliseconds> {
     const since = performance.now();
     const { version } = await this.teacher.order('heal');
-    await waitForNetwork(this.students, version);
+    await waitForRoomState(this.students, version);
     await this.allAlive();
     const healedMs = performance.now() - since;
     await this.judgements();

@@ -1,4 +1,4 @@
-import { componentsOf } from '#src/node/network/parts.ts';
+import { componentsOf } from '#src/node/network/connected-components.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, idsOf, type Student } from './classroom.ts';
 import { rendererOf } from '../browsers/renderer.ts';

@@ -1,5 +1,5 @@
-import { isDone, type KvOutcome } from '#src/protocols/store/commands.ts';
-import type { NoteDetail } from '#src/node/trace/state-notes.ts';
+import { isOk, type KvOutcome } from '#src/protocols/store/commands.ts';
+import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { until } from '../until.ts';
 import type { Student } from './classroom.ts';
@@ -16,18 +16,18 @@ export function get(student: Student, key: string): Promise<KvOutcome> {
 export function untilDone(call: () => Promise<KvOutcome>): Promise<KvOutcome> {
   const ask = async () => {
     const outcome = await call();
-    return isDone(outcome) && outcome;
+    return isOk(outcome) && outcome;
   };
   return until(ask, { what: 'an answer of the store' }, call);
 }
 
 /** The detail of the last election event of this kind in its trace. */
-export async function lastNote(student: Student, kind: string): Promise<NoteDetail | undefined> {
+export async function lastAnnotation(student: Student, kind: string): Promise<AnnotationDetail | undefined> {
   const trace = await student.call('trace', { limit: 100_000 });
-  const notes = trace.flatMap((event) =>
+  const annotations = trace.flatMap((event) =>
     event.type === 'note' && event.protocol === 'election' && event.kind === kind ? [event.detail] : [],
   );
-  return notes.at(-1);
+  return annotations.at(-1);
 }
 
 /** Writes until a write that began at `since` or later has succeeded. @returns how long after `since` that was */

@@ -5,7 +5,7 @@ import { NAMING_HELPER } from '../browsers/browser.ts';
 import { until } from '../until.ts';
 
 type Orders = TeacherConsole['teacher'];
-export type ClassmateOptions = NonNullable<Parameters<Orders['classmates']>[1]>;
+export type SimulatedOptions = NonNullable<Parameters<Orders['classmates']>[1]>;
 export type Observed = ReturnType<Orders['observe']>;
 
 /** The teacher's page, used through its console. */
@@ -58,12 +58,12 @@ export class Teacher {
   }
 
   /** Starts simulated students: real nodes in this page's worker. Unless the options say so, they only act in labs. */
-  async classmates(count: number, options: ClassmateOptions = {}): Promise<Student[]> {
+  async classmates(count: number, options: SimulatedOptions = {}): Promise<Student[]> {
     await this.page.evaluate(`netsplit.teacher.classmates(${count}, ${JSON.stringify(options)}).then(() => {})`);
-    return classmatesIn(this.page, count);
+    return simulatedStudentsIn(this.page, count);
   }
 
-  /** Whether this many nodes have reported to this page that they apply this version of the network. */
+  /** Whether this many nodes have reported to this page that they apply this version of the room's state. */
   isAppliedByNodes(version: number, nodes: number): Promise<boolean> {
     const orders = `netsplit.trace({ limit: 100000 }).filter((event) => event.type === 'order' && event.version === ${version})`;
     return this.page.evaluate(`${orders}.length === ${nodes}`);
@@ -79,25 +79,25 @@ export class Teacher {
   }
 }
 
-export function classmatesWorkerOf(page: Page): Promise<Worker> {
+export function simulatedWorkerOf(page: Page): Promise<Worker> {
   return until(() => page.workers().find((each) => each.url().includes('simulated-students-worker')), {
     what: 'the worker of the simulated students',
   });
 }
 
 /** The first `count` simulated students of a page. */
-export async function classmatesIn(page: Page, count: number): Promise<Student[]> {
+export async function simulatedStudentsIn(page: Page, count: number): Promise<Student[]> {
   if (count === 0) return [];
-  const worker = await classmatesWorkerOf(page);
+  const worker = await simulatedWorkerOf(page);
   await worker.evaluate(NAMING_HELPER);
   return Array.from({ length: count }, (_, seat) => new Student(page, { worker, seat }));
 }
 
-/** Waits until each of them applies this version of the network. */
-export async function waitForNetwork(students: readonly Student[], version: number): Promise<void> {
+/** Waits until each of them applies this version of the room's state. */
+export async function waitForRoomState(students: readonly Student[], version: number): Promise<void> {
   await Promise.all(
     students.map((student) =>
-      student.until(`network ${version}`, (net, wanted) => net.network().version >= wanted, version),
+      student.until(`room state ${version}`, (net, wanted) => net.network().version >= wanted, version),
     ),
   );
 }
@@ -107,7 +107,7 @@ export interface Ordered {
   readonly at: number;
 }
 
-/** When a node got this version of the network, by its trace. */
+/** When a node got this version of the room's state, by its trace. */
 export async function orderEventOf(student: Student, version: number): Promise<Ordered> {
   const trace = await student.call('trace', { limit: 100_000 });
   const order = trace.find((event) => event.type === 'order' && event.version === version);

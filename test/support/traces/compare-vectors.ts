@@ -1,8 +1,8 @@
-import type { Order, Tick, Vector } from '#src/node/clocks/vector-clock.ts';
+import type { CausalOrder, Tick, Vector } from '#src/node/clocks/vector-clock.ts';
 import { isNodeId, type NodeId } from '#src/node/vocabulary.ts';
 
 /** `before` if `b` knew everything that `a` knew, and more. */
-export function compareVectors(a: Vector, b: Vector): Order {
+export function compareVectors(a: Vector, b: Vector): CausalOrder {
   const aKnown = covers(b, a);
   const bKnown = covers(a, b);
   if (aKnown) return bKnown ? 'equal' : 'before';

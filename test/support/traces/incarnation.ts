@@ -1,5 +1,5 @@
-import type { Happening, Stamp } from '#src/node/trace/event.ts';
-import { tickOf } from '#src/node/trace/timeline.ts';
+import type { EventBody, EventStamp } from '#src/node/trace/event.ts';
+import { tickOf } from '#src/node/trace/node-history.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** Builds the events of one incarnation of a node. The test says what it knows of other nodes. */
@@ -13,12 +13,16 @@ export class TracedIncarnation {
     this.incarnation = incarnation;
   }
 
-  did<H extends Happening>(at: Milliseconds, happening: H, knows: { readonly [id: string]: number } = {}): Stamp & H {
+  did<H extends EventBody>(
+    at: Milliseconds,
+    happening: H,
+    knows: { readonly [id: string]: number } = {},
+  ): EventStamp & H {
     this.sequence += 1;
     const { node, incarnation, sequence } = this;
     const vector = { ...knows, [node]: tickOf({ incarnation, sequence }) };
     const stamp = { node, incarnation, sequence, lamport: sequence, vector };
-    return { ...stamp, at, wall: at, monotonic: at, ...happening };
+    return { ...stamp, at, wallClockMs: at, monotonic: at, ...happening };
   }
 }
 

@@ -106,7 +106,7 @@ export class Lesson {
 
 /** Moves an event from virtual time to the day of the lesson. */
 export function onThatDay(event: TraceEvent): TraceEvent {
-  return { ...event, at: event.at + LESSON_BEGAN_AT, wall: event.wall + LESSON_BEGAN_AT };
+  return { ...event, at: event.at + LESSON_BEGAN_AT, wallClockMs: event.wallClockMs + LESSON_BEGAN_AT };
 }
 
 /**
@@ -129,7 +129,7 @@ export function splitLesson(): LessonTrace {
   members[4]!.resume();
   lesson.talk(700);
   members[6]!.crash();
-  members[5]!.wall.setOffset(5_000);
+  members[5]!.wallClock.setOffset(5_000);
   lesson.talk(1_500).restart(6).talk(1_200);
   return lesson.order('teacher heals all', []).talk(1_500).trace();
 }

@@ -1,11 +1,11 @@
-import type { Happening } from '#src/node/trace/event.ts';
+import type { EventBody } from '#src/node/trace/event.ts';
 import { testNodeId } from '../node-ids.ts';
 
 const B = testNodeId(1);
 
 /** One event of every kind, as the compiler checks. Some have values that are hard to encode. */
 export const ONE_OF_EACH: {
-  readonly [T in Happening['type']]: Extract<Happening, { type: T }>;
+  readonly [T in EventBody['type']]: Extract<EventBody, { type: T }>;
 } = {
   start: { type: 'start' },
   stop: { type: 'stop' },
@@ -26,5 +26,5 @@ export const ONE_OF_EACH: {
     under: { links: [{ to: B, rule: { cut: true, loss: 0.5 } }], node: { slowMs: 5 } },
   },
   quarantine: { type: 'quarantine', peer: B, untilMonotonic: Infinity },
-  note: { type: 'note', protocol: 'p', kind: 'k', detail: { a: null, b: true, c: 'x', d: NaN } },
+  annotation: { type: 'annotation', protocol: 'p', kind: 'k', detail: { a: null, b: true, c: 'x', d: NaN } },
 };

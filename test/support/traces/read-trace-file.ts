@@ -8,6 +8,6 @@ export function readTraceFile(text: string): TraceFile {
   const last = reader.end();
   if (!last.ok) return last;
   const events = [...most.events, ...last.events];
-  const lessons = [...most.lessons, ...last.lessons];
-  return { ...last, events, told: [...most.told, ...last.told], lessons };
+  const activities = [...most.activities, ...last.activities];
+  return { ...last, events, summaries: [...most.summaries, ...last.summaries], activities };
 }

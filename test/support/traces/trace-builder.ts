@@ -1,6 +1,6 @@
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
-import type { Happening, TraceEvent } from '#src/node/trace/event.ts';
-import type { NoteDetail } from '#src/node/trace/state-notes.ts';
+import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
+import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 export function traceIndexOf(events: Iterable<TraceEvent>): TraceIndex {
@@ -14,7 +14,7 @@ export class TraceBuilder {
   readonly events: TraceEvent[] = [];
   readonly #counts = new Map<NodeId, number>();
 
-  did(node: NodeId, at: Milliseconds, happening: Happening, wallErrorMs = 0): this {
+  did(node: NodeId, at: Milliseconds, happening: EventBody, wallClockErrorMs = 0): this {
     const sequence = (this.#counts.get(node) ?? 0) + 1;
     this.#counts.set(node, sequence);
     // A receiver knows everything that the sender has done.
@@ -23,12 +23,12 @@ export class TraceBuilder {
     };
     const vector = { ...knows, [node]: sequence };
     const stamp = { node, incarnation: 1, sequence, lamport: sequence, vector };
-    this.events.push({ ...stamp, at, wall: at + wallErrorMs, monotonic: at, ...happening });
+    this.events.push({ ...stamp, at, wallClockMs: at + wallClockErrorMs, monotonic: at, ...happening });
     return this;
   }
 
-  note(node: NodeId, at: Milliseconds, protocol: string, kind: string, detail: NoteDetail): this {
-    return this.did(node, at, { type: 'note', protocol, kind, detail });
+  annotate(node: NodeId, at: Milliseconds, protocol: string, kind: string, detail: AnnotationDetail): this {
+    return this.did(node, at, { type: 'annotation', protocol, kind, detail });
   }
 
   traceIndex(): TraceIndex {

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import * as automerge from '@automerge/automerge';
 import * as loro from 'loro-crdt';
-import { withSharedVerdicts } from '#client/session/simulated/shared-verdicts.ts';
+import { withVerificationCache } from '#client/session/simulated/verification-cache.ts';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
 import type { Ed25519 } from '#src/node/runtime/key-pair.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -32,7 +32,7 @@ useNativeSignatures(product.loadCore('src/node/runtime/key-pair.ts') as { portab
  * page may change it again: the core is shared.
  */
 function useNativeSignatures({ portableEd25519 }: { portableEd25519: Ed25519 }): void {
-  const verify = withSharedVerdicts(nativeEd25519.verify);
+  const verify = withVerificationCache(nativeEd25519.verify);
   const sign: Ed25519['sign'] = (message, key) => new Uint8Array(nativeEd25519.sign(message, key));
   Object.defineProperties(portableEd25519, { sign: { value: sign }, verify: { get: () => verify, set() {} } });
 }

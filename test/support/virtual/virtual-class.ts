@@ -1,14 +1,14 @@
-import { SECOND_WINDOW } from '#client/pages/teacher/presenting/presenter.svelte.ts';
+import { SECOND_WINDOW_QUERY } from '#client/pages/teacher/presenting/presenter.svelte.ts';
 import type { ClassSnapshot } from '#client/session/observer/class-view.svelte.ts';
 import type { JoinPhase } from '#client/session/connection/room-connection.ts';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
-import type { LessonView } from '#client/session/student/snapshot/lesson-view.ts';
+import type { StudentActivityView } from '#client/session/student/snapshot/activity-view.ts';
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
 import type { NextMove } from '#client/session/teacher/moves.ts';
-import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
-import type { RoomRecord } from '#signaling/rooms/stored-room.ts';
+import type { ServerRoomRecord } from '#signaling/rooms/stored-room.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { RefusalCode } from '#src/node/wire/refusals.ts';
@@ -45,7 +45,7 @@ export class VirtualClass {
     this.#laptop = new Device(this.network);
   }
 
-  /** Starts a server, and the teacher's page on the projector. The same seed and the same story give the same run. */
+  /** Starts a server, and the teacher's page on the projector. The same seed and the same actions give the same run. */
   static async open(seed: string): Promise<VirtualClass> {
     const room = new VirtualClass(seed);
     await room.server.start();
@@ -146,7 +146,8 @@ export class Server {
   /** The room's state on its disk. It's the same object for as long as the file stays the same. */
   get roomState(): RoomState {
     const text = this.#machine.files.get(`${DATA_FOLDER}/rooms/${this.code}.json`)!;
-    if (text !== this.#stored?.text) this.#stored = { text, roomState: (JSON.parse(text) as RoomRecord).network };
+    if (text !== this.#stored?.text)
+      this.#stored = { text, roomState: (JSON.parse(text) as ServerRoomRecord).roomState };
     return this.#stored.roomState;
   }
 
@@ -210,7 +211,7 @@ abstract class Tab<Content> {
   }
 
   async isInside(): Promise<void> {
-    await this.room.until(`${this.title} in its room`, () => this.isLoaded && this.shows.phase.at === 'inside');
+    await this.room.until(`${this.title} in its room`, () => this.isLoaded && this.shows.phase.status === 'inside');
   }
 
   /** Waits until its page says why it can't get in, or can't stay. */
@@ -297,8 +298,8 @@ export class Student extends Tab<StudentPage> {
   }
 
   /** Waits until the open lab shows this phase. */
-  reaches(phase: LessonView['phase']): Promise<LessonView> {
-    const look = () => this.shows.lesson?.phase === phase && this.shows.lesson;
+  reaches(phase: StudentActivityView['phase']): Promise<StudentActivityView> {
+    const look = () => this.shows.activity?.phase === phase && this.shows.activity;
     return this.room.until(`the phase ‘${phase}’ at ${this.title}`, look);
   }
 
@@ -328,7 +329,7 @@ export class Student extends Tab<StudentPage> {
 
 export class TeacherWindow extends Tab<TeacherPage> {
   constructor(room: VirtualClass, laptop: Device, index: number) {
-    const path = `/r/${room.server.code}/teach${index === 0 ? '' : SECOND_WINDOW}`;
+    const path = `/r/${room.server.code}/teach${index === 0 ? '' : SECOND_WINDOW_QUERY}`;
     super(room, laptop, `window ${index + 1}`, path);
   }
 
@@ -347,8 +348,13 @@ export class TeacherWindow extends Tab<TeacherPage> {
   }
 
   still(): string {
-    const { scene, traceIndex } = this.classSnapshot;
-    return packStill({ of: 'teacher', snapshot: this.shows, scene, events: traceIndex.between(-Infinity, Infinity) });
+    const { classMoment, traceIndex } = this.classSnapshot;
+    return packStill({
+      of: 'teacher',
+      snapshot: this.shows,
+      classMoment,
+      events: traceIndex.between(-Infinity, Infinity),
+    });
   }
 
   /** The consoles of its simulated students, by seat. Only read from them. */
@@ -391,17 +397,17 @@ export class TeacherWindow extends Tab<TeacherPage> {
   async order<Answer>(call: (teacher: TeacherConsole['teacher']) => Answer | Promise<Answer>): Promise<Answer> {
     const answer = await this.act(({ netsplit }) => call(netsplit.teacher));
     const { version } = this.content.netsplit.teacher.observe();
-    await this.room.until('the next drawing', () => this.shows.network.version >= version);
+    await this.room.until('the next drawing', () => this.shows.roomState.version >= version);
     return answer;
   }
 
   /** Waits until the open lab shows this phase. */
-  reaches(phase: TeacherLessonView['phase']): Promise<TeacherLessonView> {
-    return this.room.until(`the phase ‘${phase}’`, () => this.shows.lesson?.phase === phase && this.shows.lesson);
+  reaches(phase: TeacherActivityView['phase']): Promise<TeacherActivityView> {
+    return this.room.until(`the phase ‘${phase}’`, () => this.shows.activity?.phase === phase && this.shows.activity);
   }
 
   /** Opens a lab, and presses ‘Next’ until its round runs. */
-  async startLab(name: string, settings?: TeacherLessonView['settings']): Promise<void> {
+  async startLab(name: string, settings?: TeacherActivityView['settings']): Promise<void> {
     await this.order((teacher) => teacher.open(name, settings));
     await this.next('answers');
     await this.next('play');

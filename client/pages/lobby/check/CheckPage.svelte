@@ -1,22 +1,26 @@
 <script lang="ts">
-  import type { Findings } from './connection-check.svelte.ts';
+  import type { CheckFindings } from './connection-check.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import FullPageNotice from '../../../views/page/FullPageNotice.svelte';
   import OtherAddresses from '../../../views/join/OtherAddresses.svelte';
   import QrCode from '../../../views/join/QrCode.svelte';
-  import { linesOf, verdictOf } from './check-words.ts';
+  import { checkLinesOf, overallVerdictOf } from './check-words.ts';
   import OddDevices from './OddDevices.svelte';
 
-  /** Shows the findings of the connection check, for the person who looks after the network. */
+  /**
+   * Shows whether a class can work on this network, for the person who looks after it: a verdict, a line for each test,
+   * and a QR code with which more devices join the check.
+   */
   interface Props {
-    findings: Findings;
+    findings: CheckFindings;
   }
   const { findings }: Props = $props();
 
-  const lines = $derived(linesOf(findings));
-  const verdict = $derived(verdictOf(findings, lines));
-  let chosen = $state('');
-  const url = $derived(chosen || findings.urls[0]);
+  const lines = $derived(checkLinesOf(findings));
+  const verdict = $derived(overallVerdictOf(findings, lines));
+  /** The server may have several addresses. Empty until the user picks one. */
+  let selectedUrl = $state('');
+  const url = $derived(selectedUrl || findings.urls[0]);
 </script>
 
 <FullPageNotice title={verdict.text} explanation={verdict.advice}>
@@ -42,7 +46,11 @@
             </p>
             <p data-testid="check-address" class="mono">{new URL(url).host}<wbr />{new URL(url).pathname}</p>
             <p class="dim small">Each device tries the way to every other one.</p>
-            <OtherAddresses joinUrls={findings.urls} joinUrl={url} onchoose={(chosenUrl) => (chosen = chosenUrl)} />
+            <OtherAddresses
+              joinUrls={findings.urls}
+              joinUrl={url}
+              onchoose={(chosenUrl) => (selectedUrl = chosenUrl)}
+            />
           </div>
         </li>
       {/if}

@@ -1,4 +1,4 @@
-<!-- @component What can keep one device out of a class that works. A page can't detect these settings. -->
+<!-- @component Lists settings that can shut one device out, although the network is fine. A page can't detect them. -->
 
 <details>
   <summary>If only some devices have trouble</summary>

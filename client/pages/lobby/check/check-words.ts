@@ -1,39 +1,41 @@
 import { relayPlaceOf } from '../../../session/connection/relay-place.ts';
 import { relaySentence } from '../../../views/words/relay-words.ts';
-import type { Findings } from './connection-check.svelte.ts';
+import type { CheckFindings } from './connection-check.svelte.ts';
 
-/** ✓ is fine, ! will do, ✕ stops a class from working, – doesn't matter here, … isn't known yet. */
-type Mark = '✓' | '!' | '✕' | '–' | '…';
+/** Turns the findings of the connection check into a line of text for each test, and an overall verdict. */
+
+/** ✓ passed, ! works through a detour, ✕ stops a class from working, – failed but doesn't matter, … still running. */
+type CheckMark = '✓' | '!' | '✕' | '–' | '…';
 
 export interface CheckLine {
-  readonly mark: Mark;
+  readonly mark: CheckMark;
   readonly text: string;
   /** Empty if there's nothing to do. */
   readonly advice: string;
 }
 
-const line = (mark: Mark, text: string, advice = ''): CheckLine => ({ mark, text, advice });
+const line = (mark: CheckMark, text: string, advice = ''): CheckLine => ({ mark, text, advice });
 
-export function verdictOf(findings: Findings, lines: readonly CheckLine[]): CheckLine {
+export function overallVerdictOf(findings: CheckFindings, lines: readonly CheckLine[]): CheckLine {
   const { problem, server, paths } = findings;
-  const first = (mark: Mark) => lines.find((each) => each.mark === mark);
-  const failure = first('✕');
+  const firstMarked = (mark: CheckMark) => lines.find((each) => each.mark === mark);
+  const failure = firstMarked('✕');
   // The last warning wins, because later lines come from testing two devices, which says more than testing one.
   const warning = lines.findLast(({ mark }) => mark === '!');
   if (problem) return line('✕', 'Nothing can be checked here.', problem);
-  if (first('…') && server !== 'gone') return line('…', 'Checking…', 'This takes some seconds.');
+  if (firstMarked('…') && server !== 'gone') return line('…', 'Checking…', 'This takes some seconds.');
   if (failure) return { ...failure, text: 'A class will not work here yet.' };
   if (warning) return { ...warning, text: 'A class will work here, but only through the relay.' };
   if (paths.length > 0) return line('✓', 'Ready for a class.', 'There is nothing to change.');
   return line('✓', 'So far so good.', 'Now open this page on a second device.');
 }
 
-export function linesOf(findings: Findings): readonly CheckLine[] {
+export function checkLinesOf(findings: CheckFindings): readonly CheckLine[] {
   const devices = findings.paths.length > 0 ? [devicesLine(findings)] : [];
   return [serverLine(findings), udpLine(findings), relayLine(findings), ...devices];
 }
 
-function serverLine({ server, ice, urls }: Findings): CheckLine {
+function serverLine({ server, ice, urls }: CheckFindings): CheckLine {
   if (server === 'connecting') return line('…', 'Does the server answer?');
   const wifiAdvice = 'Bring this computer into the Wi-Fi of the class, and start Netsplit again.';
   if (ice && urls.length === 0) return line('✕', 'Only this computer reaches the server.', wifiAdvice);
@@ -42,13 +44,15 @@ function serverLine({ server, ice, urls }: Findings): CheckLine {
   return line('✕', 'The connection to the server does not hold.', advice);
 }
 
-const isDirect = ({ paths }: Findings) =>
+/** Whether all other devices are reached without a relay. 'host' and 'srflx' are ICE candidate types. */
+const isDirect = ({ paths }: CheckFindings) =>
   paths.length > 0 && paths.every((path) => path === 'host' || path === 'srflx');
 
-function udpLine(findings: Findings): CheckLine {
+function udpLine(findings: CheckFindings): CheckLine {
   const { udp, ice, relay } = findings;
   if (udp === undefined) return line('…', 'Does UDP reach the server?');
   if (udp) return line('✓', 'UDP reaches the server.');
+  // Without a port, the server couldn't open its STUN port, which is 3478 by default.
   const port = ice?.stunPort;
   const fix = port
     ? `UDP port ${port} must pass the Wi-Fi, and the firewall of the computer that runs Netsplit.`
@@ -60,7 +64,7 @@ function udpLine(findings: Findings): CheckLine {
   return line('!', text, `Every lab works like that. For direct links, ${fix}`);
 }
 
-function relayLine(findings: Findings): CheckLine {
+function relayLine(findings: CheckFindings): CheckLine {
   const { relay, udp, ice } = findings;
   if (relay === undefined) return line('…', 'Is there a relay?');
   const condition = 'if the Wi-Fi keeps devices apart.';
@@ -83,13 +87,13 @@ function relayLine(findings: Findings): CheckLine {
   );
 }
 
-function devicesLine({ paths, ice }: Findings): CheckLine {
+function devicesLine({ paths, ice }: CheckFindings): CheckLine {
   if (paths.includes(null)) return line('…', 'Do the devices reach each other?');
   const wifiAdvice = 'switch off “client isolation” in the Wi-Fi, or leave its guest network.';
   if (paths.includes('none'))
     return line('✕', 'These devices do not reach each other.', `Put them into one Wi-Fi, and ${wifiAdvice}`);
   if (paths.includes('relay'))
     return line('!', relaySentence(relayPlaceOf(ice)), `Every lab works like that. For direct links, ${wifiAdvice}`);
-  const all = `This device reaches ${paths.length} others directly.`;
-  return line('✓', paths.length > 1 ? all : 'These two devices reach each other directly.');
+  const manyDevicesText = `This device reaches ${paths.length} others directly.`;
+  return line('✓', paths.length > 1 ? manyDevicesText : 'These two devices reach each other directly.');
 }

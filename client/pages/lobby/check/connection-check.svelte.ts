@@ -1,26 +1,28 @@
 import type { RoomCode } from '#src/node/vocabulary.ts';
-import type { Path } from '#src/node/wire/link-messages.ts';
+import type { LinkPath } from '#src/node/wire/link-messages.ts';
 import type { IceAdvice } from '#src/node/wire/signaling-messages.ts';
 import { findsAddress } from '../../../platform/webrtc/find-address.ts';
 import { iceSetupFor, isTurn, serverAddress } from '../../../platform/webrtc/ice.ts';
 import { lobby } from '../../../session/connection/lobby.ts';
 import { tabDevice } from '../../../session/connection/device.ts';
-import { RoomConnection, type ServerView } from '../../../session/connection/room-connection.ts';
+import { RoomConnection, type ServerStatus } from '../../../session/connection/room-connection.ts';
 import { NO_WEBRTC_ADVICE } from '../../../views/words/browser-words.ts';
 
-/** How this device reaches another one: 'none' if it doesn't, and null while it's still trying. */
-type PathResult = Path | 'none' | null;
+/** The ICE candidate type by which this device reaches another. 'none' if it doesn't, and null while it's trying. */
+type PathResult = LinkPath | 'none' | null;
 
-/** Missing fields are still being tested. */
-export interface Findings {
+/** The results so far. An optional field is missing while its test is still running. */
+export interface CheckFindings {
   /** Why the check can't go on. Missing unless something has gone wrong. */
   readonly problem?: string | undefined;
-  readonly server: ServerView;
+  readonly server: ServerStatus;
+  /** The STUN and TURN servers that the signalling server has named. */
   readonly ice?: IceAdvice;
   /** Whether UDP reaches the server. */
   readonly udp?: boolean;
   /** How the TURN relay answers. 'silent': it doesn't answer. 'missing': there is none. */
   readonly relay?: 'by-udp' | 'by-tcp' | 'silent' | 'missing';
+  /** One for each other device that has the check open. */
   readonly paths: readonly PathResult[];
   /** Where other devices can open this check. Empty if only this computer can reach the server. */
   readonly urls: readonly string[];
@@ -29,12 +31,19 @@ export interface Findings {
 /** Devices only join a room with this name, so a check never disturbs a class. */
 const ROOM_NAME = 'Connection check';
 
+/**
+ * Tests whether a class can work on this network. It joins a room of its own as a node, probes STUN and TURN, and opens
+ * a WebRTC link to every other device that opens the same check.
+ */
 export class ConnectionCheck {
-  findings = $state.raw<Findings>({ server: 'connecting', paths: [], urls: [] });
+  findings = $state.raw<CheckFindings>({ server: 'connecting', paths: [], urls: [] });
   /** By the other device's id and incarnation. */
   #paths: ReadonlyMap<string, PathResult> = new Map();
 
-  /** Without a room in the page's address, creates one and adds it there, for a reload. */
+  /**
+   * The address is /check/CODE. Without a code, this creates a room, and puts its code and teacher's key into the
+   * address, for a reload.
+   */
   async start(): Promise<void> {
     const code = location.pathname.split('/')[2] as RoomCode | undefined;
     const room = code ? await lobby.findRoom(code) : await lobby.createRoom();
@@ -50,7 +59,7 @@ export class ConnectionCheck {
       ...(key && { key }),
       name: () => ROOM_NAME,
       changed: () => this.#updatePaths(connection),
-      admitted: () => void this.#probeServers(connection),
+      onAdmitted: () => void this.#probeServers(connection),
     });
     connection.start();
   }
@@ -59,40 +68,41 @@ export class ConnectionCheck {
     const paths = mesh.members().map(({ id, incarnation }): [string, PathResult] => {
       const { open, path, lastLostReason } = mesh.link(id)!;
       const deviceKey = `${id} ${incarnation}`;
-      const isApart = lastLostReason === 'timeout' || lastLostReason === 'unreachable';
+      const isUnreachable = lastLostReason === 'timeout' || lastLostReason === 'unreachable';
       // A device that can't be reached any more has probably gone to sleep, so its path stays.
-      return [deviceKey, (open ? path : null) ?? this.#paths.get(deviceKey) ?? (isApart ? 'none' : null)];
+      return [deviceKey, (open ? path : null) ?? this.#paths.get(deviceKey) ?? (isUnreachable ? 'none' : null)];
     });
     // When the last device has left, the results stay on the page.
     this.#paths = new Map(paths.length > 0 ? paths : [...this.#paths].filter(([, result]) => result));
     const refusal = 'message' in phase ? phase.message : undefined;
-    const problem = phase.at === 'no-webrtc' ? `This browser has no WebRTC. ${NO_WEBRTC_ADVICE}` : refusal;
+    const problem = phase.status === 'no-webrtc' ? `This browser has no WebRTC. ${NO_WEBRTC_ADVICE}` : refusal;
     this.#update({ problem, server, paths: [...this.#paths.values()] });
   }
 
   async #probeServers({ signaling, admission }: RoomConnection): Promise<void> {
     const { ice, joinUrls } = admission!;
-    // This page created the room. Others only join once it has this name.
+    // Only the page that created the room has the teacher's key in its hash. Others can join once it has set this name.
     if (location.hash !== '') await signaling.settings({ name: ROOM_NAME });
     const publicUrls = joinUrls.filter((url) => new URL(url).hostname !== 'localhost');
+    // A student's address, /r/CODE, becomes the check's.
     this.#update({ ice, urls: publicUrls.map((url) => url.replace('/r/', '/check/')) });
     const { direct, relayed } = iceSetupFor(ice, serverAddress(location, joinUrls));
     const relays = relayed?.iceServers?.filter(isTurn) ?? [];
-    const byTcp = relays.filter(({ urls }) => /^turns|=tcp/.test(String(urls)));
-    const byUdp = relays.filter((relay) => !byTcp.includes(relay));
-    const [udp, udpRelay, tcpRelay] = await Promise.all([
+    const tcpRelays = relays.filter(({ urls }) => /^turns|=tcp/.test(String(urls)));
+    const udpRelays = relays.filter((relay) => !tcpRelays.includes(relay));
+    const [stunAnswers, udpRelayAnswers, tcpRelayAnswers] = await Promise.all([
       findsAddress('srflx', direct.iceServers ?? []),
-      findsAddress('relay', byUdp),
-      findsAddress('relay', byTcp),
+      findsAddress('relay', udpRelays),
+      findsAddress('relay', tcpRelays),
     ]);
-    const noRelay = relays.length > 0 ? 'silent' : 'missing';
+    const relayFailure = relays.length > 0 ? 'silent' : 'missing';
     this.#update({
-      udp: udp || udpRelay,
-      relay: udpRelay ? 'by-udp' : tcpRelay ? 'by-tcp' : noRelay,
+      udp: stunAnswers || udpRelayAnswers,
+      relay: udpRelayAnswers ? 'by-udp' : tcpRelayAnswers ? 'by-tcp' : relayFailure,
     });
   }
 
-  #update(changes: Partial<Findings>): void {
+  #update(changes: Partial<CheckFindings>): void {
     this.findings = { ...this.findings, ...changes };
   }
 }

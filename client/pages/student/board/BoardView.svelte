@@ -16,7 +16,10 @@
     type OpenBoard,
   } from './picture.ts';
 
-  /** A node's own board: the fields to write in, and how each merge engine has merged the node's edits. */
+  /**
+   * One node's replica of the class's shared board: the fields to write in, and a comparison of how each merge engine
+   * (last write wins, and several CRDTs) has merged the same edits.
+   */
   interface Props {
     view: OpenBoard;
     actions: BoardActions;
@@ -25,24 +28,26 @@
     children?: Snippet;
   }
   const { view, actions, engines, children }: Props = $props();
+  /** `comparer` works out that comparison. It's null until two people have written. */
   const { fields, comparer } = $derived(view);
   /** The keys that fields of more than one kind use. */
   const ambiguousKeys = $derived(
     new Set(fields.map(({ key }) => key).filter((key, nth, all) => all.indexOf(key) !== nth)),
   );
-  let merged: HTMLElement;
+  let mergeSection: HTMLElement;
+  /** The ledger lists what became of each edit, for example whether it was lost. */
   let isLedgerOpen = $state(false);
   let isMergeInSight = $state(false);
   /** The board as the comparison shows it. It's only updated while in sight, so typing on a phone stays fast. */
-  let shown: OpenBoard | null = $state.raw(null);
+  let comparedView: OpenBoard | null = $state.raw(null);
   $effect.pre(() => {
-    if (isMergeInSight) shown = view;
+    if (isMergeInSight) comparedView = view;
   });
 
   async function showMerge(): Promise<void> {
-    shown = view;
+    comparedView = view;
     await tick();
-    merged.scrollIntoView();
+    mergeSection.scrollIntoView();
   }
 </script>
 
@@ -52,17 +57,18 @@
       <Button look="plain" disabled={comparer === null} onclick={() => void showMerge()}>See how it has merged ↓</Button
       >
     </p>
+    <!-- Each wipe of the board begins a new edition, which gets fresh inputs. -->
     {#key view.edition}
       {#each fields as field (fieldId(field))}
         {@const caption = field.key === view.team?.key ? sharingSentence(view.team) : ''}
-        <Field {field} edition={view.edition} {actions} ambiguous={ambiguousKeys.has(field.key)} {caption} />
+        <Field {field} edition={view.edition} {actions} hasAmbiguousName={ambiguousKeys.has(field.key)} {caption} />
       {/each}
     {/key}
-    {#if view.hiddenFields > 0}
+    {#if view.omittedFieldCount > 0}
       <p data-testid="hidden-fields" class="small dim">
-        {view.hiddenFields === 1
+        {view.omittedFieldCount === 1
           ? 'One more field isn’t'
-          : `${view.hiddenFields.toLocaleString('en')} more fields aren’t`} shown. There’s room for {MAX_FIELDS_PER_AUTHOR}
+          : `${view.omittedFieldCount.toLocaleString('en')} more fields aren’t`} shown. There’s room for {MAX_FIELDS_PER_AUTHOR}
         new fields from each of you, and {MAX_FIELDS_SHOWN} in all.
       </p>
     {/if}
@@ -72,12 +78,17 @@
     </details>
     {@render children?.()}
   </div>
-  <div class="stack merged" bind:this={merged}>
-    {#each view.missingEngines as sentence (sentence)}<p class="small dim" role="status">{sentence}</p>{/each}
+  <div class="stack merged" bind:this={mergeSection}>
+    {#each view.engineProblems as sentence (sentence)}<p class="small dim" role="status">{sentence}</p>{/each}
     <h2>How the edits that I have were merged</h2>
     <div class="stack" {@attach inSight((isSeen) => (isMergeInSight = isSeen))}>
-      {#if shown?.comparer}
-        <Comparison comparer={shown.comparer} {engines} crdt={shown.crdt} authorOf={shown.authorOf} />
+      {#if comparedView?.comparer}
+        <Comparison
+          comparer={comparedView.comparer}
+          {engines}
+          crdt={comparedView.crdt}
+          authorOf={comparedView.authorOf}
+        />
       {:else if comparer}
         <p class="dim">Merging…</p>
       {:else}
@@ -85,7 +96,7 @@
       {/if}
       <details bind:open={isLedgerOpen}>
         <summary>What became of each edit</summary>
-        {#if isLedgerOpen && shown}<LedgerList view={shown} {engines} />{/if}
+        {#if isLedgerOpen && comparedView}<LedgerList view={comparedView} {engines} />{/if}
       </details>
     </div>
   </div>

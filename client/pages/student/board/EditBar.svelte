@@ -3,61 +3,61 @@
   import type { FieldPicture } from './picture.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
-  import { BAR_KINDS } from './editing.svelte.ts';
+  import { EDIT_BAR_KINDS } from './editing.svelte.ts';
 
-  /** Chooses a field and edits it in all engines. */
+  /** A form that edits any field of the shared board by its kind and name. That's also how a student adds a field. */
   interface Props {
     fields: readonly FieldPicture[];
-    /** Returns why it was refused, or null. */
+    /** Returns why the edit was refused, or null. */
     onedit: (action: BoardAction) => string | null;
   }
   const { fields, onedit }: Props = $props();
   const listId = $props.id();
 
-  let chosen = $state(BAR_KINDS[0]!.value);
+  let chosenKind = $state(EDIT_BAR_KINDS[0]!.value);
   let key = $state('');
   let text = $state('');
-  let refused = $state<string | null>(null);
-  const kind = $derived(BAR_KINDS.find(({ value }) => value === chosen)!);
-  const labels = $derived(Object.keys(kind.actions));
-  const known = $derived(fields.filter((field) => field.kind === chosen));
+  let refusal = $state<string | null>(null);
+  const kind = $derived(EDIT_BAR_KINDS.find(({ value }) => value === chosenKind)!);
+  const buttonLabels = $derived(Object.keys(kind.actions));
+  const existingFields = $derived(fields.filter((field) => field.kind === chosenKind));
 
-  function act(label: string): void {
-    const name = key.trim() || kind.example;
-    refused = onedit(kind.actions[label]!(name, text));
-    if (refused !== null) return;
+  function applyEdit(label: string): void {
+    const name = key.trim() || kind.exampleKey;
+    refusal = onedit(kind.actions[label]!(name, text));
+    if (refusal !== null) return;
     key = name;
     text = '';
   }
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    act(labels[0]!);
+    applyEdit(buttonLabels[0]!);
   }
 </script>
 
 <form class="beside wrap" onsubmit={submit} aria-label="Edit the board in all engines">
   <Choice
     label="Kind of field"
-    options={BAR_KINDS}
-    {chosen}
+    options={EDIT_BAR_KINDS}
+    chosen={chosenKind}
     onchoose={(value) => {
-      chosen = value;
+      chosenKind = value;
       key = '';
-      refused = null;
+      refusal = null;
     }}
   />
   <input
     class="key"
     type="text"
     aria-label="Field"
-    placeholder={kind.example}
+    placeholder={kind.exampleKey}
     list={listId}
     autocomplete="off"
     bind:value={key}
   />
   <datalist id={listId}>
-    {#each known as field (field.key)}<option value={field.key}></option>{/each}
+    {#each existingFields as field (field.key)}<option value={field.key}></option>{/each}
   </datalist>
   {#if kind.inputLabel !== null}
     <input
@@ -70,11 +70,11 @@
     />
   {/if}
   <span class="beside">
-    {#each labels as label, n (label)}
-      <Button type={n === 0 ? 'submit' : 'button'} onclick={n === 0 ? null : () => act(label)}>{label}</Button>
+    {#each buttonLabels as label, n (label)}
+      <Button type={n === 0 ? 'submit' : 'button'} onclick={n === 0 ? null : () => applyEdit(label)}>{label}</Button>
     {/each}
   </span>
-  {#if refused !== null}<p class="small alarm" role="alert">{refused}</p>{/if}
+  {#if refusal !== null}<p class="small alarm" role="alert">{refusal}</p>{/if}
 </form>
 
 <style>

@@ -9,73 +9,80 @@
   import type { BoardActions, FieldPicture } from './picture.ts';
   import TextInPlace from './TextInPlace.svelte';
 
-  /** A field of the board, to write in. */
+  /** An editable field of the class's shared board: a value, a counter, a text, a list or a set. */
   interface Props {
     field: FieldPicture;
+    /** Identifies the board. It goes up each time that the teacher wipes the board. */
     edition: number;
     actions: BoardActions;
-    /** A field of another kind has the same name. */
-    ambiguous: boolean;
+    /** Whether a field of another kind has the same name. The heading then names the kind, too. */
+    hasAmbiguousName: boolean;
     /** Goes below a text, and says who shares it. */
     caption?: string;
   }
-  const { field, edition, actions, ambiguous, caption = '' }: Props = $props();
+  const { field, edition, actions, hasAmbiguousName, caption = '' }: Props = $props();
   /**
    * The edition that this field was made for. An input saves its draft when it loses the focus, even if a new board has
    * replaced it, and that edit must not land on the new board.
    */
-  const ownEdition = untrack(() => edition);
-  const { kind, key, shown, hidden } = $derived(field);
-  const siblings = $derived(kind === 'value' && shown.length > 1);
-  let refused = $state<string | null>(null);
+  const initialEdition = untrack(() => edition);
+  const { kind, key, values, omittedCount } = $derived(field);
+  /** Siblings are concurrent writes to one value, of which the CRDT keeps all. */
+  const hasSiblings = $derived(kind === 'value' && values.length > 1);
+  let refusal = $state<string | null>(null);
 
   function edit(action: BoardAction): string | null {
-    return actions.edit([action], ownEdition);
+    return actions.edit([action], initialEdition);
   }
 </script>
 
 <div class="field">
-  <h3 class="small dim clip" title={key}>{legible(splitKey(key).name)}{ambiguous ? ` · ${kind}` : ''}</h3>
+  <h3 class="small dim clip" title={key}>{legible(splitKey(key).name)}{hasAmbiguousName ? ` · ${kind}` : ''}</h3>
   {#if kind === 'value'}
     <div class="stack">
-      {#each shown as each, n (n)}
-        <InPlace value={each} label={key} choosing={siblings} onsave={(value) => edit({ do: 'set', key, value })} />
+      {#each values as sibling, n (n)}
+        <InPlace
+          value={sibling}
+          label={key}
+          isSibling={hasSiblings}
+          onsave={(value) => edit({ do: 'set', key, value })}
+        />
       {/each}
     </div>
-    {#if hidden > 0}<p class="tiny dim">and {hidden} more</p>{/if}
-    {#if siblings}<p class="small dim">These were written at the same time. Press one to choose it.</p>{/if}
+    {#if omittedCount > 0}<p class="tiny dim">and {omittedCount} more</p>{/if}
+    {#if hasSiblings}<p class="small dim">These were written at the same time. Press one to choose it.</p>{/if}
   {:else if kind === 'counter'}
     <div class="beside">
-      {#each [-1, 1] as by (by)}
-        {@const label = by > 0 ? '+1' : '−1'}
-        <Button aria-label="{label} {key}" onclick={() => (refused = edit({ do: 'increment', key, by }))}
+      {#each [-1, 1] as delta (delta)}
+        {@const label = delta > 0 ? '+1' : '−1'}
+        <Button aria-label="{label} {key}" onclick={() => (refusal = edit({ do: 'increment', key, by: delta }))}
           >{label}</Button
         >
       {/each}
-      <!-- Behind the buttons, so that another digit doesn't move them. -->
-      <b>{shown[0]}</b>
+      <!-- The count comes after the buttons, so that another digit doesn't move them. -->
+      <b>{values[0]}</b>
     </div>
   {:else if kind === 'text'}
     <TextInPlace
       board={{
         key,
-        read: () => actions.textNow(key),
-        atoms: () => actions.atomsNow(key),
-        edit: (action) => actions.edit([action], ownEdition, { isShown: true }),
+        read: () => actions.currentText(key),
+        atoms: () => actions.currentAtoms(key),
+        edit: (action) => actions.edit([action], initialEdition, { isAlreadyShown: true }),
       }}
-      snapshot={field}
+      changeToken={field}
       {caption}
-      onfocus={() => actions.stayWith(key, ownEdition)}
+      onfocus={() => actions.pinTeam(key, initialEdition)}
     />
-    {#if hidden > 0}
+    {#if omittedCount > 0}
       <p class="tiny dim rest">
-        Only the beginning is shown. This text has {hidden.toLocaleString('en')} more letters.
+        Only the beginning is shown. This text has {omittedCount.toLocaleString('en')} more letters.
       </p>
     {/if}
   {:else}
-    <Items {field} onedit={(action) => (refused = edit(action))} />
+    <Items {field} onedit={(action) => (refusal = edit(action))} />
   {/if}
-  {#if refused !== null}<p class="small alarm" role="alert">{refused}</p>{/if}
+  {#if refusal !== null}<p class="small alarm" role="alert">{refusal}</p>{/if}
 </div>
 
 <style>

@@ -4,21 +4,21 @@
   import { drawnItem } from '../../../views/board/drawn-text.ts';
   import { ValueEditor } from './editing.svelte.ts';
 
-  /** Text that becomes an input when it's pressed. A refused edit stays in it. */
+  /** A value of the shared board that becomes an input when it's pressed. A refused edit stays in the input. */
   interface Props {
     value: Scalar;
     /** The edited field's name, for screen readers: 'captain'. */
     label: string;
-    /** True if the field has several concurrent values. Saving this one unchanged is then a write, which chooses it. */
-    choosing?: boolean;
-    /** Returns why it was refused, or null. */
+    /** True if this is one of several concurrent values. Saving it unchanged is then a write that replaces them all. */
+    isSibling?: boolean;
+    /** Returns why the edit was refused, or null. */
     onsave: (value: Scalar) => string | null;
   }
-  const { value, label, choosing = false, onsave }: Props = $props();
+  const { value, label, isSibling = false, onsave }: Props = $props();
   const text = $derived(drawnItem(String(value)));
 
   const editor = new ValueEditor((changed) => onsave(changed));
-  let opener = $state<HTMLButtonElement>();
+  let openButton = $state<HTMLButtonElement>();
 
   async function onKeydown(event: KeyboardEvent): Promise<void> {
     if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
@@ -26,7 +26,7 @@
     if (event.key === 'Enter') editor.save();
     else editor.close();
     await tick();
-    opener?.focus();
+    openButton?.focus();
   }
 
   function focusAndSelect(input: HTMLInputElement): void {
@@ -39,10 +39,10 @@
   <button
     type="button"
     class="in-place"
-    bind:this={opener}
-    title={choosing ? `Choose this ${label}, or write another` : `Change ${label}`}
+    bind:this={openButton}
+    title={isSibling ? `Choose this ${label}, or write another` : `Change ${label}`}
     aria-label="{text || 'Write a name…'}: change {label}"
-    onclick={() => editor.open(value, choosing)}
+    onclick={() => editor.open(value, isSibling)}
     >{#if text === ''}<span class="dim">Write a name…</span>{:else}{text}{/if}</button
   >
 {:else}
@@ -50,15 +50,15 @@
     type="text"
     class="in-place"
     aria-label={label}
-    aria-invalid={editor.refused !== null}
+    aria-invalid={editor.refusal !== null}
     autocomplete="off"
     spellcheck="false"
     bind:value={editor.draft}
     onkeydown={onKeydown}
-    onblur={() => editor.leave()}
+    onblur={() => editor.onBlur()}
     {@attach focusAndSelect}
   />
-  {#if editor.refused !== null}<p class="tiny alarm" role="alert">{editor.refused}</p>{/if}
+  {#if editor.refusal !== null}<p class="tiny alarm" role="alert">{editor.refusal}</p>{/if}
 {/if}
 
 <style>

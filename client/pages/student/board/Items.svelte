@@ -4,25 +4,26 @@
   import { drawnItem } from '../../../views/board/drawn-text.ts';
   import type { FieldPicture } from './picture.ts';
 
-  /** The items of a set or list. You can add and remove them, and move those of a list. */
+  /** The items of a set or a list on the shared board. A student can add and remove them, and move those of a list. */
   interface Props {
     field: FieldPicture;
-    /** Returns why it was refused, or null. */
+    /** Returns why the edit was refused, or null. */
     onedit: (action: BoardAction) => string | null;
   }
   const { field, onedit }: Props = $props();
   const { key } = $derived(field);
-  const items = $derived(field.shown.map(String));
+  const items = $derived(field.values.map(String));
   const isList = $derived(field.kind === 'list');
 
   let draft = $state('');
-  let box: HTMLElement;
+  let scrollBox: HTMLElement;
   /** Whether the student has added an item that isn't drawn yet. */
   let awaitsOwnItem = false;
 
+  // Whenever the items change, scrolls to the end if the student has just appended one.
   $effect(() => {
     void items;
-    if (awaitsOwnItem) box.scrollTop = box.scrollHeight;
+    if (awaitsOwnItem) scrollBox.scrollTop = scrollBox.scrollHeight;
     awaitsOwnItem = false;
   });
 
@@ -30,6 +31,7 @@
     event.preventDefault();
     const item = draft.trim();
     if (item === '') return;
+    // `MAX_POSITION` is past the end of any list, so it appends.
     if (onedit(isList ? { do: 'insert', key, position: MAX_POSITION, item } : { do: 'add', key, item }) !== null)
       return;
     draft = '';
@@ -46,7 +48,7 @@
   <input class="in-place" aria-label="Add to {key}" placeholder="Another item…" autocomplete="off" bind:value={draft} />
   <Button type="submit">Add</Button>
 </form>
-<div class="items" bind:this={box}>
+<div class="items" bind:this={scrollBox}>
   <ul class:list={isList}>
     {#each items as item, n (isList ? n : item)}
       <li>
@@ -70,7 +72,7 @@
       </li>
     {/each}
   </ul>
-  {#if field.hidden > 0}<p class="tiny dim">and {field.hidden} more</p>{/if}
+  {#if field.omittedCount > 0}<p class="tiny dim">and {field.omittedCount} more</p>{/if}
   {#if items.length === 0}<p class="small dim">There’s nothing here yet.</p>{/if}
 </div>
 
@@ -98,7 +100,7 @@
     align-items: baseline;
   }
 
-  /* A pile of accents stays in its own item. */
+  /* Keeps a stack of combining marks from covering the items around it. */
   li > span:first-child {
     overflow-y: clip;
   }

@@ -1,42 +1,47 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
+  import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
   import Field from './Field.svelte';
   import type { BoardActions, OpenBoard } from './picture.ts';
 
-  /** A node's board in a lab with a focus: the one text that its student may type in, and afterwards the comparison. */
+  /**
+   * The shared board during a lab that compares only certain fields and merge engines (its `focus`). While the round
+   * runs, it shows the one text that the student's role types in. Afterwards, it compares how the engines merged it.
+   */
   interface Props {
     view: OpenBoard;
     actions: BoardActions;
-    lesson: LessonView;
+    activity: StudentActivityView;
   }
-  const { view, actions, lesson }: Props = $props();
+  const { view, actions, activity }: Props = $props();
   const { edition } = $derived(view);
-  const { opener, phase } = $derived(lesson);
+  /** `opener` is the first node of the student's group. It's null before the round, and for students who watch. */
+  const { opener, phase } = $derived(activity);
 
-  const key = $derived(phase === 'play' ? lesson.role?.typesIn : undefined);
-  const field = $derived(view.fields.find((each) => each.kind === 'text' && each.key === key));
+  const textKey = $derived(phase === 'play' ? activity.role?.typesIn : undefined);
+  const field = $derived(view.fields.find((each) => each.kind === 'text' && each.key === textKey));
 
   /**
-   * `focus` only depends on this, because `lesson` is replaced several times a second but keeps its focus in a round.
+   * `focus` is only read again when `round` changes. `activity` is replaced several times a second, but its focus stays
+   * the same within a round.
    */
-  const round = $derived(lesson.round);
+  const round = $derived(activity.round);
   const focus = $derived.by(() => {
     void round;
-    return untrack(() => lesson.focus);
+    return untrack(() => activity.focus);
   });
   const edits = $derived(phase === 'result' ? view.edits() : []);
 
   const loadComparison = () => import('../../../views/board/comparison/RoundComparison.svelte');
-  // During the round, because the server may be gone by its end.
+  // Loads the comparison's code during the round, because the server may be down by its end.
   loadComparison().catch(() => {});
 </script>
 
 {#if field}
   <div class="board">
-    {#key key}
-      <Field {field} {edition} {actions} ambiguous={false} />
+    {#key textKey}
+      <Field {field} {edition} {actions} hasAmbiguousName={false} />
     {/key}
   </div>
 {:else if opener !== null && edits.length > 0}

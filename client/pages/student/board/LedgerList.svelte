@@ -1,29 +1,33 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { ENGINES } from '#src/protocols/merge/engine.ts';
+  import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
   import type { EngineLoader } from '../../../views/board/comparison/engines.svelte.ts';
   import { FATE_WORDS } from './fate-words.ts';
   import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
-  import { FATES, type Fate } from '#src/protocols/merge/comparison/ledger.ts';
+  import { EDIT_FATES, type EditFate } from '#src/protocols/merge/comparison/ledger.ts';
   import Choice from '../../../ui/Choice.svelte';
   import { legible } from '../../../views/board/drawn-text.ts';
-  import type { LedgerFocus, LedgerPicture, OpenBoard } from './picture.ts';
+  import type { LedgerFilter, LedgerPicture, OpenBoard } from './picture.ts';
 
-  /** Says in sentences what happened to the edits in one engine. */
+  /**
+   * The ledger of the shared board: a sentence for each edit about its fate (lost, replaced, still visible and so on)
+   * under one merge engine. The student chooses the engine and the fate. It begins with what last write wins ('lww')
+   * lost.
+   */
   const { view, engines }: { view: OpenBoard; engines: EngineLoader } = $props();
-  let focus = $state.raw<LedgerFocus>({ engine: 'lww', fate: 'lost' });
-  const ledger = $derived(view.ledgerOf(focus));
-  const { counts, lines = [], moreLines = 0 } = $derived<Partial<LedgerPicture>>(ledger ?? {});
-  const options = $derived(
-    FATES.filter((fate) => fate === 'lost' || fate === focus.fate || (counts?.[fate] ?? 0) > 0).map((value) => ({
+  let filter = $state.raw<LedgerFilter>({ engine: 'lww', fate: 'lost' });
+  const ledger = $derived(view.ledgerOf(filter));
+  const { counts, lines = [], omittedCount = 0 } = $derived<Partial<LedgerPicture>>(ledger ?? {});
+  const fateOptions = $derived(
+    EDIT_FATES.filter((fate) => fate === 'lost' || fate === filter.fate || (counts?.[fate] ?? 0) > 0).map((value) => ({
       value,
       name: `${FATE_WORDS[value].name} ${counts?.[value] ?? '…'}`,
     })),
   );
-  const missing = $derived(engines.whyMissing(focus.engine));
+  const missingEngine = $derived(engines.whyMissing(filter.engine));
   $effect(() => {
-    const names = [focus.engine];
-    untrack(() => engines.loadInBackground(names));
+    const engineNames = [filter.engine];
+    untrack(() => engines.loadInBackground(engineNames));
   });
 </script>
 
@@ -32,36 +36,36 @@
     <label class="small">
       <span class="dim">Under</span>
       <select
-        value={focus.engine}
-        onchange={(event) => (focus = { ...focus, engine: event.currentTarget.value as LedgerFocus['engine'] })}
+        value={filter.engine}
+        onchange={(event) => (filter = { ...filter, engine: event.currentTarget.value as LedgerFilter['engine'] })}
       >
-        {#each ENGINES as name (name)}
+        {#each BOARD_ENGINES as name (name)}
           <option value={name}>{ENGINE_WORDS[name].name}</option>
         {/each}
       </select>
     </label>
     <Choice
       label="What became of them"
-      {options}
-      chosen={focus.fate}
-      onchoose={(fate: Fate) => (focus = { ...focus, fate })}
+      options={fateOptions}
+      chosen={filter.fate}
+      onchoose={(fate: EditFate) => (filter = { ...filter, fate })}
     />
   </header>
-  <p class="small dim">{FATE_WORDS[focus.fate].means}</p>
+  <p class="small dim">{FATE_WORDS[filter.fate].explanation}</p>
   <ol>
-    {#each lines as line (line.edit)}
+    {#each lines as line (line.editId)}
       <li data-testid="ledger-entry">
-        <span class="tiny dim key">{legible(line.key)}{line.mine ? ' · mine' : ''}</span>
+        <span class="tiny dim key">{legible(line.key)}{line.isOwnEdit ? ' · mine' : ''}</span>
         {legible(line.sentence)}
       </li>
     {/each}
   </ol>
-  {#if 'failed' in missing}
-    <p class="small" role="alert">{ENGINE_WORDS[focus.engine].name} couldn’t be loaded: {missing.failed}.</p>
+  {#if 'failed' in missingEngine}
+    <p class="small" role="alert">{ENGINE_WORDS[filter.engine].name} couldn’t be loaded: {missingEngine.failed}.</p>
   {:else if lines.length === 0}<p data-testid="ledger-{ledger ? 'empty' : 'loading'}" class="small">
       {ledger ? 'None.' : 'Reading the edits…'}
     </p>{/if}
-  {#if moreLines > 0}<p class="small dim">and {moreLines} earlier ones</p>{/if}
+  {#if omittedCount > 0}<p class="small dim">and {omittedCount} earlier ones</p>{/if}
 </section>
 
 <style>

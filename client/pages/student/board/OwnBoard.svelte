@@ -10,12 +10,16 @@
   import OfferCrdt from './OfferCrdt.svelte';
   import OwnScene from './scene/OwnScene.svelte';
 
-  /** The board on a student's page. Its node keeps the board while this isn't shown. */
+  /**
+   * The class's shared board on a student's page. It picks the view: the scene (a scripted split and heal that the
+   * teacher leads), a lab's single text, or all fields. The replica belongs to the node, and outlives this component.
+   */
   const props: { studentNode: StudentNode; snapshot: StudentSnapshot; actions: StudentActions } = $props();
   const session = untrack(() => new BoardSession(props.studentNode));
   const { state: board } = $derived(session);
   const { snapshot, actions } = $derived(props);
-  const { lesson, scene } = $derived(snapshot);
+  const { activity, scene } = $derived(snapshot);
+  // Tells the components below which names and words the teacher has hidden.
   setHidden(() => session.hidden);
 
   onMount(() => {
@@ -25,24 +29,25 @@
 </script>
 
 {#if scene}
-  {@const view = board.at === 'open' && board.edition === scene.edition ? board : null}
+  <!-- A scene begins on a wiped board, which is a new edition. This node may still have the one before. -->
+  {@const view = board.status === 'open' && board.edition === scene.edition ? board : null}
   <OwnScene {scene} {snapshot} {actions} {view} board={session} />
-{:else if board.at === 'open' && lesson?.focus}
-  <LabBoard view={board} actions={session} {lesson} />
-{:else if board.at === 'open'}
+{:else if board.status === 'open' && activity?.focus}
+  <LabBoard view={board} actions={session} {activity} />
+{:else if board.status === 'open'}
   <BoardView view={board} actions={session} engines={session.comparisons}
     ><OfferCrdt studentNode={props.studentNode} /></BoardView
   >
 {/if}
-{#if board.at !== 'open'}
+{#if board.status !== 'open'}
   <div class="stack">
-    {#if board.at === 'fetching'}
+    {#if board.status === 'fetching'}
       <p role="status">Fetching the board…</p>
-      <progress value={board.share} max="1" aria-label="Fetched so far"></progress>
+      <progress value={board.progress} max="1" aria-label="Fetched so far"></progress>
     {:else}
-      <p data-testid="no-board-{board.at}" role="status">{board.sentence}</p>
+      <p data-testid="no-board-{board.status}" role="status">{board.sentence}</p>
     {/if}
-    {#if board.at === 'failed'}
+    {#if board.status === 'failed'}
       <p><Button look="main" onclick={() => session.retry()}>Try again</Button></p>
     {/if}
   </div>

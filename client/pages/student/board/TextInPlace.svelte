@@ -5,34 +5,37 @@
   import { TextEditor } from './text-editor.svelte.ts';
   import { TextareaInput } from './textarea-input.ts';
 
-  /** An editable text. Other people's typing appears while you type. */
+  /** A textarea for a text of the shared board. Other people's typing appears while you type. */
   interface Props {
-    /** Only read once. */
+    /** Reads and edits the text. The editor keeps the first value of this prop. */
     board: BoardText;
-    /** A new one means that the board has news. Its text may be the same, if somebody has erased what was just typed. */
-    snapshot: object;
-    /** Says who else writes in it. */
+    /**
+     * A new object means that the board has changed. The text itself wouldn't do as a signal: it's the same as before
+     * if somebody has erased what was just typed.
+     */
+    changeToken: object;
+    /** Says who else writes in this text. */
     caption: string;
     onfocus: () => void;
   }
   const props: Props = $props();
-  const { snapshot, caption } = $derived(props);
+  const { changeToken, caption } = $derived(props);
 
-  let area: HTMLTextAreaElement;
+  let textarea: HTMLTextAreaElement;
   let editor = $state.raw<TextEditor>();
-  const refused = $derived(editor?.refused ?? null);
+  const refusal = $derived(editor?.refusal ?? null);
 
   onMount(() => {
-    editor = new TextEditor(props.board, new TextareaInput(area));
+    editor = new TextEditor(props.board, new TextareaInput(textarea));
     return () => editor?.close();
   });
   $effect(() => {
-    void [snapshot, editor];
+    void [changeToken, editor];
     untrack(() => editor?.receive());
   });
 
-  /** The browser forgets its own history whenever others' words come in, so the editor keeps one instead. */
-  function revert(event: Event, direction: 'undo' | 'redo'): void {
+  /** The browser forgets its undo history whenever others' words come in, so the editor keeps its own. */
+  function undoOrRedo(event: Event, direction: 'undo' | 'redo'): void {
     event.preventDefault();
     editor?.[direction]();
   }
@@ -40,40 +43,40 @@
   function onKeydown(event: KeyboardEvent): void {
     if (!(event.ctrlKey || event.metaKey) || event.altKey) return;
     const key = event.key.toLowerCase();
-    if (key === 'z') revert(event, event.shiftKey ? 'redo' : 'undo');
-    if (key === 'y' && event.ctrlKey) revert(event, 'redo');
+    if (key === 'z') undoOrRedo(event, event.shiftKey ? 'redo' : 'undo');
+    if (key === 'y' && event.ctrlKey) undoOrRedo(event, 'redo');
   }
 
   function onBeforeInput(event: InputEvent): void {
-    if (event.inputType === 'historyUndo') revert(event, 'undo');
-    if (event.inputType === 'historyRedo') revert(event, 'redo');
+    if (event.inputType === 'historyUndo') undoOrRedo(event, 'undo');
+    if (event.inputType === 'historyRedo') undoOrRedo(event, 'redo');
   }
 
   function undoByButton(): void {
-    area.focus({ preventScroll: true });
+    textarea.focus({ preventScroll: true });
     editor?.undo();
   }
 </script>
 
 <textarea
-  bind:this={area}
+  bind:this={textarea}
   class="in-place"
   aria-label={props.board.key}
-  aria-invalid={refused !== null}
+  aria-invalid={refusal !== null}
   placeholder="Write something…"
   spellcheck="false"
   onkeydown={onKeydown}
   onbeforeinput={onBeforeInput}
-  oninput={() => editor?.typed()}
-  oncompositionstart={() => editor?.compositionStarted()}
-  oncompositionend={() => editor?.compositionEnded()}
+  oninput={() => editor?.onInput()}
+  oncompositionstart={() => editor?.onCompositionStart()}
+  oncompositionend={() => editor?.onCompositionEnd()}
   onfocus={props.onfocus}
-  onblur={() => editor?.left()}></textarea>
+  onblur={() => editor?.onBlur()}></textarea>
 <div class="beside">
   <p data-testid="teammates" class="small dim caption">{caption}</p>
   <Button look="plain" disabled={!editor?.canUndo} onclick={undoByButton}>Undo</Button>
 </div>
-{#if refused !== null}<p class="small alarm" role="alert">{refused}</p>{/if}
+{#if refusal !== null}<p class="small alarm" role="alert">{refusal}</p>{/if}
 
 <style>
   /* These heights are fixed, so that nothing below them moves when others write or join. */

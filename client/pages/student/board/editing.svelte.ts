@@ -1,31 +1,34 @@
 import { type BoardAction, type FieldKind, MAX_POSITION, type Scalar } from '#src/protocols/merge/edit.ts';
 
+/** The logic behind two ways to edit the shared board: the form in `EditBar.svelte`, and a value's input. */
+
 /** A kind of field, as `EditBar` offers it. */
-interface BarKind {
+interface EditBarKind {
   readonly value: FieldKind;
   readonly name: string;
-  readonly example: string;
-  /** The label of its input, or null without one. */
+  /** The field's name if the student types none. */
+  readonly exampleKey: string;
+  /** The label of the input for the content. Null if this kind needs none. */
   readonly inputLabel: string | null;
-  /** The edits that its buttons make, by label. The Enter key makes the first one. */
+  /** For each button's label, the edit that it makes. The Enter key makes the first one. */
   readonly actions: { readonly [label: string]: (key: string, input: string) => BoardAction };
 }
 
-/** In every engine, a position past the end means the end. */
-const END = MAX_POSITION;
+/** In every merge engine, a position past the end means the end. */
+const END_POSITION = MAX_POSITION;
 
-export const BAR_KINDS: readonly BarKind[] = [
+export const EDIT_BAR_KINDS: readonly EditBarKind[] = [
   {
     value: 'value',
     name: 'Value',
-    example: 'captain',
+    exampleKey: 'captain',
     inputLabel: 'a name, a colour …',
     actions: { Write: (key, value) => ({ do: 'set', key, value }) },
   },
   {
     value: 'counter',
     name: 'Counter',
-    example: 'goals',
+    exampleKey: 'goals',
     inputLabel: null,
     actions: {
       '+1': (key) => ({ do: 'increment', key, by: 1 }),
@@ -35,7 +38,7 @@ export const BAR_KINDS: readonly BarKind[] = [
   {
     value: 'set',
     name: 'Set',
-    example: 'fruit',
+    exampleKey: 'fruit',
     inputLabel: 'an item',
     actions: {
       Add: (key, item) => ({ do: 'add', key, item }),
@@ -45,20 +48,20 @@ export const BAR_KINDS: readonly BarKind[] = [
   {
     value: 'text',
     name: 'Text',
-    example: 'report',
+    exampleKey: 'report',
     inputLabel: 'some words',
     actions: {
-      'Type at the end': (key, text) => ({ do: 'type', key, position: END, text: withTrailingSpace(text) }),
+      'Type at the end': (key, text) => ({ do: 'type', key, position: END_POSITION, text: withTrailingSpace(text) }),
       'At the start': (key, text) => ({ do: 'type', key, position: 0, text: withTrailingSpace(text) }),
     },
   },
   {
     value: 'list',
     name: 'List',
-    example: 'order',
+    exampleKey: 'order',
     inputLabel: 'an item',
     actions: {
-      'Add last': (key, item) => ({ do: 'insert', key, position: END, item }),
+      'Add last': (key, item) => ({ do: 'insert', key, position: END_POSITION, item }),
       'Add first': (key, item) => ({ do: 'insert', key, position: 0, item }),
     },
   },
@@ -68,48 +71,49 @@ function withTrailingSpace(text: string): string {
   return text === '' || /\s$/.test(text) ? text : `${text} `;
 }
 
-/** A value that somebody is editing. Others' writes don't change the input. */
+/** The state of the input in which a student edits one value. Others' writes don't change that input. */
 export class ValueEditor {
   /** The text in the input. Null while the value isn't being edited. */
   draft = $state<string | null>(null);
-  /** Why the draft was refused. It's still in the input. */
-  refused = $state<string | null>(null);
+  /** Why the board refused the draft, which stays in the input. */
+  refusal = $state<string | null>(null);
 
   readonly #save: (value: Scalar) => string | null;
-  #opened: { readonly value: Scalar; readonly choosing: boolean } = { value: null, choosing: false };
+  #original: { readonly value: Scalar; readonly isSibling: boolean } = { value: null, isSibling: false };
 
-  /** @param save returns null, or why it was refused */
+  /** @param save writes the value, and returns null or why the board refused it */
   constructor(save: (value: Scalar) => string | null) {
     this.#save = save;
   }
 
   /**
-   * Starts editing. If the student is `choosing` one of several concurrent values, saving it unchanged is a write, too.
+   * Starts editing. A sibling is one of several concurrent values. Saving it unchanged is a write too, which replaces
+   * the others.
    */
-  open(value: Scalar, choosing: boolean): void {
-    this.#opened = { value, choosing };
+  open(value: Scalar, isSibling: boolean): void {
+    this.#original = { value, isSibling };
     this.draft = String(value);
   }
 
   save(): void {
-    if (this.#isUntouched && !this.#opened.choosing) return this.close();
+    if (this.#isUntouched && !this.#original.isSibling) return this.close();
     // An unchanged number or null stays one, and doesn't become text.
-    this.refused = this.#save(this.#isUntouched ? this.#opened.value : this.draft);
-    if (this.refused === null) this.close();
+    this.refusal = this.#save(this.#isUntouched ? this.#original.value : this.draft);
+    if (this.refusal === null) this.close();
   }
 
-  /** Saves changes when the input loses focus. Discards unchanged or refused ones. */
-  leave(): void {
+  /** Saves a changed draft. Discards one that is unchanged or was refused. */
+  onBlur(): void {
     if (this.draft === null) return;
-    if (this.#isUntouched || this.refused !== null) this.close();
+    if (this.#isUntouched || this.refusal !== null) this.close();
     else this.save();
   }
 
   close(): void {
-    this.draft = this.refused = null;
+    this.draft = this.refusal = null;
   }
 
   get #isUntouched(): boolean {
-    return this.draft === String(this.#opened.value);
+    return this.draft === String(this.#original.value);
   }
 }

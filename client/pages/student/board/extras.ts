@@ -1,23 +1,25 @@
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { portableEd25519 } from '#src/node/runtime/key-pair.ts';
-import { ownTurnInMs } from '../../../platform/download.ts';
+import { staggerDelayMs } from '../../../platform/download.ts';
 import { WorkerComparisons } from './comparing/worker-comparisons.svelte.ts';
 
-/** The same for all boards of this page. */
-let fastSignatures: Promise<void> | null = null;
+/** Background downloads that the shared board can start without: the comparisons' worker, and faster signing. */
 
-/** Loads what the board works without, once it's open and this phone has its turn. A failure changes nothing. */
+/** Set once the loading has begun, so that a page only does it once. */
+let fastSignaturesLoad: Promise<void> | null = null;
+
+/** Loads them after a random delay, so that a class doesn't download all at once. Failures are ignored. */
 export function loadExtrasSoon(classSize: number): Cancel {
-  const timer = setTimeout(() => void loadExtras(), ownTurnInMs(classSize));
+  const timer = setTimeout(() => void loadExtras(), staggerDelayMs(classSize));
   return () => clearTimeout(timer);
 }
 
 async function loadExtras(): Promise<void> {
   await WorkerComparisons.fetchAhead().catch(() => {});
-  fastSignatures ??= useFastSignatures().catch(() => {});
+  fastSignaturesLoad ??= useFastSignatures().catch(() => {});
 }
 
-/** Only the board has enough signatures to be worth 150 kB. */
+/** Replaces the JavaScript Ed25519 with libsodium's. Only the board signs enough to be worth those 150 kB. */
 async function useFastSignatures(): Promise<void> {
   if (typeof WebAssembly === 'undefined') return;
   const { withLibsodium } = await import('../../../platform/wasm/fast-signatures.ts');

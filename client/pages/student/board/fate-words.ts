@@ -1,20 +1,21 @@
-import type { Fate } from '#src/protocols/merge/comparison/ledger.ts';
+import type { EditFate } from '#src/protocols/merge/comparison/ledger.ts';
 
+/** What a student reads about each fate, which is what became of an edit of the shared board after merging. */
 export const FATE_WORDS: {
-  readonly [F in Fate]: { readonly name: string; readonly means: string };
+  readonly [F in EditFate]: { readonly name: string; readonly explanation: string };
 } = {
   lost: {
     name: 'Lost',
-    means: 'Gone from the board, though nobody took it away knowingly.',
+    explanation: 'Gone from the board, though nobody took it away knowingly.',
   },
-  doubled: { name: 'Doubled', means: 'On the board twice, though it was written once.' },
+  doubled: { name: 'Doubled', explanation: 'On the board twice, though it was written once.' },
   resurrected: {
     name: 'Back again',
-    means: 'Somebody took something away, and it came back.',
+    explanation: 'Somebody took something away, and it came back.',
   },
   superseded: {
     name: 'Replaced',
-    means: 'Gone, and rightly so: the person who replaced it had seen it.',
+    explanation: 'Gone, and rightly so: the person who replaced it had seen it.',
   },
-  visible: { name: 'Visible', means: 'Still on the board.' },
+  visible: { name: 'Visible', explanation: 'Still on the board.' },
 };

@@ -1,106 +1,140 @@
 import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
-import { fieldId, fieldOf } from '#src/protocols/merge/edit.ts';
+import { fieldId, fieldIdOf } from '#src/protocols/merge/edit.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { failureSentence } from '#src/protocols/merge/words.ts';
-import { type BoardCrdt, NOTHING_HIDDEN } from '#src/room/choices.ts';
+import { type BoardCrdt, NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { shownName, type Hidden } from '#src/room/hidden.ts';
 import { freeName } from '#src/room/identity/names.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { teamTextsOf, textsWrittenIn } from '../../../session/student/board/board-teams.ts';
-import { authorClockOffsetsOf } from '../../../session/student/board/clock-notes.ts';
+import { authorClockOffsetsOf } from '../../../session/student/board/author-clocks.ts';
 import { classAuthors } from '../../../views/board/authors.ts';
 import type { Comparisons } from './comparing/requests.ts';
 import {
-  fieldsOf,
+  fieldPicturesOf,
   ledgerPicture,
   MAX_LEDGER_LINES,
   shownFieldIds,
   type OpenBoard,
   type TeamPicture,
 } from './picture.ts';
-import { fieldsWithHiddenNames, shownEdit, shownValue } from './shown-board.ts';
+import { fieldsWithHiddenNames, redactedEdit, redactedBoard } from './shown-board.ts';
 
+/** What a snapshot of the class's shared board needs, besides the node's replica. */
 export interface BoardContext {
   readonly self: NodeId;
   /** The names of all nodes in the room. */
   readonly names: ReadonlyMap<NodeId, string>;
   /** Names a node that this tab has seen leave. */
   readonly formerNameOf: (node: NodeId) => string | undefined;
-  /** What the teacher has hidden. By default, nothing. */
+  /** The names and words that the teacher has hidden. By default, none. */
   readonly hidden?: Hidden;
-  /** The team's text that the student has begun to write in, even if nothing has been sent yet. */
-  readonly begunText?: string | undefined;
-  /** The CRDT that people write in. By default, ours. */
+  /**
+   * In a large class, each team has its own text. This is the key of the one that the student has begun to write in,
+   * even if nothing has been sent yet.
+   */
+  readonly startedTextKey?: string | undefined;
+  /** The CRDT whose result students see and edit. By default 'crdt', which is Netsplit's own. */
   readonly crdt?: BoardCrdt;
   readonly comparisons: Comparisons;
-  /** For each engine that the board should run and lacks, a sentence that says why. */
+  /** For each merge engine that the board should run and lacks, a sentence that says why. */
   readonly missingEngines: readonly string[];
 }
 
-/** A snapshot of the board for the views. Ledgers and comparisons are slow, so they're only made on demand. */
-export function openBoardOf(board: Board, context: BoardContext): OpenBoard {
+/**
+ * Makes a snapshot of a node's board for the views. The comparison of the merge engines and the ledger (what became of
+ * each edit) are slow, so they're only worked out on demand.
+ */
+export function snapshotBoard(board: Board, context: BoardContext): OpenBoard {
   const { self, names, formerNameOf, hidden = NOTHING_HIDDEN, crdt = 'crdt', comparisons, missingEngines } = context;
-  const claimedNameOf = claimedNamesOf(board, [...names.values()], hidden);
+  const claimedNameOf = claimedNameLookup(board, [...names.values()], hidden);
   const authorOf = classAuthors(names, (node) => formerNameOf(node) ?? claimedNameOf(node));
   const team = teamOf(board, context);
-  const leftOut = fieldsWithHiddenNames(hidden, board.firstRecords);
-  const only = new Set([...shownFieldIds(board.firstRecords, team.key)].filter((field) => !leftOut.has(field)));
-  const running = board.engineNames;
+  const omittedFieldIds = fieldsWithHiddenNames(hidden, board.firstRecords);
+  const visibleFieldIds = new Set(
+    [...shownFieldIds(board.firstRecords, team.key)].filter((field) => !omittedFieldIds.has(field)),
+  );
+  const runningEngines = board.engineNames;
   const comparer: Comparer = (engines, options) => {
-    const comparison = comparisons.compare(board.records, { engines, running, options: { ...options, only } });
-    // The answer may be from before a field's name was hidden.
-    return comparison && { ...comparison, fields: comparison.fields.filter((field) => only.has(fieldId(field))) };
+    const comparison = comparisons.compare(board.records, {
+      engines,
+      runningEngines,
+      options: { ...options, fieldIds: visibleFieldIds },
+    });
+    // The comparison comes from a cache, and may be from before a field's name was hidden.
+    return (
+      comparison && { ...comparison, fields: comparison.fields.filter((field) => visibleFieldIds.has(fieldId(field))) }
+    );
   };
-  const failureOf = (name: EngineName) => {
+  const failureSentencesOf = (name: EngineName) => {
     const { failure } = board.engine(name)!.engine;
     return failure === null ? [] : [failureSentence(name, failure)];
   };
   return {
-    at: 'open',
+    status: 'open',
     edition: board.edition,
-    ...fieldsOf(shownValue(hidden, board.engine(crdt)!.engine, board.records, leftOut), only, team.key),
-    team: team.others.length === names.size - 1 ? null : team,
+    ...fieldPicturesOf(
+      redactedBoard(hidden, board.engine(crdt)!.engine, board.records, omittedFieldIds),
+      visibleFieldIds,
+      team.key,
+    ),
+    // A team that is the whole class isn't shown.
+    team: team.teammateNames.length === names.size - 1 ? null : team,
     crdt,
+    // There's nothing to compare until two nodes have written.
     comparer: board.seen.size > 1 ? comparer : null,
     authorOf,
     edits: () => board.records.map(({ edit }) => edit),
-    ledgerOf(focus) {
-      const excerpt = comparisons.ledger(board.records, { ...focus, running, leftOut, limit: MAX_LEDGER_LINES });
+    ledgerOf(filter) {
+      const excerpt = comparisons.ledger(board.records, {
+        ...filter,
+        runningEngines,
+        omittedFieldIds,
+        limit: MAX_LEDGER_LINES,
+      });
       if (excerpt === null) return null;
       const { offsetOf } = authorClockOffsetsOf(board);
-      const newest = excerpt.newest
-        .filter(({ edit }) => !leftOut.has(fieldOf(edit.action)))
-        .map(({ edit, by, fate, shown }) => ({
+      // In an entry, `cause` is the other edit that caused its fate, for example by overwriting it.
+      const entries = excerpt.entries
+        .filter(({ edit }) => !omittedFieldIds.has(fieldIdOf(edit.action)))
+        .map(({ edit, cause, fate, wasVisible }) => ({
           fate,
-          shown,
-          edit: shownEdit(hidden, edit),
-          clockOffMs: offsetOf(edit),
-          by: by && shownEdit(hidden, by),
-          byClockOffMs: by && offsetOf(by),
+          wasVisible,
+          edit: redactedEdit(hidden, edit),
+          clockOffsetMs: offsetOf(edit),
+          cause: cause && redactedEdit(hidden, cause),
+          causeClockOffsetMs: cause && offsetOf(cause),
         }));
-      return ledgerPicture({ ...excerpt, newest }, self, (node) => authorOf(node)!.name);
+      return ledgerPicture({ ...excerpt, entries }, self, (node) => authorOf(node)!.name);
     },
-    missingEngines: [...missingEngines, ...running.flatMap(failureOf)],
+    engineProblems: [...missingEngines, ...runningEngines.flatMap(failureSentencesOf)],
   };
 }
 
-function teamOf(board: Board, { self, names, begunText }: BoardContext): TeamPicture {
-  const written = textsWrittenIn(board.firstRecords);
-  if (begunText !== undefined) written.set(self, begunText);
-  const texts = teamTextsOf([...names.keys()], written);
-  const key = texts.get(self)!;
-  const others = [...names].flatMap(([node, name]) => (node !== self && texts.get(node) === key ? name : []));
-  return { key, others: others.sort() };
+function teamOf(board: Board, { self, names, startedTextKey }: BoardContext): TeamPicture {
+  const textKeyByAuthor = textsWrittenIn(board.firstRecords);
+  if (startedTextKey !== undefined) textKeyByAuthor.set(self, startedTextKey);
+  const textKeyByNode = teamTextsOf([...names.keys()], textKeyByAuthor);
+  const key = textKeyByNode.get(self)!;
+  const others = [...names].flatMap(([node, name]) => (node !== self && textKeyByNode.get(node) === key ? name : []));
+  return { key, teammateNames: others.sort() };
 }
 
-/** The name in an edit is only its author's claim, so it mustn't pass for that of a classmate or of the teacher. */
-function claimedNamesOf(board: Board, taken: readonly string[], hidden: Hidden): (node: NodeId) => string | undefined {
-  const checked = new Map<NodeId, string>();
+/**
+ * Looks up the names that edits carry. Such a name is only its author's claim, so it's changed if it would pass for a
+ * classmate's or the teacher's.
+ */
+function claimedNameLookup(
+  board: Board,
+  takenNames: readonly string[],
+  hidden: Hidden,
+): (node: NodeId) => string | undefined {
+  const safeNames = new Map<NodeId, string>();
   return (node) => {
     const claimed = board.authorNames.get(node);
-    if (claimed !== undefined && !checked.has(node))
-      checked.set(node, shownName(hidden, node, freeName(claimed, taken)));
-    return checked.get(node);
+    if (claimed !== undefined && !safeNames.has(node))
+      safeNames.set(node, shownName(hidden, node, freeName(claimed, takenNames)));
+    return safeNames.get(node);
   };
 }

@@ -3,197 +3,214 @@ import type { Comparer } from '#src/protocols/merge/comparison/comparison.ts';
 import type { Atom, BoardValue, EngineName } from '#src/protocols/merge/engine.ts';
 import {
   fieldId,
-  fieldOf,
-  idOf,
-  kindOf,
-  KINDS,
+  fieldIdOf,
+  editIdOf,
+  fieldKindOf,
+  FIELD_KINDS,
   type BoardAction,
   type Edit,
   type EditId,
   type FieldKind,
   type Scalar,
 } from '#src/protocols/merge/edit.ts';
-import type { EditRecord, Fate, Ledger } from '#src/protocols/merge/comparison/ledger.ts';
-import { sentence } from '#src/protocols/merge/comparison/sentence.ts';
-import type { BoardCrdt } from '#src/room/choices.ts';
-import { NODE_LIMITS } from '#src/protocols/board/notes.ts';
+import type { EditRecord, EditFate, Ledger } from '#src/protocols/merge/comparison/ledger.ts';
+import { fateSentence } from '#src/protocols/merge/comparison/sentence.ts';
+import type { BoardCrdt } from '#src/room/protocol-options.ts';
+import { OBSERVED_NODE_LIMITS } from '#src/protocols/board/annotations.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { listOf } from '../../../ui/list.ts';
 import type { AuthorOf } from '../../../views/board/authors.ts';
 import { drawnText } from '../../../views/board/drawn-text.ts';
 import { isTeamText } from '../../../session/student/board/board-teams.ts';
-import { USUAL_KEYS } from '../../../session/student/board/default-board-fields.ts';
+import { DEFAULT_KEYS } from '../../../session/student/board/default-board-fields.ts';
 import type { LedgerExcerpt } from './comparing/requests.ts';
 
-/** A node's board at one moment, for the views. */
+/**
+ * The view model of a node's replica of the class's shared board: a ‘picture’ is data that is ready to draw. Every edit
+ * goes to several merge engines (last write wins, and CRDTs). An engine's ledger gives each edit's fate, such as lost
+ * or still visible.
+ */
 
-/** Items and lines beyond these limits are only counted. */
+/** A list's items and a ledger's lines beyond these limits are counted, but not drawn. */
 export const MAX_ITEMS_SHOWN = 100;
 export const MAX_LEDGER_LINES = 100;
 
-/** The limit for fields beyond the usual ones. One author only gets a share of them, as on the projector. */
+/**
+ * How many fields are drawn besides the default ones, in all and from one author. The projector has the same limit for
+ * an author.
+ */
 export const MAX_FIELDS_SHOWN = 64;
-export const MAX_FIELDS_PER_AUTHOR = NODE_LIMITS.fields;
+export const MAX_FIELDS_PER_AUTHOR = OBSERVED_NODE_LIMITS.fields;
 
 export interface FieldPicture {
   readonly kind: FieldKind;
   readonly key: string;
-  /** Only the beginning of a long list or text. */
-  readonly shown: readonly Scalar[];
+  /** The items of a list or set, the concurrent versions of a value, or the one text or count. Long ones are cut. */
+  readonly values: readonly Scalar[];
   /** How many items or letters are left out. */
-  readonly hidden: number;
+  readonly omittedCount: number;
 }
 
-/** The students who write in one text. */
+/** A large class is divided into teams, each with its own text. This is the student's team. */
 export interface TeamPicture {
+  /** The key of the team's text. */
   readonly key: string;
-  /** The names of all but this student. */
-  readonly others: readonly string[];
+  readonly teammateNames: readonly string[];
 }
 
-export interface LedgerFocus {
+export interface LedgerFilter {
   readonly engine: EngineName;
-  readonly fate: Fate;
+  readonly fate: EditFate;
 }
 
 export interface LedgerLine {
-  readonly edit: EditId;
+  readonly editId: EditId;
   readonly key: string;
   readonly sentence: string;
-  readonly mine: boolean;
+  readonly isOwnEdit: boolean;
 }
 
 export interface LedgerPicture {
   readonly counts: Ledger['counts'];
   /** The edits with the chosen fate, the newest first. */
   readonly lines: readonly LedgerLine[];
-  readonly moreLines: number;
+  readonly omittedCount: number;
 }
 
 /** This tab's board, or why there's none. */
 export type BoardState =
-  /** `share` is how much has been downloaded, from 0 to 1. Null if unknown. */
-  | { readonly at: 'fetching'; readonly share: number | null }
-  | { readonly at: 'failed'; readonly sentence: string }
-  | { readonly at: 'away'; readonly sentence: string }
+  /** The board's code is being downloaded. `progress` goes from 0 to 1, and is null if unknown. */
+  | { readonly status: 'fetching'; readonly progress: number | null }
+  | { readonly status: 'failed'; readonly sentence: string }
+  /** The node has crashed. */
+  | { readonly status: 'away'; readonly sentence: string }
   | OpenBoard;
 
 export interface OpenBoard {
-  readonly at: 'open';
-  /** Differs for each new board, so that no draft outlives its board. */
+  readonly status: 'open';
+  /** Goes up each time that the teacher wipes the board, so that no unsent typing lands on the new one. */
   readonly edition: number;
-  /** The fields as `crdt` has them. People edit these, and all engines get the edits. */
+  /** The fields as the engine `crdt` has merged them. Students edit these, and all engines get the edits. */
   readonly fields: readonly FieldPicture[];
-  /** How many fields are left out. */
-  readonly hiddenFields: number;
+  /** How many fields are beyond the limits above. */
+  readonly omittedFieldCount: number;
   /** Null while the whole class has one text. */
   readonly team: TeamPicture | null;
   readonly crdt: BoardCrdt;
-  /** Null until two people have written. */
+  /** Compares the engines' results. Null until two people have written. */
   readonly comparer: Comparer | null;
   readonly authorOf: AuthorOf;
-  /** In causal order. */
+  /** All edits that the node has, in causal order. */
   readonly edits: () => readonly Edit[];
-  /** Null while it's being worked out. */
-  readonly ledgerOf: (focus: LedgerFocus) => LedgerPicture | null;
-  /** For each engine that this tab's board lacks, a sentence that says why. */
-  readonly missingEngines: readonly string[];
+  /** Returns null while a worker is still making the ledger. */
+  readonly ledgerOf: (filter: LedgerFilter) => LedgerPicture | null;
+  /** For each engine that couldn't be loaded or has failed, a sentence that says why. */
+  readonly engineProblems: readonly string[];
 }
 
 export interface BoardActions {
   /**
-   * Makes these edits in order. Returns null, or why one was refused. Those before it stay.
+   * Makes these edits in order. Returns null, or why one was refused. The edits before that one stay.
    *
-   * @param edition the board that they were meant for. If it has been wiped, they're dropped
-   * @param options `isShown` if an input shows them already. Then no key has to wait while the page draws them
+   * @param edition the board that they were meant for. If it has been wiped since, they're dropped
+   * @param options `isAlreadyShown` if an input shows them. Then the page isn't redrawn at once, which would delay keys
    */
-  edit(actions: readonly BoardAction[], edition: number, options?: { readonly isShown: boolean }): string | null;
-  textNow(key: string): string;
-  /** The CRDT's id for each UTF-16 unit of that text. */
-  atomsNow(key: string): readonly Atom[];
-  /** The student is about to write in this text. If it's their team's, their team no longer changes. */
-  stayWith(key: string, edition: number): void;
+  edit(actions: readonly BoardAction[], edition: number, options?: { readonly isAlreadyShown: boolean }): string | null;
+  currentText(key: string): string;
+  /** The atom (the CRDT's unique id) of each UTF-16 code unit of that text. */
+  currentAtoms(key: string): readonly Atom[];
+  /** Call this when the student is about to write in a text. If it's their team's, they stay in that team. */
+  pinTeam(key: string, edition: number): void;
 }
 
-const EMPTY = { text: '', list: [], set: [], counter: 0, value: '' };
+const EMPTY_CONTENT = { text: '', list: [], set: [], counter: 0, value: '' };
 
-const USUAL_KINDS = Object.keys(USUAL_KEYS) as (keyof typeof USUAL_KEYS)[];
+const DEFAULT_KINDS = Object.keys(DEFAULT_KEYS) as (keyof typeof DEFAULT_KEYS)[];
 
-const usualFields = (ownText: string) =>
-  USUAL_KINDS.map((kind) => ({ kind, key: kind === 'text' ? ownText : USUAL_KEYS[kind] }));
+/** The fields that a page offers even on an empty board: one of each kind but the set. */
+const defaultFields = (teamTextKey: string) =>
+  DEFAULT_KINDS.map((kind) => ({ kind, key: kind === 'text' ? teamTextKey : DEFAULT_KEYS[kind] }));
 
-/** Whether it's a usual field, of this team or of another. */
-const isUsual = (kind: FieldKind, key: string) =>
-  kind === 'text' ? isTeamText(key) : kind !== 'set' && key === USUAL_KEYS[kind];
+/** Whether this is a default field. The texts of all teams count. */
+const isDefaultField = (kind: FieldKind, key: string) =>
+  kind === 'text' ? isTeamText(key) : kind !== 'set' && key === DEFAULT_KEYS[kind];
 
 /**
- * The ids of the fields that a page draws. The earliest fields are kept, so a flood of new ones pushes none out.
+ * The ids of the fields that a page draws. The earliest fields are kept, so a flood of new ones pushes none out. The
+ * fields of the board's scene (a scripted demonstration with its own view) are never among them.
  *
- * @param ownText the key of this team's text. Those of other teams are left out
+ * @param teamTextKey the key of this team's text. The texts of other teams are left out
  */
-export function shownFieldIds(records: readonly EditRecord[], ownText: string): ReadonlySet<string> {
-  const shown = new Set(usualFields(ownText).map(fieldId));
-  const added = new Map<NodeId, number>();
+export function shownFieldIds(records: readonly EditRecord[], teamTextKey: string): ReadonlySet<string> {
+  const fieldIds = new Set(defaultFields(teamTextKey).map(fieldId));
+  const fieldCountByAuthor = new Map<NodeId, number>();
   for (const { edit } of records) {
-    if (shown.size === USUAL_KINDS.length + MAX_FIELDS_SHOWN) break;
-    const count = added.get(edit.author.node) ?? 0;
-    if (count === MAX_FIELDS_PER_AUTHOR || shown.has(fieldOf(edit.action))) continue;
-    if (isUsual(kindOf(edit.action), edit.action.key) || isSceneKey(edit.action.key)) continue;
-    added.set(edit.author.node, count + 1);
-    shown.add(fieldOf(edit.action));
+    if (fieldIds.size === DEFAULT_KINDS.length + MAX_FIELDS_SHOWN) break;
+    const count = fieldCountByAuthor.get(edit.author.node) ?? 0;
+    if (count === MAX_FIELDS_PER_AUTHOR || fieldIds.has(fieldIdOf(edit.action))) continue;
+    if (isDefaultField(fieldKindOf(edit.action), edit.action.key) || isSceneKey(edit.action.key)) continue;
+    fieldCountByAuthor.set(edit.author.node, count + 1);
+    fieldIds.add(fieldIdOf(edit.action));
   }
-  return shown;
+  return fieldIds;
 }
 
-/** The usual fields first, also if they're empty, and then the others by kind and by name. */
-export function fieldsOf(
+/** The default fields come first, even if they're empty, and then the others by kind and by name. */
+export function fieldPicturesOf(
   board: BoardValue,
   shownIds: ReadonlySet<string>,
-  ownText: string,
-): Pick<OpenBoard, 'fields' | 'hiddenFields'> {
-  const others = KINDS.flatMap((kind) => Array.from(board[kind].keys(), (key) => ({ kind, key }))).filter(
-    ({ kind, key }) => !isUsual(kind, key) && !isSceneKey(key),
+  teamTextKey: string,
+): Pick<OpenBoard, 'fields' | 'omittedFieldCount'> {
+  const addedFields = FIELD_KINDS.flatMap((kind) => Array.from(board[kind].keys(), (key) => ({ kind, key }))).filter(
+    ({ kind, key }) => !isDefaultField(kind, key) && !isSceneKey(key),
   );
-  const shown = others.filter((field) => shownIds.has(fieldId(field)));
-  const fields = [...usualFields(ownText), ...shown].map(({ kind, key }) =>
-    fieldPictureOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY[kind]),
+  const shownFields = addedFields.filter((field) => shownIds.has(fieldId(field)));
+  const fields = [...defaultFields(teamTextKey), ...shownFields].map(({ kind, key }) =>
+    fieldPictureOf(kind, key, board[kind].has(key) ? board[kind].get(key)! : EMPTY_CONTENT[kind]),
   );
-  return { fields, hiddenFields: others.length - shown.length };
+  return { fields, omittedFieldCount: addedFields.length - shownFields.length };
 }
 
 function fieldPictureOf(kind: FieldKind, key: string, content: Scalar | readonly Scalar[]): FieldPicture {
   if (kind === 'text') {
     const text = drawnText(String(content));
-    return { kind, key, shown: [text], hidden: String(content).length - text.length };
+    return { kind, key, values: [text], omittedCount: String(content).length - text.length };
   }
   const all: readonly Scalar[] = [content].flat();
-  // Two people who wrote the same value have nothing to choose from.
-  const shown = kind === 'value' ? [...new Set(all)] : all;
-  return { kind, key, shown: shown.slice(0, MAX_ITEMS_SHOWN), hidden: Math.max(0, shown.length - MAX_ITEMS_SHOWN) };
+  // Concurrent writes of the same value are shown once, because there's nothing to choose between.
+  const distinct = kind === 'value' ? [...new Set(all)] : all;
+  return {
+    kind,
+    key,
+    values: distinct.slice(0, MAX_ITEMS_SHOWN),
+    omittedCount: Math.max(0, distinct.length - MAX_ITEMS_SHOWN),
+  };
 }
 
-export function sharingSentence({ others }: TeamPicture): string {
-  return others.length === 0 ? 'Nobody else is in your team yet.' : `You share this text with ${listOf(others)}.`;
+export function sharingSentence({ teammateNames }: TeamPicture): string {
+  return teammateNames.length === 0
+    ? 'Nobody else is in your team yet.'
+    : `You share this text with ${listOf(teammateNames)}.`;
 }
 
 export function ledgerPicture(
-  { counts, newest, more }: LedgerExcerpt,
+  { counts, entries, omittedCount }: LedgerExcerpt,
   self: NodeId,
   nameOf: (node: NodeId) => string,
 ): LedgerPicture {
-  const lines = newest.map((entry) => {
+  const lines = entries.map((entry) => {
     const { edit } = entry;
     return {
-      edit: idOf(edit),
+      editId: editIdOf(edit),
       key: edit.action.key,
-      sentence: sentence(entry, nameOf, timeOf),
-      mine: edit.author.node === self,
+      sentence: fateSentence(entry, nameOf, localTimeText),
+      isOwnEdit: edit.author.node === self,
     };
   });
-  return { counts, lines, moreLines: more };
+  return { counts, lines, omittedCount };
 }
 
 /** Local time: '10:42:07'. */
-function timeOf(wall: Milliseconds): string {
-  return new Date(wall).toTimeString().slice(0, 8);
+function localTimeText(wallClockMs: Milliseconds): string {
+  return new Date(wallClockMs).toTimeString().slice(0, 8);
 }

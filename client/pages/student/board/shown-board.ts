@@ -1,86 +1,92 @@
 import { splitKey } from '#src/lesson/lab-kit/board-round.ts';
 import type { EditRecord } from '#src/protocols/merge/comparison/ledger.ts';
-import { fieldId, fieldOf, type Edit, type FieldKind, type Scalar } from '#src/protocols/merge/edit.ts';
+import { fieldId, fieldIdOf, type Edit, type FieldKind, type Scalar } from '#src/protocols/merge/edit.ts';
 import type { BoardValue, MergeEngine } from '#src/protocols/merge/engine.ts';
 import { shownLetters } from '#src/room/hidden-text.ts';
 import { isHidden, PLACEHOLDER, shownWords, type Hidden } from '#src/room/hidden.ts';
 import { NODE_ID_LENGTH, type NodeId } from '#src/node/vocabulary.ts';
-import { isStudentsKey } from '../../../views/board/shown-parts.ts';
+import { isCustomKey } from '../../../views/board/shown-parts.ts';
 
-/** A node's own board without what the teacher has hidden. README.md in `views/board/` has VIEW-19. */
+/**
+ * Redacts a node's replica of the shared board for display. The teacher can hide certain words, or all that one author
+ * wrote. They're then drawn as dots in a text, and as a placeholder elsewhere. The replica itself doesn't change.
+ */
 
-const hidesWords = ({ authors, words }: Hidden) => authors.length + words.length > 0;
+const hidesAnyWords = ({ authors, words }: Hidden) => authors.length + words.length > 0;
 
-/** Every letter keeps its position, so typing in this text edits the right place. */
-export function shownText(hidden: Hidden, crdt: MergeEngine, key: string): string {
+/** Masks letter by letter, so that every position stays, and typing in this text edits the right place. */
+export function redactedText(hidden: Hidden, crdt: MergeEngine, key: string): string {
   const { contents, atoms } = crdt.read(fieldId({ kind: 'text', key }), 'text');
   const text = contents.join('');
-  if (!hidesWords(hidden)) return text;
-  const runs: { readonly by: NodeId; readonly start: number }[] = [];
+  if (!hidesAnyWords(hidden)) return text;
+  const spans: { readonly author: NodeId; readonly start: number }[] = [];
+  // An atom is a letter's id. It names the edit that typed the letter, and an edit's id begins with its author's.
   atoms.forEach(({ edit }, start) => {
     if (edit === atoms[start - 1]?.edit) return;
-    const by = edit.slice(0, NODE_ID_LENGTH) as NodeId;
-    if (runs.at(-1)?.by !== by) runs.push({ by, start });
+    const author = edit.slice(0, NODE_ID_LENGTH) as NodeId;
+    if (spans.at(-1)?.author !== author) spans.push({ author, start });
   });
-  return runs.map(({ by, start }, nth) => shownLetters(hidden, by, text.slice(start, runs[nth + 1]?.start))).join('');
+  return spans
+    .map(({ author, start }, nth) => shownLetters(hidden, author, text.slice(start, spans[nth + 1]?.start)))
+    .join('');
 }
 
-/** @param leftOut the ids of fields to leave out */
-export function shownValue(
+/** The contents of all fields except `omittedFieldIds`, redacted. */
+export function redactedBoard(
   hidden: Hidden,
   crdt: MergeEngine,
   records: readonly EditRecord[],
-  leftOut: ReadonlySet<string>,
+  omittedFieldIds: ReadonlySet<string>,
 ): BoardValue {
   const board = crdt.value();
-  if (!hidesWords(hidden)) return board;
-  // An item stays if somebody has written it whose words aren't hidden.
-  const allowed = new Set<string>();
+  if (!hidesAnyWords(hidden)) return board;
+  // An item is shown if at least one of the edits that wrote it isn't hidden.
+  const allowedItems = new Set<string>();
   for (const { action, author } of records.map(({ edit }) => edit)) {
     const text =
       action.do === 'set' ? action.value : action.do === 'add' || action.do === 'insert' ? action.item : null;
-    if (text !== null && !isHidden(hidden, author.node, String(text))) allowed.add(`${fieldOf(action)} ${text}`);
+    if (text !== null && !isHidden(hidden, author.node, String(text))) allowedItems.add(`${fieldIdOf(action)} ${text}`);
   }
-  const shown = <Item extends Scalar>(field: string, items: readonly Item[]) =>
-    items.map((item) => (item === null || allowed.has(`${field} ${item}`) ? item : PLACEHOLDER));
-  function mapped<From, To>(
+  const redactItems = <Item extends Scalar>(field: string, items: readonly Item[]) =>
+    items.map((item) => (item === null || allowedItems.has(`${field} ${item}`) ? item : PLACEHOLDER));
+  function mapFields<From, To>(
     kind: FieldKind,
     fields: ReadonlyMap<string, From>,
-    change: (content: From, field: string, key: string) => To,
+    mapContent: (content: From, field: string, key: string) => To,
   ): Map<string, To> {
-    const kept = [...fields].filter(([key]) => !leftOut.has(fieldId({ kind, key })));
-    return new Map(kept.map(([key, content]) => [key, change(content, fieldId({ kind, key }), key)]));
+    const remaining = [...fields].filter(([key]) => !omittedFieldIds.has(fieldId({ kind, key })));
+    return new Map(remaining.map(([key, content]) => [key, mapContent(content, fieldId({ kind, key }), key)]));
   }
   return {
-    counter: mapped('counter', board.counter, (count) => count),
-    text: mapped('text', board.text, (_text, _field, key) => shownText(hidden, crdt, key)),
-    list: mapped('list', board.list, (items, field) => shown(field, items)),
-    set: mapped('set', board.set, (items, field) => [...new Set(shown(field, items))]),
-    value: mapped('value', board.value, (values, field) => shown<Scalar>(field, [values].flat())),
+    counter: mapFields('counter', board.counter, (count) => count),
+    text: mapFields('text', board.text, (_text, _field, key) => redactedText(hidden, crdt, key)),
+    list: mapFields('list', board.list, (items, field) => redactItems(field, items)),
+    set: mapFields('set', board.set, (items, field) => [...new Set(redactItems(field, items))]),
+    value: mapFields('value', board.value, (values, field) => redactItems<Scalar>(field, [values].flat())),
   };
 }
 
-/** The ids of the fields whose names are hidden. A phone leaves them out. */
+/** The ids of the fields whose names are hidden. A student's page leaves those fields out. */
 export function fieldsWithHiddenNames(hidden: Hidden, records: readonly EditRecord[]): ReadonlySet<string> {
   const firstEdits = new Map<string, Edit>();
-  for (const { edit } of hidesWords(hidden) ? records : [])
-    if (!firstEdits.has(fieldOf(edit.action))) firstEdits.set(fieldOf(edit.action), edit);
+  for (const { edit } of hidesAnyWords(hidden) ? records : [])
+    if (!firstEdits.has(fieldIdOf(edit.action))) firstEdits.set(fieldIdOf(edit.action), edit);
   const hasHiddenName = ({ action, author }: Edit) => {
     const { name, tag } = splitKey(action.key);
-    // The first player of a lab's round begins its fields, but hasn't named them.
-    return tag === '' && isStudentsKey(name) && isHidden(hidden, author.node, name);
+    // A lab's fields have a tag in their key. Their names come from the lab, and not from their first writer.
+    return tag === '' && isCustomKey(name) && isHidden(hidden, author.node, name);
   };
   return new Set([...firstEdits].flatMap(([field, edit]) => (hasHiddenName(edit) ? field : [])));
 }
 
-/** An edit as a sentence may quote it. */
-export function shownEdit(hidden: Hidden, edit: Edit): Edit {
+/** A copy of the edit that is safe to quote. */
+export function redactedEdit(hidden: Hidden, edit: Edit): Edit {
   const { action, author } = edit;
   if (action.do === 'type')
     return { ...edit, action: { ...action, text: shownLetters(hidden, author.node, action.text) } };
   if (action.do === 'set' && isHidden(hidden, author.node, String(action.value)))
     return { ...edit, action: { ...action, value: PLACEHOLDER } };
-  // A removal quotes what somebody else may have written.
+  // A removal repeats an item that somebody else may have written, so hidden words of any author count.
   const isRemovalOfHidden = action.do === 'remove' && hidden.words.some(({ text }) => action.item.includes(text));
   if (!('item' in action)) return edit;
   return {

@@ -1,22 +1,25 @@
 import { simpleDiffString, type SimpleDiff } from 'lib0/diff';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { Draft, type BoardText, type TextSelection } from './draft.ts';
+import { TextDraft, type BoardText, type TextSelection } from './draft.ts';
 
-/** After a pause this long, typed text becomes an edit: about a word at a time. */
-const PAUSE_MS: Milliseconds = 400;
+/** After a pause this long, typed text is sent as one edit, which makes about a word at a time. */
+const TYPING_PAUSE_MS: Milliseconds = 400;
 
-/** Others see your text after this time, even if you never pause. */
-const MAX_WAIT_MS: Milliseconds = 1_500;
+/** Typed text is sent after this time at the latest, even if the student never pauses. */
+const MAX_SEND_DELAY_MS: Milliseconds = 1_500;
 
-/** How long a word that nobody types on may keep others' words out of the input. Few people pause so long in a word. */
+/**
+ * An open IME composition keeps others' words out of the input. After this long without a key, the editor ends it. Few
+ * people pause so long within a word.
+ */
 const MAX_IDLE_COMPOSITION_MS: Milliseconds = 2_500;
 
 /**
  * A browser lays out a whole text again when it's replaced, and keys wait meanwhile. So the longer the text, the longer
- * others' words wait for a pause in the typing: up to five seconds, at 10,000 letters.
+ * others' words wait for a pause in the typing. The maximum is reached at 10,000 letters.
  */
-const UNDISTURBED_MS_PER_LETTER = 0.5;
-export const MAX_UNDISTURBED_MS: Milliseconds = 5_000;
+const RECEIVE_DELAY_MS_PER_LETTER = 0.5;
+export const MAX_RECEIVE_DELAY_MS: Milliseconds = 5_000;
 
 /** A text of up to this many letters is laid out too quickly to notice. */
 const SHORT_TEXT_LETTERS = 2_000;
@@ -25,7 +28,7 @@ const SHORT_TEXT_LETTERS = 2_000;
 export interface TextInput {
   readonly value: string;
   readonly selection: TextSelection;
-  /** Android's keyboards compose every word, and leave the last one open for ever. */
+  /** Android's keyboards start an IME composition for every word, and leave the last one open for ever. */
   readonly hasTouchKeyboard: boolean;
   /** Replaces the text, and leaves the caret's line where it is on the screen. */
   write(text: string, selection: TextSelection): void;
@@ -34,74 +37,78 @@ export interface TextInput {
   endComposition(): void;
 }
 
-type Timer = ReturnType<typeof setTimeout> | undefined;
+type TimerHandle = ReturnType<typeof setTimeout> | undefined;
 
 /**
- * Decides when typing goes to the board, and when others' typing goes into the input. A keyboard that composes a word
- * has its own copy of it, and would type it again if the input changed. So the input is never written to meanwhile.
- * README.md has VIEW-4 and VIEW-14.
+ * Edits one text of the class's shared board. It decides when typing is sent to the board, and when others' typing is
+ * written to the input. During an IME composition, the keyboard has its own copy of the word, and would type it again
+ * if the input changed. So the input is never written to meanwhile.
  */
 export class TextEditor {
-  refused = $state<string | null>(null);
+  /** Why the board refused the latest edit. Null if it accepted it. */
+  refusal = $state<string | null>(null);
   canUndo = $state(false);
 
-  readonly #draft: Draft;
+  readonly #draft: TextDraft;
   readonly #input: TextInput;
   /** The input's text, as the draft knows it. */
-  #value = '';
+  #inputText = '';
   #isComposing = false;
-  /** The input is due to be written, as soon as the composition has ended. */
-  #isHeldUp = false;
-  /** Set from a key until the next pause. */
-  #pauseTimer: Timer;
+  /** Whether a write to the input is waiting for the composition to end. */
+  #isWritePending = false;
+  /** Runs from a key until the next pause in the typing. */
+  #pauseTimer: TimerHandle;
   /** Set while others' words wait for a pause. */
-  #receiveTimer: Timer;
-  #deadlineTimer: Timer;
-  #showTimer: Timer;
-  #idleTimer: Timer;
+  #receiveTimer: TimerHandle;
+  /** Enforces `MAX_SEND_DELAY_MS`. */
+  #sendTimer: TimerHandle;
+  /** Makes the pending write just after a composition has ended. */
+  #writeTimer: TimerHandle;
+  /** Enforces `MAX_IDLE_COMPOSITION_MS`. */
+  #idleTimer: TimerHandle;
 
-  /** @param input is empty, until the first `receive` */
+  /** @param input must be empty. The first `receive` fills it */
   constructor(board: BoardText, input: TextInput) {
-    this.#draft = new Draft(board);
+    this.#draft = new TextDraft(board);
     this.#input = input;
   }
 
   /** Shows what others have typed, and keeps the caret between the same letters. */
   receive(): void {
-    const { length } = this.#value;
+    const { length } = this.#inputText;
     if (this.#pauseTimer === undefined || length <= SHORT_TEXT_LETTERS) return this.#receiveNow();
-    const waitMs = Math.min(MAX_UNDISTURBED_MS, length * UNDISTURBED_MS_PER_LETTER);
+    const waitMs = Math.min(MAX_RECEIVE_DELAY_MS, length * RECEIVE_DELAY_MS_PER_LETTER);
     this.#receiveTimer ??= setTimeout(() => this.#receiveNow(), waitMs);
   }
 
-  typed(): void {
+  onInput(): void {
     const { value, selection } = this.#input;
-    if (value === this.#value) return;
-    this.#draft.change(changeBetween(this.#value, value, selection.end), this.#isComposing);
-    this.#value = value;
+    if (value === this.#inputText) return;
+    this.#draft.recordChange(changeBetween(this.#inputText, value, selection.end), this.#isComposing);
+    this.#inputText = value;
     this.canUndo = true;
     this.#cancelIdleTimer();
     clearTimeout(this.#pauseTimer);
-    this.#pauseTimer = setTimeout(() => this.#paused(), PAUSE_MS);
-    this.#deadlineTimer ??= setTimeout(() => this.#send(), MAX_WAIT_MS);
+    this.#pauseTimer = setTimeout(() => this.#onTypingPause(), TYPING_PAUSE_MS);
+    this.#sendTimer ??= setTimeout(() => this.#send(), MAX_SEND_DELAY_MS);
   }
 
-  compositionStarted(): void {
+  onCompositionStart(): void {
     this.#isComposing = true;
   }
 
-  compositionEnded(): void {
-    this.typed();
+  onCompositionEnd(): void {
+    this.onInput();
     this.#isComposing = false;
     this.#cancelIdleTimer();
-    // The keyboard may be in the middle of a keystroke that goes on to begin the next composition.
-    clearTimeout(this.#showTimer);
-    if (this.#isHeldUp) this.#showTimer = setTimeout(() => this.#receiveNow());
+    // The write waits for the next task, because the same keystroke may go on to begin another composition.
+    clearTimeout(this.#writeTimer);
+    if (this.#isWritePending) this.#writeTimer = setTimeout(() => this.#receiveNow());
   }
 
-  /** The input has lost the focus, which also ends a composition. */
-  left(): void {
-    this.compositionEnded();
+  /** Losing the focus also ends a composition. */
+  onBlur(): void {
+    this.onCompositionEnd();
     this.#send();
   }
 
@@ -113,9 +120,9 @@ export class TextEditor {
     this.#revert(() => this.#draft.redo());
   }
 
-  /** Drops what wasn't sent yet: its field has gone, and it mustn't land on a new board. */
+  /** Drops unsent typing. The field has gone, and the typing mustn't land on a board that was wiped meanwhile. */
   close(): void {
-    for (const timer of [this.#pauseTimer, this.#receiveTimer, this.#deadlineTimer, this.#showTimer, this.#idleTimer])
+    for (const timer of [this.#pauseTimer, this.#receiveTimer, this.#sendTimer, this.#writeTimer, this.#idleTimer])
       clearTimeout(timer);
   }
 
@@ -125,49 +132,49 @@ export class TextEditor {
     revertDraft();
     this.canUndo = this.#draft.canUndo;
     this.#send();
-    this.#show();
+    this.#writeInput();
     this.#input.revealCaret();
   }
 
-  #paused(): void {
+  #onTypingPause(): void {
     this.#pauseTimer = undefined;
     this.#send();
-    // Otherwise the page's next drawing is early enough: a slow typist pauses after every key.
-    if (this.#receiveTimer !== undefined || this.#isHeldUp) this.#receiveNow();
+    // Only if others' words are waiting, because a slow typist pauses after every key.
+    if (this.#receiveTimer !== undefined || this.#isWritePending) this.#receiveNow();
   }
 
   #receiveNow(): void {
     clearTimeout(this.#receiveTimer);
     this.#receiveTimer = undefined;
     this.#draft.receive();
-    this.#show();
+    this.#writeInput();
   }
 
   #send(): void {
-    clearTimeout(this.#deadlineTimer);
-    this.#deadlineTimer = undefined;
-    this.refused = this.#draft.send();
+    clearTimeout(this.#sendTimer);
+    this.#sendTimer = undefined;
+    this.refusal = this.#draft.send();
   }
 
-  #show(): void {
-    clearTimeout(this.#showTimer);
+  #writeInput(): void {
+    clearTimeout(this.#writeTimer);
     const { text } = this.#draft;
-    this.#isHeldUp = this.#isComposing;
+    this.#isWritePending = this.#isComposing;
     if (this.#isComposing) {
-      if (text !== this.#value && this.#input.hasTouchKeyboard)
+      if (text !== this.#inputText && this.#input.hasTouchKeyboard)
         this.#idleTimer ??= setTimeout(() => this.#endIdleComposition(), MAX_IDLE_COMPOSITION_MS);
       return;
     }
-    const selection = this.#draft.show(this.#input.selection);
-    if (text !== this.#value) this.#input.write(text, selection);
-    this.#value = text;
+    const selection = this.#draft.syncInput(this.#input.selection);
+    if (text !== this.#inputText) this.#input.write(text, selection);
+    this.#inputText = text;
   }
 
   #endIdleComposition(): void {
     this.#cancelIdleTimer();
     this.#input.endComposition();
-    // At once, because the keyboard soon begins to compose the word at the caret again.
-    this.#show();
+    // Writes at once, because the keyboard soon begins to compose the word at the caret again.
+    this.#writeInput();
   }
 
   #cancelIdleTimer(): void {
@@ -176,11 +183,18 @@ export class TextEditor {
   }
 }
 
-/** Typing leaves the text behind the caret alone. That tells which of several equal letters was typed or erased. */
+/**
+ * Diffs the input's text. Typing leaves the text after the caret alone, which tells which of several equal letters was
+ * typed or erased.
+ */
 function changeBetween(before: string, after: string, caret: number): SimpleDiff<string> {
-  const untouched = before.endsWith(after.slice(caret)) ? after.length - caret : 0;
-  const [from, to] = [before.slice(0, before.length - untouched), after.slice(0, after.length - untouched)];
+  const suffixLength = before.endsWith(after.slice(caret)) ? after.length - caret : 0;
+  const [oldHead, newHead] = [
+    before.slice(0, before.length - suffixLength),
+    after.slice(0, after.length - suffixLength),
+  ];
   // Most keys only add something, and the browser compares a long text much faster than the library does.
-  if (to.slice(0, from.length) === from) return { index: from.length, remove: 0, insert: to.slice(from.length) };
-  return simpleDiffString(from, to);
+  if (newHead.slice(0, oldHead.length) === oldHead)
+    return { index: oldHead.length, remove: 0, insert: newHead.slice(oldHead.length) };
+  return simpleDiffString(oldHead, newHead);
 }

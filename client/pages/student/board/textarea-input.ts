@@ -17,77 +17,82 @@ const LAYOUT_STYLES = [
   'overflow-wrap',
 ];
 
-/** More than a line holds, so the word at the caret wraps as it does in the textarea. */
-const LETTERS_BEHIND_CARET = 200;
+/**
+ * How much text after the caret is measured. It's more than a line, so the word at the caret wraps as it really does.
+ */
+const LETTERS_AFTER_CARET = 200;
 
-/** A real textarea, for `TextEditor`. */
+/**
+ * Adapts a real textarea for `TextEditor`. Its main job is scroll anchoring: when others' typing replaces the text, the
+ * caret's line stays at the same height on the screen.
+ */
 export class TextareaInput implements TextInput {
   readonly hasTouchKeyboard = matchMedia('(pointer: coarse)').matches;
-  readonly #area: HTMLTextAreaElement;
+  readonly #textarea: HTMLTextAreaElement;
 
-  constructor(area: HTMLTextAreaElement) {
-    this.#area = area;
+  constructor(textarea: HTMLTextAreaElement) {
+    this.#textarea = textarea;
   }
 
   get value(): string {
-    return this.#area.value;
+    return this.#textarea.value;
   }
 
   get selection(): TextSelection {
-    return { start: this.#area.selectionStart, end: this.#area.selectionEnd };
+    return { start: this.#textarea.selectionStart, end: this.#textarea.selectionEnd };
   }
 
   write(text: string, { start, end }: TextSelection): void {
-    const area = this.#area;
-    const { scrollTop, scrollHeight, selectionDirection } = area;
+    const textarea = this.#textarea;
+    const { scrollTop, scrollHeight, selectionDirection } = textarea;
     const shift = this.#hasFocus ? this.#caretShift(text, end) : 0;
-    area.value = text;
-    area.setSelectionRange(start, end, selectionDirection);
-    area.scrollTop = scrollTop + (shift === 'as the end' ? area.scrollHeight - scrollHeight : shift);
+    textarea.value = text;
+    textarea.setSelectionRange(start, end, selectionDirection);
+    textarea.scrollTop = scrollTop + (shift === 'height change' ? textarea.scrollHeight - scrollHeight : shift);
   }
 
   revealCaret(): void {
-    const area = this.#area;
-    const { top, bottom } = this.#lineAt(area.value, area.selectionEnd);
-    area.scrollTop = Math.min(top, Math.max(area.scrollTop, bottom - area.clientHeight));
+    const textarea = this.#textarea;
+    const { top, bottom } = this.#lineAt(textarea.value, textarea.selectionEnd);
+    textarea.scrollTop = Math.min(top, Math.max(textarea.scrollTop, bottom - textarea.clientHeight));
   }
 
   /** Browsers have no call for this, but they all end a composition when its field loses the focus. */
   endComposition(): void {
     if (!this.#hasFocus) return;
-    this.#area.blur();
-    this.#area.focus({ preventScroll: true });
+    this.#textarea.blur();
+    this.#textarea.focus({ preventScroll: true });
   }
 
   get #hasFocus(): boolean {
-    return document.activeElement === this.#area;
+    return document.activeElement === this.#textarea;
   }
 
   /**
-   * How many pixels lower the caret is in the new text. Layout is slow, so only changed paragraphs are measured, and
-   * none if all of them are above the caret's: then it moves as far as the end of the text.
+   * How many pixels lower the caret is in the new text. Layout is slow, so only changed paragraphs are measured. If all
+   * changes are above the caret's paragraph, none is: the caret then moves by as much as the text's height changes.
    */
-  #caretShift(text: string, caret: number): number | 'as the end' {
-    const { value, selectionEnd } = this.#area;
+  #caretShift(text: string, caret: number): number | 'height change' {
+    const { value, selectionEnd } = this.#textarea;
     if (value.slice(0, selectionEnd) === text.slice(0, caret)) return 0;
-    const [before, after] = [partedAt(value, selectionEnd), partedAt(text, caret)];
-    if (before.ownParagraph === after.ownParagraph && before.position === after.position) return 'as the end';
-    const topIn = ({ above, ownParagraph, position }: PartedText, other: PartedText) => {
-      const changed = without(above, other.above).join('');
-      return this.#lineAt(changed + ownParagraph, changed.length + position).top;
+    const [before, after] = [splitAtCaret(value, selectionEnd), splitAtCaret(text, caret)];
+    if (before.remainder === after.remainder && before.caretOffset === after.caretOffset) return 'height change';
+    const caretTopIn = ({ paragraphsAbove, remainder, caretOffset }: TextAtCaret, other: TextAtCaret) => {
+      const changed = subtractParagraphs(paragraphsAbove, other.paragraphsAbove).join('');
+      return this.#lineAt(changed + remainder, changed.length + caretOffset).top;
     };
-    return topIn(after, before) - topIn(before, after);
+    return caretTopIn(after, before) - caretTopIn(before, after);
   }
 
   /** Where the line with this position is, in pixels. A textarea can't say that, so a copy of it is measured. */
   #lineAt(text: string, position: number): { readonly top: number; readonly bottom: number } {
     const copy = document.createElement('div');
     copy.style.cssText = 'position: fixed; top: 0; visibility: hidden; box-sizing: border-box';
-    copy.style.width = `${this.#area.clientWidth}px`;
-    const styles = getComputedStyle(this.#area);
+    copy.style.width = `${this.#textarea.clientWidth}px`;
+    const styles = getComputedStyle(this.#textarea);
     for (const name of LAYOUT_STYLES) copy.style.setProperty(name, styles.getPropertyValue(name));
     const rest = document.createElement('span');
-    rest.textContent = text.slice(position, position + LETTERS_BEHIND_CARET) || '\u200b';
+    rest.textContent = text.slice(position, position + LETTERS_AFTER_CARET) || '\u200b';
     copy.append(text.slice(0, position), rest);
     document.body.append(copy);
     const { top, bottom } = rest.getClientRects()[0] ?? rest.getBoundingClientRect();
@@ -96,25 +101,25 @@ export class TextareaInput implements TextInput {
   }
 }
 
-interface PartedText {
+interface TextAtCaret {
   /** The paragraphs above the caret's, each with its line break. */
-  readonly above: readonly string[];
-  /** The text from the caret's paragraph on, and the caret's position in that. */
-  readonly ownParagraph: string;
-  readonly position: number;
+  readonly paragraphsAbove: readonly string[];
+  /** The text from the start of the caret's paragraph to the end. `caretOffset` is the caret's index in it. */
+  readonly remainder: string;
+  readonly caretOffset: number;
 }
 
-function partedAt(text: string, caret: number): PartedText {
+function splitAtCaret(text: string, caret: number): TextAtCaret {
   const start = text.slice(0, caret).lastIndexOf('\n') + 1;
   return {
-    above: text.slice(0, start).match(/[^\n]*\n/g) ?? [],
-    ownParagraph: text.slice(start),
-    position: caret - start,
+    paragraphsAbove: text.slice(0, start).match(/[^\n]*\n/g) ?? [],
+    remainder: text.slice(start),
+    caretOffset: caret - start,
   };
 }
 
-/** Leaves out each paragraph as often as `others` has it. */
-function without(paragraphs: readonly string[], others: readonly string[]): string[] {
+/** The multiset difference: leaves out each paragraph as often as `others` has it. */
+function subtractParagraphs(paragraphs: readonly string[], others: readonly string[]): string[] {
   const counts = new Map<string, number>();
   for (const paragraph of others) counts.set(paragraph, (counts.get(paragraph) ?? 0) + 1);
   return paragraphs.filter((paragraph) => {

@@ -1,45 +1,48 @@
 <script lang="ts">
   import { puzzlesOf } from '#src/course/puzzles.ts';
   import { whyNoWhatIf } from '#src/course/contents.ts';
-  import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
+  import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
   import Button from '../../../ui/Button.svelte';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
-  import { isAlone } from '../learning-alone.ts';
+  import { isLearningAlone } from '../learning-alone.ts';
 
-  /** Follows a student's result: ‘What if?’ replays the round with changes, and the lab's puzzles let them break it. */
-  const { lesson }: { lesson: LessonView } = $props();
-  let asksWhatIf = $state(false);
-  let breaksIt = $state(false);
-  /** On /learn, the guide leads to the puzzle, so no button for it is shown here. */
-  const alone = isAlone();
+  /**
+   * Goes below the result of a lab's round. ‘What if?’ replays the round in the simulator with other faults, and the
+   * lab's puzzles challenge the student to break its protocol.
+   */
+  const { activity }: { activity: StudentActivityView } = $props();
+  let isWhatIfOpen = $state(false);
+  let arePuzzlesOpen = $state(false);
+  /** On /learn, the guide bar already leads to the puzzle, so no button for it is shown here. */
+  const isOnLearnPage = isLearningAlone();
 
-  // These are large, and a whole class gets its result at the same moment.
+  // These load on a tap, because they're large, and a whole class gets its result at the same moment.
   const loadWhatIf = () => import('../../../views/what-if/RoundAgain.svelte');
   const loadPuzzles = () => import('../../../views/puzzle/LabPuzzles.svelte');
 </script>
 
-{#if whyNoWhatIf(lesson.name) !== undefined}
-  <p class="dim">{whyNoWhatIf(lesson.name)}</p>
-{:else if asksWhatIf}
-  {@const { settings, names, outcome, recorded } = lesson}
-  <!-- Marks would give the puzzle below away. -->
-  {#key lesson.round}
+{#if whyNoWhatIf(activity.name) !== undefined}
+  <p class="dim">{whyNoWhatIf(activity.name)}</p>
+{:else if isWhatIfOpen}
+  {@const { settings, names, outcome, recorded } = activity}
+  <!-- `hasMarks` marks the messages that decide the outcome, which would give an open puzzle away. -->
+  {#key activity.round}
     <LazyComponent
       what="‘What if?’"
       from={loadWhatIf}
       props={{
-        lab: lesson.name,
-        played: { settings, names, outcome, recorded },
-        headline: lesson.result,
-        hasMarks: !breaksIt,
+        lab: activity.name,
+        classRound: { settings, names, outcome, recorded },
+        headline: activity.result,
+        hasMarks: !arePuzzlesOpen,
       }}
     />
   {/key}
 {:else}
-  <p><Button onclick={() => (asksWhatIf = true)}>What if …?</Button></p>
+  <p><Button onclick={() => (isWhatIfOpen = true)}>What if …?</Button></p>
 {/if}
-{#if breaksIt}
-  <LazyComponent what="the puzzles" from={loadPuzzles} props={{ lab: lesson.name }} />
-{:else if puzzlesOf(lesson.name).length > 0 && !alone}
-  <p><Button onclick={() => (breaksIt = true)}>Can you break it yourself?</Button></p>
+{#if arePuzzlesOpen}
+  <LazyComponent what="the puzzles" from={loadPuzzles} props={{ lab: activity.name }} />
+{:else if puzzlesOf(activity.name).length > 0 && !isOnLearnPage}
+  <p><Button onclick={() => (arePuzzlesOpen = true)}>Can you break it yourself?</Button></p>
 {/if}

@@ -3,7 +3,10 @@
   import { trueTime } from '../../../platform/time/true-time.ts';
   import { timeLeftText } from './own-result.ts';
 
-  /** The time that is left for a choice. */
+  /**
+   * Counts down the time that a student has left for a choice in a lab. `endsAt` is in true time, which the faults that
+   * a teacher gives to a node's clock don't affect.
+   */
   const { endsAt }: { endsAt: Milliseconds } = $props();
 
   const TICK_MS: Milliseconds = 250;

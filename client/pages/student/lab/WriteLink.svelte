@@ -1,11 +1,13 @@
 <script lang="ts">
   import { site } from '../../../route.ts';
-  import type { ServerView } from '../../../session/connection/room-connection.ts';
+  import type { ServerStatus } from '../../../session/connection/room-connection.ts';
 
   /**
-   * Links to the editor for a lab's protocol. The editor loads from the server, so there's no link while that's down.
+   * Links to the editor in which a student writes a lab's protocol, and after two labs to a related project: Raft after
+   * leader election ('two-kings'), and a CRDT after the shared board. The editor loads from the server, so there's no
+   * link while that's down.
    */
-  const { lab, server }: { lab: string; server: ServerView } = $props();
+  const { lab, server }: { lab: string; server: ServerStatus } = $props();
 </script>
 
 {#if server === 'gone'}

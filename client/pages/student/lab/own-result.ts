@@ -1,33 +1,42 @@
-import type { StoryView } from '#src/room/lesson/story.ts';
-import type { LessonView } from '../../../session/student/snapshot/lesson-view.ts';
+import type { Timeline } from '#src/room/activity/timeline.ts';
+import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
-/** What students read about their own answer, their own node and their own team. */
+/** The sentences that a student reads in a lab about their own prediction, node and team. */
 
-export function aboutAnswer({
+/**
+ * Says whether the student's prediction was right, and how many classmates agreed. `outcome` is the answer that
+ * this round bore out.
+ */
+export function answerFeedback({
   chosen,
-  right,
+  rightAnswers,
   outcome,
-  shown,
-}: Pick<LessonView, 'chosen' | 'right' | 'outcome' | 'shown'>): string {
-  const said = `You said ‘${chosen}’.`;
-  const judged = right.includes(chosen!) ? 'That’s right' : `The answer is ‘${right[0]}’`;
+  answerCounts,
+}: Pick<StudentActivityView, 'chosen' | 'rightAnswers' | 'outcome' | 'answerCounts'>): string {
+  const answerSentence = `You said ‘${chosen}’.`;
+  const verdict = rightAnswers.includes(chosen!) ? 'That’s right' : `The answer is ‘${rightAnswers[0]}’`;
   // By chance, or because it ended early, a round may have shown something else.
-  const unless = right.includes(outcome!) ? '' : ', although this round didn’t show it';
-  const others = Object.values(shown ?? {}).reduce((sum, count) => sum + count, -1);
-  const same = (shown?.[chosen!] ?? 1) - 1;
-  const agreed = `${same || 'None'} of the ${others} others agreed with you.`;
+  const caveat = rightAnswers.includes(outcome!) ? '' : ', although this round didn’t show it';
+  // Both counts leave out the student's own answer.
+  const otherCount = Object.values(answerCounts ?? {}).reduce((sum, count) => sum + count, -1);
+  const agreeingCount = (answerCounts?.[chosen!] ?? 1) - 1;
+  const agreementSentence = `${agreeingCount || 'None'} of the ${otherCount} others agreed with you.`;
   return [
-    said,
-    ...(right.length > 0 ? [`${judged}${unless}.`] : []),
-    ...(others > 1 ? [agreed] : others === 1 ? [`The other one ${same ? 'agreed' : 'disagreed'} with you.`] : []),
+    answerSentence,
+    ...(rightAnswers.length > 0 ? [`${verdict}${caveat}.`] : []),
+    ...(otherCount > 1
+      ? [agreementSentence]
+      : otherCount === 1
+        ? [`The other one ${agreeingCount ? 'agreed' : 'disagreed'} with you.`]
+        : []),
   ].join(' ');
 }
 
 /** Marks the student's own row. */
-export const withYou = (story: StoryView, self: NodeId): StoryView => ({
-  ...story,
-  rows: story.rows.map((row) => (row.id === self ? { ...row, name: `${row.name} (you)` } : row)),
+export const withOwnRowMarked = (timeline: Timeline, self: NodeId): Timeline => ({
+  ...timeline,
+  rows: timeline.rows.map((row) => (row.id === self ? { ...row, name: `${row.name} (you)` } : row)),
 });
 
 export function timeLeftText(leftMs: Milliseconds): string {
@@ -36,7 +45,11 @@ export function timeLeftText(leftMs: Milliseconds): string {
 }
 
 /** Says why the numbers on this phone may differ from those on the projector. Null if there's no reason. */
-export function aboutTeam({ team, result, isInTeam }: Pick<LessonView, 'team' | 'result' | 'isInTeam'>): string | null {
+export function teamScopeHint({
+  team,
+  result,
+  isInTeam,
+}: Pick<StudentActivityView, 'team' | 'result' | 'isInTeam'>): string | null {
   if (team === null) return null;
   if (result === null) return `Your node only knows about ${team}. The projector shows the whole class.`;
   return isInTeam ? `These numbers are ${team}’s. If the projector shows another team, its numbers may differ.` : null;

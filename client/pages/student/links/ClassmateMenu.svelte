@@ -8,6 +8,7 @@
     classmates: readonly { readonly id: string; readonly name: string }[];
     chosenId: string | undefined;
     onchoose: (id: string) => void;
+    /** The button. */
     children: Snippet;
   }
   const { label, classmates, chosenId, onchoose, children }: Props = $props();

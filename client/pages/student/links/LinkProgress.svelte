@@ -2,18 +2,24 @@
   import type { ConnectionStage } from '#src/node/wire/link-messages.ts';
   import { CONNECTION_STAGES_DRAWN } from '../../../views/words/peer-words.ts';
 
+  /** The stages of opening a WebRTC link to a peer, with the current one marked. */
   interface Props {
     connectionStage: ConnectionStage;
+    /** Whether the link has a problem that keeps it at this stage. */
     stuck?: boolean;
   }
   const { connectionStage, stuck = false }: Props = $props();
-  const reached = $derived(CONNECTION_STAGES_DRAWN.findIndex((step) => step === connectionStage));
+  const currentIndex = $derived(CONNECTION_STAGES_DRAWN.findIndex((stage) => stage === connectionStage));
 </script>
 
 <ol class:stuck>
-  {#each CONNECTION_STAGES_DRAWN as step, i (step)}
-    <li class:done={i < reached} class:now={i === reached} aria-current={i === reached ? 'step' : undefined}>
-      {step}
+  {#each CONNECTION_STAGES_DRAWN as stage, i (stage)}
+    <li
+      class:done={i < currentIndex}
+      class:now={i === currentIndex}
+      aria-current={i === currentIndex ? 'step' : undefined}
+    >
+      {stage}
     </li>
   {/each}
 </ol>

@@ -3,7 +3,7 @@
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import Switch from '../../../ui/Switch.svelte';
-  import { drawnByStudent, type DrawnNode } from '../../../views/mesh/drawn-parts.ts';
+  import { studentMesh, type DrawnNode } from '../../../views/mesh/drawn-parts.ts';
   import Legend from '../../../views/mesh/Legend.svelte';
   import MeshPicture from '../../../views/mesh/MeshPicture.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
@@ -11,22 +11,31 @@
   import ClassmateMenu from './ClassmateMenu.svelte';
   import PullPlug from './PullPlug.svelte';
 
-  /** This node's links, which a tap cuts or mends, and its classmates' plugs. It fills the height of its parent. */
+  /**
+   * Draws this node's links, which a tap cuts or mends, and lets the student unplug a classmate's node from the
+   * network. It fills the height of its parent.
+   */
   type Props = {
     snapshot: StudentSnapshot;
     actions: StudentActions;
-    /** True below a demonstration, which needs the space, and already says what has happened to this node's plug. */
+    /**
+     * True below a service's view, such as gossip's, which needs the space and already says who has unplugged this
+     * node.
+     */
     isSmall?: boolean;
   };
   const { snapshot, actions, isSmall = false }: Props = $props();
-  const { self, peers, partial, imposedFaults, lesson } = $derived(snapshot);
+  const { self, peers, isPartial, imposedFaults, activity } = $derived(snapshot);
 
   let showsAll = $state(false);
-  /** In a lecture, only linked peers are shown at first: a finger couldn't hit one of so many. */
-  const shown = $derived(partial && !showsAll ? peers.filter(({ link }) => link !== 'closed') : peers);
-  const mesh = $derived(drawnByStudent({ self, peers: shown, partial }));
+  /**
+   * A large class has a partial mesh. At first, only linked peers are shown there: a finger couldn't hit one of so
+   * many.
+   */
+  const shownPeers = $derived(isPartial && !showsAll ? peers.filter(({ link }) => link !== 'closed') : peers);
+  const mesh = $derived(studentMesh({ self, peers: shownPeers, isPartial }));
 
-  /** Why the last tap did nothing. It's shown for as long as that link stays as it was. */
+  /** Why the last tap did nothing. It's shown until that link is cut or mended. */
   let refusal = $state.raw<{ readonly peer: PeerView; readonly sentence: string } | null>(null);
   const problem = $derived(
     refusal && peers.some(({ id, cutBy }) => id === refusal?.peer.id && cutBy === refusal.peer.cutBy)
@@ -36,35 +45,39 @@
 
   /** With more links than this, the student chooses from a menu. It's the size of the largest default full mesh. */
   const MAX_TAPPED_LINKS = 24;
-  const hasMenu = $derived(lesson === null && shown.length > MAX_TAPPED_LINKS);
+  const hasMenu = $derived(activity === null && shownPeers.length > MAX_TAPPED_LINKS);
+  /** With more peers than this, the small picture gets more height. */
+  const MAX_UNCROWDED_PEERS = 8;
   let chosenId = $state('');
-  const chosen = $derived(shown.find(({ id }) => id === chosenId));
+  const chosenPeer = $derived(shownPeers.find(({ id }) => id === chosenId));
 
+  /** By peer id: what a tap on that link does, and its label for screen readers. */
   const taps = $derived(
     new Map(
-      (lesson === null && !hasMenu ? shown : []).map((peer) => [
+      (activity === null && !hasMenu ? shownPeers : []).map((peer) => [
         peer.id as string,
-        { label: `${peer.cutBy === null ? 'Cut' : 'Mend'} the link to ${peer.name}`, act: () => toggle(peer) },
+        { label: `${peer.cutBy === null ? 'Cut' : 'Mend'} the link to ${peer.name}`, act: () => toggleCut(peer) },
       ]),
     ),
   );
 
-  function toggle(peer: PeerView): void {
+  function toggleCut(peer: PeerView): void {
     const sentence = actions.setCut(peer.id, peer.cutBy === null);
     refusal = sentence === null ? null : { peer, sentence };
   }
 
   const status = $derived.by(() => {
-    if (lesson !== null) return 'While a lab is open, you can’t cut links.';
+    if (activity !== null) return 'While a lab is open, you can’t cut links.';
     if (imposedFaults.unpluggedBy !== null && !isSmall) return `${imposedFaults.unpluggedBy} has pulled your plug.`;
     const namesOf = (cutter: PeerView['cutBy']) =>
       peers.filter(({ cutBy }) => cutBy === cutter).map(({ name }) => name);
-    const [own, theirs] = [namesOf('self'), namesOf('peer')];
-    const whose = theirs.length === 1 ? 'its link' : 'their links';
-    const cutOff = theirs.length === 0 ? '' : `${shortNameList(theirs)} cut ${whose} to you. `;
-    if (own.length === 0) return `${cutOff}${hasMenu ? 'Choose' : 'Tap'} a link to cut it.`;
-    const links = own.length === 1 ? 'link' : 'links';
-    return `${cutOff}You cut your ${links} to ${shortNameList(own)}.${hasMenu ? '' : ' Tap again to mend.'}`;
+    const [cutBySelf, cutByPeer] = [namesOf('self'), namesOf('peer')];
+    const theirLinksText = cutByPeer.length === 1 ? 'its link' : 'their links';
+    const cutByPeerSentence =
+      cutByPeer.length === 0 ? '' : `${shortNameList(cutByPeer)} cut ${theirLinksText} to you. `;
+    if (cutBySelf.length === 0) return `${cutByPeerSentence}${hasMenu ? 'Choose' : 'Tap'} a link to cut it.`;
+    const linkNoun = cutBySelf.length === 1 ? 'link' : 'links';
+    return `${cutByPeerSentence}You cut your ${linkNoun} to ${shortNameList(cutBySelf)}.${hasMenu ? '' : ' Tap again to mend.'}`;
   });
 </script>
 
@@ -72,27 +85,27 @@
   {#if snapshot.election}<RoleBadge {snapshot} {node} {radius} />{/if}
 {/snippet}
 
-<div class="links" class:isSmall class:crowded={shown.length > 8}>
+<div class="links" class:isSmall class:crowded={shownPeers.length > MAX_UNCROWDED_PEERS}>
   <p class="small" class:dim={problem === null} class:alarm={problem !== null} role="status">{problem ?? status}</p>
   <MeshPicture label="Me and my links" nodes={mesh.nodes} links={mesh.links} centreId={self.id} {overlay} {taps} />
   <div class="below">
     {#if !isSmall}
       <Legend nodes={mesh.nodes} links={mesh.links} />
-      {#if partial}<Switch on={showsAll} label="Show the whole class" onchange={(on) => (showsAll = on)} />{/if}
+      {#if isPartial}<Switch on={showsAll} label="Show the whole class" onchange={(on) => (showsAll = on)} />{/if}
     {/if}
     {#if hasMenu}
       <ClassmateMenu
         label="The link to whom"
-        classmates={shown}
-        chosenId={chosen?.id}
+        classmates={shownPeers}
+        chosenId={chosenPeer?.id}
         onchoose={(id) => (chosenId = id)}
       >
-        <Button disabled={chosen === undefined} onclick={() => chosen && toggle(chosen)}
-          >{chosen?.cutBy ? 'Mend' : 'Cut'} the link</Button
+        <Button disabled={chosenPeer === undefined} onclick={() => chosenPeer && toggleCut(chosenPeer)}
+          >{chosenPeer?.cutBy ? 'Mend' : 'Cut'} the link</Button
         >
       </ClassmateMenu>
     {/if}
-    <!-- Leader has the plugs at its top. -->
+    <!-- The leader's view already has this control at its top. -->
     {#if snapshot.mayUnplug && !(isSmall && snapshot.watching === 'leader')}<PullPlug {snapshot} {actions} />{/if}
   </div>
 </div>

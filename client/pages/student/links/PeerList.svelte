@@ -5,9 +5,10 @@
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
   import { describePeer, PATH_WORDS, CONNECTION_STAGE_WORDS, explainVerdict } from '../../../views/words/peer-words.ts';
 
+  /** Lists the other nodes, each with the state of its link and the verdict of this node's failure detector. */
   interface Props {
     peers: readonly PeerView[];
-    /** Each node only links to a few neighbours. */
+    /** Whether the mesh is partial, so that each node only links to a few neighbours. */
     partial: boolean;
   }
   const { peers, partial }: Props = $props();

@@ -5,11 +5,14 @@
   import Button from '../../../ui/Button.svelte';
   import ClassmateMenu from './ClassmateMenu.svelte';
 
-  /** Lets a student unplug any classmate, also one without a link to this node. The leader is preselected. */
+  /**
+   * Lets a student take any classmate's node off the network for a few seconds (‘pull its plug’), even one without a
+   * link to this node. The elected leader is preselected.
+   */
   interface Props {
     snapshot: StudentSnapshot;
     actions: StudentActions;
-    /** True where it's the one thing to do. */
+    /** Draws the button as the page's main action. */
     isMain?: boolean;
   }
   const { snapshot, actions, isMain = false }: Props = $props();
@@ -19,18 +22,18 @@
   );
 
   let chosenId = $state<string | null>(null);
-  const victim = $derived(snapshot.peers.find(({ id }) => id === (chosenId ?? leader)));
-  let isAsking = $state(false);
+  const targetPeer = $derived(snapshot.peers.find(({ id }) => id === (chosenId ?? leader)));
+  let isRequestPending = $state(false);
   let problem = $state<string | null>(null);
-  let pulled = $state.raw<PeerView | null>(null);
-  const isStillOut = $derived(snapshot.peers.some(({ id, plugged }) => id === pulled?.id && !plugged));
+  let unpluggedPeer = $state.raw<PeerView | null>(null);
+  const isStillUnplugged = $derived(snapshot.peers.some(({ id, plugged }) => id === unpluggedPeer?.id && !plugged));
 
   async function pull(peer: PeerView): Promise<void> {
-    isAsking = true;
+    isRequestPending = true;
     problem = await actions.unplugClassmate(peer.id);
-    isAsking = false;
+    isRequestPending = false;
     if (problem !== null) return;
-    pulled = peer;
+    unpluggedPeer = peer;
     chosenId = null;
   }
 
@@ -41,18 +44,18 @@
 </script>
 
 <div role="group" aria-label="A classmate’s plug">
-  <ClassmateMenu label="Whose plug" {classmates} chosenId={victim?.id} onchoose={choose}>
+  <ClassmateMenu label="Whose plug" {classmates} chosenId={targetPeer?.id} onchoose={choose}>
     <Button
       look={isMain ? 'main' : 'normal'}
-      disabled={victim === undefined || isAsking}
-      onclick={() => victim && void pull(victim)}>Pull the plug</Button
+      disabled={targetPeer === undefined || isRequestPending}
+      onclick={() => targetPeer && void pull(targetPeer)}>Pull the plug</Button
     >
   </ClassmateMenu>
   <p class="small" class:dim={problem === null} class:alarm={problem !== null} role="status">
     {#if problem !== null}
       {problem}
-    {:else if pulled && isStillOut}
-      You pulled {pulled.name}’s plug. It goes back in by itself.
+    {:else if unpluggedPeer && isStillUnplugged}
+      You pulled {unpluggedPeer.name}’s plug. It goes back in by itself.
     {:else}
       It stays out for {PULL_MS / 1_000} seconds, and the class sees that it was you.
     {/if}

@@ -3,6 +3,10 @@
   import type { ClocksView } from '../../../session/student/snapshot/student-snapshot.ts';
   import { minuteOfDay, secondOfDay } from '../../../views/words/time-words.ts';
 
+  /**
+   * This node's wall clock, Lamport clock and vector clock. The logical clocks only count notes, which are the messages
+   * that students write. An idle page is rarely redrawn, so it leaves out the seconds.
+   */
   const { clocks }: { clocks: ClocksView } = $props();
 </script>
 

@@ -1,13 +1,17 @@
 <script lang="ts">
-  import { MIN_WAIT_MS } from '#src/node/trace/election-notes.ts';
+  import { MIN_VISIBLE_TIMEOUT_MS } from '#src/node/trace/election-annotations.ts';
   import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import { leaderSentence } from './about-me.ts';
 
+  /** Says which node this one believes to be the Raft leader, and explains the ring that shows its election timeout. */
   const { snapshot }: { snapshot: StudentSnapshot } = $props();
   const election = $derived(snapshot.self.state === 'crashed' ? null : snapshot.election);
   const timer = $derived(election?.timer ?? null);
-  /** Whether the election timeout is long enough to be seen running down. */
-  const isTimerVisible = $derived(timer !== null && timer.leftMs >= MIN_WAIT_MS * timer.share);
+  /**
+   * Whether the election timeout is long enough to be seen running down. `share` is the fraction of it that is left, so
+   * this compares the whole timeout with the minimum.
+   */
+  const isTimerVisible = $derived(timer !== null && timer.leftMs >= MIN_VISIBLE_TIMEOUT_MS * timer.share);
 </script>
 
 {#if election}

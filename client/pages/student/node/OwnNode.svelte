@@ -6,20 +6,25 @@
   import Button from '../../../ui/Button.svelte';
   import EditableText from '../../../ui/EditableText.svelte';
   import NodeDisc from '../../../views/marks/NodeDisc.svelte';
-  import { aboutMe } from './about-me.ts';
+  import { ownStatus } from './about-me.ts';
   import Plug from './Plug.svelte';
   import type { StudentPageState } from '../student-page-state.svelte.ts';
 
+  /**
+   * The student's own node: its symbol, its name and status, and the switch that unplugs it from the network. After a
+   * crash, there are buttons to restart it instead.
+   */
   interface Props {
     snapshot: StudentSnapshot;
     actions: StudentActions;
     pageState: StudentPageState;
-    role: Snippet<[radius: number]>;
+    /** Draws the node's role in an election on its symbol. */
+    badge: Snippet<[radius: number]>;
   }
-  const { snapshot, actions, pageState, role }: Props = $props();
-  const status = $derived(aboutMe(snapshot));
-  let problem = $state<string | null>(null);
-  /** Usually false, so the list of the teacher's changes only loads when it's needed. */
+  const { snapshot, actions, pageState, badge }: Props = $props();
+  const status = $derived(ownStatus(snapshot));
+  let renameProblem = $state<string | null>(null);
+  /** Whether the teacher has injected faults into this node or its links. The list of them only loads then. */
   const hasTeacherChanges = $derived(
     Object.values(snapshot.imposedFaults).some(Boolean) || snapshot.peers.some(({ cutBy }) => cutBy === 'teacher'),
   );
@@ -27,18 +32,18 @@
 
 <section aria-label="My node">
   <div class="me">
-    <NodeDisc look={snapshot.self.state} size={76} overlay={role} />
+    <NodeDisc look={snapshot.self.state} size={76} overlay={badge} />
     <div class="who">
       <h2>
         <EditableText
           value={snapshot.self.name}
           label="my name"
           maxLength={MAX_NAME_LENGTH}
-          onsave={(name) => (problem = actions.rename(name))}
+          onsave={(name) => (renameProblem = actions.rename(name))}
         />
       </h2>
       <div role="alert">
-        {#if problem}<p class="alarm small">{problem}</p>{/if}
+        {#if renameProblem}<p class="alarm small">{renameProblem}</p>{/if}
       </div>
       <p class="dim" role="status">
         {status.plain}
@@ -48,6 +53,7 @@
   </div>
   {#if snapshot.self.state === 'crashed'}
     <div class="restart beside wrap">
+      <!-- The argument says whether the node keeps its disk. -->
       <Button look="main" onclick={() => actions.restart(true)}>Restart</Button>
       {#if snapshot.diskProblem === null}
         <Button onclick={() => actions.restart(false)}>Restart with an empty disk</Button>

@@ -1,18 +1,19 @@
 <script lang="ts">
+  /** A switch, drawn as a plug, that takes the student's node off the network and puts it back. */
   interface Props {
     plugged: boolean;
-    /** Somebody else has pulled the plug, so the student can't put it back. */
+    /** The teacher or a classmate has pulled the plug, so the student can't put it back. */
     isHeld: boolean;
-    /** The name of that classmate. Null if it's the teacher. */
+    /** The name of the classmate who has pulled it. Null if no classmate has. */
     pulledBy: string | null;
     onclick: () => void;
   }
   const { plugged, isHeld, pulledBy, onclick }: Props = $props();
-  const words = $derived.by(() => {
-    if (pulledBy !== null) return { is: `Pulled by ${pulledBy}`, then: 'It goes back in by itself' };
-    if (isHeld) return { is: 'Pulled by the teacher', then: 'It stays out until your teacher lets go' };
-    if (plugged) return { is: 'Plugged in', then: 'Pull it and see who notices' };
-    return { is: 'Unplugged', then: 'Plug it in and see who comes back' };
+  const labels = $derived.by(() => {
+    if (pulledBy !== null) return { state: `Pulled by ${pulledBy}`, hint: 'It goes back in by itself' };
+    if (isHeld) return { state: 'Pulled by the teacher', hint: 'It stays out until your teacher lets go' };
+    if (plugged) return { state: 'Plugged in', hint: 'Pull it and see who notices' };
+    return { state: 'Unplugged', hint: 'Plug it in and see who comes back' };
   });
 </script>
 
@@ -26,8 +27,8 @@
     <path d="M52 6v24M52 18h30" />
   </svg>
   <span class="words" aria-hidden="true">
-    <b>{words.is}</b>
-    <span class="small dim">{words.then}</span>
+    <b>{labels.state}</b>
+    <span class="small dim">{labels.hint}</span>
   </span>
   {#if !isHeld}<kbd class="dim" aria-hidden="true">P</kbd>{/if}
 </button>

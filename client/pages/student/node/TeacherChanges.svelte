@@ -2,6 +2,7 @@
   import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import { teacherChanges } from './teacher-changes.ts';
 
+  /** Lists the faults that the teacher has injected into this node, such as cut links or a wrong clock. */
   const { snapshot }: { snapshot: StudentSnapshot } = $props();
   const sentences = $derived(teacherChanges(snapshot));
 </script>

@@ -1,16 +1,18 @@
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { linkedTo } from '../../../session/student/arrival.ts';
+import { linkCountText } from '../../../session/student/arrival.ts';
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { shortNameList } from '../../../views/words/sentences.ts';
 
-/** A node's status in the first person: ordinary text, and a warning to highlight after it, if there is one. */
-export interface AboutMe {
+/** The sentences in which a student's node describes itself: its state, its links, and who it believes leads. */
+
+/** A node's status in the first person: ordinary text, and perhaps a warning that is highlighted after it. */
+export interface OwnStatus {
   readonly plain: string;
   readonly alarm: string | null;
 }
 
-export function aboutMe(snapshot: StudentSnapshot): AboutMe {
-  const { self, peers, room, imposedFaults, partial } = snapshot;
+export function ownStatus(snapshot: StudentSnapshot): OwnStatus {
+  const { self, peers, room, imposedFaults, isPartial } = snapshot;
   switch (self.state) {
     case 'unplugged':
       return {
@@ -21,7 +23,7 @@ export function aboutMe(snapshot: StudentSnapshot): AboutMe {
       };
     case 'paused':
       return {
-        plain: `${imposedFaults.stoppedByTeacher ? 'Your teacher has paused me.' : 'I am paused.'} I hear nothing and do nothing until I go on${inSeconds(self.pausedForMs)}.`,
+        plain: `${imposedFaults.stoppedByTeacher ? 'Your teacher has paused me.' : 'I am paused.'} I hear nothing and do nothing until I go on${remainingTimeClause(self.pausedForMs)}.`,
         alarm: null,
       };
     case 'crashed':
@@ -39,39 +41,42 @@ export function aboutMe(snapshot: StudentSnapshot): AboutMe {
       break;
   }
   if (peers.length === 0) {
-    const share = room === null ? 'the code' : `the code ${room.code}`;
+    const codeText = room === null ? 'the code' : `the code ${room.code}`;
     return {
-      plain: `Nobody else is here yet: share ${share}.`,
+      plain: `Nobody else is here yet: share ${codeText}.`,
       alarm: null,
     };
   }
-  const open = peers.filter((peer) => peer.link === 'open').length;
-  const isIndirect = partial && open > 0 && open < peers.length;
-  const linked = `${linkedTo(open, peers.length)}${isIndirect ? ', and through them to the rest' : ''}.`;
+  const openCount = peers.filter((peer) => peer.link === 'open').length;
+  // In a partial mesh, a node only links to a few neighbours, so closed links are normal.
+  const isIndirect = isPartial && openCount > 0 && openCount < peers.length;
+  const linkSentence = `${linkCountText(openCount, peers.length)}${isIndirect ? ', and through them to the rest' : ''}.`;
   if (self.state === 'isolated' && peers.every(({ link, plugged }) => link === 'cut' || !plugged))
-    return { plain: linked, alarm: 'I reach nobody.' };
+    return { plain: linkSentence, alarm: 'I reach nobody.' };
   if (self.state === 'isolated')
     return {
-      plain: `${linked} I keep trying. Check that this device is still in the Wi-Fi.`,
+      plain: `${linkSentence} I keep trying. Check that this device is still in the Wi-Fi.`,
       alarm: 'I reach nobody.',
     };
   if (self.declaredDead)
     return {
-      plain: linked,
+      plain: linkSentence,
       alarm: 'Most nodes have declared me dead. Until they hear from me again, I can’t lead or write.',
     };
-  const connecting = peers.filter((peer) => peer.link === 'connecting').map((peer) => peer.name);
-  const lost = partial ? [] : peers.filter((peer) => peer.plugged && peer.link === 'closed');
-  // If a split silently drops everything, links stay open.
-  const silent = peers.filter((peer) => peer.link === 'open' && peer.verdict === 'dead');
-  const [verb, affected] = lost.length > 0 ? ['cannot reach', lost] : ['hear nothing from', silent];
+  const connectingNames = peers.filter((peer) => peer.link === 'connecting').map((peer) => peer.name);
+  const unreachablePeers = isPartial ? [] : peers.filter((peer) => peer.plugged && peer.link === 'closed');
+  // A partition that drops all messages leaves the links open. Only the failure detector notices it.
+  const silentPeers = peers.filter((peer) => peer.link === 'open' && peer.verdict === 'dead');
+  const [verb, affectedPeers] =
+    unreachablePeers.length > 0 ? ['cannot reach', unreachablePeers] : ['hear nothing from', silentPeers];
   return {
-    plain: connecting.length === 0 ? linked : `${linked} Connecting to ${shortNameList(connecting)}.`,
-    alarm: affected.length === 0 ? null : `I ${verb} ${shortNameList(affected.map((peer) => peer.name))}.`,
+    plain:
+      connectingNames.length === 0 ? linkSentence : `${linkSentence} Connecting to ${shortNameList(connectingNames)}.`,
+    alarm: affectedPeers.length === 0 ? null : `I ${verb} ${shortNameList(affectedPeers.map((peer) => peer.name))}.`,
   };
 }
 
-function inSeconds(ms: Milliseconds | null): string {
+function remainingTimeClause(ms: Milliseconds | null): string {
   if (ms === null) return '';
   const seconds = Math.ceil(ms / 1_000);
   return seconds < 120 ? `, in ${seconds} s` : `, in ${Math.ceil(seconds / 60)} minutes`;

@@ -1,28 +1,33 @@
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { listOf } from '../../../ui/list.ts';
-import { duration } from '../../../views/words/time-words.ts';
+import { roundedDuration } from '../../../views/words/time-words.ts';
 import { shortNameList } from '../../../views/words/sentences.ts';
 
-/** The longest list of names that is easier to read than their number. */
+/** Up to this many peers are named. More are only counted. */
 const MAX_NAMES = 2;
 
-/** What the teacher has done to this node, in sentences. Its state and plug are shown elsewhere. */
+/**
+ * A sentence for each fault that the teacher has injected into this node. A crash, a pause and a pulled plug are shown
+ * elsewhere.
+ */
 export function teacherChanges({ imposedFaults, peers, self }: StudentSnapshot): readonly string[] {
   const sentences: string[] = [];
-  const cut = peers.filter((peer) => peer.cutBy === 'teacher').map(({ name }) => name);
+  const cutPeerNames = peers.filter((peer) => peer.cutBy === 'teacher').map(({ name }) => name);
   const { clockAheadMs, driftPpm, slowMs, sendOmission, receiveOmission } = imposedFaults;
-  if (cut.length > MAX_NAMES) sentences.push(`Your teacher has cut ${cut.length} of my links.`);
-  else if (cut.length > 0)
-    sentences.push(`Your teacher has cut my ${cut.length === 1 ? 'link' : 'links'} to ${shortNameList(cut)}.`);
+  if (cutPeerNames.length > MAX_NAMES) sentences.push(`Your teacher has cut ${cutPeerNames.length} of my links.`);
+  else if (cutPeerNames.length > 0)
+    sentences.push(
+      `Your teacher has cut my ${cutPeerNames.length === 1 ? 'link' : 'links'} to ${shortNameList(cutPeerNames)}.`,
+    );
 
-  const clock = [
+  const clockClauses = [
     ...(clockAheadMs === 0 ? [] : [`is ${aheadOrBehind(clockAheadMs)}`]),
     ...(driftPpm === 0 ? [] : [`runs ${percent(Math.abs(driftPpm) / 1e6)} ${driftPpm > 0 ? 'fast' : 'slow'}`]),
   ];
-  if (clock.length > 0) sentences.push(`My clock ${listOf(clock)} because the teacher set it so.`);
+  if (clockClauses.length > 0) sentences.push(`My clock ${listOf(clockClauses)} because the teacher set it so.`);
 
   if (self.state === 'crashed') return sentences;
-  if (slowMs > 0) sentences.push(`Your teacher has made me slow: I need ${duration(slowMs)} for each message.`);
+  if (slowMs > 0) sentences.push(`Your teacher has made me slow: I need ${roundedDuration(slowMs)} for each message.`);
   if (sendOmission > 0) sentences.push(`Your teacher lets ${percent(sendOmission)} of what I send get lost.`);
   if (receiveOmission > 0)
     sentences.push(`Your teacher lets ${percent(receiveOmission)} of what is sent to me get lost.`);
@@ -33,7 +38,7 @@ function aheadOrBehind(ms: number): string {
   return `${durationText(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}`;
 }
 
-/** As a person sets it: '5 s', not '5.0 s'. */
+/** Formats a duration without trailing zeros, as the teacher typed it: '5 s', not '5.0 s'. */
 function durationText(ms: number): string {
   if (ms < 1_000) return `${rounded(ms)} ms`;
   if (ms < 120_000) return `${rounded(ms / 1_000)} s`;

@@ -6,7 +6,10 @@
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
 
-  /** All that the teacher has hidden, each with a way back. The class sees this list, so it only hints at the words. */
+  /**
+   * Lists the students' names and words that the teacher has hidden, each with a button that shows it again. The class
+   * sees this list, so it only gives the first letter of hidden words.
+   */
   interface Props {
     hidden: Hidden;
     nameOf: (id: NodeId) => string | undefined;
@@ -15,20 +18,26 @@
   const { hidden, nameOf, actions }: Props = $props();
   let problem = $state<string | null>(null);
 
-  const owner = (id: NodeId) => `${nameOf(id) ?? 'Somebody'}’s`;
+  const possessiveName = (id: NodeId) => `${nameOf(id) ?? 'Somebody'}’s`;
 
-  function hintAt(text: string): string {
+  function maskedHint(text: string): string {
     const [first = ''] = text;
     return `‘${first}${masked(text.slice(first.length))}’`;
   }
 
-  const isShown = ({ by }: { by: NodeId }) => !hidden.authors.includes(by);
+  /** An author who is hidden altogether has one row, which stands for their name and all their phrases. */
+  const hasVisibleAuthor = ({ by }: { by: NodeId }) => !hidden.authors.includes(by);
   const rows = $derived([
-    ...hidden.authors.map((id) => ({ what: `All of ${owner(id)} words`, show: showAuthor(id) })),
-    ...hidden.names.filter(isShown).map(({ by }) => ({ what: `${owner(by)} name`, show: showName(by) })),
+    ...hidden.authors.map((id) => ({ label: `All of ${possessiveName(id)} words`, unhide: showAuthor(id) })),
+    ...hidden.names
+      .filter(hasVisibleAuthor)
+      .map(({ by }) => ({ label: `${possessiveName(by)} name`, unhide: showName(by) })),
     ...hidden.words
-      .filter(isShown)
-      .map((phrase) => ({ what: `${owner(phrase.by)} ${hintAt(phrase.text)}`, show: showWords([phrase]) })),
+      .filter(hasVisibleAuthor)
+      .map((phrase) => ({
+        label: `${possessiveName(phrase.by)} ${maskedHint(phrase.text)}`,
+        unhide: showWords([phrase]),
+      })),
   ]);
 </script>
 
@@ -36,13 +45,13 @@
   <section aria-labelledby="hidden-words">
     <h2 id="hidden-words">Hidden</h2>
     <ul>
-      {#each rows as { what, show }, nth (nth)}
+      {#each rows as { label, unhide }, index (index)}
         <li class="beside">
-          <span class="clip">{what}</span>
+          <span class="clip">{label}</span>
           <Button
             look="plain"
-            aria-label="Show again: {what}"
-            onclick={async () => (problem = await actions.hide(show))}>Show again</Button
+            aria-label="Show again: {label}"
+            onclick={async () => (problem = await actions.hide(unhide))}>Show again</Button
           >
         </li>
       {/each}

@@ -10,138 +10,144 @@
   import { clickedWords, WORDS_SELECTOR, type ClickedWords } from './clicked-words.ts';
 
   /**
-   * Says who wrote the words that the teacher has clicked, anywhere on the page, and offers to hide them. The class
-   * sees it, so it never repeats them.
+   * A pop-up menu for moderation. When the teacher clicks a student's name or words anywhere on the page, it says who
+   * wrote them and offers to hide them. The class sees the menu, so it never displays the words themselves.
    */
   interface Props {
     hidden: Hidden;
     nameOf: (id: NodeId) => string | undefined;
-    /** Who first wrote these words, if their author has only restored them. */
-    firstWriterOf: (by: NodeId, words: string) => NodeId | undefined;
+    /** The original writer of words that were erased from the board, if `author` has only restored them. */
+    firstWriterOf: (author: NodeId, words: string) => NodeId | undefined;
     actions: Pick<TeacherActions, 'hide'>;
-    /** False while a click belongs to a tool, such as the wall. */
+    /** False while clicks in the picture belong to a network tool, such as the one that draws a partition. */
     takesClicks: boolean;
   }
   const { hidden, nameOf, firstWriterOf, actions, takesClicks }: Props = $props();
 
-  /** Between the menu and the words, and between the menu and the window's edge. */
+  /** The gap between the menu and the words, and between the menu and the window's edge. */
   const GAP_PX = 8;
 
   /** A pointer that has moved further has dragged something. */
   const MAX_CLICK_PX = 5;
 
-  let opened = $state.raw<{ readonly element: Element; readonly clicked: ClickedWords } | null>(null);
+  let target = $state.raw<{ readonly element: Element; readonly clicked: ClickedWords } | null>(null);
   let menu = $state<HTMLDialogElement>();
-  let place = $state.raw({ left: 0, top: 0 });
+  let position = $state.raw({ left: 0, top: 0 });
   let problem = $state<string | null>(null);
-  let pressed: PointerEvent | null = null;
-  let focusBefore: Element | null = null;
+  let lastPointerDown: PointerEvent | null = null;
+  let previousFocus: Element | null = null;
 
   const nameOrSomebody = (id: NodeId) => nameOf(id) ?? 'Somebody who has left';
 
   async function open(element: Element, pointer?: MouseEvent): Promise<void> {
     const clicked = clickedWords(element, hidden);
-    // The names in a puzzle's story are nobody's.
-    if (clicked === null || (clicked.words === null && nameOf(clicked.by) === undefined)) return;
-    if (opened === null) focusBefore = document.activeElement;
-    opened = { element, clicked };
+    // A puzzle has fictional names, which belong to no student.
+    if (clicked === null || (clicked.words === null && nameOf(clicked.author) === undefined)) return;
+    if (target === null) previousFocus = document.activeElement;
+    target = { element, clicked };
     problem = null;
     await tick();
     if (!menu) return;
-    place = placeBeside(element, menu.getBoundingClientRect(), pointer);
+    position = positionBeside(element, menu.getBoundingClientRect(), pointer);
     menu.querySelector('button')?.focus({ preventScroll: true });
   }
 
-  /** Below the words if there's room, and otherwise above them. */
-  function placeBeside(element: Element, { width, height }: DOMRect, pointer?: MouseEvent) {
-    const words = element.getBoundingClientRect();
-    const left = Math.min(pointer ? pointer.clientX - width / 2 : words.left, innerWidth - width - GAP_PX);
-    const top = words.bottom + height + 2 * GAP_PX < innerHeight ? words.bottom + GAP_PX : words.top - GAP_PX - height;
+  /** The menu's position: below the words if there's room, and otherwise above them. */
+  function positionBeside(element: Element, { width, height }: DOMRect, pointer?: MouseEvent) {
+    const wordsRect = element.getBoundingClientRect();
+    const left = Math.min(pointer ? pointer.clientX - width / 2 : wordsRect.left, innerWidth - width - GAP_PX);
+    const top =
+      wordsRect.bottom + height + 2 * GAP_PX < innerHeight
+        ? wordsRect.bottom + GAP_PX
+        : wordsRect.top - GAP_PX - height;
     return { left: Math.max(GAP_PX, left) / pageZoom(), top: Math.max(GAP_PX, top) / pageZoom() };
   }
 
   function close(): void {
     const hadFocus = menu?.contains(document.activeElement);
-    opened = null;
-    if (hadFocus && focusBefore instanceof HTMLElement) focusBefore.focus({ preventScroll: true });
+    target = null;
+    if (hadFocus && previousFocus instanceof HTMLElement) previousFocus.focus({ preventScroll: true });
   }
 
   function onClick(event: MouseEvent): void {
-    // The picture of the class captures the pointer, so only the press knows what was under it.
-    const press = event.detail > 0 ? (pressed ?? event) : event;
+    // The picture of the class captures the pointer, so only the pointerdown event has the real target. `detail` is 0
+    // for a click from the keyboard, which has no pointerdown.
+    const press = event.detail > 0 ? (lastPointerDown ?? event) : event;
     if (!(press.target instanceof Element) || event.composedPath().some((each) => each === menu)) return;
     const isDrag = Math.hypot(event.clientX - press.clientX, event.clientY - press.clientY) > MAX_CLICK_PX;
     const element = press.target.closest(WORDS_SELECTOR);
     const isForTool = !takesClicks && element instanceof SVGElement;
     if (!element || isDrag || isForTool) return close();
-    // A note's words are part of the button that selects it.
+    // Some words are inside a button, as in the diagram of notes. The click mustn't also press that button.
     if (element.parentElement?.closest('button')) event.stopPropagation();
     void open(element, event.detail > 0 ? event : undefined);
   }
 
-  /** Goes to the next or the previous words on the stage. Names come last. */
-  function step(by: 1 | -1): void {
-    const all = [...document.querySelectorAll(WORDS_SELECTOR)].filter((each) => each.getClientRects().length > 0);
-    const inOrder = [true, false].flatMap((has) => all.filter((each) => each.hasAttribute('data-words') === has));
-    const next = inOrder.at(((opened ? inOrder.indexOf(opened.element) : -1) + by) % inOrder.length);
+  /** Opens the menu for the next or the previous visible words. Names come after all other words. */
+  function openAdjacent(offset: 1 | -1): void {
+    const visible = [...document.querySelectorAll(WORDS_SELECTOR)].filter((each) => each.getClientRects().length > 0);
+    const inOrder = [true, false].flatMap((hasWords) =>
+      visible.filter((each) => each.hasAttribute('data-words') === hasWords),
+    );
+    const next = inOrder.at(((target ? inOrder.indexOf(target.element) : -1) + offset) % inOrder.length);
     next?.scrollIntoView({ block: 'nearest' });
     if (next) void open(next);
   }
 
   function onKeydown(event: KeyboardEvent): void {
-    // The clicker goes on to the next step, where these words are gone.
+    // Page Up and Page Down are a presentation clicker's keys. They change the slide, so these words will be gone.
     if (event.key.startsWith('Page')) return close();
     const isInMenu = event.target instanceof Node && menu?.contains(event.target) === true;
-    if (opened && event.key === 'Escape') close();
-    else if (isInMenu && (event.key === 'ArrowRight' || event.key === 'a')) step(1);
-    else if (isInMenu && event.key === 'ArrowLeft') step(-1);
-    else if (shortcut(event) === 'a') step(1);
+    if (target && event.key === 'Escape') close();
+    else if (isInMenu && (event.key === 'ArrowRight' || event.key === 'a')) openAdjacent(1);
+    else if (isInMenu && event.key === 'ArrowLeft') openAdjacent(-1);
+    else if (shortcut(event) === 'a') openAdjacent(1);
     else return;
     event.preventDefault();
   }
 
-  async function change(hiding: Hiding): Promise<void> {
+  async function applyHiding(hiding: Hiding): Promise<void> {
     problem = await actions.hide(hiding);
     if (problem === null) close();
   }
 
   $effect(() => {
-    const element = opened?.element;
+    const element = target?.element;
     element?.setAttribute('data-chosen', '');
     return () => element?.removeAttribute('data-chosen');
   });
 </script>
 
 <svelte:window
-  onpointerdowncapture={(event) => (pressed = event)}
+  onpointerdowncapture={(event) => (lastPointerDown = event)}
   onclickcapture={onClick}
   onkeydowncapture={onKeydown}
 />
 
-{#if opened}
-  {@const { by, words, phrases } = opened.clicked}
-  {@const name = nameOrSomebody(by)}
-  {@const firstWriter = words === null ? undefined : firstWriterOf(by, words)}
-  <dialog open aria-label="Who wrote this" bind:this={menu} style:left="{place.left}px" style:top="{place.top}px">
+{#if target}
+  {@const { author, words, phrases } = target.clicked}
+  {@const name = nameOrSomebody(author)}
+  {@const firstWriter = words === null ? undefined : firstWriterOf(author, words)}
+  <dialog open aria-label="Who wrote this" bind:this={menu} style:left="{position.left}px" style:top="{position.top}px">
     <p role="status">
       {#if words === null}This is <b>{name}</b>.
       {:else if firstWriter}<b>{nameOrSomebody(firstWriter)}</b> wrote this, and {name}’s node restored it.
-      {:else}<b>{name}</b> wrote this.<span class="unseen">{opened.element.textContent}</span>{/if}
+      {:else}<b>{name}</b> wrote this.<span class="unseen">{target.element.textContent}</span>{/if}
     </p>
-    {#if hidden.authors.includes(by)}
-      <Button onclick={() => change(showAuthor(by))}>Show all that {name} wrote</Button>
+    {#if hidden.authors.includes(author)}
+      <Button onclick={() => applyHiding(showAuthor(author))}>Show all that {name} wrote</Button>
     {:else}
-      {#if words === null && hidden.names.some((each) => each.by === by)}
-        <Button onclick={() => change(showName(by))}>Show the name again</Button>
+      {#if words === null && hidden.names.some((each) => each.by === author)}
+        <Button onclick={() => applyHiding(showName(author))}>Show the name again</Button>
       {:else if words === null}
-        <Button onclick={() => change(hideName(by, name))}>Hide this name</Button>
+        <Button onclick={() => applyHiding(hideName(author, name))}>Hide this name</Button>
       {:else if phrases.length > 0}
-        <Button onclick={() => change(showWords(phrases))}>Show these words again</Button>
+        <Button onclick={() => applyHiding(showWords(phrases))}>Show these words again</Button>
       {:else}
-        <Button onclick={() => change(hideWords(by, words))}>Hide these words</Button>
+        <Button onclick={() => applyHiding(hideWords(author, words))}>Hide these words</Button>
       {/if}
       {#if !firstWriter}
-        <Button onclick={() => change(hideAuthor(by, nameOf(by)))}>Hide all that {name} writes</Button>
+        <Button onclick={() => applyHiding(hideAuthor(author, nameOf(author)))}>Hide all that {name} writes</Button>
       {/if}
     {/if}
     {#if problem}<p class="alarm small" role="alert">{problem}</p>{/if}
@@ -181,7 +187,7 @@
 
   :global([data-chosen]) {
     background: var(--selection);
-    /* It's only seen with forced colours, which have no backgrounds. */
+    /* This outline is only visible in forced-colours mode, which draws no backgrounds. */
     outline: 2px solid transparent;
   }
 

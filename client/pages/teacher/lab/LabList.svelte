@@ -1,21 +1,22 @@
 <script lang="ts">
   import { CHAPTERS, LABS } from '#src/course/contents.ts';
-  import type { Watch } from '#src/room/choices.ts';
+  import type { Service } from '#src/room/protocol-options.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import LessonDownloads from '../saved-lesson/LessonDownloads.svelte';
   import UnplugSwitch from '../network/UnplugSwitch.svelte';
 
+  /** The side panel while no lab is open. It lists the course's labs, and the services that a class can play freely. */
   interface Props {
     snapshot: TeacherSnapshot;
     classSnapshot: ClassSnapshot;
     actions: TeacherActions;
     offline: boolean;
-    onwatch: (name: Watch) => void;
+    onservice: (name: Service) => void;
     onplan: () => void;
   }
-  const { snapshot, classSnapshot, actions, offline, onwatch, onplan }: Props = $props();
+  const { snapshot, classSnapshot, actions, offline, onservice, onplan }: Props = $props();
 
   const FREE_PLAY = [
     ['board', 'Open the board'],
@@ -24,16 +25,16 @@
     ['leader', 'Watch the leader'],
   ] as const;
 
-  let opening = $state<string | null>(null);
+  let openingLabName = $state<string | null>(null);
   let problem = $state<string | null>(null);
-  const played = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
-  const nextLab = $derived(LABS.find(({ name }) => !played.has(name)) ?? LABS[0]!);
-  const disabled = $derived(offline || opening !== null);
+  const playedLabNames = $derived(new Set(snapshot.rounds.map(({ name }) => name)));
+  const nextLab = $derived(LABS.find(({ name }) => !playedLabNames.has(name)) ?? LABS[0]!);
+  const disabled = $derived(offline || openingLabName !== null);
 
-  async function open(name: string): Promise<void> {
-    opening = name;
-    problem = await actions.lesson.open(name);
-    opening = null;
+  async function openLab(name: string): Promise<void> {
+    openingLabName = name;
+    problem = await actions.activity.open(name);
+    openingLabName = null;
   }
 </script>
 
@@ -44,8 +45,8 @@
     simulated students join.
   </p>
   <p class="beside wrap">
-    <Button look="main" {disabled} onclick={() => void open(nextLab.name)}
-      >{played.size > 0 ? 'Go on' : 'Start'} with ‘{nextLab.title}’</Button
+    <Button look="main" {disabled} onclick={() => void openLab(nextLab.name)}
+      >{playedLabNames.size > 0 ? 'Go on' : 'Start'} with ‘{nextLab.title}’</Button
     >
     <Button onclick={onplan}>{snapshot.plan ? 'Show the plan' : 'Plan a lesson'}</Button>
   </p>
@@ -58,12 +59,12 @@
   <p class="dim">Or play freely, while students pull plugs and cut links. The phones follow.</p>
   <p class="beside wrap">
     {#each FREE_PLAY as [name, label] (name)}
-      <Button disabled={disabled || snapshot.nodes.length === 0} onclick={() => onwatch(name)}>{label}</Button>
+      <Button disabled={disabled || snapshot.nodes.length === 0} onclick={() => onservice(name)}>{label}</Button>
     {/each}
   </p>
   <UnplugSwitch {snapshot} {actions} />
 </section>
-{#if snapshot.rounds.length > 0 || snapshot.network.choices.boardScene?.outcomes.split}<LessonDownloads
+{#if snapshot.rounds.length > 0 || snapshot.roomState.choices.boardScene?.outcomes.split}<LessonDownloads
     {snapshot}
     {classSnapshot}
   />{/if}
@@ -73,9 +74,9 @@
     <ul>
       {#each labs as lab (lab.name)}
         <li>
-          <button type="button" {disabled} onclick={() => void open(lab.name)}>
-            <b>{lab.title}{opening === lab.name ? ' …' : ''}</b>
-            {#if played.has(lab.name)}<span class="small played">✓ played</span>{/if}
+          <button type="button" {disabled} onclick={() => void openLab(lab.name)}>
+            <b>{lab.title}{openingLabName === lab.name ? ' …' : ''}</b>
+            {#if playedLabNames.has(lab.name)}<span class="small played">✓ played</span>{/if}
             <span class="teaser small">{lab.teaser}</span>
           </button>
         </li>

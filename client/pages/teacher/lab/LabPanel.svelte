@@ -1,78 +1,87 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { site } from '../../../route.ts';
-  import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
+  import { OWN_QUESTION } from '#src/room/activity/activity.ts';
   import BarChart from '../../../views/round/charts/BarChart.svelte';
   import Code from '../../../views/code/Code.svelte';
   import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
-  import { figure, rightOf } from '../../../views/round/format-measurement.ts';
-  import type { TeacherLessonView, LessonActions } from '#src/lesson/observer/lesson-view.ts';
+  import { formatMeasurement, rightAnswerCount } from '../../../views/round/format-measurement.ts';
+  import type { TeacherActivityView, ActivityActions } from '#src/lesson/observer/activity-view.ts';
   import Button from '../../../ui/Button.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
   import StepList from '../../../views/round/StepList.svelte';
-  import { LessonRequest } from '../lesson-request.svelte.ts';
+  import { ActivityRequest } from '../activity-request.svelte.ts';
 
+  /**
+   * The side panel of the open activity: a lab, or a question of the teacher's own. Its content follows the phases:
+   * students predict (`ask`), see how the class has voted (`answers`), play a round (`play`), and get the `result`.
+   */
   interface Props {
-    lesson: TeacherLessonView;
+    activity: TeacherActivityView;
     /** Null in a recording. */
-    actions: LessonActions | null;
+    actions: ActivityActions | null;
     /** The server is away, so no other lab can be loaded. */
     offline?: boolean;
+    /** More buttons, for the bottom of the panel. */
     children?: Snippet;
   }
-  const { lesson, actions, offline = false, children }: Props = $props();
+  const { activity, actions, offline = false, children }: Props = $props();
 
+  /** The label of the button that goes back from each phase. */
   const BACK_LABELS = {
     answers: 'Ask again',
     play: 'Back to the answers',
     result: 'Play it again',
   } as const;
 
-  // A reply may come after the lab has closed. This panel is gone by then, and its lesson is null.
-  const request = new LessonRequest(() => [lesson?.round, lesson?.phase]);
+  // A reply may come after the lab has closed. This panel is gone by then, and its activity is null.
+  const request = new ActivityRequest(() => [activity?.round, activity?.phase]);
   const isBusy = $derived(request.isPending);
 
-  const isQuestion = $derived(lesson.name === OWN_QUESTION);
-  const authors = $derived(lesson.authors.map(({ name }) => name));
-  const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
-  const favourite = $derived(lesson.answers.find(({ count }) => count === maxCount));
-  const currentStep = $derived(lesson.steps.findIndex(({ isDone }) => !isDone));
+  const isQuestion = $derived(activity.name === OWN_QUESTION);
+  /** The students who run their own code in place of the lab's protocol. */
+  const authorNames = $derived(activity.authors.map(({ name }) => name));
+  const maxVoteCount = $derived(Math.max(1, ...activity.answers.map(({ count }) => count)));
+  const topAnswer = $derived(activity.answers.find(({ count }) => count === maxVoteCount));
+  const currentStepIndex = $derived(activity.steps.findIndex(({ isDone }) => !isDone));
 </script>
 
 <section class="stack">
-  <h2>{lesson.title}</h2>
-  {#if lesson.variant}<p>{lesson.variant}</p>{/if}
-  {#if lesson.phase === 'ask' || lesson.phase === 'answers'}
-    {#if lesson.phase === 'answers'}
+  <h2>{activity.title}</h2>
+  {#if activity.variant}<p>{activity.variant}</p>{/if}
+  {#if activity.phase === 'ask' || activity.phase === 'answers'}
+    {#if activity.phase === 'answers'}
       <p class="dim">Let neighbours argue. Then ask again, or {isQuestion ? 'show the solution' : 'play'}.</p>
     {/if}
-    {#if lesson.of > 0 && lesson.simulated > 0}<p class="dim">The simulated students keep quiet.</p>{/if}
-  {:else if lesson.phase === 'play'}
+    {#if activity.expectedCount > 0 && activity.quietSimulatedCount > 0}<p class="dim">
+        The simulated students keep quiet.
+      </p>{/if}
+  {:else if activity.phase === 'play'}
     <StepList
-      steps={lesson.steps.map(({ says }) => says)}
-      at={currentStep}
-      progress={lesson.steps[currentStep]?.progress ?? null}
+      steps={activity.steps.map(({ label }) => label)}
+      currentIndex={currentStepIndex}
+      progress={activity.steps[currentStepIndex]?.progress ?? null}
     />
-    {#if lesson.isDisturbed}
+    {#if activity.isDisturbed}
       <p data-testid="disturbed" class="dim">You changed the network, so this round won’t count in the plots.</p>
     {/if}
-    {#if lesson.sharedBy}
-      <p>Everybody plays {lesson.sharedBy}’s code.</p>
-    {:else if authors.length > 0}
+    {#if activity.sharedBy}
+      <p>Everybody plays {activity.sharedBy}’s code.</p>
+    {:else if authorNames.length > 0}
       <p class="dim">
-        {shortNameList(authors)}
-        {authors.length === 1 ? 'uses' : 'use'} their own code.
+        {shortNameList(authorNames)}
+        {authorNames.length === 1 ? 'uses' : 'use'} their own code.
       </p>
     {/if}
-    {#if favourite && favourite.count > 0}
-      <p class="dim">{favourite.count} of {lesson.answered} said ‘{favourite.text}’.</p>
+    {#if topAnswer && topAnswer.count > 0}
+      <p class="dim">{topAnswer.count} of {activity.answeredCount} said ‘{topAnswer.text}’.</p>
     {/if}
   {:else if !isQuestion}
-    {#if lesson.isDisturbed}
+    {#if activity.isDisturbed}
       <p class="dim">You changed the network or ended this round early, so it isn’t in the plots.</p>
     {/if}
-    {#if lesson.sharedBy}
-      <p>You all played {lesson.sharedBy}’s code, so this round isn’t in the plots.</p>
+    {#if activity.sharedBy}
+      <p>You all played {activity.sharedBy}’s code, so this round isn’t in the plots.</p>
       {#if actions}
         <p>
           <Button disabled={isBusy} onclick={() => void request.track(actions.playCodeOf(null))}
@@ -80,12 +89,12 @@
           >
         </p>
       {/if}
-    {:else if authors.length > 0}
+    {:else if authorNames.length > 0}
       <p data-testid="authors" class="dim">
-        {shortNameList(authors)} used their own code, so this round isn’t in the plots.
+        {shortNameList(authorNames)} used their own code, so this round isn’t in the plots.
       </p>
       {#if actions}
-        {#each lesson.authors as { id, name } (id)}
+        {#each activity.authors as { id, name } (id)}
           <p>
             <Button disabled={isBusy} onclick={() => void request.track(actions.playCodeOf(id))}
               >Let everybody play {name}’s code</Button
@@ -94,32 +103,34 @@
         {/each}
       {/if}
     {/if}
-    <p>{lesson.ask}</p>
-    {#if lesson.answered > 0}
-      <p data-testid="right-answers" class="dim">{rightOf(lesson.answers)} of {lesson.answered} of you were right.</p>
+    <p>{activity.ask}</p>
+    {#if activity.answeredCount > 0}
+      <p data-testid="right-answers" class="dim">
+        {rightAnswerCount(activity.answers)} of {activity.answeredCount} of you were right.
+      </p>
     {/if}
     <ul>
-      {#each lesson.answers as { text, count, isRight } (text)}
+      {#each activity.answers as { text, count, isRight } (text)}
         <li class="beside" class:isRight>
           <span class="sign">{isRight ? '✓' : ''}</span><span>{text}</span>
-          {#if !isRight && text === lesson.outcome}<span class="dim small">this round</span>{/if}
-          {#if lesson.answered > 0}<span class="dim votes">{count}</span>{/if}
+          {#if !isRight && text === activity.outcome}<span class="dim small">this round</span>{/if}
+          {#if activity.answeredCount > 0}<span class="dim votes">{count}</span>{/if}
         </li>
       {/each}
     </ul>
-    {#if lesson.run}
-      {@const query = new URLSearchParams(lesson.run.query as Record<string, string>)}
-      <p><a href="{site.replay}#{query}" target="_blank" rel="noopener">{lesson.run.says}</a></p>
+    {#if activity.simulatedRun}
+      {@const query = new URLSearchParams(activity.simulatedRun.query as Record<string, string>)}
+      <p><a href="{site.replay}#{query}" target="_blank" rel="noopener">{activity.simulatedRun.label}</a></p>
     {/if}
   {/if}
 </section>
-{#if lesson.measures.length > 0 || lesson.dots}
+{#if activity.measures.length > 0 || activity.dots}
   <section>
     <details>
       <summary>More numbers</summary>
-      {#if lesson.plot}<div class="chart"><BarChart plot={lesson.plot} /></div>{/if}
-      {#if lesson.dots}<div class="chart"><ScatterPlot dots={lesson.dots} /></div>{/if}
-      <table class="ruled" hidden={lesson.measures.length === 0}>
+      {#if activity.plot}<div class="chart"><BarChart plot={activity.plot} /></div>{/if}
+      {#if activity.dots}<div class="chart"><ScatterPlot dots={activity.dots} /></div>{/if}
+      <table class="ruled" hidden={activity.measures.length === 0}>
         <thead>
           <tr>
             <th scope="col"><span class="unseen">What was measured</span></th>
@@ -128,11 +139,11 @@
           </tr>
         </thead>
         <tbody>
-          {#each lesson.measures as measure (measure.name)}
+          {#each activity.measures as measure (measure.name)}
             <tr>
               <th scope="row">{measure.label}</th>
-              <td><b>{figure(measure.value, measure)}</b></td>
-              <td>{figure(measure.theory, measure)}</td>
+              <td><b>{formatMeasurement(measure.value, measure)}</b></td>
+              <td>{formatMeasurement(measure.theory, measure)}</td>
             </tr>
           {/each}
         </tbody>
@@ -140,27 +151,27 @@
     </details>
   </section>
 {/if}
-{#if !isQuestion && (lesson.phase === 'play' || lesson.phase === 'result')}
-  <section><Code lab={lesson.name} selected={null} /></section>
+{#if !isQuestion && (activity.phase === 'play' || activity.phase === 'result')}
+  <section><Code lab={activity.name} selected={null} /></section>
 {/if}
-{#if actions && lesson.phase === 'result' && lesson.again.length > 0}
+{#if actions && activity.phase === 'result' && activity.variants.length > 0}
   <section class="go">
     <h2>Try a variant</h2>
-    {#each lesson.again as { says, settings } (says)}
-      <Button disabled={isBusy} onclick={() => void request.track(actions.open(lesson.name, settings))}
-        >{says === lesson.variant ? `✓ ${says}` : says}</Button
+    {#each activity.variants as { label, settings } (label)}
+      <Button disabled={isBusy} onclick={() => void request.track(actions.open(activity.name, settings))}
+        >{label === activity.variant ? `✓ ${label}` : label}</Button
       >
     {/each}
   </section>
 {/if}
 {#if actions}
   <section class="go main">
-    {#if lesson.phase === 'play' && lesson.canEnd}
+    {#if activity.phase === 'play' && activity.canEnd}
       <Button disabled={isBusy} onclick={() => void request.track(actions.endRound())}>End it now</Button>
     {/if}
-    {#if lesson.phase !== 'ask'}
+    {#if activity.phase !== 'ask'}
       <Button look="plain" disabled={isBusy} onclick={() => void request.track(actions.back())}
-        >{isQuestion && lesson.phase === 'result' ? 'Hide the solution' : BACK_LABELS[lesson.phase]}</Button
+        >{isQuestion && activity.phase === 'result' ? 'Hide the solution' : BACK_LABELS[activity.phase]}</Button
       >
     {/if}
     {@render children?.()}
@@ -227,7 +238,7 @@
     flex: 1 0 100%;
   }
 
-  /* These are always visible. */
+  /* The main buttons stay visible while the panel scrolls. */
   .main {
     position: sticky;
     bottom: 0;

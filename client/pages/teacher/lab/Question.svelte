@@ -1,34 +1,34 @@
 <script lang="ts">
-  import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+  import { OWN_QUESTION } from '#src/room/activity/activity.ts';
+  import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import Fitted from '../../../ui/Fitted.svelte';
 
-  /** What the class is asked to predict, and then how it has answered. */
-  const { lesson }: { lesson: TeacherLessonView } = $props();
+  /** The slide with the question that the class is asked to predict. After the vote, each answer gets a bar. */
+  const { activity }: { activity: TeacherActivityView } = $props();
 
   /** Whether to show the solution beside the votes. Only for a teacher's own question, which has no round to show. */
-  const isSolved = $derived(lesson.name === OWN_QUESTION && lesson.phase === 'result');
-  const maxCount = $derived(Math.max(1, ...lesson.answers.map(({ count }) => count)));
+  const showsSolution = $derived(activity.name === OWN_QUESTION && activity.phase === 'result');
+  const maxVoteCount = $derived(Math.max(1, ...activity.answers.map(({ count }) => count)));
 </script>
 
 <section class="slide" aria-labelledby="question">
   <Fitted maxPx={27}>
-    {#if lesson.variant}<p><b>Variant: {lesson.variant}</b></p>{/if}
-    <p>{lesson.before}</p>
-    <h2 id="question">{lesson.ask}</h2>
+    {#if activity.variant}<p><b>Variant: {activity.variant}</b></p>{/if}
+    <p>{activity.before}</p>
+    <h2 id="question">{activity.ask}</h2>
     <ol>
-      {#each lesson.answers as { text, count, isRight }, i (text)}
-        <li class:right={isSolved && isRight} class:wrong={isSolved && !isRight && lesson.outcome !== null}>
-          <span class="letter dim" aria-hidden="true">{isSolved && isRight ? '✓' : 'ABCDEFGH'[i]}</span>
+      {#each activity.answers as { text, count, isRight }, i (text)}
+        <li class:right={showsSolution && isRight} class:wrong={showsSolution && !isRight && activity.outcome !== null}>
+          <span class="letter dim" aria-hidden="true">{showsSolution && isRight ? '✓' : 'ABCDEFGH'[i]}</span>
           <span>{text}</span>
-          {#if lesson.phase !== 'ask'}
-            <span class="bar"><span style:width="{(100 * count) / maxCount}%"></span></span>
+          {#if activity.phase !== 'ask'}
+            <span class="bar"><span style:width="{(100 * count) / maxVoteCount}%"></span></span>
             <b>{count}</b>
           {/if}
         </li>
       {/each}
     </ol>
-    {#if isSolved}<p class="solution" role="status"><b>{lesson.result}</b> {lesson.story ?? ''}</p>{/if}
+    {#if showsSolution}<p class="solution" role="status"><b>{activity.result}</b> {activity.story ?? ''}</p>{/if}
   </Fitted>
 </section>
 

@@ -1,70 +1,76 @@
 <script lang="ts">
-  import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
-  import { rightOf } from '../../../views/round/format-measurement.ts';
+  import { OWN_QUESTION } from '#src/room/activity/activity.ts';
+  import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+  import { rightAnswerCount } from '../../../views/round/format-measurement.ts';
   import { shortNameList } from '../../../views/words/sentences.ts';
 
-  /** What the class has to know besides the picture: how far it is, and whom it waits for. */
+  /**
+   * The status line below the stage during a lab: how far the round is, and whom it waits for. A student is ‘asleep’ if
+   * their phone has suspended the tab.
+   */
   interface Props {
-    lesson: TeacherLessonView;
-    /** The teams' cards say the step, and whom each waits for. */
+    activity: TeacherActivityView;
+    /** Whether the stage shows `TeamCards`, which already give the current step and whom each team waits for. */
     hasCards?: boolean;
   }
-  const { lesson, hasCards = false }: Props = $props();
-  const { phase, sleepers, otherSleepers, dropouts, startedOverWithout, waitingFor } = $derived(lesson);
+  const { activity, hasCards = false }: Props = $props();
+  const { phase, sleeperNames, otherSleeperNames, dropoutNames, startedOverWithout, awaitedNames } = $derived(activity);
 
   const isAsking = $derived(phase === 'ask' || phase === 'answers');
-  const step = $derived(lesson.steps.find(({ isDone }) => !isDone));
-  const live = $derived(lesson.cards.length === 1 ? lesson.cards[0]!.live : null);
+  const currentStep = $derived(activity.steps.find(({ isDone }) => !isDone));
+  /** The lab's running measurement, if the class plays as one team: a value and its label. */
+  const liveValue = $derived(activity.cards.length === 1 ? activity.cards[0]!.live : null);
 
-  function aboutAnswers(): string {
-    if (lesson.of === 0)
-      return lesson.away > 0
+  function answerStatusText(): string {
+    if (activity.expectedCount === 0)
+      return activity.awayCount > 0
         ? 'Nobody is here to answer. Ask the class to wake their phones, or just go on.'
         : 'Only simulated students are here, and they keep quiet. Let real ones join, or just go on.';
     if (phase === 'answers') return 'Who is right? Convince your neighbour.';
-    if (lesson.missing.length > 0) return `Still thinking: ${shortNameList(lesson.missing)}`;
-    return `All ${lesson.away > 0 ? 'who are here ' : ''}have answered.`;
+    if (activity.unansweredNames.length > 0) return `Still thinking: ${shortNameList(activity.unansweredNames)}`;
+    return `All ${activity.awayCount > 0 ? 'who are here ' : ''}have answered.`;
   }
 </script>
 
 <div class="status">
   {#if isAsking}
-    {#if lesson.of > 0}<p class="count" data-testid="answered"><b>{lesson.answered}</b> of {lesson.of} answered</p>{/if}
-    <p data-testid="missing-answers" class="dim">{aboutAnswers()}</p>
-    {#if lesson.teams > 1 && phase === 'answers'}
-      <p class="dim">You play in {lesson.teams} teams, all at the same time.</p>
+    {#if activity.expectedCount > 0}<p class="count" data-testid="answered">
+        <b>{activity.answeredCount}</b> of {activity.expectedCount} answered
+      </p>{/if}
+    <p data-testid="missing-answers" class="dim">{answerStatusText()}</p>
+    {#if activity.teamCount > 1 && phase === 'answers'}
+      <p class="dim">You play in {activity.teamCount} teams, all at the same time.</p>
     {/if}
-  {:else if lesson.name === OWN_QUESTION}
-    {#if lesson.answered > 0 && lesson.outcome !== null}
-      <p class="count"><b>{rightOf(lesson.answers)}</b> of {lesson.answered} got it right</p>
+  {:else if activity.name === OWN_QUESTION}
+    {#if activity.answeredCount > 0 && activity.outcome !== null}
+      <p class="count"><b>{rightAnswerCount(activity.answers)}</b> of {activity.answeredCount} got it right</p>
     {/if}
-  {:else if !lesson.canEnd}
+  {:else if !activity.canEnd}
     <p role="status"><b>This round can’t finish</b></p>
     <p>Somebody it needs has left, fallen asleep or reloaded their page. Start over with everybody who is here.</p>
   {:else if phase === 'play'}
     {#if !hasCards}
-      <p class="count"><b>{step?.says}</b></p>
-      {#if live}<p class="count"><b>{live[0]}</b> {live[1]}</p>{/if}
-      {#if waitingFor.length > 0}<p>Waiting for {shortNameList(waitingFor)} to choose.</p>{/if}
+      <p class="count"><b>{currentStep?.label}</b></p>
+      {#if liveValue}<p class="count"><b>{liveValue[0]}</b> {liveValue[1]}</p>{/if}
+      {#if awaitedNames.length > 0}<p>Waiting for {shortNameList(awaitedNames)} to choose.</p>{/if}
     {/if}
-    {#if sleepers.length > 0}
+    {#if sleeperNames.length > 0}
       <p data-testid="sleeping-players" role="status">
-        <b>{shortNameList(sleepers)} {sleepers.length === 1 ? 'has' : 'have'} fallen asleep.</b>
+        <b>{shortNameList(sleeperNames)} {sleeperNames.length === 1 ? 'has' : 'have'} fallen asleep.</b>
         Wake your phone, or the round goes on without you in ten seconds.
       </p>
     {/if}
   {/if}
-  {#if dropouts.length > 0 && !isAsking && !lesson.unfolding?.index}
-    <p data-testid="dropouts" class="dim">The round went on without {shortNameList(dropouts)}.</p>
+  {#if dropoutNames.length > 0 && !isAsking && !activity.unfolding?.index}
+    <p data-testid="dropouts" class="dim">The round went on without {shortNameList(dropoutNames)}.</p>
   {/if}
   {#if phase !== 'result'}
     {#if startedOverWithout.length > 0}
       <p role="status">The round needed {shortNameList(startedOverWithout)}, so it has started over.</p>
     {/if}
-    {#if otherSleepers.length > 0}
+    {#if otherSleeperNames.length > 0}
       <p data-testid="sleepers" class="dim">
-        Asleep: {shortNameList(otherSleepers)}. Wake your phone to {isAsking ? 'take part' : 'play the next round'}.
+        Asleep: {shortNameList(otherSleeperNames)}. Wake your phone to {isAsking ? 'take part' : 'play the next round'}.
       </p>
     {/if}
   {/if}

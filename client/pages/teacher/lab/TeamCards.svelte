@@ -1,48 +1,54 @@
 <script lang="ts">
-  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+  import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import Fitted from '../../../ui/Fitted.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
 
-  /** A large class at play: a card for each team, with its one number and whom it waits for. */
-  const { lesson }: { lesson: TeacherLessonView } = $props();
-  const { cards } = $derived(lesson);
+  /**
+   * The slide while a large class plays a round. Each team has a card with the lab's running measurement (`live`, a
+   * value and its label) and the players that the team waits for.
+   */
+  const { activity }: { activity: TeacherActivityView } = $props();
+  const { cards } = $derived(activity);
 
-  const step = $derived(lesson.steps.find(({ isDone }) => !isDone));
+  const currentStep = $derived(activity.steps.find(({ isDone }) => !isDone));
   /** With more cards, there's no room for the members' names, and the number's label is only said once. */
   const MAX_LARGE_CARDS = 6;
   const isLarge = $derived(cards.length <= MAX_LARGE_CARDS);
-  /** As many as make the cards about twice as wide as high. */
-  const columns = $derived(cards.length <= 3 ? cards.length : Math.ceil(Math.sqrt(cards.length * (isLarge ? 1 : 1.6))));
-  /** A lecture has too many pairs for a card each. Those that wait for somebody come first then. */
+  const MAX_COLUMNS = 6;
+  /** Enough columns to make the cards about twice as wide as they are high. */
+  const columnCount = $derived(
+    cards.length <= 3 ? cards.length : Math.ceil(Math.sqrt(cards.length * (isLarge ? 1 : 1.6))),
+  );
+  /** A very large class that plays in pairs needs more cards than fit. Then teams that wait for somebody come first. */
   const MAX_CARDS = 24;
-  const shown = $derived.by(() => {
-    const all = cards.map((card, nth) => ({ ...card, members: lesson.groups[nth]!.map(({ name }) => name) }));
-    if (all.length <= MAX_CARDS) return all;
-    return all
-      .toSorted((a, b) => Number(b.waitingFor.length > 0) - Number(a.waitingFor.length > 0))
+  const visibleCards = $derived.by(() => {
+    const allCards = cards.map((card, team) => ({ ...card, members: activity.groups[team]!.map(({ name }) => name) }));
+    if (allCards.length <= MAX_CARDS) return allCards;
+    return allCards
+      .toSorted((a, b) => Number(b.awaitedNames.length > 0) - Number(a.awaitedNames.length > 0))
       .slice(0, MAX_CARDS);
   });
 </script>
 
 <section class="slide" aria-label="The teams">
   <header>
-    <h2>{step?.says}</h2>
+    <h2>{currentStep?.label}</h2>
     {#if !isLarge}
       <p class="dim">
         {cards[0]?.live ? `Each number says how many ${cards[0].live[1]}.` : ''}
-        {shown.length < cards.length ? `${cards.length - shown.length} more aren’t shown.` : ''}
+        {visibleCards.length < cards.length ? `${cards.length - visibleCards.length} more aren’t shown.` : ''}
       </p>
     {/if}
   </header>
   <Fitted maxPx={isLarge ? 34 : 26}>
-    <ul style:--columns={Math.min(columns, 6)}>
-      {#each shown as { name, live, waitingFor, isDone, members } (name)}
-        <li class:waits={waitingFor.length > 0}>
+    <ul style:--columns={Math.min(columnCount, MAX_COLUMNS)}>
+      {#each visibleCards as { name, live, awaitedNames, isDone, members } (name)}
+        <li class:waits={awaitedNames.length > 0}>
           <h3>{name}</h3>
           {#if live}<p class="live"><b>{live[0]}</b> {isLarge ? live[1] : ''}</p>{/if}
           <p class="state">
-            {#if waitingFor.length > 0}
-              Waiting for {shortNameList(waitingFor, isLarge ? 3 : 1)}
+            {#if awaitedNames.length > 0}
+              Waiting for {shortNameList(awaitedNames, isLarge ? 3 : 1)}
             {:else}
               {isDone ? '✓ Done with this step' : 'Playing'}
             {/if}

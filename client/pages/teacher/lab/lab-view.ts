@@ -3,7 +3,10 @@ import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
 import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
 
-/** The props of a lab's own view on the projector. Such a view also works when its lab isn't open. */
+/**
+ * The props of a view that a lab brings for the projector, in `NAME/ClassView.svelte` beside this file. Such a view
+ * also works when its lab isn't open.
+ */
 export type ClassViewProps = {
   readonly classSnapshot: ClassSnapshot;
   readonly snapshot: TeacherSnapshot;
@@ -12,10 +15,10 @@ export type ClassViewProps = {
   readonly selection: Selection;
 };
 
-const VIEWS = import.meta.glob<{ readonly default: Component<ClassViewProps> }>('./*/ClassView.svelte');
+const LOADERS_BY_PATH = import.meta.glob<{ readonly default: Component<ClassViewProps> }>('./*/ClassView.svelte');
 
 /** @param name the lab's folder */
-export function loadView(name: string): Promise<{ readonly default: Component<ClassViewProps> }> {
-  const load = VIEWS[`./${name}/ClassView.svelte`];
+export function loadLabView(name: string): Promise<{ readonly default: Component<ClassViewProps> }> {
+  const load = LOADERS_BY_PATH[`./${name}/ClassView.svelte`];
   return load ? load() : Promise.reject(new Error(`${name} has no view`));
 }

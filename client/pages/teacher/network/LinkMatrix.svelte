@@ -1,21 +1,25 @@
 <script lang="ts">
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import type { Scene } from '#src/lesson/observer/class-moment.ts';
+  import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
   import Grid from '../../../ui/Grid.svelte';
   import { lookOfDirection } from '../../../views/marks/link-look.ts';
-  import { inTable, SELECT_FIRST } from '../table-limit.ts';
+  import { nodesForTable, SELECT_FIRST_HINT } from '../table-limit.ts';
   import { drawnMesh } from '../../../views/mesh/drawn-mesh.ts';
   import { ruleWords } from '../../../views/words/rule-words.ts';
   import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';
 
+  /**
+   * The mesh as an adjacency matrix. A cell is one direction of a link: it shows the fault that the teacher has put on
+   * that direction or, if there is none (`clear`), the link's state.
+   */
   interface Props {
     networkTools: NetworkTools;
-    scene: Scene;
+    classMoment: ClassMoment;
   }
-  const { networkTools, scene }: Props = $props();
+  const { networkTools, classMoment }: Props = $props();
 
-  const SIGNS: Readonly<Record<string, string>> = {
+  const SYMBOLS: Readonly<Record<string, string>> = {
     open: '●',
     relayed: '◇',
     connecting: '◌',
@@ -28,13 +32,13 @@
     'no neighbours': '',
   };
   const { selection } = $derived(networkTools);
-  const nodes = $derived(inTable(scene.nodes, selection.nodes));
-  const selectedKeys = $derived(new Set(selection.directions.map(keyOf)));
-  const states = $derived(
+  const nodes = $derived(nodesForTable(classMoment.nodes, selection.nodes));
+  const selectedKeys = $derived(new Set(selection.directions.map(directionKey)));
+  const linkStatesByKey = $derived(
     new Map(
-      drawnMesh(scene).links.flatMap(({ a, b, ends, look }) => [
-        [keyOf({ from: a, to: b }), look === 'relayed' ? look : ends.a] as const,
-        [keyOf({ from: b, to: a }), look === 'relayed' ? look : ends.b] as const,
+      drawnMesh(classMoment).links.flatMap(({ a, b, ends, look }) => [
+        [directionKey({ from: a, to: b }), look === 'relayed' ? look : ends.a] as const,
+        [directionKey({ from: b, to: a }), look === 'relayed' ? look : ends.b] as const,
       ]),
     ),
   );
@@ -48,26 +52,27 @@
         const direction = { from: from.id, to: to.id };
         const rule = networkTools.ruleOf(direction);
         const look = lookOfDirection(rule);
-        const sign = look === 'clear' ? (states.get(keyOf(direction)) ?? 'no neighbours') : look;
+        const sign = look === 'clear' ? (linkStatesByKey.get(directionKey(direction)) ?? 'no neighbours') : look;
         const words = look === 'clear' ? sign : ruleWords(rule);
         const label = `${from.name} to ${to.name}: ${words}`;
-        return { look, sign, words, label, isSelected: selectedKeys.has(keyOf(direction)) };
+        return { look, sign, words, label, isSelected: selectedKeys.has(directionKey(direction)) };
       }),
     })),
   );
 
-  function keyOf({ from, to }: { readonly from: string; readonly to: string }): string {
+  function directionKey({ from, to }: { readonly from: string; readonly to: string }): string {
     return `${from} ${to}`;
   }
 
-  function choose(row: NodeId | null, column: NodeId | null): void {
+  /** Selects the directions of a cell, or of a whole row or column. Null stands for all senders, or all receivers. */
+  function selectCells(sender: NodeId | null, receiver: NodeId | null): void {
     const directions = nodes.flatMap(({ id: from }) =>
       nodes.flatMap(({ id: to }): LinkDirection[] =>
-        from !== to && (row ?? from) === from && (column ?? to) === to ? [{ from, to }] : [],
+        from !== to && (sender ?? from) === from && (receiver ?? to) === to ? [{ from, to }] : [],
       ),
     );
     const nameOf = (id: NodeId | null) => nodes.find((node) => node.id === id)?.name;
-    const title = `${nameOf(row) ?? 'Everyone'} → ${nameOf(column) ?? 'everyone'}`;
+    const title = `${nameOf(sender) ?? 'Everyone'} → ${nameOf(receiver) ?? 'everyone'}`;
     if (directions.length > 1) selection.selectDirections(title, directions);
     else if (directions[0]) selection.selectLink(directions[0]);
   }
@@ -82,7 +87,7 @@
     <span>≈ doubles, swaps or damages</span>
   </p>
   {#if nodes.length === 0}
-    <p>{SELECT_FIRST}</p>
+    <p>{SELECT_FIRST_HINT}</p>
   {:else}
     <Grid
       label="The mesh as a table"
@@ -90,10 +95,10 @@
       {rows}
       selected={selection.nodes}
       cellKind="nodes"
-      onchoose={choose}
+      onchoose={selectCells}
     >
       {#snippet mark({ look, sign, words }, isRoomy)}
-        <span class={look}>{SIGNS[sign]}</span>
+        <span class={look}>{SYMBOLS[sign]}</span>
         {#if isRoomy && look !== 'clear' && look !== 'cut'}
           <span class="tiny clip {look}">{words}</span>
         {/if}

@@ -1,9 +1,9 @@
-<!-- @component Edits the rule of one direction of a link, or of several directions at once. -->
+<!-- @component Edits the rule (latency, loss and other faults) of one direction of a link, or of several at once. -->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import NumberField from '../../../ui/NumberField.svelte';
-  import type { Rule } from '#src/node/network/link-rule.ts';
+  import type { LinkFaults } from '#src/node/network/link-rule.ts';
   import { ruleWords } from '../../../views/words/rule-words.ts';
   import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';
@@ -17,26 +17,29 @@
   }
   const { directions, networkTools, disabled }: Props = $props();
 
-  const SHAPES = [
+  const LATENCY_SHAPES = [
     { value: 'uniform', name: 'even' },
     { value: 'normal', name: 'bell' },
     { value: 'long-tailed', name: 'long tail' },
   ] as const;
   /** The first direction's values. `PendingChanges` only sends changed ones, which then apply to all directions. */
-  const base = $derived<Rule>(directions[0] === undefined ? {} : networkTools.ruleOf(directions[0]));
-  const edits = new PendingChanges<Rule>(() => base, send);
-  const rule = $derived(edits.shown);
-  const link = $derived(directions.length === 1 ? directions[0] : undefined);
-  const reverse = $derived(link === undefined ? null : { from: link.to, to: link.from });
-  const key = $derived(directions.map(({ from, to }) => `${from}${to}`).join());
-  const isSymmetric = $derived(reverse !== null && ruleWords(networkTools.ruleOf(reverse)) === ruleWords(base));
+  const confirmedRule = $derived<LinkFaults>(directions[0] === undefined ? {} : networkTools.ruleOf(directions[0]));
+  const edits = new PendingChanges<LinkFaults>(() => confirmedRule, send);
+  const rule = $derived(edits.current);
+  const onlyDirection = $derived(directions.length === 1 ? directions[0] : undefined);
+  const reverse = $derived(onlyDirection === undefined ? null : { from: onlyDirection.to, to: onlyDirection.from });
+  const selectionKey = $derived(directions.map(({ from, to }) => `${from}${to}`).join());
+  const isSymmetric = $derived(
+    reverse !== null && ruleWords(networkTools.ruleOf(reverse)) === ruleWords(confirmedRule),
+  );
 
+  // Pending edits belong to the previous selection, so they're dropped when the selection changes.
   $effect.pre(() => {
-    void key;
+    void selectionKey;
     edits.discard();
   });
 
-  function send(changed: Rule): Promise<string | null> {
+  function send(changed: LinkFaults): Promise<string | null> {
     const rules = directions.map((direction) => ({
       ...withoutUnmetDependencies({ ...networkTools.ruleOf(direction), ...changed }),
       ...direction,
@@ -45,22 +48,22 @@
   }
 
   /** Drops settings that need another one, such as bursts without loss. The server would reject them. */
-  function withoutUnmetDependencies(all: Rule): Rule {
-    const entries = Object.entries(all).filter(([, value]) => value !== undefined && value !== false);
-    const kept = new Map(entries);
+  function withoutUnmetDependencies(fullRule: LinkFaults): LinkFaults {
+    const entries = Object.entries(fullRule).filter(([, value]) => value !== undefined && value !== false);
+    const fields = new Map(entries);
     for (const { name, dependsOn } of RULE_FIELDS)
-      if (dependsOn !== undefined && (all[dependsOn] ?? 0) === 0) kept.delete(name);
-    return Object.fromEntries(kept) as Rule;
+      if (dependsOn !== undefined && (fullRule[dependsOn] ?? 0) === 0) fields.delete(name);
+    return Object.fromEntries(fields) as LinkFaults;
   }
 
   function copyToReverse(): void {
     if (reverse !== null)
-      void networkTools.perform([{ do: 'links', rules: [{ ...withoutUnmetDependencies(rule), ...reverse }] }]);
+      void networkTools.sendAndReport([{ do: 'links', rules: [{ ...withoutUnmetDependencies(rule), ...reverse }] }]);
   }
 
-  function clear(): void {
+  function clearRules(): void {
     edits.discard();
-    void networkTools.perform([{ do: 'links', rules: directions.map((direction) => ({ ...direction })) }]);
+    void networkTools.sendAndReport([{ do: 'links', rules: directions.map((direction) => ({ ...direction })) }]);
   }
 </script>
 
@@ -77,7 +80,7 @@
     <div class="shape">
       <Choice
         label="Shape of the spread"
-        options={SHAPES}
+        options={LATENCY_SHAPES}
         chosen={rule.latencyShape ?? 'uniform'}
         {disabled}
         onchoose={(latencyShape) => void edits.set({ latencyShape })}
@@ -97,7 +100,7 @@
   {#if reverse !== null}
     <Button disabled={disabled || isSymmetric} onclick={copyToReverse}>Both ways</Button>
   {/if}
-  <Button look="plain" disabled={disabled || ruleWords(rule) === 'nothing'} onclick={clear}>Clear</Button>
+  <Button look="plain" disabled={disabled || ruleWords(rule) === 'nothing'} onclick={clearRules}>Clear</Button>
 </div>
 <div role="alert">
   {#if edits.problem}<p class="alarm small">{edits.problem}</p>{/if}

@@ -1,18 +1,22 @@
 <script lang="ts">
   import type { NodeOrder } from '#src/node/network/node-condition.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import type { SceneNode } from '#src/lesson/observer/class-moment.ts';
+  import type { MomentNode } from '#src/lesson/observer/class-moment.ts';
   import Button from '../../../ui/Button.svelte';
   import NumberField from '../../../ui/NumberField.svelte';
   import Switch from '../../../ui/Switch.svelte';
-  import type { Condition } from '../../../views/words/rule-words.ts';
+  import type { NodeFaults } from '../../../views/words/rule-words.ts';
   import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { NetworkTools } from './network-tools.svelte.ts';
-  import { cutLinks, directionsOf } from './network-steps.ts';
-  import { CONDITION_FIELDS, JUMP, PAUSE } from './rule-fields.ts';
+  import { cutLinks, directionsTouching } from './network-changes.ts';
+  import { CONDITION_FIELDS, CLOCK_JUMP_FIELD, PAUSE_FIELD } from './rule-fields.ts';
 
+  /**
+   * Injects faults into the selected nodes. A condition (`NodeFaults`) lasts (unplugged, clock offset, drift, omissions), while a
+   * `NodeOrder` happens once (pause, clock jump, crash, restart).
+   */
   interface Props {
-    nodes: readonly SceneNode[];
+    nodes: readonly MomentNode[];
     networkTools: NetworkTools;
     disabled: boolean;
   }
@@ -20,34 +24,36 @@
 
   const ids = $derived(nodes.map(({ id }) => id));
   /** The first node's values. Changes apply to all selected nodes. */
-  const base = $derived<Condition>(nodes[0]?.condition ?? {});
-  const edits = new PendingChanges<Condition>(() => base, send);
-  const directions = $derived(directionsOf(ids, networkTools.ids));
-  const allCut = $derived(
+  const confirmedCondition = $derived<NodeFaults>(nodes[0]?.condition ?? {});
+  const edits = new PendingChanges<NodeFaults>(() => confirmedCondition, send);
+  const directions = $derived(directionsTouching(ids, networkTools.nodeIds));
+  const areAllLinksCut = $derived(
     directions.length > 0 && directions.every((direction) => networkTools.ruleOf(direction).cut === true),
   );
-  const key = $derived(ids.join());
+  const selectionKey = $derived(ids.join());
+  const DEFAULT_PAUSE_MS = 4_000;
   let jumpMs = $state(5_000);
-  let pauseMs = $state(4_000);
+  let pauseMs = $state(DEFAULT_PAUSE_MS);
 
+  // Pending edits belong to the previous selection, so they're dropped when the selection changes.
   $effect.pre(() => {
-    void key;
+    void selectionKey;
     edits.discard();
   });
 
   /** Sends undefined values as 0, which clears the fault. */
-  function send(changed: Condition): Promise<string | null> {
+  function send(changed: NodeFaults): Promise<string | null> {
     const fields = Object.fromEntries(Object.entries(changed).map(([field, value]) => [field, value ?? 0]));
     return networkTools.send(ids.map((id) => ({ do: 'node', condition: { ...fields, id } })));
   }
 
-  const orderAll = (actOf: (id: NodeId) => NodeOrder): void =>
-    void networkTools.perform(ids.map((id) => ({ do: 'act', act: actOf(id) })));
+  const sendOrderToAll = (orderFor: (id: NodeId) => NodeOrder): void =>
+    void networkTools.sendAndReport(ids.map((id) => ({ do: 'act', act: orderFor(id) })));
 </script>
 
 <Switch
-  on={edits.shown.unplugged === true}
-  label={edits.shown.unplugged === true ? 'Unplugged by you' : 'Unplug'}
+  on={edits.current.unplugged === true}
+  label={edits.current.unplugged === true ? 'Unplugged by you' : 'Unplug'}
   {disabled}
   onchange={(unplugged) => void edits.set({ unplugged })}
 />
@@ -55,28 +61,28 @@
   <NumberField
     {field}
     {disabled}
-    value={edits.shown[field.name]}
+    value={edits.current[field.name]}
     onset={(value) => void edits.set({ [field.name]: value })}
   />
 {/each}
-<NumberField field={PAUSE} {disabled} value={pauseMs} onset={(ms = 4_000) => (pauseMs = ms)}>
-  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'pause', ms: pauseMs, id }))}>Pause for</Button>
+<NumberField field={PAUSE_FIELD} {disabled} value={pauseMs} onset={(ms = DEFAULT_PAUSE_MS) => (pauseMs = ms)}>
+  <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'pause', ms: pauseMs, id }))}>Pause for</Button>
 </NumberField>
-<NumberField field={JUMP} {disabled} value={jumpMs} onset={(ms = 0) => (jumpMs = ms)}>
-  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'jump', byMs: jumpMs, id }))}>Jump clock</Button>
+<NumberField field={CLOCK_JUMP_FIELD} {disabled} value={jumpMs} onset={(ms = 0) => (jumpMs = ms)}>
+  <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'jump', byMs: jumpMs, id }))}>Jump clock</Button>
 </NumberField>
 <div class="acts">
-  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'crash', id }))}>Crash</Button>
-  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'restart', keepDisk: true, id }))}>Restart</Button>
-  <Button {disabled} onclick={() => orderAll((id) => ({ do: 'restart', keepDisk: false, id }))}
+  <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'crash', id }))}>Crash</Button>
+  <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'restart', keepDisk: true, id }))}>Restart</Button>
+  <Button {disabled} onclick={() => sendOrderToAll((id) => ({ do: 'restart', keepDisk: false, id }))}
     >Restart, empty disk</Button
   >
   <Button
     {disabled}
-    aria-pressed={allCut}
-    onclick={() => void networkTools.perform([cutLinks(directions, networkTools.ruleOf, !allCut)])}
+    aria-pressed={areAllLinksCut}
+    onclick={() => void networkTools.sendAndReport([cutLinks(directions, networkTools.ruleOf, !areAllLinksCut)])}
   >
-    {allCut ? 'Heal its links' : 'Cut its links'}
+    {areAllLinksCut ? 'Heal its links' : 'Cut its links'}
   </Button>
 </div>
 <div role="alert">

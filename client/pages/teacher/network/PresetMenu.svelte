@@ -4,18 +4,19 @@
   import PresetPicture from './PresetPicture.svelte';
   import { NEED_HINTS, canApply, type Preset, PRESETS } from './presets.ts';
 
+  /** A menu of ready-made faults, such as a partition or flaky Wi-Fi. The key R finds its button by `data-presets`. */
   interface Props {
     networkTools: NetworkTools;
     offline: boolean;
   }
   const { networkTools, offline }: Props = $props();
   const id = $props.id();
-  const target = $derived(networkTools.target);
+  const target = $derived(networkTools.presetTarget);
   let menu = $state<HTMLElement>();
 
   function apply(preset: Preset): void {
     menu?.hidePopover();
-    networkTools.apply(preset);
+    networkTools.applyPreset(preset);
   }
 </script>
 
@@ -23,14 +24,14 @@
 <div bind:this={menu} {id} popover="auto" class="menu" aria-label="Presets">
   <ul>
     {#each PRESETS as preset (preset.id)}
-      {@const fits = canApply(preset, target)}
+      {@const isApplicable = canApply(preset, target)}
       <li>
-        <button type="button" disabled={!fits} onclick={() => apply(preset)}>
+        <button type="button" disabled={!isApplicable} onclick={() => apply(preset)}>
           <PresetPicture id={preset.id} />
           <span>
             <b>{preset.name}</b>
             <span class="small dim what">{preset.description}</span>
-            {#if !fits}<span class="small ask">{NEED_HINTS[preset.needs]}</span>{/if}
+            {#if !isApplicable}<span class="small ask">{NEED_HINTS[preset.needs]}</span>{/if}
           </span>
         </button>
       </li>

@@ -1,13 +1,17 @@
 <script lang="ts">
   import type { PresetId } from './presets.ts';
 
+  /** The icon of a ready-made fault in the menu of presets. Small circles are nodes, and a `wall` is a partition. */
   const { id }: { id: PresetId } = $props();
 </script>
 
 <svg width="52" height="40" viewBox="-26 -20 52 40" aria-hidden="true">
   {#if id === 'clean-cut' || id === 'bridge' || id === 'minority'}
-    {@const x = id === 'minority' ? -9 : 0}
-    <path class="wall" d={id === 'bridge' ? `M0-19V-8M0 8V19` : `M${x}-19C${x - 3}-6 ${x + 3} 6 ${x} 19`} />
+    {@const wallX = id === 'minority' ? -9 : 0}
+    <path
+      class="wall"
+      d={id === 'bridge' ? `M0-19V-8M0 8V19` : `M${wallX}-19C${wallX - 3}-6 ${wallX + 3} 6 ${wallX} 19`}
+    />
     <circle cx="-19" cy="-10" r="4" /><circle cx="-19" cy="10" r="4" />
     <circle cx="17" cy="-12" r="4" /><circle cx="19" cy="9" r="4" />
     {#if id === 'bridge'}<circle class="strong" r="4.5" />

@@ -2,40 +2,44 @@
   import type { NodeId } from '#src/node/vocabulary.ts';
   import Code from '../../../views/code/Code.svelte';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
-  import type { TeacherLessonView } from '#src/lesson/observer/lesson-view.ts';
+  import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
-  import LinkNote from './LinkNote.svelte';
-  import NodeNote from './NodeNote.svelte';
+  import LinkStatus from './LinkStatus.svelte';
+  import NodeLinks from './NodeLinks.svelte';
   import NodePanel from './NodePanel.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
   import LinkRulePanel from './LinkRulePanel.svelte';
 
+  /**
+   * The side panel for what the teacher has selected: some nodes, one link, or several directions of links (`ways`, a
+   * row or a column of the table of links).
+   */
   interface Props {
     classSnapshot: ClassSnapshot;
     pageState: TeacherPageState;
-    lesson: TeacherLessonView | null;
+    activity: TeacherActivityView | null;
     offline: boolean;
   }
-  const { classSnapshot, pageState, lesson, offline }: Props = $props();
+  const { classSnapshot, pageState, activity, offline }: Props = $props();
 
-  const { scene } = $derived(classSnapshot);
+  const { classMoment } = $derived(classSnapshot);
   const { networkTools, selection } = $derived(pageState);
-  const names = $derived(new Map<string, string>(scene.nodes.map((node) => [node.id, node.name])));
-  const nameOf = (id: string): string => names.get(id) ?? id;
+  const namesById = $derived(new Map<string, string>(classMoment.nodes.map((node) => [node.id, node.name])));
+  const nameOf = (id: string): string => namesById.get(id) ?? id;
   const selected = $derived(selection.current);
-  const nodes = $derived(scene.nodes.filter(({ id }) => selection.nodes.includes(id)));
+  const nodes = $derived(classMoment.nodes.filter(({ id }) => selection.nodes.includes(id)));
   const direction = $derived(selection.direction);
   const link = $derived(
     direction === null
       ? undefined
-      : scene.links.find(
+      : classMoment.links.find(
           ({ a, b }) => (a === direction.from && b === direction.to) || (a === direction.to && b === direction.from),
         ),
   );
-  /** Both directions. Their order stays the same, whichever is selected. */
+  /** The selected link's two directions. Their order stays the same, whichever is selected. */
   const directionOptions = $derived(
     (link ? [link.a, link.b] : []).map((from) => {
       const to = from === link!.a ? link!.b : link!.a;
@@ -43,8 +47,11 @@
     }),
   );
   const title = $derived(nodes.length === 1 ? nodes[0]!.name : shortNameList(nodes.map(({ name }) => name)));
-  const player = $derived(nodes.length === 1 ? lesson?.groups.flat().find(({ id }) => id === nodes[0]!.id) : undefined);
-  const remove = (id: NodeId): void => void pageState.remove([id]);
+  /** The selected node as a player of the open lab, whose code is then shown. */
+  const player = $derived(
+    nodes.length === 1 ? activity?.groups.flat().find(({ id }) => id === nodes[0]!.id) : undefined,
+  );
+  const remove = (id: NodeId): void => void pageState.removeNodes([id]);
 </script>
 
 {#if selected.kind !== 'nothing'}
@@ -53,7 +60,7 @@
       <h2 id="selected">
         {#if selected.kind === 'nodes'}
           {nodes.length === 1 ? 'Node' : `${nodes.length} nodes`} <b>{title}</b>
-        {:else if selected.kind === 'ways'}
+        {:else if selected.kind === 'directions'}
           {selected.title}
         {:else}
           Link
@@ -73,7 +80,7 @@
       <NodePanel {nodes} {networkTools} disabled={offline} />
       {#if nodes.length === 1}
         <div class="more">
-          <NodeNote node={nodes[0]!} {scene} {pageState} {nameOf} />
+          <NodeLinks node={nodes[0]!} {classMoment} {pageState} {nameOf} />
           <p><Button data-by={nodes[0]!.id}>Hide its name or words…</Button></p>
           <ConfirmButton
             label="Remove"
@@ -86,10 +93,10 @@
       {/if}
     {:else}
       <LinkRulePanel directions={selection.directions} {networkTools} disabled={offline} />
-      {#if link}<div class="more"><LinkNote {link} {nameOf} /></div>{/if}
+      {#if link}<div class="more"><LinkStatus {link} {nameOf} /></div>{/if}
     {/if}
   </section>
-  {#if lesson && player}<section><Code lab={lesson.name} selected={player} /></section>{/if}
+  {#if activity && player}<section><Code lab={activity.name} selected={player} /></section>{/if}
 {/if}
 
 <style>

@@ -4,16 +4,21 @@
   import { type NetworkTools, TOOLS } from './network-tools.svelte.ts';
   import PresetMenu from './PresetMenu.svelte';
 
+  /**
+   * The buttons of the tools that break the network, and a hint for the active one. Wall and lasso draw a partition.
+   */
   interface Props {
     networkTools: NetworkTools;
     canUndo: boolean;
     offline: boolean;
-    /** The picture is shown, so nodes and links can be clicked. */
-    canAim: boolean;
+    /**
+     * Whether the picture of the mesh is shown. The tools that need a click on a node or a link are hidden without it.
+     */
+    isMeshShown: boolean;
   }
-  const { networkTools, canUndo, offline, canAim }: Props = $props();
+  const { networkTools, canUndo, offline, isMeshShown }: Props = $props();
 
-  const STYLES = [
+  const PARTITION_STYLES = [
     { value: 'cut', name: 'cut' },
     { value: 'blackhole', name: 'black hole' },
   ] as const;
@@ -22,7 +27,7 @@
 </script>
 
 <div class="bar beside wrap tool" role="toolbar" aria-label="Tools">
-  {#if canAim}
+  {#if isMeshShown}
     <div class="group beside wrap">
       {#each TOOLS as { tool, name, key } (tool)}
         <Button
@@ -49,14 +54,14 @@
 </div>
 {#if offline}
   <p class="hint small dim">Until the server is back, you can watch the network, but not change it.</p>
-{:else if canAim && activeTool.hint !== ''}
+{:else if isMeshShown && activeTool.hint !== ''}
   <div class="hint small beside wrap">
     {#if isSplitTool}
       <Choice
         label="How the sides are parted"
-        options={STYLES}
-        chosen={networkTools.style}
-        onchoose={(style) => (networkTools.style = style)}
+        options={PARTITION_STYLES}
+        chosen={networkTools.partitionStyle}
+        onchoose={(style) => (networkTools.partitionStyle = style)}
       />
       {#if networkTools.sideCounts}
         <b data-testid="side-counts" class="mono" role="status"

@@ -4,21 +4,23 @@
   import { PendingChanges } from '../pending-changes.svelte.ts';
 
   /**
-   * Lets the teacher allow students to pull classmates' plugs. It has no effect during a lab, so it isn't shown then.
+   * A switch that lets students unplug each other's nodes, which cuts all of a node's links. It has no effect during a
+   * lab, so it isn't shown then.
    */
   const { snapshot, actions }: { snapshot: TeacherSnapshot; actions: Pick<TeacherActions, 'change'> } = $props();
 
   const edits = new PendingChanges<{ studentsMayUnplug: boolean }>(
-    () => ({ studentsMayUnplug: snapshot.network.choices.studentsMayUnplug }),
+    () => ({ studentsMayUnplug: snapshot.roomState.choices.studentsMayUnplug }),
     (choices) => actions.change({ do: 'choose', choices }),
   );
-  const on = $derived(edits.problem === null ? edits.shown : snapshot.network.choices);
+  /** If the server rejects the change, the switch goes back to the confirmed value. */
+  const displayedOptions = $derived(edits.problem === null ? edits.current : snapshot.roomState.choices);
 </script>
 
-{#if snapshot.lesson === null}
+{#if snapshot.activity === null}
   <div>
     <Switch
-      on={on.studentsMayUnplug}
+      on={displayedOptions.studentsMayUnplug}
       label="Students may unplug each other"
       disabled={snapshot.server !== 'connected'}
       onchange={(studentsMayUnplug) => void edits.set({ studentsMayUnplug })}

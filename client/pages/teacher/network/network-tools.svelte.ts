@@ -1,4 +1,5 @@
-// The teacher's tools for breaking the network: turns clicks and strokes in the picture into changes for the server.
+// The teacher's tools for breaking the network. They turn clicks and strokes in the picture of the mesh into changes
+// for the server. A wall is a partition: the teacher draws it as a line between nodes, or as a lasso around some.
 
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { VersionedRules } from '#src/node/network/link-rule.ts';
@@ -9,16 +10,16 @@ import type { Box, Point } from '../../../views/mesh/layout/geometry.ts';
 import { splitByStroke, splitGroups } from '../../../views/mesh/wall.ts';
 import {
   bothDirections,
-  carryOut,
+  sendInOrder,
   cutLinks,
   applyRule,
-  type NetworkActions,
-  type RuleOf,
-  type NetworkStep,
-  directionsOf,
-} from './network-steps.ts';
+  type RoomActions,
+  type RuleLookup,
+  type ChangeOrOrder,
+  directionsTouching,
+} from './network-changes.ts';
 import type { LinkDirection, Selection } from '../../../views/stage/stage-state.svelte.ts';
-import { type Preset, SLOW, type PresetTarget } from './presets.ts';
+import { type Preset, SLOW_RULE, type PresetTarget } from './presets.ts';
 import type { StageTools } from '../../../views/stage/stage-tools.ts';
 
 export const TOOLS = [
@@ -47,23 +48,26 @@ const PAUSE_MS = 4_000;
 
 export class NetworkTools implements StageTools {
   tool = $state<Tool>('select');
-  style = $state<PartitionStyle>('cut');
+  /** Whether the next partition closes the connections (`cut`) or silently drops their frames (`blackhole`). */
+  partitionStyle = $state<PartitionStyle>('cut');
   /** The side that each node would be on, while the teacher prepares a split. */
   sides = $state.raw<Sides | null>(null);
+  /** The line that is being drawn. */
   stroke = $state.raw<readonly Point[]>([]);
+  /** Why the latest change has failed. It's shown next to the tools. */
   problem = $state<string | null>(null);
   readonly selection: Selection;
-  readonly #network: () => VersionedRules;
-  readonly #actions: () => NetworkActions;
+  readonly #roomState: () => VersionedRules;
+  readonly #actions: () => RoomActions;
   /** Called when the server has accepted a wall that the teacher has drawn. */
   readonly #onSplit: () => void;
 
-  /** Sorted by name. */
-  readonly ids: readonly NodeId[] = $derived.by(() => this.#nodes().map(({ id }) => id));
+  /** The ids of all nodes, sorted by the nodes' names. */
+  readonly nodeIds: readonly NodeId[] = $derived.by(() => this.#nodes().map(({ id }) => id));
   readonly #nodes: () => readonly { readonly id: NodeId }[];
-  /** The teacher's own rules, without the lab's. */
-  readonly ruleOf: RuleOf = $derived.by(() => {
-    const rules = rulesOf(this.#network());
+  /** Looks up the rules that the teacher has set, without those of an open lab. */
+  readonly ruleOf: RuleLookup = $derived.by(() => {
+    const rules = rulesOf(this.#roomState());
     return ({ from, to }) => rules.rule(from, to) ?? {};
   });
   readonly sideCounts = $derived.by(() => {
@@ -75,14 +79,14 @@ export class NetworkTools implements StageTools {
   constructor(
     selection: Selection,
     nodes: () => readonly { readonly id: NodeId }[],
-    network: () => VersionedRules,
-    actions: () => NetworkActions,
+    roomState: () => VersionedRules,
+    actions: () => RoomActions,
     onSplit: () => void = () => {},
   ) {
     this.#onSplit = onSplit;
     this.selection = selection;
     this.#nodes = nodes;
-    this.#network = network;
+    this.#roomState = roomState;
     this.#actions = actions;
   }
 
@@ -90,19 +94,19 @@ export class NetworkTools implements StageTools {
     return this.tool === 'wall' || this.tool === 'lasso';
   }
 
-  get target(): PresetTarget {
+  get presetTarget(): PresetTarget {
     const { nodes, direction } = this.selection;
-    return { ids: this.ids, nodes, direction, ruleOf: this.ruleOf };
+    return { ids: this.nodeIds, nodes, direction, ruleOf: this.ruleOf };
   }
 
-  /** Sends the steps to the server. Returns why one was rejected, or null. The caller has to show that reason. */
-  send(steps: readonly NetworkStep[]): Promise<string | null> {
-    return carryOut(steps, this.#actions());
+  /** Sends the changes to the server. Returns why one was rejected, or null. The caller has to show that reason. */
+  send(changes: readonly ChangeOrOrder[]): Promise<string | null> {
+    return sendInOrder(changes, this.#actions());
   }
 
   /** Like `send`, but the reason for a rejection appears next to the tools. */
-  async perform(steps: readonly NetworkStep[]): Promise<string | null> {
-    this.problem = await this.send(steps);
+  async sendAndReport(changes: readonly ChangeOrOrder[]): Promise<string | null> {
+    this.problem = await this.send(changes);
     return this.problem;
   }
 
@@ -114,8 +118,8 @@ export class NetworkTools implements StageTools {
     this.problem = await this.#actions().undo();
   }
 
-  apply(preset: Preset): void {
-    void this.perform(preset.steps(this.target));
+  applyPreset(preset: Preset): void {
+    void this.sendAndReport(preset.changesFor(this.presetTarget));
   }
 
   selectTool(tool: Tool): void {
@@ -125,14 +129,14 @@ export class NetworkTools implements StageTools {
   }
 
   clickNode(id: NodeId, extendsSelection: boolean): void {
-    const directions = directionsOf([id], this.ids);
+    const directions = directionsTouching([id], this.nodeIds);
     switch (this.tool) {
       case 'cut':
-        return void this.perform([cutLinks(directions, this.ruleOf, !this.#allCut(directions))]);
+        return void this.sendAndReport([cutLinks(directions, this.ruleOf, !this.#areAllCut(directions))]);
       case 'slow':
-        return void this.perform([applyRule(directions, this.ruleOf, SLOW)]);
+        return void this.sendAndReport([applyRule(directions, this.ruleOf, SLOW_RULE)]);
       case 'pause':
-        return void this.perform([{ do: 'act', act: { do: 'pause', id, ms: PAUSE_MS } }]);
+        return void this.sendAndReport([{ do: 'act', act: { do: 'pause', id, ms: PAUSE_MS } }]);
       default:
         this.selection.selectNode(id, extendsSelection);
     }
@@ -140,28 +144,31 @@ export class NetworkTools implements StageTools {
 
   clickLink(a: NodeId, b: NodeId): void {
     const directions = bothDirections(a, b);
-    if (this.tool === 'cut') void this.perform([cutLinks(directions, this.ruleOf, !this.#allCut(directions))]);
-    else if (this.tool === 'slow') void this.perform([applyRule(directions, this.ruleOf, SLOW)]);
+    if (this.tool === 'cut') void this.sendAndReport([cutLinks(directions, this.ruleOf, !this.#areAllCut(directions))]);
+    else if (this.tool === 'slow') void this.sendAndReport([applyRule(directions, this.ruleOf, SLOW_RULE)]);
     else this.selection.selectLink({ from: a, to: b });
   }
 
-  draw(stroke: readonly Point[], places: ReadonlyMap<string, Point>, box: Box, done: boolean): void {
-    const split = splitByStroke(stroke, places, box, this.tool === 'lasso');
-    const one = new Set(split?.one);
+  /** Previews the partition while the teacher draws. Once the stroke `isFinished`, it asks the server for it. */
+  draw(stroke: readonly Point[], nodePositions: ReadonlyMap<string, Point>, box: Box, isFinished: boolean): void {
+    const split = splitByStroke(stroke, nodePositions, box, this.tool === 'lasso');
+    const firstSideIds = new Set(split?.one);
     this.stroke = stroke;
-    this.sides = split === null ? null : new Map(this.ids.map((id) => [id, one.has(id) ? 'one' : 'other']));
-    if (!done) return;
+    this.sides =
+      split === null ? null : new Map(this.nodeIds.map((id) => [id, firstSideIds.has(id) ? 'one' : 'other']));
+    if (!isFinished) return;
     this.stroke = [];
     if (split === null) this.sides = null;
     else void this.split();
   }
 
-  /** With the keyboard, `toggle` and `split` replace drawing a line. */
-  toggle(id: NodeId): void {
-    const sides = this.sides ?? new Map(this.ids.map((each) => [each, 'other' as const]));
+  /** Moves a node to the other side. With the keyboard, `toggleSide` and `split` replace drawing a line. */
+  toggleSide(id: NodeId): void {
+    const sides = this.sides ?? new Map(this.nodeIds.map((each) => [each, 'other' as const]));
     this.sides = new Map([...sides, [id, sides.get(id) === 'one' ? 'other' : 'one']]);
   }
 
+  /** Asks the server to partition the class into `sides`, on top of any partition that it already has. */
   async split(): Promise<void> {
     const { sides } = this;
     if (sides === null) return;
@@ -173,11 +180,11 @@ export class NetworkTools implements StageTools {
       this.problem = 'All nodes are on one side. Draw the line between nodes.';
       return;
     }
-    const groups = splitGroups(groupsOf(this.ids, this.#network().rules), {
+    const groups = splitGroups(groupsOf(this.nodeIds, this.#roomState().rules), {
       one,
       other,
     }) as NodeId[][];
-    const problem = await this.perform([{ do: 'partition', groups, style: this.style }]);
+    const problem = await this.sendAndReport([{ do: 'partition', groups, style: this.partitionStyle }]);
     // If it was rejected, the teacher can retry without drawing the line again.
     if (problem !== null && this.sides === null) this.sides = sides;
     if (problem === null) this.#onSplit();
@@ -186,7 +193,7 @@ export class NetworkTools implements StageTools {
   /** Handles a key press on a focused node. Returns false if the key does nothing there. */
   nodeKey(key: string, id: NodeId): boolean {
     if (this.tool !== 'wall' && this.tool !== 'lasso') return false;
-    if (key === ' ') this.toggle(id);
+    if (key === ' ') this.toggleSide(id);
     else if (key === 'Enter') void this.split();
     else return false;
     return true;
@@ -203,7 +210,7 @@ export class NetworkTools implements StageTools {
     this.stroke = [];
   }
 
-  #allCut(directions: readonly LinkDirection[]): boolean {
+  #areAllCut(directions: readonly LinkDirection[]): boolean {
     return directions.every((direction) => this.ruleOf(direction).cut === true);
   }
 }

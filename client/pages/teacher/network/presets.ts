@@ -1,16 +1,26 @@
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { Rule } from '#src/node/network/link-rule.ts';
+import type { LinkFaults } from '#src/node/network/link-rule.ts';
 import { halves } from '../../../session/teacher/halves.ts';
-import { bothDirections, applyRule, directionsOf, type RuleOf, type NetworkStep } from './network-steps.ts';
+import {
+  bothDirections,
+  applyRule,
+  directionsTouching,
+  type RuleLookup,
+  type ChangeOrOrder,
+} from './network-changes.ts';
 import type { LinkDirection } from '../../../views/stage/stage-state.svelte.ts';
 
-/** What a preset is applied to: all nodes (`ids`), and the selected `nodes` or link `direction`. */
+/** Ready-made faults that the teacher applies with one click: partitions, bad links, a wrong clock, a long pause. */
+
+/** What a preset is applied to: the class, and what the teacher has selected. */
 export interface PresetTarget {
-  /** Sorted by name. */
+  /** All nodes, sorted by name. */
   readonly ids: readonly NodeId[];
+  /** The selected nodes. */
   readonly nodes: readonly NodeId[];
+  /** The selected link, in the direction that is being edited. */
   readonly direction: LinkDirection | null;
-  readonly ruleOf: RuleOf;
+  readonly ruleOf: RuleLookup;
 }
 
 export interface Preset {
@@ -19,17 +29,17 @@ export interface Preset {
   readonly description: string;
   /** What the teacher has to select first. */
   readonly needs: 'nothing' | 'node' | 'nodes' | 'link';
-  readonly steps: (target: PresetTarget) => readonly NetworkStep[];
+  readonly changesFor: (target: PresetTarget) => readonly ChangeOrOrder[];
 }
 
 export type PresetId =
   'clean-cut' | 'one-way' | 'bridge' | 'minority' | 'flaky' | 'slow' | 'clock-ahead' | 'long-pause';
 
 /** Noticeable in every protocol here, but too little for a node to be declared dead. */
-export const SLOW: Rule = { latencyMs: 200, jitterMs: 50 };
+export const SLOW_RULE: LinkFaults = { latencyMs: 200, jitterMs: 50 };
 
 /** Like Wi-Fi in the last row: one frame in seven is lost, in bursts of four, and some are very late. */
-const FLAKY: Rule = {
+const FLAKY_RULE: LinkFaults = {
   loss: 0.15,
   lossBurst: 4,
   latencyMs: 80,
@@ -37,14 +47,15 @@ const FLAKY: Rule = {
   latencyShape: 'long-tailed',
 };
 
-/** A line that a few messages fill, with a buffer for ten seconds of traffic. */
-const BUFFERBLOAT: Rule = { latencyMs: 20, bytesPerSecond: 20_000, queueBytes: 200_000 };
+/** A link that a few messages saturate, with a buffer for ten seconds of traffic. */
+const BUFFERBLOAT_RULE: LinkFaults = { latencyMs: 20, bytesPerSecond: 20_000, queueBytes: 200_000 };
 
-const AHEAD_MS: Milliseconds = 5_000;
+const CLOCK_AHEAD_MS: Milliseconds = 5_000;
 
 /** Long enough for a failure detector to declare a node dead. */
 const LONG_PAUSE_MS: Milliseconds = 15_000;
 
+/** What the menu says below a preset that can't be applied yet, by what the preset needs. */
 export const NEED_HINTS: { readonly [Need in Preset['needs']]: string } = {
   nothing: 'Needs two nodes in the room.',
   node: 'Select a node first.',
@@ -58,16 +69,16 @@ export const PRESETS: readonly Preset[] = [
     name: 'Clean cut',
     description: 'Half of the class on each side; every connection between them is closed.',
     needs: 'nothing',
-    steps: ({ ids }) => [{ do: 'partition', groups: halves(ids), style: 'cut' }],
+    changesFor: ({ ids }) => [{ do: 'partition', groups: halves(ids), style: 'cut' }],
   },
   {
     id: 'one-way',
     name: 'One way',
     description: 'What the selected way carries arrives; what is sent back vanishes.',
     needs: 'link',
-    steps: ({ direction, ruleOf }) => {
-      const back = { from: direction!.to, to: direction!.from };
-      return [applyRule([back], ruleOf, { blackhole: true })];
+    changesFor: ({ direction, ruleOf }) => {
+      const reverse = { from: direction!.to, to: direction!.from };
+      return [applyRule([reverse], ruleOf, { blackhole: true })];
     },
   },
   {
@@ -75,7 +86,7 @@ export const PRESETS: readonly Preset[] = [
     name: 'Bridge',
     description: 'The class is split, and only the selected node sees both sides.',
     needs: 'node',
-    steps: ({ ids, nodes }) => {
+    changesFor: ({ ids, nodes }) => {
       const bridge = nodes[0]!;
       const sides = halves(ids.filter((id) => id !== bridge));
       const groups = sides.map((side) => [...side, bridge]);
@@ -87,7 +98,7 @@ export const PRESETS: readonly Preset[] = [
     name: 'Minority with the leader',
     description: 'The selected node keeps one neighbour; all others are on the other side.',
     needs: 'node',
-    steps: ({ ids, nodes }) => {
+    changesFor: ({ ids, nodes }) => {
       const leader = nodes[0]!;
       const neighbour = nodes[1] ?? ids.find((id) => id !== leader);
       const minority = neighbour === undefined ? [leader] : [leader, neighbour];
@@ -100,28 +111,30 @@ export const PRESETS: readonly Preset[] = [
     name: 'Flaky Wi-Fi',
     description: 'All links of the selected nodes lose frames in bursts, and some come very late.',
     needs: 'nodes',
-    steps: ({ ids, nodes, ruleOf }) => [applyRule(directionsOf(nodes, ids), ruleOf, FLAKY)],
+    changesFor: ({ ids, nodes, ruleOf }) => [applyRule(directionsTouching(nodes, ids), ruleOf, FLAKY_RULE)],
   },
   {
     id: 'slow',
     name: 'Slow link, big buffer',
     description: '20 kB/s before a queue of 200 kB: nothing is lost, everything is late (bufferbloat).',
     needs: 'link',
-    steps: ({ direction, ruleOf }) => [applyRule(bothDirections(direction!.from, direction!.to), ruleOf, BUFFERBLOAT)],
+    changesFor: ({ direction, ruleOf }) => [
+      applyRule(bothDirections(direction!.from, direction!.to), ruleOf, BUFFERBLOAT_RULE),
+    ],
   },
   {
     id: 'clock-ahead',
     name: 'Clock 5 s ahead',
     description: 'The time of day of the selected nodes runs five seconds early.',
     needs: 'nodes',
-    steps: ({ nodes }) => nodes.map((id) => ({ do: 'node', condition: { id, wallOffsetMs: AHEAD_MS } })),
+    changesFor: ({ nodes }) => nodes.map((id) => ({ do: 'node', condition: { id, wallOffsetMs: CLOCK_AHEAD_MS } })),
   },
   {
     id: 'long-pause',
     name: 'Long pause',
     description: 'The selected nodes are paused for 15 s, long enough to be declared dead.',
     needs: 'nodes',
-    steps: ({ nodes }) => nodes.map((id) => ({ do: 'act', act: { do: 'pause', id, ms: LONG_PAUSE_MS } })),
+    changesFor: ({ nodes }) => nodes.map((id) => ({ do: 'act', act: { do: 'pause', id, ms: LONG_PAUSE_MS } })),
   },
 ];
 

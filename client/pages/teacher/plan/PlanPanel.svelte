@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { KIND_TITLES, kindOf, type Plan, titleOf } from '#src/lesson/plan/plan.ts';
-  import { Draft } from '../../../views/plan-editor/draft.svelte.ts';
+  import { PlanDraft } from '../../../views/plan-editor/draft.svelte.ts';
   import PlanChooser from '../../../views/plan-editor/PlanChooser.svelte';
   import PlanEditor from '../../../views/plan-editor/PlanEditor.svelte';
   import { site } from '../../../route.ts';
@@ -9,10 +9,14 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
 
-  /** Beside the stage: the plans to choose from, or the steps of the one that's being taught. */
+  /**
+   * The side panel for lesson plans: the plans to choose from, or the items (labs, questions and so on) of the one
+   * that's being taught. `view` is null while none is.
+   */
   const { view, actions }: { view: PlanView | null; actions: PlanActions } = $props();
 
-  let draft = $state.raw<Draft | null>(null);
+  /** The plan that is open in the editor. */
+  let draft = $state.raw<PlanDraft | null>(null);
   let problem = $state<string | null>(null);
 
   async function teach(plan: Plan): Promise<void> {
@@ -30,32 +34,34 @@
   {#if view}
     <h2>{view.plan.title}</h2>
     <ol>
-      {#each view.plan.steps as step, index (index)}
+      {#each view.plan.steps as item, index (index)}
         <li>
           <button
             type="button"
-            aria-current={index === view.at ? 'step' : undefined}
+            aria-current={index === view.itemIndex ? 'step' : undefined}
             disabled={view.isBusy}
             onclick={() => void goTo(index)}
           >
             <span class="dim">{index + 1}</span>
             <!-- The class may be looking, so a question isn't given away before its turn. -->
             <span class="clip"
-              >{'question' in step && index > view.at ? 'A question of your own' : titleOf(step, CATALOGUE)}</span
+              >{'question' in item && index > view.itemIndex
+                ? 'A question of your own'
+                : titleOf(item, CATALOGUE)}</span
             >
             <span class="small dim"
-              >{'settings' in step ? 'Variant' : KIND_TITLES[kindOf(step)]}{step.notes ? ' · notes' : ''}</span
+              >{'settings' in item ? 'Variant' : KIND_TITLES[kindOf(item)]}{item.notes ? ' · notes' : ''}</span
             >
           </button>
         </li>
       {/each}
     </ol>
     <p class="small dim">
-      Your notes stay closed until you press N. {#if site.isShared}To read them on your own screen, press ‘Second
+      Your notes stay closed until you press N. {#if site.hasServer}To read them on your own screen, press ‘Second
         window’ at a step that has some.{/if}
     </p>
     <p class="beside wrap">
-      <Button onclick={() => (draft = new Draft(view.plan))}>Edit</Button>
+      <Button onclick={() => (draft = new PlanDraft(view.plan))}>Edit</Button>
       <Button look="plain" onclick={() => void actions.use(null)}>Choose another plan</Button>
     </p>
   {:else}

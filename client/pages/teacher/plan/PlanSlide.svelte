@@ -7,7 +7,10 @@
   import HowToJoin from '../room/HowToJoin.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
-  /** What the class sees while it arrives, and once the plan is over. */
+  /**
+   * The first and the last slide of a lesson plan: how to join while the class arrives, and what it has done once the
+   * plan is over.
+   */
   interface Props {
     plan: PlanView;
     snapshot: TeacherSnapshot;
@@ -16,11 +19,11 @@
   const { plan, snapshot, pageState }: Props = $props();
   const { title, steps } = $derived(plan.plan);
   const topics = $derived(
-    new Set(steps.filter((step) => !('question' in step)).map((step) => titleOf(step, CATALOGUE))),
+    new Set(steps.filter((item) => !('question' in item)).map((item) => titleOf(item, CATALOGUE))),
   );
 </script>
 
-{#if plan.at < 0}
+{#if plan.itemIndex < 0}
   <section class="slide arrival" aria-label="How to join"><HowToJoin {snapshot} {pageState} {title} /></section>
 {:else}
   <section class="slide" aria-labelledby="plan-is-over">

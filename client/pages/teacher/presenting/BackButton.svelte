@@ -2,7 +2,7 @@
   import Button from '../../../ui/Button.svelte';
   import type { Clicker } from './clicker.svelte.ts';
 
-  /** The clicker's other key. There's no button while there is nothing to go back to. */
+  /** The ‘Back’ button, which does the same as Page Up. It's left out while there is nothing to go back to. */
   const { clicker }: { clicker: Clicker } = $props();
 </script>
 

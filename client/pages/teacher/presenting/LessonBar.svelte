@@ -1,45 +1,52 @@
 <script lang="ts">
   import { CATALOGUE } from '#src/course/catalogue.ts';
   import { titleOf } from '#src/lesson/plan/plan.ts';
-  import { currentStepOf } from '../../../session/teacher/plan/taught-plans.ts';
+  import { currentItemOf } from '../../../session/teacher/plan/taught-plans.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
   import BackButton from './BackButton.svelte';
   import NextButton from './NextButton.svelte';
 
-  /** The quiet line below the stage while a lab or a plan runs: who is here, and the button that moves on. */
+  /**
+   * The bar at the bottom of the page while a lab or a lesson plan runs: the current item, how many students are here,
+   * and the ‘Next’ button. Its other buttons have the class `tool`, so they fade out while the teacher doesn't use
+   * them.
+   */
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
     pageState: TeacherPageState;
-    /** The URL of a second teacher's page for this room. Null if that page would start its own simulated students. */
+    /**
+     * The URL of a second teacher's window, for the teacher's own screen. Null on a site without a server, where that
+     * window would start simulated students of its own.
+     */
     secondWindowUrl: (() => string) | null;
   }
   const { snapshot, actions, pageState, secondWindowUrl }: Props = $props();
   const { presenter, clicker, areToolsAway } = $derived(pageState);
-  const { lesson, plan: taught, nodes } = $derived(snapshot);
-  const step = $derived(currentStepOf(taught));
-  const asleep = $derived(nodes.filter(({ state }) => state === 'asleep').length);
-  const { showsNotes } = $derived(presenter);
+  const { activity, plan: taughtPlan, nodes } = $derived(snapshot);
+  const item = $derived(currentItemOf(taughtPlan));
+  const asleepCount = $derived(nodes.filter(({ state }) => state === 'asleep').length);
+  const { showsSpeakerNotes } = $derived(presenter);
 </script>
 
-<section class="bar" class:quiet={areToolsAway} aria-label={taught ? 'The plan' : 'The lab'}>
-  {#if showsNotes && taught}<p class="notes">{step?.notes ?? 'This step has no notes.'}</p>{/if}
+<section class="bar" class:quiet={areToolsAway} aria-label={taughtPlan ? 'The plan' : 'The lab'}>
+  {#if showsSpeakerNotes && taughtPlan}<p class="notes">{item?.notes ?? 'This step has no notes.'}</p>{/if}
   {#if clicker.problem}<p class="alarm" role="alert">{clicker.problem}</p>{/if}
-  {#if taught?.isStored === false}<p class="alarm">
+  {#if taughtPlan?.isStored === false}<p class="alarm">
       This browser can’t store the plan, so don’t reload this page.
     </p>{/if}
   <div class="beside line">
-    <p class="where clip" role="status" title={step && titleOf(step, CATALOGUE)}>
-      {#if taught && step}
-        <span data-testid="plan-step" class="dim">{taught.at + 1} of {taught.plan.steps.length}</span>
-        <b>{titleOf(step, CATALOGUE)}</b>
-      {:else if lesson}
-        <b>{lesson.title}</b>
-      {:else if taught}
-        <b>{taught.plan.title}</b>
-        {#if taught.at >= 0}
+    <p class="where clip" role="status" title={item && titleOf(item, CATALOGUE)}>
+      {#if taughtPlan && item}
+        <span data-testid="plan-step" class="dim">{taughtPlan.itemIndex + 1} of {taughtPlan.plan.steps.length}</span>
+        <b>{titleOf(item, CATALOGUE)}</b>
+      {:else if activity}
+        <b>{activity.title}</b>
+      {:else if taughtPlan}
+        <b>{taughtPlan.plan.title}</b>
+        {#if taughtPlan.itemIndex >= 0}
           <span class="dim" data-testid="plan-over">is over.</span>
         {:else if clicker.next?.kind === 'step'}
           <span class="dim">· Press Next, → or your clicker. If you are alone, simulated students join.</span>
@@ -48,11 +55,12 @@
     </p>
     <div class="middle">
       <p data-testid="present" class="here dim">
-        Room {snapshot.code} · {nodes.length - asleep} here{asleep > 0 ? `, ${asleep} asleep` : ''}
+        Room {snapshot.code} · {nodes.length - asleepCount} here{asleepCount > 0 ? `, ${asleepCount} asleep` : ''}
       </p>
       <div class="beside buttons tool">
-        {#if taught}<Button look="plain" onclick={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}
-            >All steps</Button
+        {#if taughtPlan}<Button
+            look="plain"
+            onclick={() => (pageState.panel = pageState.panel === 'plan' ? 'lab' : 'plan')}>All steps</Button
           >{/if}
         {#if secondWindowUrl && !presenter.isSecondWindow}
           <Button
@@ -61,12 +69,13 @@
             onclick={() => open(secondWindowUrl(), '_blank', 'popup,noopener')}>Second window</Button
           >
         {/if}
-        {#if taught && (step?.notes || showsNotes)}
+        {#if taughtPlan && (item?.notes || showsSpeakerNotes)}
           <Button
             look="plain"
             title="Everybody who sees this screen can read them (N)"
-            aria-expanded={showsNotes}
-            onclick={() => (presenter.showsNotes = !showsNotes)}>{showsNotes ? 'Hide notes' : 'Show notes here'}</Button
+            aria-expanded={showsSpeakerNotes}
+            onclick={() => (presenter.showsSpeakerNotes = !showsSpeakerNotes)}
+            >{showsSpeakerNotes ? 'Hide notes' : 'Show notes here'}</Button
           >
         {/if}
         {#if clicker.next?.kind === 'unfold'}
@@ -114,7 +123,7 @@
     flex: none;
   }
 
-  /* The buttons take the place of who is here, which the header says while they're out. */
+  /* While the buttons are visible, they take the place of the head count, which the page's header then shows. */
   .here {
     display: none;
   }

@@ -1,37 +1,45 @@
 import { shownScene } from '#src/room/shown-scene.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { type Direction, type Move, moves } from '../../../session/teacher/moves.ts';
+import { type MoveDirection, type Move, moves } from '../../../session/teacher/moves.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
-import { LessonRequest } from '../lesson-request.svelte.ts';
+import { ActivityRequest } from '../activity-request.svelte.ts';
 
 /** An impatient click mustn't spoil a round, so ending one early takes a second click within this time. */
 export const CONFIRM_WITHIN_MS: Milliseconds = 3_000;
 
-/** A click that was meant for a running round mustn't skip the result that has appeared just before it. */
-export const RESULT_STAYS_MS: Milliseconds = 800;
+/**
+ * ‘Next’ and ‘Back’ are ignored for this long after a round has ended, so that a click that was meant for the running
+ * round doesn't skip its result.
+ */
+export const RESULT_GUARD_MS: Milliseconds = 800;
 
-/** Turns presses of ‘Next’ and ‘Back’, by a key or a button, into the moves that the page has shown. */
+/**
+ * Handles ‘Next’ and ‘Back’, from a presentation clicker's keys or from the buttons. `moves()` decides what they do in
+ * the lesson. This class sends the move that the page has displayed, and ignores presses that come too soon.
+ */
 export class Clicker {
   readonly #moves = $derived.by(() => moves(this.#snapshot()));
   readonly next = $derived(this.#moves.next);
   readonly back = $derived(this.#moves.back);
   /** ‘Next’ would end a running round. */
-  readonly isRunning = $derived(this.next?.kind === 'end early');
-  /** ‘Next’ has been pressed once in a running round. */
+  readonly wouldEndRound = $derived(this.next?.kind === 'end early');
+  /** ‘Next’ has been pressed once in a running round, and a second press would end the round. */
   isConfirming = $state(false);
-  readonly isOutOfReach = $derived.by(() => this.next?.needsServer === true && this.#snapshot().server !== 'connected');
-  readonly #isInRound = $derived(this.isRunning || this.next?.kind === 'stop waiting');
+  /** The next move needs the server, which can't be reached. */
+  readonly lacksServer = $derived.by(() => this.next?.needsServer === true && this.#snapshot().server !== 'connected');
+  readonly #isInRound = $derived(this.wouldEndRound || this.next?.kind === 'stop waiting');
+  /** Stays true for `RESULT_GUARD_MS` after a round has ended. */
   #wasInRound = $state(false);
   readonly #isMoving = $derived.by(
     () => this.request.isPending || this.#snapshot().plan?.isBusy === true || (this.#wasInRound && !this.#isInRound),
   );
   /** ‘Next’ is ignored for now. */
   readonly isBusy = $derived(this.#isMoving || this.#moves.awaitsResult);
-  /** Other buttons that move the class use it, too, so only the latest problem is shown. */
-  readonly request = new LessonRequest(() => {
-    const { lesson, plan, network } = this.#snapshot();
-    const scene = shownScene(network.choices);
-    return [lesson?.round, lesson?.phase, plan?.at, scene?.edition, scene?.step];
+  /** The latest move. Other buttons that move the lesson on share it, so only the latest problem is shown. */
+  readonly request = new ActivityRequest(() => {
+    const { activity, plan, roomState } = this.#snapshot();
+    const scene = shownScene(roomState.choices);
+    return [activity?.round, activity?.phase, plan?.itemIndex, scene?.edition, scene?.step];
   });
   readonly #actions: () => TeacherActions;
   readonly #snapshot: () => TeacherSnapshot;
@@ -52,7 +60,7 @@ export class Clicker {
   start(): void {
     $effect(() => {
       if (!this.isConfirming) return;
-      const timer = setTimeout(() => (this.isConfirming = false), this.isRunning ? CONFIRM_WITHIN_MS : 0);
+      const timer = setTimeout(() => (this.isConfirming = false), this.wouldEndRound ? CONFIRM_WITHIN_MS : 0);
       return () => clearTimeout(timer);
     });
     $effect(() => {
@@ -60,29 +68,30 @@ export class Clicker {
         this.#wasInRound = true;
         return;
       }
-      const timer = setTimeout(() => (this.#wasInRound = false), RESULT_STAYS_MS);
+      const timer = setTimeout(() => (this.#wasInRound = false), RESULT_GUARD_MS);
       return () => clearTimeout(timer);
     });
   }
 
-  press(direction: Direction): void {
+  press(direction: MoveDirection): void {
     const move = direction === 'next' ? this.#confirmedNext() : this.#isMoving ? null : this.back;
     if (move !== null) this.#track(this.#actions().move(direction, move));
   }
 
-  /** Goes to the last step of a result. */
+  /** A lab's result is revealed step by step. This goes to its last step. */
   skipToEnd(): void {
-    this.#track(this.#actions().lesson.unfold(Infinity));
+    this.#track(this.#actions().activity.unfold(Infinity));
   }
 
+  /** The next move, or null if this press is ignored or only asks for confirmation. */
   #confirmedNext(): Move | null {
-    if (this.isBusy || this.isOutOfReach) return null;
-    this.isConfirming = this.isRunning && !this.isConfirming;
+    if (this.isBusy || this.lacksServer) return null;
+    this.isConfirming = this.wouldEndRound && !this.isConfirming;
     return this.isConfirming ? null : this.next;
   }
 
-  #track(done: Promise<string | null>): void {
+  #track(outcome: Promise<string | null>): void {
     this.#beforeMove();
-    void this.request.track(done);
+    void this.request.track(outcome);
   }
 }

@@ -1,44 +1,45 @@
 import { clickerKey } from '../../../ui/dom/clicker.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
-/** The tools go this long after the pointer last moved: enough to read a panel, and short enough for a clicker. */
-const TOOLS_STAY_MS: Milliseconds = 5_000;
+/** The tools fade out this long after the pointer last moved, which is long enough to read a panel. */
+const TOOLS_TIMEOUT_MS: Milliseconds = 5_000;
 
-/** A page with this in its address is the teacher's second window: it keeps its tools, and shows the notes. */
-export const SECOND_WINDOW = '?notes';
+/** The query string of the teacher's second window, which always shows its tools and opens the speaker's notes. */
+export const SECOND_WINDOW_QUERY = '?notes';
 
 /**
- * Whether the teacher's tools are in sight while a lab or a plan runs. They are only ever made transparent, so the
- * keyboard and screen readers reach them at any time.
+ * Decides whether the teacher's tools (all elements with the class `tool`) are visible while a lab or a plan is on the
+ * projector. Like a video player's controls, they appear when the pointer moves, and fade out again. They are only ever
+ * made transparent, so the keyboard and screen readers reach them at any time.
  */
 export class Presenter {
-  readonly isSecondWindow = location.search === SECOND_WINDOW;
-  /** The teacher wants the tools to stay. */
-  keepsTools = $state(this.isSecondWindow);
+  readonly isSecondWindow = location.search === SECOND_WINDOW_QUERY;
+  /** The teacher has pinned the tools, so they never fade out. */
+  areToolsPinned = $state(this.isSecondWindow);
   /** Closed at first, because this page is usually on the projector. */
-  showsNotes = $state(this.isSecondWindow);
-  /** The teacher has reached for the tools, and they haven't gone yet. */
-  isReaching = $state(false);
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  /** A finger has come down while the tools were away. */
+  showsSpeakerNotes = $state(this.isSecondWindow);
+  /** The pointer or a key has revealed the tools, and they haven't faded out yet. */
+  areToolsRevealed = $state(false);
+  #hideTimer: ReturnType<typeof setTimeout> | undefined;
+  /** A finger has touched the screen while the tools were invisible. */
   #isBlindTap = false;
 
-  /** Without a time, the tools stay until they're put away. */
-  reach(forMs: Milliseconds | null = TOOLS_STAY_MS): void {
-    clearTimeout(this.#timer);
-    this.isReaching = true;
-    if (forMs !== null) this.#timer = setTimeout(() => this.putAway(), forMs);
+  /** Shows the tools for this long. With null, they stay until `hideTools` is called. */
+  revealTools(forMs: Milliseconds | null = TOOLS_TIMEOUT_MS): void {
+    clearTimeout(this.#hideTimer);
+    this.areToolsRevealed = true;
+    if (forMs !== null) this.#hideTimer = setTimeout(() => this.hideTools(), forMs);
   }
 
-  putAway(): void {
-    clearTimeout(this.#timer);
-    this.isReaching = false;
+  hideTools(): void {
+    clearTimeout(this.#hideTimer);
+    this.areToolsRevealed = false;
   }
 
   onPointerMove({ movementX, movementY, pointerType, buttons }: PointerEvent): void {
     // Browsers also send this event when the page changes under a pointer that rests.
     const hasMoved = movementX !== 0 || movementY !== 0;
-    if (hasMoved && pointerType !== 'touch') this.reach(buttons === 0 ? TOOLS_STAY_MS : null);
+    if (hasMoved && pointerType !== 'touch') this.revealTools(buttons === 0 ? TOOLS_TIMEOUT_MS : null);
   }
 
   onPointerDown({ pointerType }: PointerEvent, areToolsAway: boolean): void {
@@ -53,13 +54,13 @@ export class Presenter {
       event.stopPropagation();
     }
     this.#isBlindTap = false;
-    // A click without a pointer came from the keyboard, whose tools stay.
-    if (event.detail > 0) this.reach();
+    // `detail` is 0 for a click from the keyboard. That mustn't start the timer, because the tools stay for its user.
+    if (event.detail > 0) this.revealTools();
   }
 
   onKeydown(event: KeyboardEvent): void {
     const isTyping = event.target instanceof Element && event.target.matches('.tool :is(input, textarea, select)');
-    if (clickerKey(event) !== null) this.putAway();
-    else if (event.key === 'Tab' || isTyping) this.reach(null);
+    if (clickerKey(event) !== null) this.hideTools();
+    else if (event.key === 'Tab' || isTyping) this.revealTools(null);
   }
 }

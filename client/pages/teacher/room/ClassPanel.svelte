@@ -7,12 +7,13 @@
   import { shortNameList } from '../../../views/words/sentences.ts';
   import HiddenList from '../hiding/HiddenList.svelte';
   import FieldReport from './FieldReport.svelte';
-  import RecordingNote from './RecordingNote.svelte';
+  import RecordingPanel from './RecordingPanel.svelte';
   import RoomSettings from './RoomSettings.svelte';
-  import StudentRaftChooser from '../watch/leader/StudentRaftChooser.svelte';
-  import { countLinks, nodeWords } from './roster.ts';
+  import StudentRaftChooser from '../service-views/leader/StudentRaftChooser.svelte';
+  import { countOpenLinks, statusText } from './roster.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
+  /** The side panel ‘Class’: the list of students with their links, the recording, and the room's settings. */
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
@@ -20,16 +21,18 @@
     /** The server can't be reached, so nothing can be changed. */
     offline: boolean;
     now: Milliseconds;
-    /** Also names those who have left. */
+    /** Also knows the names of students who have left. */
     nameOf: (id: NodeId) => string | undefined;
   }
   const { snapshot, actions, pageState, offline, now, nameOf }: Props = $props();
-  const counts = $derived(countLinks(snapshot.links));
-  const others = $derived(snapshot.nodes.length - 1);
-  const unlinked = $derived(snapshot.nodes.filter(({ id }) => snapshot.unlinked.includes(id)).map(({ name }) => name));
+  const openLinkCounts = $derived(countOpenLinks(snapshot.links));
+  const peerCount = $derived(snapshot.nodes.length - 1);
+  const unlinkedNames = $derived(
+    snapshot.nodes.filter(({ id }) => snapshot.unlinked.includes(id)).map(({ name }) => name),
+  );
 </script>
 
-<HiddenList hidden={snapshot.network.choices.hidden} {nameOf} {actions} />
+<HiddenList hidden={snapshot.roomState.choices.hidden} {nameOf} {actions} />
 <section aria-labelledby="class">
   <h2 id="class">
     Class
@@ -44,49 +47,51 @@
   {/if}
   <ul>
     {#each snapshot.nodes as node (node.id)}
-      {@const open = counts.get(node.id) ?? 0}
+      {@const openCount = openLinkCounts.get(node.id) ?? 0}
       {@const selected = pageState.selection.nodes.includes(node.id)}
       <li class:selected>
         <button
           type="button"
           class="node beside"
           aria-pressed={selected}
-          title="{node.name}: {nodeWords(node)}"
+          title="{node.name}: {statusText(node)}"
           onclick={(event) => pageState.selection.selectNode(node.id, event.shiftKey)}
         >
           <NodeDisc look={lookOfObserved(node)} />
           <b class="clip">{node.name}</b>
-          <span class="clip small dim">{nodeWords(node)}</span>
+          <span class="clip small dim">{statusText(node)}</span>
           <span class="small mono dim links">
-            {#if others > 0}
-              <span aria-hidden="true">{open}/{others}</span>
-              <span class="unseen">linked to {open} of {others}</span>
+            {#if peerCount > 0}
+              <span aria-hidden="true">{openCount}/{peerCount}</span>
+              <span class="unseen">linked to {openCount} of {peerCount}</span>
             {/if}
           </span>
         </button>
       </li>
     {/each}
   </ul>
-  {#if unlinked.length > 0}
+  {#if unlinkedNames.length > 0}
     <ConfirmButton
-      label="Remove all who aren’t linked ({unlinked.length})"
-      question="Nobody has had a link to {shortNameList(unlinked)} for over a minute. This sends them out of the room."
+      label="Remove all who aren’t linked ({unlinkedNames.length})"
+      question="Nobody has had a link to {shortNameList(
+        unlinkedNames,
+      )} for over a minute. This sends them out of the room."
       confirm="Yes, remove them"
       disabled={offline}
-      onconfirm={() => void pageState.remove(snapshot.unlinked)}
+      onconfirm={() => void pageState.removeNodes(snapshot.unlinked)}
     />
   {/if}
   <div role="alert">
-    {#if pageState.problem}<p class="alarm small">{pageState.problem}</p>{/if}
+    {#if pageState.removalProblem}<p class="alarm small">{pageState.removalProblem}</p>{/if}
   </div>
 </section>
-<RecordingNote recording={snapshot.recording} {now} onexport={() => actions.exportRecording()} />
-<FieldReport report={() => actions.fieldReport()} />
+<RecordingPanel recording={snapshot.recording} {now} onexport={() => actions.exportRecording()} />
+<FieldReport createReport={() => actions.fieldReport()} />
 {#if snapshot.room}
   <RoomSettings
     room={snapshot.room}
-    classmates={snapshot.classmates}
-    inTeams={snapshot.network.choices.inTeams}
+    simulatedSettings={snapshot.simulatedSettings}
+    inTeams={snapshot.roomState.choices.inTeams}
     {actions}
     {offline}
   />

@@ -8,6 +8,7 @@
   import { PendingChanges } from '../pending-changes.svelte.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
+  /** The stage while nobody has joined: how to join, and a button that starts simulated students instead. */
   interface Props {
     snapshot: TeacherSnapshot;
     actions: TeacherActions;
@@ -15,20 +16,20 @@
   }
   const { snapshot, actions, pageState }: Props = $props();
 
-  const classmates = new PendingChanges(
-    () => snapshot.classmates,
-    (changes) => actions.classmates(changes),
+  const simulatedChanges = new PendingChanges(
+    () => snapshot.simulatedSettings,
+    (changes) => actions.setSimulated(changes),
   );
-  const isComing = $derived(classmates.isSaving);
+  const areSimulatedStarting = $derived(simulatedChanges.isSaving);
 </script>
 
 <div class="empty beside wrap">
-  {#if site.isShared}
+  {#if site.hasServer}
     <div class="qr"><QrCode text={pageState.joinUrl} label="QR code of {pageState.joinUrl}" /></div>
   {/if}
   <div class="words">
     <h2 data-testid="empty-room">Nobody is here yet.</h2>
-    {#if site.isShared}
+    {#if site.hasServer}
       <p class="dim">Open this link on a second device, or in a second tab:</p>
       <p class="mono">
         <a href={site.student(snapshot.code)} target="_blank" rel="noopener">{pageState.joinUrl}</a>
@@ -45,12 +46,12 @@
     <div class="alone">
       <p class="dim">Or rehearse with simulated students:</p>
       <TryItAlone
-        label={isComing ? 'They are coming…' : 'Try it alone'}
-        disabled={isComing}
-        onstart={(settings) => void classmates.set(settings)}
+        label={areSimulatedStarting ? 'They are coming…' : 'Try it alone'}
+        disabled={areSimulatedStarting}
+        onstart={(settings) => void simulatedChanges.set(settings)}
       />
     </div>
-    {#if classmates.problem}<p class="alarm small" role="alert">{classmates.problem}</p>{/if}
+    {#if simulatedChanges.problem}<p class="alarm small" role="alert">{simulatedChanges.problem}</p>{/if}
   </div>
 </div>
 

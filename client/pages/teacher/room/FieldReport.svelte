@@ -2,13 +2,14 @@
   import { saveFile } from '../../../platform/save-file.ts';
   import Button from '../../../ui/Button.svelte';
 
+  /** A button that saves an anonymous diagnostic report about the class's devices, to attach to a bug report. */
   interface Props {
-    report: () => string;
+    createReport: () => string;
   }
-  const { report }: Props = $props();
+  const { createReport }: Props = $props();
 
   // The file's name doesn't have the room's code, because it's meant to be posted in public.
-  const save = () => saveFile(new Blob([report()], { type: 'text/plain;charset=utf-8' }), 'netsplit-report.txt');
+  const save = () => saveFile(new Blob([createReport()], { type: 'text/plain;charset=utf-8' }), 'netsplit-report.txt');
 </script>
 
 <section class="stack" aria-labelledby="field-report">

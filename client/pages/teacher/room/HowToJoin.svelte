@@ -6,29 +6,29 @@
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
 
-  /** For the projector: large enough to read and scan from the back row. */
+  /** The room's QR code, address and code, large enough to read and scan from the back row. */
   interface Props {
     snapshot: TeacherSnapshot;
     pageState: TeacherPageState;
-    /** What the class has come for. */
+    /** The lesson's title. */
     title?: string;
   }
   const { snapshot, pageState, title }: Props = $props();
   const { code, joinUrls } = $derived(snapshot);
   const { joinUrl } = $derived(pageState);
-  const joined = $derived(snapshot.nodes.length);
+  const joinedCount = $derived(snapshot.nodes.length);
 </script>
 
 <div class="show beside wrap">
-  {#if site.isShared}<div class="qr"><QrCode text={joinUrl} label="QR code of {joinUrl}" /></div>{/if}
+  {#if site.hasServer}<div class="qr"><QrCode text={joinUrl} label="QR code of {joinUrl}" /></div>{/if}
   <div class="words">
     {#if title}<h2>{title}</h2>{/if}
-    {#if site.isShared}
+    {#if site.hasServer}
       <p class="dim">Scan this, or open</p>
       <p class="mono address">{joinUrl.replace(/^https?:\/\//, '')}</p>
       <p class="dim">The code is</p>
       <p class="code">{code}</p>
-      <p role="status"><b>{joined}</b> {joined === 1 ? 'has' : 'have'} joined</p>
+      <p role="status"><b>{joinedCount}</b> {joinedCount === 1 ? 'has' : 'have'} joined</p>
       <div class="others"><OtherAddresses {joinUrls} {joinUrl} onchoose={(url) => (pageState.joinUrl = url)} /></div>
     {:else}
       <JoinHere {code} />

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MAX_CAPACITY, MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
-  import type { RoomInfo, Settings } from '#src/node/wire/signaling-messages.ts';
-  import { type ClassmateSettings, MAX_CLASSMATES } from '../../../session/simulated/settings.ts';
+  import type { RoomInfo, SettingsUpdate } from '#src/node/wire/signaling-messages.ts';
+  import { type SimulatedSettings, MAX_SIMULATED_STUDENTS } from '../../../session/simulated/settings.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import { site } from '../../../route.ts';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
@@ -11,44 +11,49 @@
   import Switch from '../../../ui/Switch.svelte';
   import { PendingChanges } from '../pending-changes.svelte.ts';
 
+  /**
+   * The form for the room's settings. They have three owners, each with its own pending changes: the server's record of
+   * the room, this page's simulated students, and the options in the room state.
+   */
   interface Props {
     room: RoomInfo;
-    classmates: ClassmateSettings;
+    simulatedSettings: SimulatedSettings;
     /** Whether labs are played in teams even if the class is small. */
     inTeams: boolean;
     actions: TeacherActions;
     offline: boolean;
   }
-  const { room, classmates, inTeams, actions, offline }: Props = $props();
+  const { room, simulatedSettings, inTeams, actions, offline }: Props = $props();
 
-  const edits = new PendingChanges<Settings>(
+  const settingChanges = new PendingChanges<SettingsUpdate>(
     () => room,
     (settings) => actions.setRoom(settings),
   );
-  const classmateEdits = new PendingChanges(
-    () => classmates,
-    (changes) => actions.classmates(changes),
+  const simulatedChanges = new PendingChanges(
+    () => simulatedSettings,
+    (changes) => actions.setSimulated(changes),
   );
-  const choices = new PendingChanges<{ inTeams: boolean }>(
+  const optionChanges = new PendingChanges<{ inTeams: boolean }>(
     () => ({ inTeams }),
     (choices) => actions.change({ do: 'choose', choices }),
   );
-  const { locked = false, godView = false, capacity } = $derived(edits.shown);
-  const problem = $derived(edits.problem ?? classmateEdits.problem ?? choices.problem);
+  /** `godView` lets students see the whole mesh, as the teacher does. */
+  const { locked = false, godView = false, capacity } = $derived(settingChanges.current);
+  const problem = $derived(settingChanges.problem ?? simulatedChanges.problem ?? optionChanges.problem);
   const countField = { unit: 'nodes', scale: 1, stops: [], placeholder: '' };
-  const CAPACITY = { ...countField, name: 'capacity', label: 'Room for', min: 1, max: MAX_CAPACITY };
-  const CLASSMATES = {
+  const CAPACITY_FIELD = { ...countField, name: 'capacity', label: 'Room for', min: 1, max: MAX_CAPACITY };
+  const SIMULATED_FIELD = {
     ...countField,
     name: 'here',
     label: 'Simulated students',
     min: 0,
-    max: MAX_CLASSMATES,
+    max: MAX_SIMULATED_STUDENTS,
   };
 </script>
 
 <section aria-labelledby="room">
   <h2 id="room">
-    Room <span role="status">{edits.isSaving || classmateEdits.isSaving ? '· saving…' : ''}</span>
+    Room <span role="status">{settingChanges.isSaving || simulatedChanges.isSaving ? '· saving…' : ''}</span>
   </h2>
   <div class="beside">
     Name
@@ -56,53 +61,53 @@
       value={room.name}
       label="the room’s name"
       maxLength={MAX_NAME_LENGTH}
-      onsave={(name) => void edits.set({ name })}
+      onsave={(name) => void settingChanges.set({ name })}
     />
   </div>
   <NumberField
-    field={CAPACITY}
+    field={CAPACITY_FIELD}
     value={capacity}
     disabled={offline}
-    onset={(capacity = MAX_CAPACITY) => void edits.set({ capacity: Math.round(capacity) })}
+    onset={(capacity = MAX_CAPACITY) => void settingChanges.set({ capacity: Math.round(capacity) })}
   />
   <NumberField
-    field={CLASSMATES}
-    value={classmateEdits.shown.count}
+    field={SIMULATED_FIELD}
+    value={simulatedChanges.current.count}
     disabled={offline}
-    onset={(count = 0) => void classmateEdits.set({ count, ...(classmates.count === 0 && { alive: true }) })}
+    onset={(count = 0) => void simulatedChanges.set({ count, ...(simulatedSettings.count === 0 && { alive: true }) })}
   />
-  {#if classmateEdits.shown.count > 0}
-    {@const { alive, habits } = classmateEdits.shown}
+  {#if simulatedChanges.current.count > 0}
+    {@const { alive, habits } = simulatedChanges.current}
     <Switch
       on={alive}
       label="They answer and write by themselves"
-      onchange={(alive) => void classmateEdits.set({ alive })}
+      onchange={(alive) => void simulatedChanges.set({ alive })}
     />
     <Switch
       on={alive && habits}
       label="Behave like a real class"
-      onchange={(habits) => void classmateEdits.set({ habits, ...(habits && { alive: true }) })}
+      onchange={(habits) => void simulatedChanges.set({ habits, ...(habits && { alive: true }) })}
     />
   {/if}
   <Switch
     on={locked}
     label={locked ? 'Locked: nobody new can join' : 'Lock: nobody new can join'}
     disabled={offline}
-    onchange={(locked) => void edits.set({ locked })}
+    onchange={(locked) => void settingChanges.set({ locked })}
   />
   <Switch
     on={godView}
     label={godView ? 'Students may see the room from above' : 'Let students see the room from above'}
     disabled={offline}
-    onchange={(godView) => void edits.set({ godView })}
+    onchange={(godView) => void settingChanges.set({ godView })}
   />
   <Switch
-    on={choices.shown.inTeams === true}
+    on={optionChanges.current.inTeams === true}
     label="Play labs in teams of 6 to 12, even if there are only a few of you"
     disabled={offline}
-    onchange={(inTeams) => void choices.set({ inTeams })}
+    onchange={(inTeams) => void optionChanges.set({ inTeams })}
   />
-  {#if site.isShared}
+  {#if site.hasServer}
     <CopyButton
       text={() => actions.teachUrl()}
       copied="Copied. Keep it to yourself."
@@ -116,7 +121,7 @@
     question="Everyone is sent out, and the code {room.code} stops working for good."
     confirm="Yes, end it"
     disabled={offline}
-    onconfirm={() => void actions.end().then((problem) => (edits.problem = problem))}
+    onconfirm={() => void actions.end().then((problem) => (settingChanges.problem = problem))}
   />
   <div role="alert">
     {#if problem}<p class="alarm small">{problem}</p>{/if}

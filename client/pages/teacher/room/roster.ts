@@ -1,25 +1,31 @@
 import type { ObservedLink, ObservedNode } from '#src/lesson/observer/observed.ts';
 import { LOOK_WORDS } from '../../../views/marks/node-look.ts';
 
-/** How many links each node reports as open. */
-export function countLinks(links: readonly ObservedLink[]): ReadonlyMap<string, number> {
-  const open = new Map<string, number>();
-  const add = (id: string): void => void open.set(id, (open.get(id) ?? 0) + 1);
+/** What the teacher's list of students says about each node. */
+
+/** How many links each node reports as open, by the node's id. */
+export function countOpenLinks(links: readonly ObservedLink[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  const add = (id: string): void => void counts.set(id, (counts.get(id) ?? 0) + 1);
   for (const link of links) {
     if (link.fromA === 'open') add(link.a);
     if (link.fromB === 'open') add(link.b);
   }
-  return open;
+  return counts;
 }
 
-/** A line has little room, so a simulated student's habit takes the place of the usual state. */
-export function nodeWords(node: ObservedNode): string {
-  const state = stateWords(node);
-  if (!node.isClassmate) return state;
+/**
+ * A node's status in a few words. A line has little room, so a simulated student's habit, such as ‘falls asleep’, takes
+ * the place of the normal state `joined`.
+ */
+export function statusText(node: ObservedNode): string {
+  const state = stateText(node);
+  if (!node.isSimulated) return state;
   return `simulated, ${state === LOOK_WORDS.joined ? (node.habit ?? state) : state}`;
 }
 
-function stateWords(node: ObservedNode): string {
+/** `present` says that the node is connected to the server, and `watched` that this page has a link to it. */
+function stateText(node: ObservedNode): string {
   if (node.state === 'asleep') return LOOK_WORDS.asleep;
   if (!node.plugged) return 'unplugged';
   if (node.state === null && !node.present) return 'gone, perhaps to return';

@@ -3,13 +3,15 @@
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
-  import { figuresOf } from '../../../views/round/format-measurement.ts';
+  import { measurementRows } from '../../../views/round/format-measurement.ts';
   import SaveLesson from './SaveLesson.svelte';
+
+  /** Offers the rounds that the class has played as files: the whole lesson as HTML, and its measurements as CSV. */
 
   const {
     snapshot,
     classSnapshot,
-  }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds' | 'network'>; classSnapshot: ClassSnapshot } =
+  }: { snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds' | 'roomState'>; classSnapshot: ClassSnapshot } =
     $props();
   const { code, rounds } = $derived(snapshot);
 </script>
@@ -22,7 +24,7 @@
   <p class="beside wrap">
     <SaveLesson {snapshot} {classSnapshot} />
     {#if rounds.length > 0}
-      <Button look="plain" onclick={() => saveFile(csvFile(figuresOf(rounds)), fileName(code, new Date(), 'csv'))}
+      <Button look="plain" onclick={() => saveFile(csvFile(measurementRows(rounds)), fileName(code, new Date(), 'csv'))}
         >Figures</Button
       >
     {/if}

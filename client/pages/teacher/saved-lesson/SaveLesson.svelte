@@ -1,14 +1,15 @@
 <script lang="ts">
   import { getAllContexts } from 'svelte';
-  import { savedLessonOf } from './saved-lesson.ts';
+  import { renderSavedLesson } from './saved-lesson.ts';
   import { fileName, saveFile } from '../../../platform/save-file.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
 
+  /** The button that saves the lesson as one HTML file, with every round's question and result. */
   interface Props {
-    snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds' | 'network'>;
+    snapshot: Pick<TeacherSnapshot, 'code' | 'room' | 'rounds' | 'roomState'>;
     classSnapshot: ClassSnapshot;
     look?: 'normal' | 'plain';
   }
@@ -16,25 +17,27 @@
   const context = getAllContexts();
   let SavedBoard = $state.raw<typeof import('./SavedBoard.svelte').default | null>(null);
 
-  // The board's view is loaded as soon as a round has used a board, because the server may be gone when the lesson is
-  // saved.
-  const hasBoards = $derived(snapshot.rounds.some(({ shares }) => shares));
-  const loading = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
-  const scene = $derived(snapshot.network.choices.boardScene);
-  const hasScene = $derived(scene?.outcomes.split !== undefined);
-  const loadingScene = $derived(hasScene ? import('./SavedScene.svelte').catch(() => null) : null);
+  // The components that draw the shared text board are loaded as soon as a round has used it, because the server may be
+  // gone when the lesson is saved.
+  const hasBoards = $derived(snapshot.rounds.some(({ usesBoard }) => usesBoard));
+  const boardImport = $derived(hasBoards ? import('./SavedBoard.svelte').catch(() => null) : null);
+  /** The board's scene is a guided exercise: the class writes a list, is split in two, and merges it again. */
+  const scene = $derived(snapshot.roomState.choices.boardScene);
+  const hasSceneResult = $derived(scene?.outcomes.split !== undefined);
+  const sceneImport = $derived(hasSceneResult ? import('./SavedScene.svelte').catch(() => null) : null);
   let SavedScene = $state.raw<typeof import('./SavedScene.svelte').default | null>(null);
-  $effect(() => void [loading, loadingScene]);
+  // A derived value is lazy, so this effect reads both to start the imports.
+  $effect(() => void [boardImport, sceneImport]);
 
-  /** `savedLessonOf` is bundled with the page, so a lesson can still be saved when the server has stopped. */
+  /** `renderSavedLesson` is bundled with the page, so a lesson can still be saved when the server has stopped. */
   async function save(): Promise<void> {
     const { code, room, rounds } = snapshot;
-    const boardView = await loading;
-    await boardView?.prepare(rounds);
-    SavedBoard = boardView?.default ?? null;
-    SavedScene = (await loadingScene)?.default ?? null;
+    const boardModule = await boardImport;
+    await boardModule?.loadEngines(rounds);
+    SavedBoard = boardModule?.default ?? null;
+    SavedScene = (await sceneImport)?.default ?? null;
     saveFile(
-      await savedLessonOf(
+      await renderSavedLesson(
         { title: room?.name || `Room ${code}`, rounds, boards, scene: SavedScene && sceneResults },
         context,
       ),
@@ -44,7 +47,7 @@
 </script>
 
 {#snippet boards(round: PlayedRound)}
-  {#if round.shares && SavedBoard}<SavedBoard {classSnapshot} {round} />{/if}
+  {#if round.usesBoard && SavedBoard}<SavedBoard {classSnapshot} {round} />{/if}
 {/snippet}
 
 {#snippet sceneResults()}

@@ -2,14 +2,16 @@
   import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
   import { PageEngines } from '../../../views/board/comparison/engines.svelte.ts';
 
+  /** An engine is one way to merge the edits of the shared board, such as last write wins or a CRDT. */
   const engines = new PageEngines();
-  const USUAL_ENGINES = ['lww', 'siblings', 'crdt', 'yjs'] as const;
+  const DEFAULT_ENGINES = ['lww', 'siblings', 'crdt', 'yjs'] as const;
 
-  const enginesOf = ({ focus }: PlayedRound) => focus?.rows.map(({ engine }) => engine) ?? USUAL_ENGINES;
+  /** A lab's `focus` names the engines that its result compares. */
+  const enginesOf = ({ focus }: PlayedRound) => focus?.rows.map(({ engine }) => engine) ?? DEFAULT_ENGINES;
 
   /** Loads the engines that these rounds compare. One that can't be loaded is left out of the saved lesson. */
-  export async function prepare(rounds: readonly PlayedRound[]): Promise<void> {
-    await Promise.all(rounds.flatMap(enginesOf).map((name) => engines.load(name, { isNeeded: true })));
+  export async function loadEngines(rounds: readonly PlayedRound[]): Promise<void> {
+    await Promise.all(rounds.flatMap(enginesOf).map((name) => engines.load(name, { retriesAfterFailure: true })));
   }
 </script>
 
@@ -23,29 +25,33 @@
   import Results from '../../../views/board/comparison/Results.svelte';
   import { compareRound, editsOfTeam, withPlainOpening } from '../../../views/board/round-board.ts';
 
-  /** The comparison at the end of a round, for the saved lesson. It's drawn once, and has nothing to click. */
+  /**
+   * Compares what each engine made of one team's edits in a round, for the saved lesson. It's drawn once, and has
+   * nothing to click.
+   */
   const { classSnapshot, round }: { classSnapshot: ClassSnapshot; round: PlayedRound } = $props();
 
   const comparison = $derived.by(() => {
-    const { traceIndex, scene } = classSnapshot;
+    const { traceIndex, classMoment } = classSnapshot;
+    // Of several teams, the first one in the round's results is shown.
     const team = round.players[round.endings[0]?.team ?? 0] ?? [];
-    const edits = editsOfTeam(boardsOf(traceIndex), team, round.at, scene.at);
+    const edits = editsOfTeam(boardsOf(traceIndex), team, round.at, classMoment.at);
     if (edits.length === 0) return null;
     const replays = enginesOf(round).flatMap((name) => {
-      const make = engines.get(name);
-      return make ? replayFor(make, name) : [];
+      const createEngine = engines.get(name);
+      return createEngine ? replayFor(createEngine, name) : [];
     });
     for (const each of replays) for (const edit of edits) each.add(edit);
-    const order = replay(LIGHT_ENGINES.crdt, edits).read().engine;
+    const orderingEngine = replay(LIGHT_ENGINES.crdt, edits).read().engine;
     const merged = replays.map((each) => each.read());
-    const compared = compareRound({ edits, opener: team[0]!, focus: round.focus }, merged, order, {
-      folds: false,
+    const roundComparison = compareRound({ edits, opener: team[0]!, focus: round.focus }, merged, orderingEngine, {
+      shouldFold: false,
     });
     for (const each of replays) each.dispose();
-    return compared;
+    return roundComparison;
   });
-  const names = $derived(new Map(classSnapshot.scene.nodes.map(({ id, name }) => [id, name])));
-  const authorOf = $derived(classAuthors(names, classSnapshot.formerNameOf));
+  const namesById = $derived(new Map(classSnapshot.classMoment.nodes.map(({ id, name }) => [id, name])));
+  const authorOf = $derived(classAuthors(namesById, classSnapshot.formerNameOf));
 </script>
 
 {#if comparison}

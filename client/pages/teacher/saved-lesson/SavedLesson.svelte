@@ -1,29 +1,29 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
+  import { OWN_QUESTION } from '#src/room/activity/activity.ts';
   import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
   import BarChart from '../../../views/round/charts/BarChart.svelte';
   import ScatterPlot from '../../../views/round/charts/ScatterPlot.svelte';
-  import { figure } from '../../../views/round/format-measurement.ts';
+  import { formatMeasurement } from '../../../views/round/format-measurement.ts';
   import Result from '../../../views/round/Result.svelte';
 
-  /** A lesson to save as a file: what was asked, what happened, and why. */
+  /** The content of a saved lesson's HTML file. For each round, it says what was asked, what happened, and why. */
   interface Props {
     title: string;
     rounds: readonly PlayedRound[];
-    /** Draws a round's merged boards, if it has any. */
+    /** Draws a round's merged text boards, if its lab was played on the shared board. */
     boards?: Snippet<[round: PlayedRound]>;
-    /** Draws the results of the board's scene, if the class has played it. */
+    /** Draws the results of the board's scene (the exercise ‘Split, write, merge’), if the class has played it. */
     scene?: Snippet | null;
   }
   const { title, rounds, boards, scene }: Props = $props();
-  const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long' });
-  const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short' });
+  const DATE_FORMAT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long' });
+  const TIME_FORMAT = new Intl.DateTimeFormat('en-GB', { timeStyle: 'short' });
 </script>
 
 <header>
   <h1>{title}</h1>
-  <p class="dim">{DAY.format(rounds[0]?.at)} · played with Netsplit</p>
+  <p class="dim">{DATE_FORMAT.format(rounds[0]?.at)} · played with Netsplit</p>
 </header>
 {#if scene}
   <section class="stack">
@@ -35,20 +35,20 @@
   <section class="stack">
     <h2>{round.title}{round.variant ? ` · ${round.variant}` : ''}</h2>
     <p class="dim small">
-      {[TIME.format(round.at), ...round.about.map((each) => each.join(': '))].join(' · ')}
+      {[TIME_FORMAT.format(round.at), ...round.settingTexts.map((each) => each.join(': '))].join(' · ')}
     </p>
     <p>{round.before} <b>{round.ask}</b></p>
     <ul>
       {#each round.answers as { text, count, isRight } (text)}
         <li data-testid="saved-answer-{isRight ? 'right' : 'wrong'}">
           {isRight ? '✓' : '·'}
-          {text}{round.answered > 0 ? `: ${count}` : ''}
+          {text}{round.answeredCount > 0 ? `: ${count}` : ''}
         </li>
       {/each}
     </ul>
     {#if round.name === OWN_QUESTION}<p><b>{round.result}</b> {round.story ?? ''}</p>
     {:else}
-      <Result lesson={round} isLive={false}>
+      <Result activity={round} isLive={false}>
         {#if round.plot}<div class="dots"><BarChart plot={round.plot} /></div>{/if}
         {#if round.dots}<div class="dots"><ScatterPlot dots={round.dots} /></div>{/if}
       </Result>
@@ -67,8 +67,8 @@
           {#each round.measures as measure (measure.name)}
             <tr>
               <th scope="row">{measure.label}</th>
-              <td>{figure(measure.value, measure)}</td>
-              <td>{figure(measure.theory, measure)}</td>
+              <td>{formatMeasurement(measure.value, measure)}</td>
+              <td>{formatMeasurement(measure.theory, measure)}</td>
             </tr>
           {/each}
         </tbody>

@@ -4,21 +4,24 @@
   import type { BoardScene } from '#src/room/board-scene.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import SceneView from '../../../views/board/scene/SceneView.svelte';
-  import { wordingOf } from '../../../views/board/scene/wording.ts';
+  import { sceneWording } from '../../../views/board/scene/wording.ts';
   import { getHidden } from '../../../views/hidden-words.ts';
 
-  /** The results of the board's scene, as far as the class has got, for the saved lesson. */
+  /**
+   * For the saved lesson: the results of the board's scene, a guided exercise in which a split class writes one list.
+   * It covers the steps up to `scene.reached`, the furthest that the class has got to.
+   */
   const { scene, nameOf }: { scene: BoardScene; nameOf: (id: NodeId) => string | undefined } = $props();
   const hidden = getHidden();
   const pictures = $derived(
     STEPS.slice(0, scene.reached + 1).flatMap(
-      (_, step) => resultPictureOf({ ...scene, step }, wordingOf(hidden(), nameOf)) ?? [],
+      (_, step) => resultPictureOf({ ...scene, step }, sceneWording(hidden(), nameOf)) ?? [],
     ),
   );
 </script>
 
 <p><b>{scene.task}</b> The class was split in two, and both sides went on writing.</p>
-{#each pictures as picture, nth (nth)}<div><SceneView {picture} /></div>{/each}
+{#each pictures as picture, index (index)}<div><SceneView {picture} /></div>{/each}
 
 <style>
   div {

@@ -1,36 +1,37 @@
 import { type ComponentProps, mount, tick, unmount } from 'svelte';
 import SavedLesson from './SavedLesson.svelte';
 
-/** As wide as a sheet of paper; pictures are drawn for it. */
-const WIDTH = '60rem';
+/** About as wide as a sheet of paper. The charts are laid out for this width. */
+const PAGE_WIDTH = '60rem';
 
 /**
- * Renders the rounds into one HTML file that needs no network, with the styles of the current page.
+ * Renders a lesson's rounds off screen, and returns them as one HTML file that needs no network, with the styles of the
+ * current page.
  *
- * @param context the page's, which says what is hidden
+ * @param context the page's Svelte context, which says which of the students' words the teacher has hidden
  */
-export async function savedLessonOf(
+export async function renderSavedLesson(
   props: ComponentProps<typeof SavedLesson>,
   context: Map<unknown, unknown>,
 ): Promise<Blob> {
   const target = document.createElement('main');
-  Object.assign(target.style, { position: 'absolute', left: '-200rem', width: WIDTH });
+  Object.assign(target.style, { position: 'absolute', left: '-200rem', width: PAGE_WIDTH });
   document.body.append(target);
   const component = mount(SavedLesson, { target, context, props });
   await tick();
   // Pictures are measured in one frame, and drawn in the next.
   for (const _frame of ['laid out', 'drawn']) await new Promise(requestAnimationFrame);
-  const head = document.createElement('title');
-  head.textContent = props.title;
-  const styles = `${stylesOf(target)} body { max-width: ${WIDTH}; margin: 0 auto; padding: 2rem 1.25rem } `;
-  const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">${head.outerHTML}<style>${styles}</style><body><main>${target.innerHTML}</main></body></html>`;
+  const titleElement = document.createElement('title');
+  titleElement.textContent = props.title;
+  const styles = `${usedCss(target)} body { max-width: ${PAGE_WIDTH}; margin: 0 auto; padding: 2rem 1.25rem } `;
+  const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">${titleElement.outerHTML}<style>${styles}</style><body><main>${target.innerHTML}</main></body></html>`;
   await unmount(component);
   target.remove();
   return new Blob([html], { type: 'text/html' });
 }
 
-/** The page's CSS rules that apply to something here. Fonts stay out: the file uses the reader's. */
-function stylesOf(target: Element): string {
+/** The page's CSS rules that apply to something in `target`. Fonts are left out: the file uses the reader's. */
+function usedCss(target: Element): string {
   const isUsed = (rule: CSSRule): boolean => {
     if (!(rule instanceof CSSStyleRule)) return !(rule instanceof CSSFontFaceRule);
     if (/^(:root|html|body|\*)/.test(rule.selectorText)) return true;
@@ -44,12 +45,12 @@ function stylesOf(target: Element): string {
       return false;
     }
   };
-  const rules = [...document.styleSheets].flatMap(rulesOf);
+  const rules = [...document.styleSheets].flatMap(readableRules);
   return rules.flatMap((rule) => (isUsed(rule) ? rule.cssText : [])).join('\n');
 }
 
 /** A sheet that failed to load, because the server was away, throws when it's read. */
-function rulesOf(sheet: CSSStyleSheet): CSSRule[] {
+function readableRules(sheet: CSSStyleSheet): CSSRule[] {
   try {
     return [...sheet.cssRules];
   } catch {

@@ -2,55 +2,60 @@
   import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
   import { site } from '../../../route.ts';
   import Button from '../../../ui/Button.svelte';
-  import { crdtHelp } from '../editor/contracts.ts';
+  import { crdtHelp } from '../editor/editor-help.ts';
   import { CrdtWorkbench } from './crdt-workbench.svelte.ts';
-  import CrdtStory from './CrdtStory.svelte';
+  import CrdtCounterexample from './CrdtCounterexample.svelte';
   import { ProjectEditor } from '../editor/project-editor.ts';
-  import ProjectNotes from '../ProjectNotes.svelte';
+  import ProjectFooter from '../ProjectFooter.svelte';
   import ProjectPage from '../ProjectPage.svelte';
   import ProjectProblem from '../ProjectProblem.svelte';
   import WithCode from '../WithCode.svelte';
 
-  const bench = new CrdtWorkbench();
+  /** The page ‘Build a CRDT’, on which a student writes four CRDTs. `workbench` holds the code and its results. */
+  const workbench = new CrdtWorkbench();
   /** The number of the step that the page shows. ‘Try it’ checks all of them. */
-  let current = $state(bench.everPassed.next);
+  let stepNumber = $state(workbench.stepsEverPassed.nextStep);
   /** How many hints are shown, by the step's number. */
-  const hintsShown = $state<Record<number, number>>({});
-  const { checked, problem, isTrying, passed, triedCode, isResultStale } = $derived(bench);
-  const step = $derived(CRDT_STEPS[current - 1]!);
-  const result = $derived(checked.get(current));
-  const hints = $derived(step.hints.slice(0, hintsShown[current] ?? 0));
+  const shownHintCounts = $state<Record<number, number>>({});
+  const { resultsByStep, problem, isTrying, passedCount, triedCode, isResultStale } = $derived(workbench);
+  const step = $derived(CRDT_STEPS[stepNumber - 1]!);
+  const result = $derived(resultsByStep.get(stepNumber));
+  const hints = $derived(step.hints.slice(0, shownHintCounts[stepNumber] ?? 0));
 
-  const editor = new ProjectEditor(bench, crdtHelp(), markLine);
+  const editor = new ProjectEditor(workbench, crdtHelp(), markProblemLine);
 
-  function markLine(): void {
+  function markProblemLine(): void {
     if (isResultStale) return;
-    if (problem) editor.show(problem.line, problem.message);
-    else editor.show(result?.finding?.line ?? null, result?.finding?.says ?? null);
+    if (problem) editor.markLine(problem.line, problem.message);
+    else editor.markLine(result?.finding?.line ?? null, result?.finding?.says ?? null);
   }
 
   function showStep(number: number): void {
-    current = number;
-    const from = bench.code.search(new RegExp(`^export const ${step.type}\\b`, 'm'));
-    if (from >= 0) editor.scrollTo(from);
-    markLine();
+    stepNumber = number;
+    const position = workbench.code.search(new RegExp(`^export const ${step.type}\\b`, 'm'));
+    if (position >= 0) editor.scrollTo(position);
+    markProblemLine();
   }
 
-  const stateOf = (number: number) =>
-    !checked.has(number) ? 'open' : checked.get(number)!.finding ? 'broken' : 'passed';
+  const stepStateOf = (number: number) =>
+    !resultsByStep.has(number) ? 'open' : resultsByStep.get(number)!.finding ? 'broken' : 'passed';
   const SIGNS = { passed: '✓', broken: '✗', open: '' };
 </script>
 
 {#snippet status()}
-  <p data-testid="passed-steps" role="status" class={passed === CRDT_STEPS.length && !isResultStale ? 'good' : 'dim'}>
+  <p
+    data-testid="passed-steps"
+    role="status"
+    class={passedCount === CRDT_STEPS.length && !isResultStale ? 'good' : 'dim'}
+  >
     {#if isTrying}Playing stories…
     {:else if isResultStale}You have changed the code since.
-    {:else if triedCode !== null}{passed} of {CRDT_STEPS.length} steps passed.{/if}
+    {:else if triedCode !== null}{passedCount} of {CRDT_STEPS.length} steps passed.{/if}
   </p>
 {/snippet}
 
 <ProjectPage title="Build a CRDT" fileLabel="A file with your CRDTs" {editor} {status}>
-  {#if triedCode === null && !bench.everPassed.has(1)}
+  {#if triedCode === null && !workbench.stepsEverPassed.has(1)}
     <p>
       A CRDT is data that every node, such as a phone, may edit without asking the others, and that still ends up the
       same everywhere. The code here works on one node. Press ‘Try it’ to see what goes wrong with more, and then mend
@@ -59,11 +64,12 @@
   {/if}
   <div class="steps" role="group" aria-label="Steps">
     {#each CRDT_STEPS as { title }, index (title)}
-      {@const state = stateOf(index + 1)}
-      <button type="button" aria-pressed={current === index + 1} onclick={() => showStep(index + 1)}>
+      {@const state = stepStateOf(index + 1)}
+      <button type="button" aria-pressed={stepNumber === index + 1} onclick={() => showStep(index + 1)}>
         <b class={{ good: state === 'passed', alarm: state === 'broken' }}>{SIGNS[state] || index + 1}</b>
         {title}
-        {#if state === 'open' && bench.everPassed.has(index + 1)}<span class="small">(passed before)</span>{/if}
+        {#if state === 'open' && workbench.stepsEverPassed.has(index + 1)}<span class="small">(passed before)</span
+          >{/if}
       </button>
     {/each}
   </div>
@@ -73,18 +79,18 @@
     <ProjectProblem {problem} />
   {:else if result?.finding}
     <h2 class="alarm">{result.finding.says}</h2>
-    <CrdtStory type={step.type} finding={result.finding} />
+    <CrdtCounterexample type={step.type} finding={result.finding} />
   {:else if result}
-    <h2 class="good">Step {current} is passed.</h2>
+    <h2 class="good">Step {stepNumber} is passed.</h2>
     <p>
-      Your {step.type} held in {result.stories.toLocaleString('en')} stories: every possible one of up to {step.depth} events
+      Your {step.type} held in {result.runs.toLocaleString('en')} stories: every possible one of up to {step.depth} events
       on three nodes, and some longer ones.
     </p>
-    {#if current < CRDT_STEPS.length}
-      <p><Button onclick={() => showStep(current + 1)}>Go on to step {current + 1}</Button></p>
+    {#if stepNumber < CRDT_STEPS.length}
+      <p><Button onclick={() => showStep(stepNumber + 1)}>Go on to step {stepNumber + 1}</Button></p>
     {/if}
-  {:else if step.needs !== undefined && triedCode !== null && !isTrying}
-    <p class="dim">This step is checked once step {step.needs} is passed.</p>
+  {:else if step.requiredStep !== undefined && triedCode !== null && !isTrying}
+    <p class="dim">This step is checked once step {step.requiredStep} is passed.</p>
   {/if}
 
   <!-- Hints stay when a step is passed, because they may describe a smaller state than the student's. -->
@@ -92,7 +98,7 @@
     {#each hints as hint, nth (hint)}<p><b>Hint {nth + 1}.</b> <WithCode text={hint} /></p>{/each}
     {#if hints.length < step.hints.length}
       <p>
-        <Button onclick={() => (hintsShown[current] = hints.length + 1)}>
+        <Button onclick={() => (shownHintCounts[stepNumber] = hints.length + 1)}>
           Show hint {hints.length + 1} of {step.hints.length}
         </Button>
       </p>
@@ -127,13 +133,13 @@
   </section>
 
   <section class="stack ruled small" aria-label="More">
-    {#if bench.isSaved}
+    {#if workbench.isSaved}
       <p>
         This browser keeps your code. Later, in class, the page with the shared board lets you offer it. Your teacher
         can then show what it makes of everybody’s edits.
       </p>
     {/if}
-    <ProjectNotes {bench} />
+    <ProjectFooter {workbench} />
     <p>For a whole course, there’s <a href={site.write('build-raft')}>Build Raft</a>.</p>
   </section>
 </ProjectPage>

@@ -3,15 +3,20 @@
   import type { Attachment } from 'svelte/attachments';
   import PageHeader from '../../../views/page/PageHeader.svelte';
   import Boundary from '../../../ui/Boundary.svelte';
-  import type { EditorHelp } from './contracts.ts';
+  import type { EditorHelp } from './editor-help.ts';
   import Reference from './Reference.svelte';
 
-  /** The layout of a page for writing code: the editor in one half, and the contract and the test results in the other. */
+  /**
+   * The layout of a page for writing code: the editor in one half, and the reference of types and the test results
+   * (`children`) in the other.
+   */
   interface Props {
     subtitle: string;
+    /** The bar above the editor. */
     files: Snippet;
     mountEditor: Attachment<HTMLElement>;
     help: EditorHelp;
+    /** The buttons above the test results. */
     actions: Snippet;
     children: Snippet;
   }

@@ -1,9 +1,11 @@
 <script lang="ts">
   import { scrollable } from '../../../ui/dom/scrollable.ts';
-  import type { EditorHelp } from './contracts.ts';
+  import type { EditorHelp } from './editor-help.ts';
   import WithCode from '../WithCode.svelte';
 
-  /** The contract, to read beside the code. It's only worked out while it's open. */
+  /**
+   * A reference beside the editor, with the types that the student's code can use. It's only computed while it's open.
+   */
   const { help }: { help: EditorHelp } = $props();
   let open = $state(false);
 </script>

@@ -1,18 +1,19 @@
 import emptySheet from './blocked-styles.css?url';
 
 /**
- * Before Safari 16.4, a script can't make a style sheet. CodeMirror then writes its rules into a `<style>`, one in each
- * line, and the Content-Security-Policy blocks that. This copies them into a sheet from the server, which it allows.
+ * Before Safari 16.4, a script can't make a style sheet. CodeMirror then writes its rules into a `<style>`, one rule in
+ * each line, which the Content-Security-Policy blocks. This copies the rules into an empty sheet from the server, which
+ * the policy allows.
  */
 export function copyBlockedStyles(root: ShadowRoot): void {
-  const blocked = root.querySelector('style');
-  if (blocked === null) return;
+  const blockedStyle = root.querySelector('style');
+  if (blockedStyle === null) return;
   const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: emptySheet });
   const copy = (): void => {
     const { sheet } = link;
     if (sheet === null) return;
     while (sheet.cssRules.length > 0) sheet.deleteRule(0);
-    for (const rule of blocked.textContent.split('\n'))
+    for (const rule of blockedStyle.textContent.split('\n'))
       try {
         sheet.insertRule(rule, sheet.cssRules.length);
       } catch {
@@ -20,6 +21,6 @@ export function copyBlockedStyles(root: ShadowRoot): void {
       }
   };
   link.onload = copy;
-  new MutationObserver(copy).observe(blocked, { childList: true });
+  new MutationObserver(copy).observe(blockedStyle, { childList: true });
   root.append(link);
 }

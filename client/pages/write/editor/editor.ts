@@ -16,9 +16,9 @@ import {
 import { tags } from '@lezer/highlight';
 import { copyBlockedStyles } from './blocked-styles.ts';
 import { hostCompletion } from './completion.ts';
-import type { EditorHelp } from './contracts.ts';
+import type { EditorHelp } from './editor-help.ts';
 
-/** CodeMirror in a shadow root, where the page's Content-Security-Policy allows its styles. */
+/** The code editor: CodeMirror in a shadow root, where the page's Content-Security-Policy allows its styles. */
 
 const colours = HighlightStyle.define([
   { tag: tags.comment, color: 'var(--ink-2)', fontStyle: 'italic' },
@@ -83,8 +83,9 @@ export class Editor {
   readonly #onChange: (text: string) => void;
   readonly #onTry: () => void;
 
-  constructor(host: HTMLElement, help: EditorHelp, onChange: (text: string) => void, onTry: () => void) {
-    const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+  /** @param onTry called when the student presses Ctrl+Enter to test the code */
+  constructor(container: HTMLElement, help: EditorHelp, onChange: (text: string) => void, onTry: () => void) {
+    const root = container.shadowRoot ?? container.attachShadow({ mode: 'open' });
     this.#help = help;
     this.#onChange = onChange;
     this.#onTry = onTry;
@@ -92,22 +93,25 @@ export class Editor {
     copyBlockedStyles(root);
   }
 
-  /** Scrolls to position `from`. A different text starts a new undo history. */
-  open(text: string, label: string, from: number): void {
+  /**
+   * Shows `text`, and scrolls to `position`. A different text starts a new undo history. `label` is for screen readers.
+   */
+  open(text: string, label: string, position: number): void {
     if (text !== this.#view.state.doc.toString()) this.#view.setState(this.#stateOf(text));
-    const effects = EditorView.scrollIntoView(from, { y: 'start' });
-    this.#view.dispatch({ selection: { anchor: from }, effects });
+    const effects = EditorView.scrollIntoView(position, { y: 'start' });
+    this.#view.dispatch({ selection: { anchor: position }, effects });
     this.#view.contentDOM.setAttribute('aria-label', label);
   }
 
   /** Highlights the line, or marks it with the error `message`. */
-  show(line: number | null, message: string | null): void {
+  markLine(line: number | null, message: string | null): void {
     const { state } = this.#view;
-    const at = line !== null && line <= state.doc.lines ? state.doc.line(line) : null;
-    const problems = at && message !== null ? [{ from: at.from, to: at.to, severity: 'error' as const, message }] : [];
+    const docLine = line !== null && line <= state.doc.lines ? state.doc.line(line) : null;
+    const problems =
+      docLine && message !== null ? [{ from: docLine.from, to: docLine.to, severity: 'error' as const, message }] : [];
     this.#view.dispatch(setDiagnostics(state, problems));
-    const effects: StateEffect<unknown>[] = [highlightLine.of(at && message === null ? at.number : null)];
-    if (at) effects.push(EditorView.scrollIntoView(at.from, { y: 'center' }));
+    const effects: StateEffect<unknown>[] = [highlightLine.of(docLine && message === null ? docLine.number : null)];
+    if (docLine) effects.push(EditorView.scrollIntoView(docLine.from, { y: 'center' }));
     this.#view.dispatch({ effects });
   }
 
@@ -116,7 +120,7 @@ export class Editor {
   }
 
   #stateOf(doc: string): EditorState {
-    const run = () => {
+    const tryCode = () => {
       this.#onTry();
       return true;
     };
@@ -125,7 +129,7 @@ export class Editor {
       extensions: [
         // Tab takes a completion if one is offered, and otherwise indents. After Escape, it leaves the editor.
         keymap.of([
-          { key: 'Mod-Enter', run },
+          { key: 'Mod-Enter', run: tryCode },
           { key: 'Tab', run: acceptCompletion },
           ...defaultKeymap,
           ...historyKeymap,

@@ -1,62 +1,69 @@
 import { untrack } from 'svelte';
 import type { Attachment } from 'svelte/attachments';
-import type { EditorHelp } from './contracts.ts';
+import type { EditorHelp } from './editor-help.ts';
 import { Editor } from './editor.ts';
 import type { ProjectWorkbench } from '../project-workbench.svelte.ts';
 
-/** The editor of a project's one file, and `netsplit.write` in the console, as on the labs' pages for writing. */
+/**
+ * The editor of a project's only file (‘Build Raft’ or ‘Build a CRDT’). The workbench holds the code and its test
+ * results. Mounting the editor also adds `netsplit.write` to the browser's console: see docs/console.md.
+ */
 export class ProjectEditor {
-  readonly bench: ProjectWorkbench;
+  readonly workbench: ProjectWorkbench;
   readonly help: EditorHelp;
-  readonly #onTried: () => void;
+  readonly #onAttemptEnd: () => void;
   #editor: Editor | null = null;
 
-  /** @param onTried called when an attempt is over */
-  constructor(bench: ProjectWorkbench, help: EditorHelp, onTried: () => void) {
-    this.bench = bench;
+  /** @param onAttemptEnd called when a test of the code is over */
+  constructor(workbench: ProjectWorkbench, help: EditorHelp, onAttemptEnd: () => void) {
+    this.workbench = workbench;
     this.help = help;
-    this.#onTried = onTried;
+    this.#onAttemptEnd = onAttemptEnd;
   }
 
-  readonly mount: Attachment<HTMLElement> = (host) => {
-    const { bench, help } = this;
+  readonly mount: Attachment<HTMLElement> = (container) => {
+    const { workbench, help } = this;
     const editor = new Editor(
-      host,
+      container,
       help,
-      (text) => bench.write(text),
-      () => void this.attempt(),
+      (text) => workbench.setCode(text),
+      () => void this.tryCode(),
     );
     this.#editor = editor;
     // The editor mustn't be mounted anew whenever the code changes.
     untrack(() => this.scrollTo(0));
     const source = (code?: string): string => {
-      if (code !== undefined) this.open(code);
-      return bench.code;
+      if (code !== undefined) this.replaceCode(code);
+      return workbench.code;
     };
-    const verdict = () => ({ passed: bench.passed, broken: bench.firstFinding, problem: bench.problem });
-    Object.assign(window, { netsplit: { write: { source, try: () => this.attempt().then(verdict) } } });
+    // The console's interface fixes these names.
+    const verdict = () => ({
+      passed: workbench.passedCount,
+      broken: workbench.firstFinding,
+      problem: workbench.problem,
+    });
+    Object.assign(window, { netsplit: { write: { source, try: () => this.tryCode().then(verdict) } } });
     return () => editor.destroy();
   };
 
-  /** Replaces the code. */
-  readonly open = (code: string): void => {
-    this.bench.write(code);
+  readonly replaceCode = (code: string): void => {
+    this.workbench.setCode(code);
     this.scrollTo(0);
   };
 
-  readonly attempt = async (): Promise<void> => {
-    this.show(null, null);
-    await this.bench.try();
-    this.#onTried();
+  readonly tryCode = async (): Promise<void> => {
+    this.markLine(null, null);
+    await this.workbench.try();
+    this.#onAttemptEnd();
   };
 
   scrollTo(position: number): void {
-    const { code, project } = this.bench;
+    const { code, project } = this.workbench;
     this.#editor?.open(code, project.file, position);
   }
 
   /** Highlights the line, or marks it with the error `message`. */
-  show(line: number | null, message: string | null): void {
-    this.#editor?.show(line, message);
+  markLine(line: number | null, message: string | null): void {
+    this.#editor?.markLine(line, message);
   }
 }

@@ -3,29 +3,34 @@
   import { LABS } from '#src/course/contents.ts';
   import { puzzlesOf } from '#src/course/puzzles.ts';
   import type { MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
-  import StoryPicture from '../../../views/story/StoryPicture.svelte';
+  import TimelinePicture from '../../../views/timeline/TimelinePicture.svelte';
   import LabPuzzles from '../../../views/puzzle/LabPuzzles.svelte';
   import WhatIf from '../../../views/what-if/WhatIf.svelte';
-  import { figure } from '../../../views/round/format-measurement.ts';
+  import { formatMeasurement } from '../../../views/round/format-measurement.ts';
   import { saveFile } from '../../../platform/save-file.ts';
   import { LAB_CODE_FORMAT } from '../../../sandbox/own-code.ts';
   import Button from '../../../ui/Button.svelte';
   import Choice from '../../../ui/Choice.svelte';
   import PageNotFound from '../../../views/page/PageNotFound.svelte';
-  import type { Starter } from './starters.ts';
-  import { labHelp } from '../editor/contracts.ts';
+  import type { StarterKind } from './starters.ts';
+  import { labHelp } from '../editor/editor-help.ts';
   import { Editor } from '../editor/editor.ts';
   import EditorLayout from '../editor/EditorLayout.svelte';
-  import { isBroken, RUNS, Workbench } from './workbench.svelte.ts';
+  import { isBroken, RANDOM_RUNS, LabWorkbench } from './workbench.svelte.ts';
   import { writeConsole } from './write-console.ts';
 
+  /**
+   * The page ‘Write it yourself’, on which a student edits one lab's protocol, and tests it in simulated classes. One
+   * such test is a trial. `workbench` holds the code and the latest trial.
+   */
   const props: { lab: string } = $props();
   const lab = untrack(() => LABS.find(({ name }) => name === props.lab));
-  const bench = lab && new Workbench(lab.name);
+  const workbench = lab && new LabWorkbench(lab.name);
 
-  const help = labHelp(() => bench!.files.map((name) => bench!.code[name]!));
+  const help = labHelp(() => workbench!.files.map((name) => workbench!.code[name]!));
 
-  const STARTERS: readonly (readonly [Starter, name: string, description: string])[] = [
+  /** The versions of the protocol that a student can begin from. */
+  const STARTERS: readonly (readonly [StarterKind, name: string, description: string])[] = [
     ['built-in', 'The lab’s own protocol', 'Change it. Can you break it, or make it better?'],
     ['bug', 'One with a bug', 'Somebody made a mistake. Find it.'],
     ['empty', 'An empty one', 'The messages are there. The rest is up to you.'],
@@ -35,25 +40,26 @@
 
   let editor: Editor;
   let file = $state('');
-  let chosenStarter = $state<Starter | null>(null);
-  /** Whether the small class beside the editor plays the student's code or the lab's puzzle. */
-  let played = $state<'code' | 'puzzle'>('code');
-  const trial = $derived(bench?.trial ?? null);
-  const isChanged = $derived(bench !== undefined && Object.keys(bench.changed).length > 0);
+  let chosenStarter = $state<StarterKind | null>(null);
+  /** Before the first trial, a small simulated class beside the editor plays the student's code or the lab's puzzle. */
+  let previewMode = $state<'code' | 'puzzle'>('code');
+  const trial = $derived(workbench?.trial ?? null);
+  const isChanged = $derived(workbench !== undefined && Object.keys(workbench.changedFiles).length > 0);
+  /** The variants of the lab's settings that the trial has played. */
   const variants = $derived(
     trial ? [...new Set([...trial.properties, ...trial.measures].map(({ variant }) => variant))] : [],
   );
 
-  const mountEditor = (host: HTMLElement) => {
+  const mountEditor = (container: HTMLElement) => {
     editor = new Editor(
-      host,
+      container,
       help,
-      (text) => bench!.write(file, text),
+      (text) => workbench!.setFile(file, text),
       () => void tryIt(),
     );
-    void bench!.load().then(() => {
-      open(bench!.files.find((name) => protocolStartIn(bench!.code[name]!) > 0)!);
-      const write = writeConsole(bench!, () => open(file));
+    void workbench!.load().then(() => {
+      openFile(workbench!.files.find((name) => protocolStartIn(workbench!.code[name]!) > 0)!);
+      const write = writeConsole(workbench!, () => openFile(file));
       Object.assign(window, { netsplit: { write } });
     });
     return () => editor.destroy();
@@ -62,106 +68,113 @@
   /** Where the protocol itself begins, after its types and messages. 0 if it's in another file. */
   const protocolStartIn = (text: string) => Math.max(0, text.search(/^.*LabProtocol</m));
 
-  function open(name: string): void {
+  function openFile(name: string): void {
     file = name;
-    const text = bench!.code[name]!;
+    const text = workbench!.code[name]!;
     editor.open(text, name, protocolStartIn(text));
   }
 
-  /** @param fileAndLine such as 'commit.ts:12' */
-  function show(fileAndLine: string | null | undefined, message: string | null = null): void {
+  /**
+   * Highlights a line in the editor, or marks it with the error `message`.
+   *
+   * @param fileAndLine such as 'commit.ts:12'
+   */
+  function showLine(fileAndLine: string | null | undefined, message: string | null = null): void {
     const [name, line] = fileAndLine?.split(':') ?? [];
-    if (name !== undefined && name !== file && name in bench!.code) open(name);
-    editor.show(line === undefined ? null : Number(line), message);
+    if (name !== undefined && name !== file && name in workbench!.code) openFile(name);
+    editor.markLine(line === undefined ? null : Number(line), message);
   }
 
-  function limitsOf(verdict: MeasureVerdict): string {
+  function limitsText(verdict: MeasureVerdict): string {
     const { minMean, maxMean, isBeyondLimits, isWorseThanTheory } = verdict;
     const sign = isBeyondLimits ? '✗' : '✓';
-    if (minMean !== null) return `${sign} at least ${figure(minMean, verdict)}`;
-    if (maxMean !== null) return `${sign} at most ${figure(maxMean, verdict)} on average`;
+    if (minMean !== null) return `${sign} at least ${formatMeasurement(minMean, verdict)}`;
+    if (maxMean !== null) return `${sign} at most ${formatMeasurement(maxMean, verdict)} on average`;
     return isWorseThanTheory ? 'differs' : '';
   }
 
-  function outcomeOf(verdict: PropertyVerdict): string {
-    const { kind, witnesses, runs } = verdict;
-    const classes = `${witnesses.toLocaleString('en-GB')} of ${runs.toLocaleString('en-GB')} classes`;
+  function outcomeText(verdict: PropertyVerdict): string {
+    const { kind, witnessCount, runs } = verdict;
+    const classes = `${witnessCount.toLocaleString('en-GB')} of ${runs.toLocaleString('en-GB')} classes`;
     if (kind === 'sometimes') return `${isBroken(verdict) ? '✗' : '✓'} true in ${classes}`;
     return isBroken(verdict) ? `✗ broken in ${classes}` : '✓ held';
   }
 
   async function tryIt(): Promise<void> {
-    editor.show(null, null);
-    const { problem } = await bench!.try();
-    if (problem?.file) show(`${problem.file}:${problem.line}`, problem.message);
+    editor.markLine(null, null);
+    const { problem } = await workbench!.try();
+    if (problem?.file) showLine(`${problem.file}:${problem.line}`, problem.message);
   }
 
-  async function begin(starter: Starter): Promise<void> {
-    await bench!.begin(starter);
+  async function chooseStarter(starter: StarterKind): Promise<void> {
+    await workbench!.startFrom(starter);
     chosenStarter = starter;
-    open(file);
+    openFile(file);
   }
 
   /** Downloads the changed files, in the format that `npm run grade` reads. */
-  function save(): void {
-    const saved = { format: LAB_CODE_FORMAT, lab: bench!.lab, code: bench!.changed };
-    saveFile(new Blob([JSON.stringify(saved, null, 2)]), `${bench!.lab}.json`);
+  function downloadHandIn(): void {
+    const handIn = { format: LAB_CODE_FORMAT, lab: workbench!.lab, code: workbench!.changedFiles };
+    saveFile(new Blob([JSON.stringify(handIn, null, 2)]), `${workbench!.lab}.json`);
   }
 
   function restore(): void {
-    bench!.restore();
-    open(file);
+    workbench!.restore();
+    openFile(file);
   }
 
-  onMount(() => () => bench?.remove());
+  onMount(() => () => workbench?.remove());
 </script>
 
 {#snippet whatIf()}
-  {#key bench?.round}
-    <WhatIf play={(changes, before) => bench!.playAgain(changes, before)} changes={bench?.round?.changes} />
+  {#key workbench?.round}
+    <WhatIf
+      play={(changes, baselineChanges) => workbench!.playAgain(changes, baselineChanges)}
+      changes={workbench?.round?.changes}
+    />
   {/key}
 {/snippet}
 
 <svelte:head><title>Write {lab?.title ?? 'a protocol'} · Netsplit</title></svelte:head>
 
-{#if !bench || !lab}
+{#if !workbench || !lab}
   <PageNotFound />
 {:else}
   {#snippet files()}
-    {#if bench.files.length > 1}
+    {#if workbench.files.length > 1}
       <Choice
         label="Files"
-        options={bench.files.map((name) => ({ value: name, name }))}
+        options={workbench.files.map((name) => ({ value: name, name }))}
         chosen={file}
-        onchoose={open}
+        onchoose={openFile}
       />
     {:else}<span class="small dim">{file}</span>{/if}
-    <Button look="plain" disabled={!isChanged} onclick={save}>Save it to hand in</Button>
-    {#if bench.replaced}
+    <Button look="plain" disabled={!isChanged} onclick={downloadHandIn}>Save it to hand in</Button>
+    {#if workbench.replacedCode}
       <span class="small">Where’s my code? <Button look="plain" onclick={restore}>Bring it back</Button></span>
     {/if}
   {/snippet}
   {#snippet actions()}
     <Button look="main" title="Ctrl+Enter" onclick={tryIt} disabled={trial?.isOver === false}>Try it</Button>
     <Button
-      aria-pressed={bench.isUsed}
+      aria-pressed={workbench.isUsed}
       disabled={!isChanged}
       title="From the next round on"
-      onclick={() => bench.use(!bench.isUsed)}>Use it in class</Button
+      onclick={() => workbench.setUsed(!workbench.isUsed)}>Use it in class</Button
     >
     {#if trial?.isOver}
-      <Button look="plain" onclick={() => (bench.trial = null)}>Start over</Button>
+      <Button look="plain" onclick={() => (workbench.trial = null)}>Start over</Button>
     {/if}
     {#if trial?.isOver === false}
-      <p class="dim" role="status">{trial.done} of {trial.runs} classes…</p>
+      <p class="dim" role="status">{trial.playedCount} of {trial.runs} classes…</p>
     {/if}
   {/snippet}
   <EditorLayout subtitle="Write it yourself: {lab.title}" {files} {mountEditor} {help} {actions}>
-    {#if bench.storageProblem !== null}<p class="alarm" role="alert">{bench.storageProblem}</p>{/if}
+    {#if workbench.storageProblem !== null}<p class="alarm" role="alert">{workbench.storageProblem}</p>{/if}
     {#if !isChanged}
       <p class="small dim">This is the lab’s own protocol. Your node plays it anyway.</p>
     {/if}
-    {#if bench.isUsed}
+    {#if workbench.isUsed}
       <p>Your node plays this code from the next round on, if you joined the class in this browser.</p>
     {/if}
     {#if trial === null}
@@ -169,7 +182,7 @@
       <ul class="starters">
         {#each STARTERS as [starter, name, description] (starter)}
           <li>
-            <button type="button" aria-pressed={chosenStarter === starter} onclick={() => void begin(starter)}>
+            <button type="button" aria-pressed={chosenStarter === starter} onclick={() => void chooseStarter(starter)}>
               <b>{name}</b>{description}
             </button>
           </li>
@@ -179,8 +192,9 @@
         <p role="status">The bug is in the code now. Press ‘Try it’ to see what it does to a class.</p>
       {/if}
       <p class="dim">
-        ‘Try it’ plays your code in {RUNS} simulated classes with random faults, and in hundreds with a fault at a chosen
-        message, or a student who presses a button at the worst moment. Then it shows the shortest one that breaks your code.
+        ‘Try it’ plays your code in {RANDOM_RUNS} simulated classes with random faults, and in hundreds with a fault at a
+        chosen message, or a student who presses a button at the worst moment. Then it shows the shortest one that breaks
+        your code.
       </p>
     {/if}
     {#if trial === null && file !== ''}
@@ -191,52 +205,62 @@
             { value: 'code', name: 'Your code' },
             { value: 'puzzle', name: 'A puzzle' },
           ]}
-          chosen={played}
-          onchoose={(what) => (played = what)}
+          chosen={previewMode}
+          onchoose={(mode) => (previewMode = mode)}
         />
       {/if}
-      {#if played === 'puzzle'}<LabPuzzles lab={lab.name} />
+      {#if previewMode === 'puzzle'}<LabPuzzles lab={lab.name} />
       {:else}{@render whatIf()}{/if}
     {/if}
-    {#if !bench.isSaved}
+    {#if !workbench.isSaved}
       <p class="alarm">Your browser doesn’t keep what you write. Copy it before you leave.</p>
     {/if}
     {#if trial?.problem}
-      {@const { file: where, line, message } = trial.problem}
+      {@const { file: problemFile, line, message } = trial.problem}
       <div role="alert">
         <h2 class="alarm">It stopped{line === null ? '' : ` at line ${line}`}.</h2>
         <p>{message}</p>
-        {#if where !== null && where !== file}<p class="dim">In {where}.</p>{/if}
+        {#if problemFile !== null && problemFile !== file}<p class="dim">In {problemFile}.</p>{/if}
       </div>
     {:else if trial?.isOver}
       {#if trial.shortest}
-        {@const { says, isUsual, variant, nodes, messages, lost, actions: whatHappened, story, lines } = trial.shortest}
-        {#if isUsual}
-          <h2 data-testid="trial-{bench.hadBug ? 'mended' : 'passed'}" class:good={bench.hadBug}>
-            {bench.hadBug ? 'You found the bug.' : 'It does what the lab’s own protocol does.'}
+        {@const {
+          description,
+          builtInFailsToo,
+          variant,
+          nodes,
+          messageCount,
+          lostCount,
+          actions: whatHappened,
+          story,
+          lines,
+        } = trial.shortest}
+        {#if builtInFailsToo}
+          <h2 data-testid="trial-{workbench.hadBug ? 'mended' : 'passed'}" class:good={workbench.hadBug}>
+            {workbench.hadBug ? 'You found the bug.' : 'It does what the lab’s own protocol does.'}
           </h2>
-          <p><b>The lab’s own protocol fails here, too.</b> {says} Can you do better?</p>
+          <p><b>The lab’s own protocol fails here, too.</b> {description} Can you do better?</p>
         {:else}
-          <h2 data-testid="violation" class="alarm">{says}</h2>
+          <h2 data-testid="violation" class="alarm">{description}</h2>
         {/if}
         <p>
-          This is the shortest class that shows it: {nodes} students, {messages} messages{lost > 0
-            ? `, ${lost} of them lost`
+          This is the shortest class that shows it: {nodes} students, {messageCount} messages{lostCount > 0
+            ? `, ${lostCount} of them lost`
             : ''}. {whatHappened.join(' ')}
           {#if variant !== 'As it is'}<span class="dim">Variant: {variant}.</span>{/if}
         </p>
         {#if story}
           <div class="story">
-            <StoryPicture {story} onchoose={(moment) => show(lines[moment])} />
+            <TimelinePicture timeline={story} onselectmoment={(moment) => showLine(lines[moment])} />
           </div>
           <p class="small dim">Select a moment to see the line that ran.</p>
         {/if}
         {@render whatIf()}
       {:else}
-        <h2 data-testid="trial-{bench.hadBug ? 'mended' : 'passed'}" class="good">
-          {bench.hadBug ? 'You found the bug. ' : ''}Nothing broke it in {trial.runs.toLocaleString('en-GB')} classes.
+        <h2 data-testid="trial-{workbench.hadBug ? 'mended' : 'passed'}" class="good">
+          {workbench.hadBug ? 'You found the bug. ' : ''}Nothing broke it in {trial.runs.toLocaleString('en-GB')} classes.
         </h2>
-        {#if trial.tried}<p>{trial.tried}.</p>{/if}
+        {#if trial.aimedSummary}<p>{trial.aimedSummary}.</p>{/if}
       {/if}
     {/if}
     {#if trial && variants.length > 0}
@@ -252,18 +276,18 @@
         {#each variants as variant (variant)}
           <tbody>
             {#if variants.length > 1}<tr><th colspan="4" class="round">{variant}</th></tr>{/if}
-            {#each trial.properties.filter((each) => each.variant === variant) as verdict (verdict.name)}
+            {#each trial.properties.filter((candidate) => candidate.variant === variant) as verdict (verdict.name)}
               <tr class:alarm={isBroken(verdict)}>
                 <td colspan="3"><span class="dim">{PROPERTY_KIND_LABELS[verdict.kind]}:</span> {verdict.name}</td>
-                <td>{outcomeOf(verdict)}</td>
+                <td>{outcomeText(verdict)}</td>
               </tr>
             {/each}
-            {#each trial.measures.filter((each) => each.variant === variant) as verdict (verdict.name)}
+            {#each trial.measures.filter((candidate) => candidate.variant === variant) as verdict (verdict.name)}
               <tr class:alarm={verdict.isBeyondLimits}>
                 <td>{verdict.label}</td>
-                <td>{figure(verdict.value, verdict)}</td>
-                <td class="dim">{figure(verdict.theory, verdict)}</td>
-                <td>{limitsOf(verdict)}</td>
+                <td>{formatMeasurement(verdict.value, verdict)}</td>
+                <td class="dim">{formatMeasurement(verdict.theory, verdict)}</td>
+                <td>{limitsText(verdict)}</td>
               </tr>
             {/each}
           </tbody>

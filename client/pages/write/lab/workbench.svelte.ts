@@ -1,33 +1,35 @@
 import type { Counterexample, MeasureVerdict, PropertyVerdict } from '#src/simulator/search/search.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
-import type { SimulatedRound, WhatIf } from '#src/simulator/what-if/what-if.ts';
+import type { SimulatedRound, WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { DESCRIPTION_FILES, sourcesOf } from '../../../sandbox/sources.ts';
-import { type Starter, startWith } from './starters.ts';
-import { LAB_CODE_FORMAT, ownCode, saveOwnCode } from '../../../sandbox/own-code.ts';
+import { type StarterKind, starterCodeOf } from './starters.ts';
+import { LAB_CODE_FORMAT, loadOwnCode, saveOwnCode } from '../../../sandbox/own-code.ts';
 import {
   type CodeProblem,
   type ProtocolCode,
-  reportSchema,
-  type TryRequest,
-  type TryReport,
-  type WhatIfRequest,
+  tryLabReportSchema,
+  type TryLabRequest,
+  type TryLabReport,
+  type WhatIfLabRequest,
   whatIfSchema,
-} from '../../../sandbox/protocol-code.ts';
+} from '../../../sandbox/requests.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
 
 /**
  * How many simulated classes with random faults ‘Try it’ plays: enough to find a bug that shows in one class out of a
  * hundred, without a long wait.
  */
-export const RUNS = 200;
+export const RANDOM_RUNS = 200;
 
 const OTHER_FORMAT_TEXT =
   'You saved your code in another version of Netsplit, so it may not fit this lab. Unless you press ‘Bring it back’, your next change replaces it.';
 
-/** The progress and results of one press of ‘Try it’. `done` of its `runs` simulated classes have been played. */
+/**
+ * The progress and results of one press of ‘Try it’. `playedCount` of its `runs` simulated classes have been played.
+ */
 export interface Trial {
   readonly runs: number;
-  readonly done: number;
+  readonly playedCount: number;
   readonly isOver: boolean;
   readonly problem: CodeProblem | null;
   readonly measures: readonly MeasureVerdict[];
@@ -35,48 +37,52 @@ export interface Trial {
   /** The shortest class in which the code fails. Null if none was found. */
   readonly shortest: Counterexample | null;
   /** A sentence that says how many faults at chosen messages were tried. Null if none were. */
-  readonly tried: string | null;
+  readonly aimedSummary: string | null;
 }
 
-export const isBroken = ({ kind, witnesses }: PropertyVerdict) =>
-  kind === 'sometimes' ? witnesses === 0 : witnesses > 0;
+/** A witness is a run in which a `sometimes` property held, or in which a property of another kind was broken. */
+export const isBroken = ({ kind, witnessCount }: PropertyVerdict) =>
+  kind === 'sometimes' ? witnessCount === 0 : witnessCount > 0;
 
 const EMPTY_TRIAL: Trial = {
   runs: 0,
-  done: 0,
+  playedCount: 0,
   isOver: false,
   problem: null,
   measures: [],
   properties: [],
   shortest: null,
-  tried: null,
+  aimedSummary: null,
 };
 
 /** The state of the page ‘Write it yourself’: a student's version of one lab's protocol, and its test results. */
-export class Workbench {
+export class LabWorkbench {
   readonly lab: string;
-  /** Text by file name. Empty until loaded. */
+  /** Source text by file name. Empty until loaded. */
   code = $state.raw<ProtocolCode>({});
   trial = $state.raw<Trial | null>(null);
   /**
-   * The student's own code that a starter has replaced, or that has another format. It can be restored until the next
-   * edit.
+   * The student's code that was replaced by a starter (a version to begin from), or that was saved in another format.
+   * It can be restored until the next edit.
    */
-  replaced = $state.raw<ProtocolCode | null>(null);
+  replacedCode = $state.raw<ProtocolCode | null>(null);
   /** Whether the student began with the starter that has a planted bug. */
   hadBug = $state(false);
   /** Whether the student's node runs this code in class. */
   isUsed = $state(false);
   /** False if the browser couldn't store the code. */
   isSaved = $state(true);
-  /** A sentence if the stored code has another format, until it's replaced. */
+  /** A warning if the stored code has another format. Null otherwise, and after the next save. */
   storageProblem = $state<string | null>(null);
-  private builtIn: ReadonlyMap<string, string> = new Map();
+  private builtInFiles: ReadonlyMap<string, string> = new Map();
   /** Two classes run in parallel, because every device has at least two cores. */
   private readonly sandboxes = [new Sandbox(), new Sandbox()];
-  private lastTrial = 0;
-  /** The round that ‘What if?’ begins with: what the last trial found. Null for the smallest class. */
-  readonly round = $derived<SimulatedRound | null>(this.trial?.shortest?.played ?? null);
+  private lastTrialNumber = 0;
+  /**
+   * The round that the view ‘What if?’ replays with changed messages: the last trial's counterexample. Null for the
+   * smallest class that the lab can have.
+   */
+  readonly round = $derived<SimulatedRound | null>(this.trial?.shortest?.round ?? null);
   /** ‘What if?’ has a sandbox of its own, so that it also works while a trial runs. */
   private whatIfSandbox: Sandbox | null = null;
 
@@ -85,62 +91,65 @@ export class Workbench {
   }
 
   async load(): Promise<void> {
-    this.builtIn = await sourcesOf(this.lab);
-    const stored = ownCode(this.lab);
-    const own = stored?.format === LAB_CODE_FORMAT ? stored : null;
-    if (stored && !own) {
-      this.replaced = stored.changed;
+    this.builtInFiles = await sourcesOf(this.lab);
+    const storedCode = loadOwnCode(this.lab);
+    const usableCode = storedCode?.format === LAB_CODE_FORMAT ? storedCode : null;
+    if (storedCode && !usableCode) {
+      this.replacedCode = storedCode.changed;
       this.storageProblem = OTHER_FORMAT_TEXT;
     }
-    this.code = { ...Object.fromEntries(this.builtIn), ...own?.changed };
-    this.hadBug = own?.hadBug ?? false;
-    this.isUsed = own?.isUsed ?? false;
+    this.code = { ...Object.fromEntries(this.builtInFiles), ...usableCode?.changed };
+    this.hadBug = usableCode?.hadBug ?? false;
+    this.isUsed = usableCode?.isUsed ?? false;
   }
 
   /** Sets whether the student's node runs this code in class. The node's page reads that from the browser's storage. */
-  use(isUsed: boolean): void {
+  setUsed(isUsed: boolean): void {
     this.isUsed = isUsed;
     this.save();
   }
 
   private save(): void {
-    const { changed, hadBug, isUsed } = this;
-    this.isSaved = saveOwnCode(this.lab, { changed, hadBug, isUsed });
+    const { changedFiles, hadBug, isUsed } = this;
+    this.isSaved = saveOwnCode(this.lab, { changed: changedFiles, hadBug, isUsed });
     this.storageProblem = null;
   }
 
+  /** The names of the files that the student can edit. */
   get files(): readonly string[] {
     return Object.keys(this.code).filter((file) => !DESCRIPTION_FILES.includes(file));
   }
 
-  get changed(): ProtocolCode {
-    return Object.fromEntries(Object.entries(this.code).filter(([file, text]) => this.builtIn.get(file) !== text));
+  get changedFiles(): ProtocolCode {
+    return Object.fromEntries(Object.entries(this.code).filter(([file, text]) => this.builtInFiles.get(file) !== text));
   }
 
-  write(file: string, text: string): void {
+  setFile(file: string, text: string): void {
     if (this.code[file] === text) return;
     this.code = { ...this.code, [file]: text };
-    this.replaced = null;
+    this.replacedCode = null;
     this.save();
   }
 
-  async begin(starter: Starter): Promise<void> {
-    const before = this.changed;
+  /** Replaces the code with a starter. */
+  async startFrom(starter: StarterKind): Promise<void> {
+    const previousFiles = this.changedFiles;
     this.hadBug = starter === 'bug';
-    this.replaceCode(await startWith(this.lab, Object.fromEntries(this.builtIn), starter));
-    this.replaced = Object.keys(before).length > 0 ? before : null;
+    this.replaceCode(await starterCodeOf(this.lab, Object.fromEntries(this.builtInFiles), starter));
+    this.replacedCode = Object.keys(previousFiles).length > 0 ? previousFiles : null;
   }
 
+  /** Brings back `replacedCode`. */
   restore(): void {
     this.hadBug = false;
-    this.replaceCode({ ...Object.fromEntries(this.builtIn), ...this.replaced });
+    this.replaceCode({ ...Object.fromEntries(this.builtInFiles), ...this.replacedCode });
   }
 
   private replaceCode(code: ProtocolCode): void {
     this.code = code;
     this.trial = null;
-    this.replaced = null;
-    this.isUsed &&= Object.keys(this.changed).length > 0;
+    this.replacedCode = null;
+    this.isUsed &&= Object.keys(this.changedFiles).length > 0;
     this.save();
   }
 
@@ -149,41 +158,52 @@ export class Workbench {
    * messages.
    */
   async try(runs?: number, firstRun = 0): Promise<Trial> {
-    const totalRuns = runs ?? RUNS;
+    const totalRuns = runs ?? RANDOM_RUNS;
     for (const sandbox of this.sandboxes) sandbox.stop();
-    const trialNumber = (this.lastTrial += 1);
-    const parts = this.sandboxes.map(() => EMPTY_TRIAL);
+    const trialNumber = (this.lastTrialNumber += 1);
+    const partialTrials = this.sandboxes.map(() => EMPTY_TRIAL);
     const { lab, code } = this;
-    const builtIn = Object.fromEntries(this.builtIn);
-    const runsPerSandbox = Math.ceil(totalRuns / parts.length);
+    const builtInCode = Object.fromEntries(this.builtInFiles);
+    const runsPerSandbox = Math.ceil(totalRuns / partialTrials.length);
     const play = async (sandbox: Sandbox, i: number) => {
-      const show = (fields: Partial<Trial>) => {
-        parts[i] = { ...parts[i]!, ...fields };
-        if (trialNumber === this.lastTrial) this.trial = mergeTrials(parts);
+      const updateTrial = (fields: Partial<Trial>) => {
+        partialTrials[i] = { ...partialTrials[i]!, ...fields };
+        if (trialNumber === this.lastTrialNumber) this.trial = mergeTrials(partialTrials);
       };
-      const first = i * runsPerSandbox;
-      const count = Math.max(0, Math.min(runsPerSandbox, totalRuns - first));
-      show({ runs: count, isOver: count === 0 });
-      if (count === 0) return;
-      const aimed = runs === undefined ? { first: i, step: parts.length } : null;
-      const classes = { runs: count, firstRun: firstRun + first, aimed };
-      const order = { does: 'try', lab, code, builtIn, ...classes } satisfies TryRequest;
-      await sandbox.run<TryReport>(order, reportSchema, (report) => {
-        const isOver = !('done' in report);
-        show({ ...report, isOver });
+      const runOffset = i * runsPerSandbox;
+      const runCount = Math.max(0, Math.min(runsPerSandbox, totalRuns - runOffset));
+      updateTrial({ runs: runCount, isOver: runCount === 0 });
+      if (runCount === 0) return;
+      const aimedShare = runs === undefined ? { first: i, stride: partialTrials.length } : null;
+      const runRange = { runs: runCount, firstRun: firstRun + runOffset, aimedShare };
+      const request = { kind: 'try', lab, code, builtInCode, ...runRange } satisfies TryLabRequest;
+      await sandbox.run<TryLabReport>(request, tryLabReportSchema, (report) => {
+        const isOver = !('playedCount' in report);
+        updateTrial({ ...report, isOver });
         return isOver;
       });
     };
     await Promise.all(this.sandboxes.map(play));
-    return mergeTrials(parts);
+    return mergeTrials(partialTrials);
   }
 
   /** Replays `round` with changes to its messages, for ‘What if?’. Null if the code fails, or takes too long. */
-  async playAgain(changes: readonly MessageAction[], before: readonly MessageAction[] | null): Promise<WhatIf | null> {
+  async playAgain(
+    changes: readonly MessageAction[],
+    baselineChanges: readonly MessageAction[] | null,
+  ): Promise<WhatIfResult | null> {
     const { lab, code, round } = this;
-    const builtIn = Object.fromEntries(this.builtIn);
-    const order = { does: 'what if', lab, code, builtIn, round, changes, before } satisfies WhatIfRequest;
-    return (this.whatIfSandbox ??= new Sandbox()).ask(order, whatIfSchema);
+    const builtInCode = Object.fromEntries(this.builtInFiles);
+    const request = {
+      kind: 'what if',
+      lab,
+      code,
+      builtInCode,
+      round,
+      changes,
+      baselineChanges,
+    } satisfies WhatIfLabRequest;
+    return (this.whatIfSandbox ??= new Sandbox()).ask(request, whatIfSchema);
   }
 
   remove(): void {
@@ -192,8 +212,8 @@ export class Workbench {
   }
 }
 
-/** Verdicts of the same variant and name become one. */
-function combined<Verdict extends MeasureVerdict | PropertyVerdict>(
+/** Combines the sandboxes' verdicts about the same measure or property in the same variant of the lab's settings. */
+function combineVerdicts<Verdict extends MeasureVerdict | PropertyVerdict>(
   verdicts: readonly Verdict[],
   combine: (a: Verdict, b: Verdict) => Verdict,
 ): Verdict[] {
@@ -206,9 +226,10 @@ function combined<Verdict extends MeasureVerdict | PropertyVerdict>(
   return [...byKey.values()];
 }
 
-function mergeTrials(parts: readonly Trial[]): Trial {
-  const measures = combined(
-    parts.flatMap((part) => part.measures),
+/** Combines the results of the sandboxes, which have each played a share of the classes. */
+function mergeTrials(partialTrials: readonly Trial[]): Trial {
+  const measures = combineVerdicts(
+    partialTrials.flatMap((part) => part.measures),
     (a, b) => ({
       ...a,
       value: (a.runs * a.value + b.runs * b.value) / (a.runs + b.runs),
@@ -216,27 +237,28 @@ function mergeTrials(parts: readonly Trial[]): Trial {
       isBeyondLimits: a.isBeyondLimits || b.isBeyondLimits,
     }),
   );
-  const properties = combined(
-    parts.flatMap((part) => part.properties),
-    (a, b) => ({ ...a, witnesses: a.witnesses + b.witnesses }),
+  const properties = combineVerdicts(
+    partialTrials.flatMap((part) => part.properties),
+    (a, b) => ({ ...a, witnessCount: a.witnessCount + b.witnessCount }),
   );
-  const counterexamples = parts.flatMap(({ shortest }) => shortest ?? []);
+  const counterexamples = partialTrials.flatMap(({ shortest }) => shortest ?? []);
+  // A failure that the lab's own protocol doesn't share comes first, and then the smallest.
   const [shortest = null] = counterexamples.sort(
     (a, b) =>
-      Number(a.isUsual) - Number(b.isUsual) ||
+      Number(a.builtInFailsToo) - Number(b.builtInFailsToo) ||
       a.nodes - b.nodes ||
       a.actions.length - b.actions.length ||
-      a.messages - b.messages,
+      a.messageCount - b.messageCount,
   );
   return {
-    runs: parts.reduce((sum, { runs }) => sum + runs, 0),
-    done: parts.reduce((sum, { done }) => sum + done, 0),
-    isOver: parts.every(({ isOver }) => isOver),
-    problem: parts.find(({ problem }) => problem !== null)?.problem ?? null,
+    runs: partialTrials.reduce((sum, { runs }) => sum + runs, 0),
+    playedCount: partialTrials.reduce((sum, { playedCount }) => sum + playedCount, 0),
+    isOver: partialTrials.every(({ isOver }) => isOver),
+    problem: partialTrials.find(({ problem }) => problem !== null)?.problem ?? null,
     measures,
     properties,
     shortest,
     // Every sandbox reports the same sentence.
-    tried: parts.find(({ tried }) => tried !== null)?.tried ?? null,
+    aimedSummary: partialTrials.find(({ aimedSummary }) => aimedSummary !== null)?.aimedSummary ?? null,
   };
 }

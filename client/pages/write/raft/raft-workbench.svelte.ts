@@ -1,5 +1,5 @@
-import type { Finding } from '#src/workshop/projects/build-raft/search.ts';
-import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import type { RaftFinding } from '#src/workshop/projects/build-raft/search.ts';
+import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import starter from './download/raft.ts?raw';
 import {
   RAFT_FILE,
@@ -8,72 +8,75 @@ import {
   type TryRaftRequest,
   whatIfSchema,
   type WhatIfRaftRequest,
-} from '../../../sandbox/protocol-code.ts';
+} from '../../../sandbox/requests.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
 import type { PlayAgain } from '../../../session/loading/simulator.ts';
 import { ProjectWorkbench } from '../project-workbench.svelte.ts';
 
-export const PROJECT = 'build-raft';
+export const RAFT_PROJECT = 'build-raft';
 
 /** How often ‘Try it’ plays each step of the project, each time with another seed. */
 const RUNS_PER_STEP = 200;
 
+/** How one step of the project stands in the latest attempt, after `runs` runs. */
 interface StepState {
   readonly runs: number;
-  readonly passed: boolean;
+  readonly hasPassed: boolean;
 }
 
-const UNTRIED_STEPS: readonly StepState[] = STEPS.map(() => ({ runs: 0, passed: false }));
+const UNTRIED_STEPS: readonly StepState[] = RAFT_STEPS.map(() => ({ runs: 0, hasPassed: false }));
 
 /** The state of the page ‘Build Raft’: the student's code, and how it has fared in each step of the project. */
 export class RaftWorkbench extends ProjectWorkbench {
   steps = $state.raw(UNTRIED_STEPS);
   /** The step that failed, with the run that shows it. */
-  broken = $state.raw<{ readonly step: number; readonly finding: Finding } | null>(null);
+  failure = $state.raw<{ readonly step: number; readonly finding: RaftFinding } | null>(null);
   private whatIfSandbox: Sandbox | null = null;
 
   constructor() {
-    super({ name: PROJECT, file: RAFT_FILE, starter, stepCount: STEPS.length });
+    super({ name: RAFT_PROJECT, file: RAFT_FILE, starter, stepCount: RAFT_STEPS.length });
   }
 
-  get passed(): number {
-    return this.steps.filter((step) => step.passed).length;
+  get passedCount(): number {
+    return this.steps.filter((step) => step.hasPassed).length;
   }
 
   get firstFinding() {
-    return this.broken && { ...this.broken.finding, step: this.broken.step };
+    return this.failure && { ...this.failure.finding, step: this.failure.step };
   }
 
-  get isNew(): boolean {
+  /** Whether the code is still the starter. */
+  get isUnchanged(): boolean {
     return this.code === starter;
   }
 
   async try(): Promise<void> {
-    const { code, broken } = this;
-    const again = broken && { step: broken.step, seed: broken.finding.seed };
-    [this.steps, this.broken] = [UNTRIED_STEPS, null];
-    const order = { does: 'try raft', code, runs: RUNS_PER_STEP, again } satisfies TryRaftRequest;
-    await this.run(order, raftReportSchema, this.applyReport.bind(this));
+    const { code, failure } = this;
+    const lastFailure = failure && { step: failure.step, seed: failure.finding.seed };
+    [this.steps, this.failure] = [UNTRIED_STEPS, null];
+    const request = { kind: 'try raft', code, runs: RUNS_PER_STEP, lastFailure } satisfies TryRaftRequest;
+    await this.run(request, raftReportSchema, this.applyReport.bind(this));
   }
 
   private applyReport(report: Extract<RaftReport, { step: number }>): void {
     const { step } = report;
-    const change = (fields: Partial<StepState>) =>
+    const updateStep = (fields: Partial<StepState>) =>
       (this.steps = this.steps.map((state, i) => (i === step - 1 ? { ...state, ...fields } : state)));
-    if (!('finding' in report)) change({ runs: report.runs });
-    else if (report.finding !== null) this.broken = { step, finding: report.finding };
+    if (!('finding' in report)) updateStep({ runs: report.runs });
+    else if (report.finding !== null) this.failure = { step, finding: report.finding };
     else {
-      change({ runs: report.runs, passed: true });
-      this.everPassed.add(step);
+      updateStep({ runs: report.runs, hasPassed: true });
+      this.stepsEverPassed.add(step);
     }
   }
 
+  /** Replays the failed run with changes to single messages, for the view ‘What if?’. */
   readonly playAgain: PlayAgain = async (changes) => {
-    const { code, broken } = this;
-    if (broken === null) return null;
-    const { step, finding } = broken;
-    const order = { does: 'what if raft', code, step, seed: finding.seed, changes } satisfies WhatIfRaftRequest;
-    return (this.whatIfSandbox ??= new Sandbox()).ask(order, whatIfSchema);
+    const { code, failure } = this;
+    if (failure === null) return null;
+    const { step, finding } = failure;
+    const request = { kind: 'what if raft', code, step, seed: finding.seed, changes } satisfies WhatIfRaftRequest;
+    return (this.whatIfSandbox ??= new Sandbox()).ask(request, whatIfSchema);
   };
 
   override remove(): void {

@@ -1,16 +1,21 @@
 import type { Board } from '#src/protocols/board/board.ts';
-import { type BoardEngineName, type Conflict, ENGINES } from '#src/protocols/merge/engine.ts';
+import { type BoardEngineName, type Conflict, BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import type { BoardEngine } from '#src/protocols/merge/engines.ts';
-import { type BoardAction, idOf, type EditId, type Scalar } from '#src/protocols/merge/edit.ts';
-import type { Fate } from '#src/protocols/merge/comparison/ledger.ts';
-import { type Merged, mergedOf, Replay } from '#src/protocols/merge/comparison/replay.ts';
+import { type BoardAction, editIdOf, type EditId, type Scalar } from '#src/protocols/merge/edit.ts';
+import type { EditFate } from '#src/protocols/merge/comparison/ledger.ts';
+import { type MergeResult, mergeResultOf, Replay } from '#src/protocols/merge/comparison/replay.ts';
 import { plainState } from '#src/protocols/merge/plain-state.ts';
-import { sentence } from '#src/protocols/merge/comparison/sentence.ts';
+import { fateSentence } from '#src/protocols/merge/comparison/sentence.ts';
 import { ENGINE_WORDS, failureSentence } from '#src/protocols/merge/words.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { runInSlices, runToEnd } from '../../../platform/time/slices.ts';
 import type { EngineCache } from '../../loading/engine-cache.ts';
+
+/**
+ * The board is a document that the whole class edits. Its edits are merged in several ways, such as by last write wins
+ * or by a CRDT, and each way is an engine. An engine's ledger says what became of each edit: that edit's fate.
+ */
 
 interface EditReceipt {
   /** The console's name for an edit's id, which scripts rely on. */
@@ -19,30 +24,40 @@ interface EditReceipt {
 }
 
 interface LedgerEntryView {
+  /** The edit's id. */
   readonly intent: EditId;
   readonly do: BoardAction['do'];
   readonly key: string;
-  readonly fate: Fate;
+  readonly fate: EditFate;
+  /** The other edit that caused this fate, such as by overwriting this one. */
   readonly by: EditId | null;
+  /** The fate, in words. */
   readonly sentence: string;
 }
 
-type LedgerView = Readonly<Record<Fate, number>> & { readonly entries: readonly LedgerEntryView[] };
+/** How many edits had each fate, and an entry for each edit. */
+type LedgerView = Readonly<Record<EditFate, number>> & { readonly entries: readonly LedgerEntryView[] };
 
 type LedgerViews = { [engine: string]: LedgerView };
 
-/** With more edits than this to go through, a call works in slices, and returns a promise. */
+/** With more edits than this to go through, a call pauses now and then to let the node run, and returns a promise. */
 const MAX_EDITS_AT_ONCE = 500;
 
-/** By a board's log, which is replaced when the board is wiped: the replays of engines that the board doesn't run. */
+/**
+ * For engines that a board doesn't run: replays of its log. The key is the log, which is replaced when the board is
+ * wiped.
+ */
 const REPLAYS = new WeakMap<Board['records'], Map<BoardEngineName, Replay>>();
 
 interface ConsoleEngine {
-  readonly merged: Merged;
+  readonly merged: MergeResult;
   readonly costs: () => BoardEngine['costs'];
 }
 
-/** `netsplit.board`. All values are JSON. It answers for all of `ENGINES`, and replays those that the board doesn't run. */
+/**
+ * `netsplit.board` in the browser's console. All values are JSON. It answers for all of `BOARD_ENGINES`, and replays the
+ * board's edits through those that the board doesn't run.
+ */
 export class BoardConsole {
   #board: Board;
   #nameOf: (id: NodeId) => string;
@@ -65,10 +80,10 @@ export class BoardConsole {
   readonly drop = (key: string, position: number) => this.#edit({ do: 'drop', key, position });
   readonly move = (key: string, from: number, to: number) => this.#edit({ do: 'move', key, from, to });
 
-  /** Without those that have stopped, or couldn't be loaded. */
+  /** The names of the engines, without those that have failed or couldn't be loaded. */
   engines(): readonly BoardEngineName[] {
     const hasStopped = (name: BoardEngineName) => Boolean(this.#board.engine(name)?.engine.failure);
-    return ENGINES.filter((name) => !hasStopped(name) && this.#engines.failureOf(name) === null);
+    return BOARD_ENGINES.filter((name) => !hasStopped(name) && this.#engines.failureOf(name) === null);
   }
 
   state(name: BoardEngineName) {
@@ -81,36 +96,40 @@ export class BoardConsole {
 
   /** What became of each edit. */
   ledger(): LedgerViews | Promise<LedgerViews> {
-    return this.#run(ENGINES, this.#board.records.length, this.#ledgerInSteps());
+    return this.#run(BOARD_ENGINES, this.#board.records.length, this.#ledgerInSteps());
   }
 
+  /** What each engine costs, such as in bytes. */
   costs() {
-    return this.#run(ENGINES, this.#backlogOf(ENGINES), this.#costsInSteps());
+    return this.#run(BOARD_ENGINES, this.#backlogOf(BOARD_ENGINES), this.#costsInSteps());
   }
 
-  #read<Reading>(name: BoardEngineName, read: (engine: Merged['engine']) => Reading): Reading | Promise<Reading> {
-    if (!ENGINES.includes(name))
+  #read<Reading>(name: BoardEngineName, read: (engine: MergeResult['engine']) => Reading): Reading | Promise<Reading> {
+    if (!BOARD_ENGINES.includes(name))
       throw new Error(`There is no engine '${name}'. There are: ${this.engines().join(', ')}.`);
     return this.#run([name], this.#backlogOf([name]), this.#readInSteps(name, read));
   }
 
   /** Answers at once, unless a library has to be downloaded, or the work would hold up the node. */
-  #run<Result>(names: readonly BoardEngineName[], edits: number, steps: Generator<void, Result>) {
+  #run<Result>(names: readonly BoardEngineName[], editCount: number, steps: Generator<void, Result>) {
     const unloaded = names.filter((name) => !this.#engines.get(name) && this.#engines.failureOf(name) === null);
-    if (unloaded.length === 0 && edits <= MAX_EDITS_AT_ONCE) return runToEnd(steps);
+    if (unloaded.length === 0 && editCount <= MAX_EDITS_AT_ONCE) return runToEnd(steps);
     return Promise.all(unloaded.map((name) => this.#engines.load(name))).then(() => runInSlices(steps));
   }
 
   /** The most edits that one of these engines still has to replay. */
   #backlogOf(names: readonly BoardEngineName[]): number {
     const { records } = this.#board;
-    const replayed = (name: BoardEngineName) => REPLAYS.get(records)?.get(name)?.length ?? 0;
-    return Math.max(...names.map((name) => (this.#board.engine(name) ? 0 : records.length - replayed(name))));
+    const replayedCount = (name: BoardEngineName) => REPLAYS.get(records)?.get(name)?.length ?? 0;
+    return Math.max(...names.map((name) => (this.#board.engine(name) ? 0 : records.length - replayedCount(name))));
   }
 
-  *#readInSteps<Reading>(name: BoardEngineName, read: (engine: Merged['engine']) => Reading): Generator<void, Reading> {
-    const missing = whyMissing(this.#engines, name);
-    if (missing !== null) throw new Error(missing);
+  *#readInSteps<Reading>(
+    name: BoardEngineName,
+    read: (engine: MergeResult['engine']) => Reading,
+  ): Generator<void, Reading> {
+    const missingReason = missingEngineText(this.#engines, name);
+    if (missingReason !== null) throw new Error(missingReason);
     const { merged } = yield* this.#engine(name);
     const reading = read(merged.engine);
     if (merged.failure !== null) throw new Error(failureSentence(name, merged.failure));
@@ -127,10 +146,17 @@ export class BoardConsole {
       yield;
       const entries: LedgerEntryView[] = [];
       for (const entry of ledger.entries) {
-        const { edit, fate, by } = entry;
-        const { do: what, key } = edit.action;
-        const explanation = sentence(entry, this.#nameOf);
-        entries.push({ intent: idOf(edit), do: what, key, fate, by: by && idOf(by), sentence: explanation });
+        const { edit, fate, cause } = entry;
+        const { do: actionType, key } = edit.action;
+        const explanation = fateSentence(entry, this.#nameOf);
+        entries.push({
+          intent: editIdOf(edit),
+          do: actionType,
+          key,
+          fate,
+          by: cause && editIdOf(cause),
+          sentence: explanation,
+        });
         yield;
       }
       if (merged.failure === null) views[name] = { ...ledger.counts, entries };
@@ -148,13 +174,13 @@ export class BoardConsole {
   *#engine(name: BoardEngineName): Generator<void, ConsoleEngine> {
     const { records, self } = this.#board;
     const running = this.#board.engine(name);
-    if (running) return { merged: mergedOf(running, records), costs: () => running.costs };
+    if (running) return { merged: mergeResultOf(running, records), costs: () => running.costs };
     const replays = REPLAYS.get(records) ?? new Map<BoardEngineName, Replay>();
     const replay = replays.get(name) ?? new Replay(this.#engines.get(name)!, () => performance.now());
     REPLAYS.set(records, replays.set(name, replay));
     while (replay.length < records.length) {
-      const { edit, hybrid } = records[replay.length]!;
-      replay.add(edit, hybrid);
+      const { edit, hybridTime } = records[replay.length]!;
+      replay.add(edit, hybridTime);
       yield;
     }
     return { merged: replay.read(), costs: () => replay.costsAt(self) };
@@ -165,8 +191,8 @@ export class BoardConsole {
   }
 }
 
-/** A sentence for a board that goes on without this engine. Null unless its download has failed. */
-export function whyMissing(engines: EngineCache, name: BoardEngineName): string | null {
+/** Tells the student why their board runs without this engine. Null unless its download has failed. */
+export function missingEngineText(engines: EngineCache, name: BoardEngineName): string | null {
   const failure = engines.failureOf(name);
   if (failure === null) return null;
   const library = ENGINE_WORDS[name].name;

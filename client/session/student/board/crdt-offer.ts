@@ -1,8 +1,8 @@
 import type { NodeId } from '#src/node/vocabulary.ts';
 
 /**
- * The CRDT that a student has offered to the teacher. It's kept for this tab and this node alone, so it survives a
- * reload, and is never offered to another class.
+ * Stores the source code of a CRDT that a student has written, and has offered to the teacher to try on the class's
+ * edits. It's kept for this tab and this node alone, so it survives a reload, and is never offered to another class.
  */
 
 const keyOf = (self: NodeId) => `netsplit.offered-crdt.${self}`;
@@ -21,6 +21,6 @@ export function saveOfferedCrdt(self: NodeId, code: string | null): void {
     if (code === null) sessionStorage.removeItem(keyOf(self));
     else sessionStorage.setItem(keyOf(self), code);
   } catch {
-    // Then only a teacher's page that is open now knows of the offer.
+    // Without storage, the offer can't be repeated, so only a teacher's page that is open now knows of it.
   }
 }

@@ -1,34 +1,36 @@
-// Everything that a tab needs for the shared board. It's a module of its own, so that it loads only on first use.
+// Everything that a tab needs for the shared board, the document that the whole class edits. It's a module of its own,
+// so that it loads only on first use.
 
 import type { Node } from '#src/node/runtime/node.ts';
-import { type Board, boardOf } from '#src/protocols/board/board.ts';
+import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
 import { EditRefused } from '#src/protocols/merge/edit.ts';
 import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
-import type { BoardCrdt, RoomChoices } from '#src/room/choices.ts';
+import type { BoardCrdt, ProtocolOptions } from '#src/room/protocol-options.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced, type Timers } from '../../../platform/time/timers.ts';
 import type { RoomConnection } from '../../connection/room-connection.ts';
 import { EngineCache } from '../../loading/engine-cache.ts';
-import { FETCH_AGAIN_MS, retryDownload } from '../../loading/fetch-again.ts';
-import { BoardConsole, whyMissing } from './board-console.ts';
-import { trackAuthorClocks, offsetsOf } from './clock-notes.ts';
+import { DOWNLOAD_RETRY_MS, retryDownload } from '../../loading/fetch-again.ts';
+import { BoardConsole, missingEngineText } from './board-console.ts';
+import { trackAuthorClocks, clockOffsetsOf } from './author-clocks.ts';
 import { offeredCrdt } from './crdt-offer.ts';
 
+/** The parts of `StudentNode` that the board needs. `choices` are the options that the teacher has set. */
 export interface BoardTab {
   readonly roomConnection: RoomConnection;
   readonly node: Node | null;
-  readonly choices: RoomChoices;
-  readonly lesson: { readonly boardEngines: readonly BoardEngineName[] | null } | null;
+  readonly choices: ProtocolOptions;
+  readonly activity: { readonly boardEngines: readonly BoardEngineName[] | null } | null;
   readonly nameOf: (id: NodeId) => string;
   changed(): void;
 }
 
 /**
- * A tab's board, through all incarnations of its node. It runs last write wins and the CRDT that the teacher has chosen,
- * and during a lab also the engines that the lab counts with.
+ * A tab's board, through all incarnations of its node. An engine is one way to merge the board's edits. The board runs
+ * last write wins (`lww`) and the CRDT that the teacher has chosen, and also any engines that the open lab compares.
  *
  * Invariant: nobody gets the board until it runs these, because an edit only has operations for its author's engines.
  */
@@ -36,8 +38,8 @@ export class TabBoard {
   readonly #tab: BoardTab;
   readonly #engines: EngineCache;
   #running: { readonly node: Node; readonly board: Board; readonly onWatched: () => void } | null = null;
-  /** The engines that were wanted when the board last got its engines, as one text. */
-  #inUse = '';
+  /** The names of the engines that were wanted when the board last got its engines, joined by commas. */
+  #enginesInUse = '';
   #isRetrying = false;
 
   constructor(tab: BoardTab) {
@@ -50,19 +52,21 @@ export class TabBoard {
     });
   }
 
-  /** Null while the node is down, or an engine is on its way. */
+  /** Null while the node is down, or an engine is still being downloaded. */
   get current(): Board | null {
-    return this.#inUse === this.#wanted.join() ? this.#board : null;
+    return this.#enginesInUse === this.#wantedEngines.join() ? this.#board : null;
   }
 
-  /** The CRDT that people write in. Labs are written for ours. */
+  /**
+   * The CRDT that students edit. During a lab it's always the built-in one, called `crdt`, which labs are written for.
+   */
   get crdt(): BoardCrdt {
-    return this.#tab.lesson?.boardEngines ? 'crdt' : this.#tab.choices.boardCrdt;
+    return this.#tab.activity?.boardEngines ? 'crdt' : this.#tab.choices.boardCrdt;
   }
 
   /** From 0 to 1. Null unless the board waits for a library that is being downloaded. */
   get progress(): number | null {
-    return this.#wanted.flatMap((name) => this.#engines.progressOf(name) ?? [])[0] ?? null;
+    return this.#wantedEngines.flatMap((name) => this.#engines.progressOf(name) ?? [])[0] ?? null;
   }
 
   /** A sentence that says why this tab can't have the board. Null if it can. */
@@ -75,23 +79,24 @@ export class TabBoard {
 
   /** For each further engine that the board goes without, a sentence that says why. */
   get missingEngines(): readonly string[] {
-    return this.#wanted.flatMap((name) => whyMissing(this.#engines, name) ?? []);
+    return this.#wantedEngines.flatMap((name) => missingEngineText(this.#engines, name) ?? []);
   }
 
   /** Adds the board to a node, which may already be running. */
   addTo(node: Node, { timeSync }: NodeProtocols): void {
     const { timers, mesh } = this.#tab.roomConnection;
     const board = node.extend(() => {
-      const added = node.add(boardOf([]));
-      added.turnTo(this.#tab.choices.boardEdition);
+      const added = node.add(boardProtocolOf([]));
+      added.advanceToEdition(this.#tab.choices.boardEdition);
       return added;
     });
     board.ownName = () => mesh.nameOf(mesh.self);
-    trackAuthorClocks(board, () => offsetsOf(mesh.self, timeSync), timers);
+    trackAuthorClocks(board, () => clockOffsetsOf(mesh.self, timeSync), timers);
     const repeatEdits = reportKnownEdits(board, node, timers);
+    // A student can offer a CRDT of their own to the teacher's page, which learns of it from the node's trace.
     const repeatOffer = () => {
       const code = offeredCrdt(mesh.self);
-      if (code !== null) node.dispatch(() => board.noteOffer(code));
+      if (code !== null) node.dispatch(() => board.recordOffer(code));
     };
     // After a reload, the teacher's page may have begun to watch before the board was loaded.
     timers.after(REPORT_EDITS_EVERY_MS, repeatOffer);
@@ -100,28 +105,32 @@ export class TabBoard {
       repeatOffer();
     };
     this.#running = { node, board, onWatched };
-    this.#inUse = '';
+    this.#enginesInUse = '';
     this.#loadEngines();
   }
 
-  /** Call it when the room's choices have changed. */
-  follow(): void {
+  /**
+   * Call it when the room's options have changed. A higher `boardEdition` means that the teacher has wiped the board.
+   */
+  applyOptions(): void {
     const board = this.#board;
     const { boardEdition } = this.#tab.choices;
-    if (board && board.edition < boardEdition) this.#tab.node?.dispatch(() => board.turnTo(boardEdition));
+    if (board && board.edition < boardEdition) this.#tab.node?.dispatch(() => board.advanceToEdition(boardEdition));
     this.#loadEngines();
   }
 
   /** Resolves once the board has its engines. Rejects with `problem`, and the next call tries again. */
   async open(): Promise<void> {
     do {
-      await Promise.all(this.#wanted.map((name) => this.#engines.load(name, { isNeeded: name === this.crdt })));
+      await Promise.all(
+        this.#wantedEngines.map((name) => this.#engines.load(name, { retriesAfterFailure: name === this.crdt })),
+      );
       if (this.problem !== null) throw new Error(this.problem);
-      // The teacher may have chosen another meanwhile.
+      // The teacher may have chosen another CRDT meanwhile.
     } while (!this.#useEngines());
   }
 
-  /** A teacher's page has begun to watch this node, perhaps after a reload. */
+  /** Call it when a teacher's page has subscribed to this node's events, perhaps after a reload. */
   watchedByTeacher(): void {
     this.#running?.onWatched();
   }
@@ -136,41 +145,46 @@ export class TabBoard {
     return this.#running?.node === this.#tab.node ? this.#running.board : null;
   }
 
-  get #wanted(): readonly BoardEngineName[] {
-    const { lesson, choices } = this.#tab;
-    return [...new Set(['lww', this.crdt, ...(lesson?.boardEngines ?? []), choices.boardCrdt] as const)];
+  get #wantedEngines(): readonly BoardEngineName[] {
+    const { activity, choices } = this.#tab;
+    return [...new Set(['lww', this.crdt, ...(activity?.boardEngines ?? []), choices.boardCrdt] as const)];
   }
 
   #loadEngines(): void {
     if (this.#useEngines()) return;
-    for (const name of this.#wanted) void this.#engines.load(name);
-    void this.#openInTheEnd();
+    for (const name of this.#wantedEngines) void this.#engines.load(name);
+    void this.#openWithRetries();
   }
 
-  /** A simulated student has no button for trying again, and a real one may not press it. */
-  async #openInTheEnd(): Promise<void> {
+  /**
+   * Retries until the board has opened. A simulated student has no button for that, and a real one may not press it.
+   */
+  async #openWithRetries(): Promise<void> {
     if (this.#isRetrying) return;
     this.#isRetrying = true;
-    await retryDownload(this.#tab.roomConnection.timers, FETCH_AGAIN_MS, async () => {
+    await retryDownload(this.#tab.roomConnection.timers, DOWNLOAD_RETRY_MS, async () => {
       if (!this.#engines.failureOf(this.crdt)?.isFinal) await this.open();
     });
     this.#isRetrying = false;
   }
 
-  /** Returns false, and changes nothing, if the board has to wait for one. */
+  /** Gives the board the wanted engines. Returns false, and changes nothing, if it has to wait for one of them. */
   #useEngines(): boolean {
-    const wanted = this.#wanted;
-    if (this.#inUse === wanted.join()) return true;
+    const wanted = this.#wantedEngines;
+    if (this.#enginesInUse === wanted.join()) return true;
     const isSettled = (name: BoardEngineName) =>
       this.#engines.get(name) !== undefined || (name !== this.crdt && this.#engines.failureOf(name) !== null);
     if (!wanted.every(isSettled)) return false;
-    this.#inUse = wanted.join();
-    this.#running?.board.use(wanted.flatMap((name) => this.#engines.get(name) ?? []));
+    this.#enginesInUse = wanted.join();
+    this.#running?.board.useEngines(wanted.flatMap((name) => this.#engines.get(name) ?? []));
     return true;
   }
 }
 
-/** Stops at the first edit that's rejected. Resolves once the others are acknowledged: to null, or to the reason. */
+/**
+ * Makes the edits in order, and stops at the first that's refused. Resolves once the earlier ones are acknowledged: to
+ * null, or to the reason for the refusal.
+ */
 export async function editAll(
   node: Pick<Node, 'step'>,
   board: Pick<Board, 'edit'>,
@@ -204,17 +218,20 @@ function deferred(): { readonly promise: Promise<void>; readonly resolve: () => 
 /** Often enough for the projector to follow the class's typing. */
 export const REPORT_EDITS_EVERY_MS: Milliseconds = 400;
 
-/** Tells observers which edits this node has. Returns a function to call when a teacher's page begins to watch. */
+/**
+ * Tells observers which edits this node has, after each change. Returns a function to call when a teacher's page begins
+ * to watch: the next report then repeats this node's own edits.
+ */
 function reportKnownEdits(board: Board, node: Pick<Node, 'dispatch'>, timers: Timers): () => void {
-  let repeatsEdits = true;
+  let mustRepeatEdits = true;
   const report = coalesced(
     timers,
     () => REPORT_EDITS_EVERY_MS,
     () => {
       node.dispatch(() => {
-        if (repeatsEdits) board.noteOwnEditsAgain();
-        repeatsEdits = false;
-        board.noteHolding();
+        if (mustRepeatEdits) board.recordOwnEditsAgain();
+        mustRepeatEdits = false;
+        board.recordSeenEdits();
       });
       return false;
     },
@@ -222,7 +239,7 @@ function reportKnownEdits(board: Board, node: Pick<Node, 'dispatch'>, timers: Ti
   board.onChange(report);
   report();
   return () => {
-    repeatsEdits = true;
+    mustRepeatEdits = true;
     report();
   };
 }

@@ -1,8 +1,9 @@
 import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
 import type { KvOutcome } from '#src/protocols/store/commands.ts';
-import type { ElectionState } from '#src/protocols/raft/notes.ts';
-import type { AcquireOptions, AcquireOutcome, ReleaseOutcome, WriteOutcome } from '#src/protocols/store/lock.ts';
+import type { ElectionState } from '#src/protocols/raft/annotations.ts';
+import type { AcquireOptions, AcquireOutcome, ReleaseOutcome, FencedWriteOutcome } from '#src/protocols/store/lock.ts';
 import type { CreateOptions } from '#src/protocols/store/client.ts';
+import { consoleEventOf } from '#src/node/trace/console-event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { BoardConsole } from '../board/board-console.ts';
 import type { BoardCalls, StudentNode } from '../student-node.ts';
@@ -10,21 +11,22 @@ import type { BoardCalls, StudentNode } from '../student-node.ts';
 /** What `election.state()` returns until this tab takes part in an election. */
 const NOBODY_ELECTED: ElectionState = { algorithm: null, role: 'follower', leader: null, term: 0 };
 
-const TRACE_LIMIT = 1_000;
+const DEFAULT_TRACE_LIMIT = 1_000;
 
 /**
- * `window.netsplit` on a student's page: see docs/console.md. All values are JSON. Times named `…At` are milliseconds since
- * 1970, without the node's clock faults.
+ * Makes `window.netsplit`, with which a student controls their node from the browser's console. docs/console.md
+ * explains each call, and scripts rely on its names, so some fields are renamed here. All values are JSON. Times named
+ * `…At` are milliseconds since 1970, without the node's clock faults.
  */
 export function consoleOf(studentNode: StudentNode) {
   const { roomConnection, studentFaults } = studentNode;
-  const self = () => selfOf(studentNode);
+  const self = () => describeSelf(studentNode);
   /** Calls the store or a lock, which are loaded together with the elections. */
-  const callConsensus = async <End = KvOutcome>(
-    act: (consensus: ConsensusProtocols, onEnd: (end: End) => void) => void,
+  const callConsensus = async <Result = KvOutcome>(
+    operation: (consensus: ConsensusProtocols, onEnd: (end: Result) => void) => void,
   ) => {
     const consensus = await studentNode.consensus();
-    return consensus.call<End>((onEnd) => act(consensus, onEnd));
+    return consensus.call<Result>((onEnd) => operation(consensus, onEnd));
   };
   return {
     help,
@@ -48,6 +50,7 @@ export function consoleOf(studentNode: StudentNode) {
         reason,
         suspectedBy,
       })),
+    // Takes this node off the network or, with an id, a classmate's. `cut` and `mend` do so for a single link.
     unplug: (id?: NodeId) =>
       id === undefined ? studentNode.setPlugged(false) : studentFaults.unplug(id).then(throwIfRefused),
     plug: () => studentNode.setPlugged(true),
@@ -62,7 +65,8 @@ export function consoleOf(studentNode: StudentNode) {
     disk: () => studentNode.lifecycle.disk,
     broadcast: (payload: Json) => studentNode.broadcast(payload),
     delivered: () => [...studentNode.deliveries],
-    board: boardOf(studentNode),
+    // The document that the whole class edits.
+    board: boardConsoleOf(studentNode),
     election: {
       use: async (algorithm: string) => (await studentNode.consensus()).elect(algorithm),
       state: () => studentNode.loadedConsensus?.elections.state() ?? NOBODY_ELECTED,
@@ -73,6 +77,7 @@ export function consoleOf(studentNode: StudentNode) {
       cas: (key: string, from: Json, to: Json) => callConsensus(({ kv }, onEnd) => kv.cas(key, from, to, onEnd)),
       delete: (key: string) => callConsensus(({ kv }, onEnd) => kv.delete(key, onEnd)),
     },
+    // A ZooKeeper-like tree in the replicated store.
     tree: {
       create: (path: string, value: Json = null, options: CreateOptions = {}) =>
         callConsensus(({ kv }, onEnd) => kv.tree.create(path, value, options, onEnd)),
@@ -80,27 +85,38 @@ export function consoleOf(studentNode: StudentNode) {
       set: (path: string, value: Json) => callConsensus(({ kv }, onEnd) => kv.tree.set(path, value, onEnd)),
       delete: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.remove(path, false, onEnd)),
       children: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.children(path, onEnd)),
-      watch: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.changed(path, onEnd)),
+      watch: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.watchOnce(path, onEnd)),
     },
     lock: {
       acquire: (name: string, options: AcquireOptions = {}) =>
         callConsensus<AcquireOutcome>(({ lock }, onEnd) => lock.acquire(name, options, onEnd)),
       write: (name: string, token: number, value: Json) =>
-        callConsensus<WriteOutcome>(({ lock }, onEnd) => lock.write(name, token, value, onEnd)),
+        callConsensus<FencedWriteOutcome>(({ lock }, onEnd) => lock.write(name, token, value, onEnd)),
       release: (name: string, token: number) =>
         callConsensus<ReleaseOutcome>(({ lock }, onEnd) => lock.release(name, token, onEnd)),
       state: async (name: string) => (await studentNode.consensus()).lock.state(name),
     },
+    // The experiment that the teacher has opened: `answer` predicts its outcome, and `choose` decides during a round.
     lab: {
-      state: () => studentNode.lesson?.state() ?? null,
-      answer: (text: string) => studentNode.lesson?.answer(text) ?? false,
-      choose: (question: string, value: Json) => studentNode.lesson?.decide(question, value) ?? false,
+      state: () => studentNode.activity?.state() ?? null,
+      answer: (text: string) => studentNode.activity?.answer(text) ?? false,
+      choose: (question: string, value: Json) => studentNode.activity?.decide(question, value) ?? false,
     },
     apps: async () => (await import('../../../apps/apps.ts')).appsOf(studentNode),
-    clocks: () => studentNode.node?.clocks() ?? null,
-    offsets: () => studentNode.lifecycle.protocols?.timeSync.views() ?? [],
-    trace: ({ since = 0, limit = TRACE_LIMIT }: { since?: number; limit?: number } = {}) =>
-      studentNode.recorder.since(since, limit).events,
+    clocks: () => {
+      if (!studentNode.node) return null;
+      const { wallClockMs, ...others } = studentNode.node.clocks();
+      return { wall: wallClockMs, ...others };
+    },
+    // The estimated offsets of the neighbours' clocks.
+    offsets: () =>
+      (studentNode.lifecycle.protocols?.timeSync.views() ?? []).map(({ wallClock, monotonic, ...others }) => ({
+        ...others,
+        wall: wallClock,
+        monotonic,
+      })),
+    trace: ({ since = 0, limit = DEFAULT_TRACE_LIMIT }: { since?: number; limit?: number } = {}) =>
+      studentNode.recorder.since(since, limit).events.map(consoleEventOf),
     metrics: () => studentNode.node?.metrics() ?? {},
     network: () => ({
       version: studentNode.transport.version,
@@ -110,24 +126,25 @@ export function consoleOf(studentNode: StudentNode) {
         ...studentNode.transport.counts(id),
       })),
     }),
+    // Counts of WebRTC signals that were dropped or forwarded.
     signals: () => ({ ...roomConnection.mesh.counters }),
   };
 }
 
-export function selfOf(studentNode: StudentNode) {
+export function describeSelf(studentNode: StudentNode) {
   const { self, roomInfo } = studentNode.roomConnection;
   const { id, name, incarnation } = self;
   return { id, name, room: roomInfo?.code ?? null, incarnation, state: studentNode.state() };
 }
 
-function throwIfRefused(sentence: string | null): void {
-  if (sentence !== null) throw new Error(sentence);
+function throwIfRefused(refusal: string | null): void {
+  if (refusal !== null) throw new Error(refusal);
 }
 
 export async function help(topic?: string): Promise<void> {
-  const { helpOn } = await import('./console-help.ts');
+  const { helpText } = await import('./console-help.ts');
   // eslint-disable-next-line no-console -- reason: help is called from the console
-  console.info(helpOn(topic));
+  console.info(helpText(topic));
 }
 
 /** The methods of `BoardConsole`, which is loaded later. */
@@ -138,7 +155,7 @@ type MaybeAsync<Call extends BoardCall> = (
 ) => ReturnType<BoardConsole[Call]> | Promise<ReturnType<BoardConsole[Call]>>;
 
 /** The first call in a tab may have to load the board, and returns a promise then. */
-function boardOf(studentNode: StudentNode) {
+function boardConsoleOf(studentNode: StudentNode) {
   const calls: BoardCalls = {};
   for (const name of BOARD_CALLS.split(' ')) calls[name] = (...args) => studentNode.callBoard(name, args);
   return calls as { readonly [Call in BoardCall]: MaybeAsync<Call> };

@@ -1,14 +1,14 @@
-// Tells the teacher's page what kind of device this is and what has gone wrong on it, for ‘Save a report’. It's all
-// words from fixed lists and numbers, so nothing personal can get into it.
+// Tells the teacher's page what kind of device this is and what has gone wrong on it, for the bug report that a teacher
+// can save. It only sends numbers and words from fixed lists, so nothing personal can get into it.
 
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { type DeviceReport, PROBLEM_KINDS } from '#src/node/wire/link-messages.ts';
 import type { RoomConnection } from '../../connection/room-connection.ts';
 
-/** So a teacher's page that was opened later, or reloaded, soon has it too. */
+/** The report is repeated, so that a teacher's page that was opened later, or reloaded, soon has it too. */
 const SEND_EVERY_MS: Milliseconds = 5_000;
 
-/** The first match counts: every browser also names those that it descends from. */
+/** The first match counts, because a browser's user agent also names the browsers that it descends from. */
 const BROWSER_PATTERNS: readonly (readonly [DeviceReport['browser'], RegExp])[] = [
   ['Samsung Internet', /SamsungBrowser\/(\d{1,3})/],
   ['Edge', /Edg(?:A|iOS)?\/(\d{1,3})/],
@@ -39,16 +39,16 @@ export function kindOfBrowser(userAgent: string): Pick<DeviceReport, 'browser' |
  * @param linkedAfterMs from opening the page to its first link
  */
 export function startDeviceReports({ mesh, timers }: RoomConnection, linkedAfterMs: Milliseconds): void {
-  const errors = new Map<string, number>();
-  const count = (error: unknown) => {
+  const errorCounts = new Map<string, number>();
+  const countError = (error: unknown) => {
     const kind = PROBLEM_KINDS.find((each) => error instanceof Error && error.name === each) ?? 'Error';
-    errors.set(kind, (errors.get(kind) ?? 0) + 1);
+    errorCounts.set(kind, (errorCounts.get(kind) ?? 0) + 1);
   };
-  addEventListener('error', ({ error }) => count(error));
-  addEventListener('unhandledrejection', ({ reason }) => count(reason));
+  addEventListener('error', ({ error }) => countError(error));
+  addEventListener('unhandledrejection', ({ reason }) => countError(reason));
 
   const send = () => {
-    const counts = new Map([...Object.entries(mesh.counters.lost), ...errors]);
+    const counts = new Map([...Object.entries(mesh.counters.lost), ...errorCounts]);
     const problems = PROBLEM_KINDS.flatMap((kind) => (counts.has(kind) ? { kind, count: counts.get(kind)! } : []));
     const teachers = mesh.members().flatMap(({ id, teaches }) => (teaches ? id : []));
     const report: DeviceReport = { type: 'device', ...kindOfBrowser(navigator.userAgent), linkedAfterMs, problems };

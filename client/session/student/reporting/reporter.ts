@@ -1,10 +1,10 @@
-// Sends observers the node's current state: its links, and its verdicts on the others. Events go through
-// `telemetry.ts`.
+// Sends observers, such as the teacher's page, the node's current state: its links, and which other nodes it believes
+// to be alive. Trace events go through `telemetry.ts`.
 
 import type { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { NodeState, Report } from '#src/node/wire/link-messages.ts';
+import type { NodeState, LinkReport } from '#src/node/wire/link-messages.ts';
 import type { Timers } from '../../../platform/time/timers.ts';
 import type { PeerView } from '../snapshot/peer-view.ts';
 
@@ -14,17 +14,21 @@ const REPORT_DELAY_MS: Milliseconds = 200;
 /** How often to report even without a change, because round trips vary all the time. */
 const REPORT_EVERY_MS: Milliseconds = 2_000;
 
+/** Decides when to report: soon after each change, and periodically for as long as somebody is listening. */
 export class Reporter {
   #timers: Timers;
-  #report: () => boolean;
+  #sendReport: () => boolean;
   #slowdown: () => number;
   #cancelDelayed: Cancel | null = null;
   #cancelPeriodic: Cancel | null = null;
 
-  /** @param report returns whether anybody gets it */
-  constructor(timers: Timers, report: () => boolean, slowdown: () => number) {
+  /**
+   * @param sendReport returns whether any observer gets the report
+   * @param slowdown the factor by which a large class stretches the intervals
+   */
+  constructor(timers: Timers, sendReport: () => boolean, slowdown: () => number) {
     this.#timers = timers;
-    this.#report = report;
+    this.#sendReport = sendReport;
     this.#slowdown = slowdown;
   }
 
@@ -42,19 +46,20 @@ export class Reporter {
 
   #reportNow(): void {
     this.#cancelPeriodic?.();
-    this.#cancelPeriodic = this.#report()
+    this.#cancelPeriodic = this.#sendReport()
       ? this.#timers.after(REPORT_EVERY_MS * this.#slowdown(), () => this.#reportNow())
       : null;
   }
 }
 
+/** @param isPartial whether the node only links to a few of the others, as in a large class */
 export function reportOf(
   state: NodeState,
   peers: readonly PeerView[],
   transport: Pick<RuledTransport, 'queuedBytes' | 'counts'>,
   isPartial: boolean,
-): Report {
-  // In a large class, most links don't exist.
+): LinkReport {
+  // In a partial mesh, most links are closed, so these are left out.
   const links = peers
     .filter(({ link }) => !isPartial || link !== 'closed')
     .map(({ id, link, path, rttMs }) => {

@@ -1,21 +1,23 @@
-// Sends a node's events to the observers that have subscribed, in batches. Above an observer's budget, messages are
-// sampled by hash, so that sender and receiver report the same ones. See TELL-1 to TELL-11 in ../README.md.
+// Sends a node's trace events, in batches, to the observers that have subscribed, such as the teacher's page. Each
+// observer sets a budget of events per second. Above it, the events of messages are sampled by a hash of the message's
+// id, so that sender and receiver report the same ones. An annotation is an event that a protocol records itself, and
+// is never sampled. See ‘Telemetry’ in ../../README.md.
 
-import { tickOf } from '#src/node/trace/timeline.ts';
+import { tickOf } from '#src/node/trace/node-history.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Recorder } from '#src/node/trace/recorder.ts';
-import type { NoteEvent } from '#src/node/trace/trace-index.ts';
+import type { Annotation } from '#src/node/trace/trace-index.ts';
 import {
   isRoutine,
   isMessageEvent,
-  levelOfEvent,
+  samplingLevelOfEvent,
   MAX_SAMPLING_LEVEL,
   type MessageEvent,
 } from '#src/node/trace/batch-summary.ts';
-import type { LeftOut } from '#src/node/trace/metrics.ts';
+import type { LeftOutCounts } from '#src/node/trace/metrics.ts';
 import { LABS } from '#src/course/contents.ts';
-import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-import { DEFAULT_CHOICES, slowdownOf } from '#src/room/choices.ts';
+import { OWN_QUESTION } from '#src/room/activity/activity.ts';
+import { DEFAULT_OPTIONS, slowdownOf } from '#src/room/protocol-options.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
@@ -33,8 +35,8 @@ const BURST_SECONDS = 1;
 
 const rateOf = (perSecond: number): Rate => ({ burst: perSecond * BURST_SECONDS, perSecond });
 
-/** How many notes are kept after the recorder has evicted them: far more than a node writes in one round. */
-const MAX_OLD_NOTES = 1_000;
+/** How many annotations are kept after the recorder has evicted them: far more than a node writes in one round. */
+const MAX_OLD_ANNOTATIONS = 1_000;
 
 /** `busy`: too much is still queued. `gone`: the link is closed. */
 export type LinkLoad = 'clear' | 'busy' | 'gone';
@@ -72,35 +74,45 @@ export function telemetryOf(roomConnection: RoomConnection, recorder: Recorder):
 export class Telemetry {
   #options: TelemetryOptions;
   #subscriptions = new Map<NodeId, Subscription>();
-  #timer: Cancel | null = null;
-  /** Lab notes that the recorder has evicted. A teacher's page that is reloaded needs all notes of a long round. */
-  #oldNotes: readonly NoteEvent[] = [];
+  #cancelTimer: Cancel | null = null;
+  /**
+   * The annotations of labs (the class's experiments) that the recorder's ring buffer has evicted. A teacher's page
+   * that is reloaded needs all annotations of a long round.
+   */
+  #oldAnnotations: readonly Annotation[] = [];
 
   constructor(options: TelemetryOptions) {
     this.#options = options;
     options.recorder.onDrop = (event) => {
-      if (isLabNote(event)) this.#oldNotes = withNote(this.#oldNotes, event);
+      if (isLabAnnotation(event)) this.#oldAnnotations = withAnnotation(this.#oldAnnotations, event);
     };
   }
 
+  /**
+   * `after` is the tick (the node's count of its events) after which to begin. If it's null, a running subscription
+   * only changes its budget.
+   */
   subscribe(observer: NodeId, { eventsPerSecond, after }: WatchRequest): void {
-    const known = this.#subscriptions.get(observer);
-    if (known && after === null) known.allowance.rate = rateOf(eventsPerSecond);
+    const existing = this.#subscriptions.get(observer);
+    if (existing && after === null) existing.budget.rate = rateOf(eventsPerSecond);
     else
-      this.#subscriptions.set(observer, new Subscription(this.#options, eventsPerSecond, after ?? 0, this.#oldNotes));
-    this.#timer ??= this.#sendLater();
+      this.#subscriptions.set(
+        observer,
+        new Subscription(this.#options, eventsPerSecond, after ?? 0, this.#oldAnnotations),
+      );
+    this.#cancelTimer ??= this.#sendLater();
   }
 
   stop(): void {
-    this.#timer?.();
-    this.#timer = null;
+    this.#cancelTimer?.();
+    this.#cancelTimer = null;
     this.#subscriptions.clear();
   }
 
   #sendLater(): Cancel {
     return this.#options.timers.after(SEND_EVERY_MS, () => {
       for (const [id, subscription] of this.#subscriptions) this.#sendTo(id, subscription);
-      this.#timer = this.#subscriptions.size > 0 ? this.#sendLater() : null;
+      this.#cancelTimer = this.#subscriptions.size > 0 ? this.#sendLater() : null;
     });
   }
 
@@ -112,10 +124,12 @@ export class Telemetry {
   }
 }
 
-const isLabNote = (event: TraceEvent): event is NoteEvent => event.type === 'note' && LAB_NAMES.has(event.protocol);
+const isLabAnnotation = (event: TraceEvent): event is Annotation =>
+  event.type === 'annotation' && LAB_NAMES.has(event.protocol);
 
-/** Whether only the teacher may see an event: a lab's notes (answers, choices and roles), and students' code. */
-const isSecret = (event: TraceEvent) => (event.type === 'note' && event.kind === 'own code') || isLabNote(event);
+/** Whether only the teacher may see an event: a lab's annotations (answers, choices and roles), and students' code. */
+const isSecret = (event: TraceEvent) =>
+  (event.type === 'annotation' && event.kind === 'own code') || isLabAnnotation(event);
 
 /** Removes a sent message's detail, which only the teacher may see: it may reveal which node is Byzantine. */
 function withoutDetail(event: TraceEvent): TraceEvent {
@@ -124,111 +138,125 @@ function withoutDetail(event: TraceEvent): TraceEvent {
   return rest;
 }
 
-/** Appends a note, and drops those of other rounds. */
-function withNote(notes: readonly NoteEvent[], note: NoteEvent): readonly NoteEvent[] {
-  return [...notes.filter(({ detail }) => detail['round'] === note.detail['round']), note].slice(-MAX_OLD_NOTES);
+/** Appends an annotation, and drops those of other rounds. */
+function withAnnotation(annotations: readonly Annotation[], annotation: Annotation): readonly Annotation[] {
+  return [...annotations.filter(({ detail }) => detail['round'] === annotation.detail['round']), annotation].slice(
+    -MAX_OLD_ANNOTATIONS,
+  );
 }
 
 const LAB_NAMES = new Set([...LABS.map(({ name }) => name), OWN_QUESTION]);
 
-/** The larger the class, the fewer heartbeats are reported: one in eight with 60 nodes, and one in 64 with 150. */
-const minSamplingLevel = (nodes: number) => Math.max(0, Math.ceil(2 * Math.log2(nodes / DEFAULT_CHOICES.fullMeshUpTo)));
+/**
+ * The larger the class, the fewer heartbeats are reported: one in eight with 60 nodes, and one in 64 with 150. The
+ * share falls with the square of the class's size.
+ */
+const minSamplingLevel = (classSize: number) =>
+  Math.max(0, Math.ceil(2 * Math.log2(classSize / DEFAULT_OPTIONS.fullMeshUpTo)));
 
+/** One observer's place in the node's events, and its budget. */
 class Subscription {
   #options: TelemetryOptions;
   /** The recorder's position of the next event to send. */
   #position: number;
   /** Messages before this position aren't reported: nobody was watching when they were sent. */
   #watchedFrom: number;
-  /** Notes that are older than anything in the recorder. The first batch begins with them. */
-  readonly #oldNotes: TraceEvent[];
-  readonly allowance: TokenBucket;
+  /** Annotations that are older than anything in the recorder. The first batch begins with them. */
+  readonly #oldAnnotations: TraceEvent[];
+  readonly budget: TokenBucket;
   /** The sampling level: one in 2^level messages is reported. */
-  #level = 0;
+  #samplingLevel = 0;
   /** Events that were dropped before they could be sent. The next batch reports their number. */
-  #lost = 0;
+  #lostCount = 0;
   /** How many sending intervals have passed without a batch. */
-  #skipped = 0;
+  #skippedCount = 0;
 
-  constructor(options: TelemetryOptions, eventsPerSecond: number, after: number, oldNotes: readonly NoteEvent[]) {
+  constructor(
+    options: TelemetryOptions,
+    eventsPerSecond: number,
+    after: number,
+    oldAnnotations: readonly Annotation[],
+  ) {
     const { recorder, timers } = options;
     this.#options = options;
-    this.allowance = new TokenBucket(rateOf(eventsPerSecond), timers.now());
-    this.#oldNotes = oldNotes.filter((note) => tickOf(note) > after);
+    this.budget = new TokenBucket(rateOf(eventsPerSecond), timers.now());
+    this.#oldAnnotations = oldAnnotations.filter((annotation) => tickOf(annotation) > after);
     const { events } = recorder.since(recorder.dropped, Infinity);
-    const known = events.findLastIndex((event) => tickOf(event) <= after) + 1;
-    this.#position = recorder.dropped + known;
+    const seenCount = events.findLastIndex((event) => tickOf(event) <= after) + 1;
+    this.#position = recorder.dropped + seenCount;
     this.#watchedFrom = after === 0 ? recorder.end : this.#position;
   }
 
   /** Whether to send a batch now. In a large class, routine events such as heartbeats wait for up to a second. */
   isDue(): boolean {
     const { recorder, classSize } = this.#options;
+    // The slowdown goes from 1 in a small class to 3 in a large one, so up to four intervals are skipped.
     const isDue =
-      this.#skipped >= Math.floor(2 * (slowdownOf(classSize()) - 1)) ||
+      this.#skippedCount >= Math.floor(2 * (slowdownOf(classSize()) - 1)) ||
       !recorder
         .since(this.#position, Infinity)
         .events.every((event) => 'protocol' in event && isRoutine(event.protocol));
-    this.#skipped = isDue ? 0 : this.#skipped + 1;
+    this.#skippedCount = isDue ? 0 : this.#skippedCount + 1;
     return isDue;
   }
 
   *batches(isTeacher: boolean): Generator<Uint8Array> {
-    const first = Math.max(this.#position, this.#options.recorder.dropped);
+    const firstPosition = Math.max(this.#position, this.#options.recorder.dropped);
     const { events, next, dropped } = this.#options.recorder.since(this.#position, Infinity);
     this.#position = next;
-    this.#lost += dropped;
-    const due = events
+    this.#lostCount += dropped;
+    const reportable = events
       .filter((event, index) =>
-        isMessageEvent(event) ? first + index >= this.#watchedFrom : isTeacher || !isSecret(event),
+        isMessageEvent(event) ? firstPosition + index >= this.#watchedFrom : isTeacher || !isSecret(event),
       )
       .map((event) => (isTeacher ? event : withoutDetail(event)));
-    if (isTeacher) due.unshift(...this.#oldNotes.splice(0));
-    const level = this.#nextLevel(due);
-    const leftOut = new Map<string, LeftOut>();
-    let sampled = due.filter((event) => {
+    if (isTeacher) reportable.unshift(...this.#oldAnnotations.splice(0));
+    const level = this.#nextLevel(reportable);
+    const leftOut = new Map<string, LeftOutCounts>();
+    let sampled = reportable.filter((event) => {
       if (!isMessageEvent(event)) return true;
-      const isSampled = levelOfEvent(event) >= level;
+      const isSampled = samplingLevelOfEvent(event) >= level;
       if (!isSampled) leaveOut(leftOut, event);
       return isSampled;
     });
-    this.allowance.spend(sampled.length);
-    let rest: ReadonlyMap<string, LeftOut> = leftOut;
-    while (sampled.length > 0 || rest.size > 0 || this.#lost > 0) {
-      const head = { sentAt: this.#options.trueTime(), level, lost: this.#lost, leftOut: rest };
+    this.budget.spend(sampled.length);
+    let unsentLeftOut: ReadonlyMap<string, LeftOutCounts> = leftOut;
+    while (sampled.length > 0 || unsentLeftOut.size > 0 || this.#lostCount > 0) {
+      const head = { sentAt: this.#options.trueTime(), level, lost: this.#lostCount, leftOut: unsentLeftOut };
       const { bytes, taken, tooLarge } = encodeEventBatch(head, sampled);
       sampled = sampled.slice(taken);
-      this.#lost = tooLarge;
-      rest = NOTHING_LEFT_OUT;
+      this.#lostCount = tooLarge;
+      unsentLeftOut = NOTHING_LEFT_OUT;
       yield bytes;
     }
   }
 
-  /** The lowest sampling level at which these events fit the allowance. It falls by one level at a time. */
+  /** The lowest sampling level at which these events fit the budget. It falls by one level at a time. */
   #nextLevel(events: readonly TraceEvent[]): number {
-    const allowed = this.allowance.refill(this.#options.timers.now());
-    const atLevel = new Array<number>(MAX_SAMPLING_LEVEL + 1).fill(0);
-    let rare = 0;
+    const allowedCount = this.budget.refill(this.#options.timers.now());
+    const countByLevel = new Array<number>(MAX_SAMPLING_LEVEL + 1).fill(0);
+    let unsampledCount = 0;
     for (const event of events) {
-      if (isMessageEvent(event)) atLevel[levelOfEvent(event)]! += 1;
-      else rare += 1;
+      if (isMessageEvent(event)) countByLevel[samplingLevelOfEvent(event)]! += 1;
+      else unsampledCount += 1;
     }
     let level = MAX_SAMPLING_LEVEL;
-    let sampledCount = atLevel[level]!;
-    while (level > 0 && rare + sampledCount + atLevel[level - 1]! <= allowed) {
+    let sampledCount = countByLevel[level]!;
+    while (level > 0 && unsampledCount + sampledCount + countByLevel[level - 1]! <= allowedCount) {
       level -= 1;
-      sampledCount += atLevel[level]!;
+      sampledCount += countByLevel[level]!;
     }
-    this.#level = Math.max(level, this.#level - 1, minSamplingLevel(this.#options.classSize()));
-    return this.#level;
+    this.#samplingLevel = Math.max(level, this.#samplingLevel - 1, minSamplingLevel(this.#options.classSize()));
+    return this.#samplingLevel;
   }
 }
 
-const NOTHING_LEFT_OUT: ReadonlyMap<string, LeftOut> = new Map();
-const NONE: LeftOut = { sent: 0, sentBytes: 0, received: 0, receivedBytes: 0 };
+const NOTHING_LEFT_OUT: ReadonlyMap<string, LeftOutCounts> = new Map();
+const ZERO_TOTALS: LeftOutCounts = { sent: 0, sentBytes: 0, received: 0, receivedBytes: 0 };
 
-function leaveOut(leftOut: Map<string, LeftOut>, { type, protocol, bytes }: MessageEvent): void {
-  const { sent, sentBytes, received, receivedBytes } = leftOut.get(protocol) ?? NONE;
+/** Adds a message that isn't reported to its protocol's totals, which the batch carries instead. */
+function leaveOut(leftOut: Map<string, LeftOutCounts>, { type, protocol, bytes }: MessageEvent): void {
+  const { sent, sentBytes, received, receivedBytes } = leftOut.get(protocol) ?? ZERO_TOTALS;
   leftOut.set(
     protocol,
     type === 'send'

@@ -3,14 +3,15 @@ import type { ClockView, TimeSync } from '#src/protocols/timesync/time-sync.ts';
 import type { PeerView } from './peer-view.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
+/** What this node has estimated about a neighbour's wall clock, for the student's page. */
 export interface OtherClockView {
   readonly id: NodeId;
   readonly name: string;
-  /** Null until it has answered once. */
+  /** How far that clock is ahead of ours, give or take `errorMs`. Null until the neighbour has answered once. */
   readonly offset: { readonly ms: Milliseconds; readonly errorMs: Milliseconds } | null;
   /**
-   * How much faster that clock runs than ours. Null until the estimate is tighter than the drift we assume of any
-   * clock.
+   * How much faster that clock runs than ours, in parts per million. Null until the estimate says something: see
+   * `knownDrift`.
    */
   readonly drift: { readonly ppm: number; readonly errorPpm: number } | null;
   /** False once it certainly drifts more than the error bounds assume, so they may not hold. */
@@ -18,12 +19,12 @@ export interface OtherClockView {
 }
 
 export function otherClocks(peers: readonly PeerView[], timeSync: TimeSync | null): OtherClockView[] {
-  const linked = timeSync === null ? [] : peers.filter(({ link }) => link === 'open');
-  return linked.map(({ id, name }) => {
-    const wall = timeSync?.view(id)?.wall;
-    if (wall === undefined) return { id, name, offset: null, drift: null, isDriftWithinBounds: true };
-    const { offsetMs: ms, errorMs, asAssumed } = wall;
-    return { id, name, offset: { ms, errorMs }, drift: knownDrift(wall), isDriftWithinBounds: asAssumed };
+  const linkedPeers = timeSync === null ? [] : peers.filter(({ link }) => link === 'open');
+  return linkedPeers.map(({ id, name }) => {
+    const wallClock = timeSync?.view(id)?.wallClock;
+    if (wallClock === undefined) return { id, name, offset: null, drift: null, isDriftWithinBounds: true };
+    const { offsetMs: ms, errorMs, asAssumed } = wallClock;
+    return { id, name, offset: { ms, errorMs }, drift: knownDrift(wallClock), isDriftWithinBounds: asAssumed };
   });
 }
 

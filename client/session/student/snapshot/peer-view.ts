@@ -1,30 +1,34 @@
 import type { MemberView, Verdict } from '#src/protocols/membership/peer.ts';
-import type { LinkState, Path, ConnectionStage } from '#src/node/wire/link-messages.ts';
-import type { Member } from '#src/node/wire/signaling-messages.ts';
+import type { LinkState, LinkPath, ConnectionStage } from '#src/node/wire/link-messages.ts';
+import type { RoomMember } from '#src/node/wire/signaling-messages.ts';
 import type { NodeId, Milliseconds } from '#src/node/vocabulary.ts';
 import type { Link } from '../../../platform/webrtc/link.ts';
 import type { CutBy } from '../../../platform/webrtc/mesh.ts';
 import { linkProblemOf } from '../../../platform/webrtc/link-problem.ts';
 import type { MemberState } from '#src/protocols/membership/messages.ts';
 
+/** What a student's page shows about another node: the link to it, and what the failure detector believes of it. */
 export interface PeerView {
   readonly id: NodeId;
   readonly name: string;
   readonly link: LinkState;
-  /** Null unless the link is cut. */
+  /** Who has cut the link on purpose. Null if nobody has. */
   readonly cutBy: CutBy | null;
   readonly connectionStage: ConnectionStage;
-  readonly path: Path | null;
+  /** Whether the link is direct or relayed. Null until that's known. */
+  readonly path: LinkPath | null;
   readonly rttMs: Milliseconds | null;
+  /** Whether this node believes it to be alive, suspected or dead. */
   readonly verdict: Verdict;
-  /** For a dead node, says whether it left by itself. */
+  /** Like `verdict`, but it tells a node that has left by itself from one that was declared dead. */
   readonly state: MemberState;
   /** The reason for the verdict, in words. Empty if only the peer's name is known. */
   readonly reason: string;
   /** The names of the nodes that suspect this peer, as far as this node knows. */
   readonly suspectedBy: readonly string[];
-  /** Null if this node never heard from it. */
+  /** How long ago this node last heard from it. Null if it never has. */
   readonly silentMs: Milliseconds | null;
+  /** False if a student or the teacher has taken it off the network. */
   readonly plugged: boolean;
   /** Why the link isn't open, as a sentence. */
   readonly linkProblem: string | null;
@@ -32,13 +36,14 @@ export interface PeerView {
 
 /** @param membership what the membership protocol knows about the peer */
 export function viewPeer(
-  { id, name, plugged, present }: Member,
+  { id, name, plugged, present }: RoomMember,
   link: Link | undefined,
   cutBy: CutBy | null,
   membership: MemberView | undefined,
   nameOf: (id: NodeId) => string,
 ): PeerView {
-  // If no node has reported on the peer, all we have is the server's presence, which knows nothing of cuts.
+  // If the membership protocol knows nothing of the peer, all we have is whether it's connected to the server
+  // (`present`). The server knows nothing of cuts.
   const verdict = membership?.verdict ?? (present && cutBy === null ? 'alive' : 'suspect');
   return {
     id,
@@ -60,6 +65,7 @@ export function viewPeer(
 
 function linkState(link: Link | undefined): LinkState {
   if (link === undefined || link.phase === 'idle') return 'closed';
+  // After the tab has slept, a link may only look open. It's in doubt until it has answered a ping.
   if (link.isInDoubt) return 'connecting';
   if (link.phase !== 'waiting') return link.phase;
   return link.failures === 0 ? 'connecting' : 'closed';

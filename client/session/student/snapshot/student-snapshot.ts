@@ -1,20 +1,23 @@
 import type { BoardScene } from '#src/room/board-scene.ts';
-import type { Exercise, Watch } from '#src/room/choices.ts';
+import type { Exercise, Service } from '#src/room/protocol-options.ts';
 import type { Hidden } from '#src/room/hidden.ts';
 import type { KnownRumour } from '#src/protocols/epidemic/epidemic.ts';
 import type { Note } from '#src/protocols/notes/notes.ts';
-import type { ElectionPicture } from '#src/protocols/raft/notes.ts';
+import type { ElectionView } from '#src/protocols/raft/annotations.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { NodeState } from '#src/node/wire/link-messages.ts';
 import type { RoomInfo } from '#src/node/wire/signaling-messages.ts';
 import type { DiskProblem } from '../../../platform/storage/disk-problem.ts';
 import type { RelayPlace } from '../../connection/relay-place.ts';
-import type { ServerView, JoinPhase } from '../../connection/room-connection.ts';
-import type { LessonView } from './lesson-view.ts';
+import type { ServerStatus, JoinPhase } from '../../connection/room-connection.ts';
+import type { StudentActivityView } from './activity-view.ts';
 import type { OtherClockView } from './other-clocks.ts';
 import type { PeerView } from './peer-view.ts';
 
-/** What a student's page draws at one moment, and what it can ask of its node. */
+/**
+ * What a student's page draws at one moment, and what it can ask of its node. A node whose plug is pulled has no links
+ * to other nodes. A lab is an experiment that the teacher opens for the whole class.
+ */
 
 export interface SelfView {
   readonly id: NodeId;
@@ -24,7 +27,7 @@ export interface SelfView {
   readonly plugged: boolean;
   /** How much of the pause is left. */
   readonly pausedForMs: Milliseconds | null;
-  /** A majority has told it that it was declared dead. */
+  /** Whether a majority has told this node that it was declared dead. */
   readonly declaredDead: boolean;
 }
 
@@ -32,7 +35,9 @@ export interface ClocksView {
   /** True if nobody is using the page. The clocks are then rarely redrawn, so their seconds are hidden. */
   readonly isIdle: boolean;
   readonly wallClockMs: Milliseconds;
-  /** Both logical clocks only count the notes that people write. Null while no node is running in this tab. */
+  /**
+   * Both logical clocks only count notes, the messages that students write. Null while no node is running in this tab.
+   */
   readonly lamport: number | null;
   /** This node's entry first, then the others by name. */
   readonly vector: readonly {
@@ -42,22 +47,24 @@ export interface ClocksView {
   }[];
 }
 
-/** The teacher's actions on this node, as far as its student may know. */
+/** The faults that others have imposed on this node, as far as its student may know. */
 export interface ImposedFaultsView {
-  /** The teacher or a classmate holds its plug. */
+  /** Whether the teacher or a classmate has pulled its plug. */
   readonly unplugged: boolean;
   /** The name of that classmate. */
   readonly unpluggedBy: string | null;
-  /** The teacher has paused or crashed it, not its student. */
+  /** Whether it was the teacher who paused or crashed it, not its student. */
   readonly stoppedByTeacher: boolean;
   readonly clockAheadMs: Milliseconds;
   readonly driftPpm: number;
+  /** How long it's made to take for each message that arrives. */
   readonly slowMs: Milliseconds;
   /** The shares of outgoing and of incoming messages that are lost, from 0 to 1. */
   readonly sendOmission: number;
   readonly receiveOmission: number;
 }
 
+/** A broadcast that has been delivered to this node. */
 export interface DeliveryView extends Note {
   readonly fromName: string;
   readonly receivedAt: Milliseconds;
@@ -65,18 +72,18 @@ export interface DeliveryView extends Note {
 
 export interface StudentSnapshot {
   readonly phase: JoinPhase;
-  readonly server: ServerView;
+  readonly server: ServerStatus;
   readonly room: RoomInfo | null;
   readonly self: SelfView;
   readonly imposedFaults: ImposedFaultsView;
-  /** The teacher lets students pull each other's plugs, and no lab is open. */
+  /** Whether this student may pull a classmate's plug: the teacher allows it, and no lab is open. */
   readonly mayUnplug: boolean;
   /** Sorted by name. */
   readonly peers: readonly PeerView[];
   /** Whether this node keeps only a few neighbours, as in a large class. */
-  readonly partial: boolean;
+  readonly isPartial: boolean;
   /** Null if it isn't in an election. */
-  readonly election: ElectionPicture | null;
+  readonly election: ElectionView | null;
   readonly clocks: ClocksView;
   /** Linked nodes only, by name. */
   readonly otherClocks: readonly OtherClockView[];
@@ -84,19 +91,22 @@ export interface StudentSnapshot {
   readonly deliveries: readonly DeliveryView[];
   /** True when the server could open no UDP port and no other ICE server is known. */
   readonly withoutStun: boolean;
+  /** Where the TURN relay runs. */
   readonly relayPlace: RelayPlace;
   /** Why this node's data won't survive a crash. Null if it will. */
   readonly diskProblem: DiskProblem | null;
-  readonly lesson: LessonView | null;
+  readonly activity: StudentActivityView | null;
   /** The demonstration that the teacher has put on the phones. An open lab hides it. */
-  readonly watching: Watch | null;
-  /** The puzzle or example on the phones. An open lab hides the exercise, and the exercise hides the demonstration. */
+  readonly watching: Service | null;
+  /** The puzzle or example that each student works on alone. An open lab hides it, and it hides the demonstration. */
   readonly exercise: Exercise | null;
-  /** Null unless the class is in the board's scene. */
+  /** The guided demonstration in which the class edits a shared board through a partition. Null unless it's running. */
   readonly scene: BoardScene | null;
-  /** What the teacher has hidden of the students' words. Names are already replaced. */
+  /**
+   * The students' texts that the teacher has hidden, such as rude ones. Names in this snapshot are already replaced.
+   */
   readonly hidden: Hidden;
-  /** False while the code for rumours is on its way. */
+  /** A rumour is a short text that spreads by gossip. False until the code for that has been downloaded. */
   readonly isReadyForRumours: boolean;
   readonly rumour: KnownRumour | null;
   /** This student's own rumour, while it waits for the teacher to pick it. */
@@ -119,10 +129,12 @@ export interface StudentActions {
   sendNote(text: string, to: NodeId | null): string | null;
   startRumour(text: string, when: 'now' | 'when picked'): string | null;
   restart(keepDisk: boolean): void;
+  /** Answers the open question, such as with a prediction of a lab's outcome. */
   answer(text: string): void;
+  /** Makes a choice for this node during a lab's round. */
   decide(question: string, value: Json): void;
-  /** Tries to join again after a refusal. */
+  /** Tries to join again after the server has refused this tab. */
   retry(): void;
-  /** Start over as a new node, after `superseded`. */
+  /** Starts over as a new node, after another tab has taken this one's place. */
   startAnew(): void;
 }

@@ -11,7 +11,7 @@ import { BAD_NAME_TEXT, NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts'
 import { randomUnit } from '../../../platform/random.ts';
 import { byName } from '#src/room/identity/by-name.ts';
 import { otherClocks, type OtherClockView } from './other-clocks.ts';
-import { MAX_GAP_MS, NODE_SHARE, Publisher, TICK_MS } from '../../publishing/publisher.ts';
+import { MAX_GAP_MS, NODE_TIME_SHARE, Publisher, REFRESH_EVERY_MS } from '../../publishing/publisher.ts';
 import { relayPlaceOf } from '../../connection/relay-place.ts';
 import type {
   ClocksView,
@@ -31,7 +31,10 @@ const CLOCKS_EVERY_MS: Milliseconds = 1_000;
  */
 const IDLE_AFTER_MS: Milliseconds = 15_000;
 
-/** Within this time, a node has measured the round trips of its new links. */
+/**
+ * Within this time, a node has measured the round trips of its new links. So a page redraws once more, this long after
+ * a change.
+ */
 const MEASURED_AFTER_MS: Milliseconds = 15_000;
 
 const MINUTE_MS: Milliseconds = 60_000;
@@ -41,7 +44,8 @@ const JITTER_MS: Milliseconds = 3_000;
 
 const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focus'] as const;
 
-const SHOWN_DELIVERIES = 50;
+/** How many of the latest broadcasts the page gets. */
+const MAX_SHOWN_DELIVERIES = 50;
 
 /**
  * A broadcast is drawn this much later. Where tabs share a machine, the first ones to get it would otherwise draw while
@@ -49,34 +53,35 @@ const SHOWN_DELIVERIES = 50;
  */
 const BROADCAST_DRAW_DELAY_MS: Milliseconds = 30;
 
-/** A link that has opened is drawn this much later, together with its path, its verdict and other new links. */
+/** A link that has opened is drawn this much later, together with what soon follows, such as other new links. */
 const NEW_LINK_DRAW_DELAY_MS: Milliseconds = 500;
 
 export class StudentSession implements StudentActions {
   snapshot: StudentSnapshot;
   /** Kept apart from the snapshot, because clocks change when nothing else does. */
-  #clocks: Clocks;
-  /** Also kept apart: while a class chats, little else changes. */
+  #clocks: ClockViews;
+  /** The delivered broadcasts. They're also kept apart: while a class chats, little else changes. */
   #deliveries: readonly DeliveryView[];
 
   #studentNode: StudentNode;
+  /** Throttles redraws, and calls this function for each. */
   #publisher = new Publisher(
     () => {
       this.#deliveries = this.#readDeliveries();
-      if (this.#changed !== 'deliveries' || this.#isAnimating()) this.snapshot = this.#takeSnapshot();
-      this.#isSettled = this.#changed === null;
-      this.#changed = null;
+      if (this.#pendingChange !== 'deliveries' || this.#isAnimating()) this.snapshot = this.#takeSnapshot();
+      this.#isSettled = this.#pendingChange === null;
+      this.#pendingChange = null;
       // Updated in the same frame, so that the clocks don't need one of their own.
       this.#updateClocks();
     },
-    { share: NODE_SHARE, staleIn: () => this.#staleIn() },
+    { maxTimeShare: NODE_TIME_SHARE, staleInMs: () => this.#staleInMs() },
   );
   /** What has changed since the last drawing. */
-  #changed: NodeChange | null = null;
-  /** The last drawing showed no change. */
+  #pendingChange: NodeChange | null = null;
+  /** Whether the last redraw was only a periodic one, without any change of the node. */
   #isSettled = false;
   /** How many links were opening at the last change. */
-  #openingLinks = 0;
+  #openingLinkCount = 0;
   #touchedAt: Milliseconds = -Infinity;
   #clockTimer: ReturnType<typeof setTimeout> | undefined;
   #unsubscribe: Cancel | null = null;
@@ -92,18 +97,18 @@ export class StudentSession implements StudentActions {
     this.#unsubscribe = this.#studentNode.subscribe((change) => this.#onChange(change));
     this.#publisher.start();
     this.#updateClocks();
-    for (const touch of INPUT_EVENTS) addEventListener(touch, this.#onTouch, { passive: true });
+    for (const eventType of INPUT_EVENTS) addEventListener(eventType, this.#onTouch, { passive: true });
   }
 
   stop(): void {
     this.#unsubscribe?.();
     clearTimeout(this.#clockTimer);
-    for (const touch of INPUT_EVENTS) removeEventListener(touch, this.#onTouch);
+    for (const eventType of INPUT_EVENTS) removeEventListener(eventType, this.#onTouch);
     this.#publisher.stop();
   }
 
-  rename(typed: string): string | null {
-    const name = cleanName(typed);
+  rename(typedName: string): string | null {
+    const name = cleanName(typedName);
     const others = this.#studentNode.peers().map((peer) => peer.name);
     const problem = problemWithName(name, others);
     if (problem) return problem === 'bad-name' ? BAD_NAME_TEXT : NAME_TAKEN_TEXT;
@@ -147,12 +152,12 @@ export class StudentSession implements StudentActions {
   }
 
   answer(text: string): void {
-    this.#studentNode.lesson?.answer(text);
+    this.#studentNode.activity?.answer(text);
     this.#drawAtOnce();
   }
 
   decide(question: string, value: Json): void {
-    this.#studentNode.lesson?.decide(question, value);
+    this.#studentNode.activity?.decide(question, value);
     this.#drawAtOnce();
   }
 
@@ -169,27 +174,28 @@ export class StudentSession implements StudentActions {
   }
 
   #drawAtOnce(): void {
-    this.#changed = 'all';
+    this.#pendingChange = 'all';
     this.#publisher.publishNextFrame();
   }
 
   #onChange(change: NodeChange): void {
     if (change === 'now') return this.#drawAtOnce();
-    if (this.#changed !== 'all') this.#changed = change;
-    if (change === 'deliveries') return this.#publisher.soon(BROADCAST_DRAW_DELAY_MS);
+    if (this.#pendingChange !== 'all') this.#pendingChange = change;
+    if (change === 'deliveries') return this.#publisher.publishSoon(BROADCAST_DRAW_DELAY_MS);
 
     // Drawing that a link isn't open yet would only hold it up.
-    const before = this.#openingLinks;
-    this.#openingLinks = this.#studentNode.roomConnection.mesh.openingLinks;
-    if (this.#openingLinks > before) this.#publisher.reschedule(MAX_GAP_MS);
-    else if (this.#openingLinks < before) this.#publisher.reschedule(NEW_LINK_DRAW_DELAY_MS);
-    else this.#publisher.soon();
+    const previousCount = this.#openingLinkCount;
+    this.#openingLinkCount = this.#studentNode.roomConnection.mesh.openingLinkCount;
+    if (this.#openingLinkCount > previousCount) this.#publisher.reschedule(MAX_GAP_MS);
+    else if (this.#openingLinkCount < previousCount) this.#publisher.reschedule(NEW_LINK_DRAW_DELAY_MS);
+    else this.#publisher.publishSoon();
   }
 
   #takeSnapshot(): StudentSnapshot {
     const studentNode = this.#studentNode;
     const { roomConnection } = studentNode;
     const { self, admission } = roomConnection;
+    // The getters below need it, because they have a `this` of their own.
     const session = this;
     const ice = admission?.ice;
     const peers = studentNode.peers();
@@ -204,13 +210,13 @@ export class StudentSession implements StudentActions {
         plugged: self.plugged,
         state: studentNode.state(),
         pausedForMs: studentNode.pausedForMs(),
-        declaredDead: studentNode.loadedConsensus?.fencing.declaredDead ?? false,
+        declaredDead: studentNode.loadedConsensus?.fencing.isDeclaredDead ?? false,
       },
       imposedFaults: imposedFaultsOf(studentNode),
       mayUnplug: mayPull(studentNode.choices),
       peers,
-      partial: studentNode.isPartial,
-      election: studentNode.loadedConsensus?.elections.picture() ?? null,
+      isPartial: studentNode.isPartial,
+      election: studentNode.loadedConsensus?.elections.view() ?? null,
       get clocks() {
         return session.#clocks.own;
       },
@@ -222,7 +228,7 @@ export class StudentSession implements StudentActions {
       },
       withoutStun: ice !== undefined && ice.stunPort === null && ice.servers.length === 0,
       relayPlace: relayPlaceOf(ice),
-      lesson: studentNode.lesson?.view() ?? null,
+      activity: studentNode.activity?.view() ?? null,
       watching: studentNode.choices.watching,
       exercise: studentNode.choices.exercise,
       scene: shownScene(studentNode.choices),
@@ -236,14 +242,16 @@ export class StudentSession implements StudentActions {
 
   #readDeliveries(): readonly DeliveryView[] {
     const { deliveries, nameOf } = this.#studentNode;
-    return deliveries.slice(-SHOWN_DELIVERIES).map((delivery) => ({ ...delivery, fromName: nameOf(delivery.from) }));
+    return deliveries
+      .slice(-MAX_SHOWN_DELIVERIES)
+      .map((delivery) => ({ ...delivery, fromName: nameOf(delivery.from) }));
   }
 
   /** Whether something on the page changes by itself, such as a timer. */
   #isAnimating(): boolean {
     const { self, peers, election, phase } = this.snapshot;
     return (
-      phase.at !== 'inside' ||
+      phase.status !== 'inside' ||
       self.state !== 'joined' ||
       (election?.timer ?? null) !== null ||
       peers.some(({ verdict, link }) => verdict === 'suspect' || link === 'connecting')
@@ -254,8 +262,8 @@ export class StudentSession implements StudentActions {
    * How long until the page must be redrawn without a change. An idle page only does so when the minute changes, and
    * then also shows the latest round trips and logical clocks.
    */
-  #staleIn(): Milliseconds {
-    if (this.#isAnimating()) return TICK_MS;
+  #staleInMs(): Milliseconds {
+    if (this.#isAnimating()) return REFRESH_EVERY_MS;
     const nextMinuteMs = MINUTE_MS - (this.#clocks.own.wallClockMs % MINUTE_MS);
     const staleMs = this.#isSettled ? nextMinuteMs : Math.min(nextMinuteMs, MEASURED_AFTER_MS);
     return staleMs + JITTER_MS * randomUnit();
@@ -274,7 +282,7 @@ export class StudentSession implements StudentActions {
     if (!isIdle) this.#clockTimer = setTimeout(() => this.#updateClocks(), CLOCKS_EVERY_MS);
   }
 
-  #readClocks(peers: readonly PeerView[], isIdle: boolean): Clocks {
+  #readClocks(peers: readonly PeerView[], isIdle: boolean): ClockViews {
     const timeSync = this.#studentNode.lifecycle.protocols?.timeSync ?? null;
     return {
       own: { ...this.#ownClocks(), isIdle },
@@ -284,23 +292,23 @@ export class StudentSession implements StudentActions {
 
   #ownClocks(): Omit<ClocksView, 'isIdle'> {
     const { lifecycle, node, noteClocks, nameOf } = this.#studentNode;
-    if (!node || !noteClocks) return { wallClockMs: lifecycle.wall.now(), lamport: null, vector: [] };
-    const own = this.#studentNode.roomConnection.self.id;
-    const vector = Object.entries({ [own]: 0, ...noteClocks.vector })
+    if (!node || !noteClocks) return { wallClockMs: lifecycle.wallClock.now(), lamport: null, vector: [] };
+    const ownId = this.#studentNode.roomConnection.self.id;
+    const vector = Object.entries({ [ownId]: 0, ...noteClocks.vector })
       .map(([id, count]) => ({ id: id as NodeId, name: nameOf(id as NodeId), count }))
-      .sort((a, b) => Number(b.id === own) - Number(a.id === own) || byName(a, b));
-    return { wallClockMs: node.clocks().wall, lamport: noteClocks.lamport, vector };
+      .sort((a, b) => Number(b.id === ownId) - Number(a.id === ownId) || byName(a, b));
+    return { wallClockMs: node.clocks().wallClockMs, lamport: noteClocks.lamport, vector };
   }
 }
 
-interface Clocks {
+interface ClockViews {
   readonly own: ClocksView;
   readonly others: readonly OtherClockView[];
 }
 
 function imposedFaultsOf({ teacherOrders, studentFaults: { pull }, choices }: StudentNode): ImposedFaultsView {
   const { condition, stoppedByTeacher, jumpedMs } = teacherOrders;
-  // The teacher holds a plug for longer than a classmate, so that's what the student needs to know.
+  // If both the teacher and a classmate have pulled the plug, only the teacher is named: that pull lasts longer.
   const unpluggedBy = condition.unplugged || !pull ? null : shownName(choices.hidden, pull.by, pull.byName);
   const unplugged = condition.unplugged === true || unpluggedBy !== null;
   const { wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = condition;

@@ -1,64 +1,70 @@
 import { DEFAULT_TASK } from '#src/lesson/board-scene/steps.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { checkedPlan, PlanProblem } from '#src/lesson/plan/check.ts';
-import { kindOf, type PlanStep, titleOf } from '#src/lesson/plan/plan.ts';
-import type { Exercise, SomeChoices } from '#src/room/choices.ts';
-import type { NetworkChange } from '#src/room/room-state.ts';
-import type { LessonLead } from '../lesson/lesson-lead.ts';
+import { kindOf, type Item, titleOf } from '#src/lesson/plan/plan.ts';
+import type { Exercise, SomeOptions } from '#src/room/protocol-options.ts';
+import type { RoomChange } from '#src/room/room-state.ts';
+import type { ActivityLead } from '../activity/activity-lead.ts';
 import type { SceneLead } from '../scene/scene-lead.ts';
 import type { TaughtRoom } from '../taught-room.ts';
-import { notBegun, TAUGHT_PLANS, type TaughtPlan } from './taught-plans.ts';
+import { unstartedPlan, TAUGHT_PLANS, type TaughtPlan } from './taught-plans.ts';
 
-type Lead = Pick<LessonLead, 'begin' | 'ask' | 'close'>;
+type ActivityControls = Pick<ActivityLead, 'openWithoutWaiting' | 'ask' | 'close'>;
 
-/** Two on each side of a split. With fewer, simulated students join, so that a teacher can rehearse a plan alone. */
+/**
+ * Free play is an item without a lab, in which the class explores a service such as gossip. It needs two nodes on each
+ * side of a partition. With fewer, simulated students join, so that a teacher can rehearse a plan alone.
+ */
 const MIN_NODES_FOR_FREE_PLAY = 4;
 
 /**
- * Opens the steps of a plan, by pressing the buttons that the teacher would press. It only remembers the step. So the
- * teacher can step in at any time, even with another lab, and ‘Next’ still does the sensible thing.
+ * Takes a class through a plan: the teacher's list of items for a lesson, such as labs and questions. It opens an item
+ * by calling the same methods as the teacher's buttons, and only remembers which item is current. So the teacher can
+ * step in at any time, even with another lab, and ‘Next’ still goes on with the plan.
  */
 export class PlanLead {
   readonly #room: TaughtRoom;
-  readonly #lead: Lead;
-  readonly #scene: SceneLead;
-  readonly #changed: () => void;
-  #taught: TaughtPlan | null;
+  readonly #activityLead: ActivityControls;
+  readonly #sceneLead: SceneLead;
+  readonly #onChange: () => void;
+  #taughtPlan: TaughtPlan | null;
   #isStored = true;
   #hadOtherFormat: boolean;
-  #stopFollowing: (() => void) | undefined;
+  #unsubscribe: (() => void) | undefined;
 
-  constructor(room: TaughtRoom, lead: Lead, scene: SceneLead, changed: () => void) {
+  constructor(room: TaughtRoom, activityLead: ActivityControls, sceneLead: SceneLead, onChange: () => void) {
     this.#room = room;
-    this.#lead = lead;
-    this.#scene = scene;
-    this.#changed = changed;
-    this.#taught = room.keepsRecords ? TAUGHT_PLANS.load(room.code) : null;
+    this.#activityLead = activityLead;
+    this.#sceneLead = sceneLead;
+    this.#onChange = onChange;
+    this.#taughtPlan = room.keepsRecords ? TAUGHT_PLANS.load(room.code) : null;
     this.#hadOtherFormat = room.keepsRecords && TAUGHT_PLANS.hasOtherFormat(room.code);
   }
 
-  /** Follows the teacher's other tabs, such as one on the laptop's own screen that shows the notes. */
+  /** Follows the teacher's other tabs, such as one on the laptop's own screen that shows the speaker's notes. */
   start(): void {
     if (this.#room.keepsRecords)
-      this.#stopFollowing = TAUGHT_PLANS.follow(this.#room.code, (taught) => {
-        this.#taught = taught;
+      this.#unsubscribe = TAUGHT_PLANS.subscribe(this.#room.code, (taught) => {
+        this.#taughtPlan = taught;
         this.#hadOtherFormat &&= taught === null;
-        this.#changed();
+        this.#onChange();
       });
   }
 
-  /** The page was reloaded while it opened a step. Opening it again is right, however far the page had got. */
+  /**
+   * Opens the item that the page was opening when it was reloaded. That's safe to repeat, however far the page had got.
+   */
   async finishEntering(): Promise<void> {
     await this.#room.observer.roomConnection.whenAdmitted;
-    if (this.#taught?.entering !== undefined) await this.enter(this.#taught.entering);
+    if (this.#taughtPlan?.enteringIndex !== undefined) await this.enter(this.#taughtPlan.enteringIndex);
   }
 
   stop(): void {
-    this.#stopFollowing?.();
+    this.#unsubscribe?.();
   }
 
-  get taught(): TaughtPlan | null {
-    return this.#taught;
+  get taughtPlan(): TaughtPlan | null {
+    return this.#taughtPlan;
   }
 
   /** A sentence if the stored plan can't be read, until another one replaces it. */
@@ -74,91 +80,95 @@ export class PlanLead {
   }
 
   /**
-   * Chooses the plan to teach, which begins with ‘Next’. An invalid plan leaves the current one, and null puts it away.
+   * Chooses the plan to teach, which begins with ‘Next’. Null removes the plan. An invalid one throws, and changes
+   * nothing.
    */
   async use(input: unknown): Promise<void> {
     try {
-      this.#remember(input === null ? null : notBegun(await checkedPlan(input, CATALOGUE)));
+      this.#setAndStore(input === null ? null : unstartedPlan(await checkedPlan(input, CATALOGUE)));
     } catch (error) {
       throw error instanceof PlanProblem ? new Error(`bad-plan: ${error.sentence}`) : error;
     }
   }
 
-  /** Replaces the plan with a changed version of it, and stays at the same step if that's still there. */
+  /** Replaces the plan with a changed version of it, and stays at the same item if that's still there. */
   async revise(input: unknown): Promise<void> {
-    const before = this.#taught;
+    const before = this.#taughtPlan;
     await this.use(input);
-    const { plan } = this.#taught!;
-    if (before === null || before.at < 0 || before.at >= before.plan.steps.length) return;
-    const current = before.plan.steps[before.at]!;
-    const isCurrent = (step: PlanStep) =>
-      titleOf(step, CATALOGUE) === titleOf(current, CATALOGUE) && kindOf(step) === kindOf(current);
-    const distance = (index: number) => Math.abs(index - before.at);
+    const { plan } = this.#taughtPlan!;
+    if (before === null || before.itemIndex < 0 || before.itemIndex >= before.plan.steps.length) return;
+    const current = before.plan.steps[before.itemIndex]!;
+    const isCurrent = (item: Item) =>
+      titleOf(item, CATALOGUE) === titleOf(current, CATALOGUE) && kindOf(item) === kindOf(current);
+    const distance = (index: number) => Math.abs(index - before.itemIndex);
     const [nearest] = plan.steps
-      .flatMap((step, index) => (isCurrent(step) ? index : []))
+      .flatMap((item, index) => (isCurrent(item) ? index : []))
       .sort((a, b) => distance(a) - distance(b));
-    this.#remember({ ...before, plan, at: nearest ?? Math.min(before.at, plan.steps.length) - 1 });
+    this.#setAndStore({ ...before, plan, itemIndex: nearest ?? Math.min(before.itemIndex, plan.steps.length) - 1 });
   }
 
+  /** Merges the conflicting edits of the example that the class is looking at. */
   async mergeExample(): Promise<void> {
-    const { exercise } = this.#room.observer.network.choices;
-    if (exercise) await this.#choose({ exercise: { ...exercise, kind: 'merged example' } });
+    const { exercise } = this.#room.observer.roomState.choices;
+    if (exercise) await this.#setOptions({ exercise: { ...exercise, kind: 'merged example' } });
   }
 
   /**
-   * Opens a step. If that fails, the plan stays where it was. Before the first step and after the last, nothing is
+   * Opens an item. If that fails, the plan stays where it was. Before the first item and after the last, nothing is
    * shown.
    */
   async enter(index: number): Promise<void> {
-    if (this.#taught === null) return;
-    const { plan, at } = this.#taught;
+    if (this.#taughtPlan === null) return;
+    const { plan, itemIndex } = this.#taughtPlan;
     // The intention is stored first, as in a write-ahead log, so that a reload can't leave the plan behind the class.
-    this.#remember({ plan, at, entering: index });
+    this.#setAndStore({ plan, itemIndex, enteringIndex: index });
     try {
-      await this.#open(plan.steps[index], plan.steps[at], index < at);
+      await this.#open(plan.steps[index], plan.steps[itemIndex], index < itemIndex);
     } catch (error) {
-      // A reload also makes the step fail, by closing the socket. But then the page doesn't live to its next timer.
+      // A reload also makes the item fail, by closing the socket, and then the intention must stay stored. Waiting for
+      // a timer tells the two apart: a page that is unloading never runs it.
       await new Promise<void>((resolve) => this.#room.observer.roomConnection.timers.after(0, resolve));
-      this.#remember({ plan, at });
+      this.#setAndStore({ plan, itemIndex });
       throw error;
     }
-    this.#remember({ plan, at: index });
-    // Clears the demonstration and the exercise. The lab hides them, but they would be back if the teacher closed it.
-    const { lesson, watching, exercise } = this.#room.observer.network.choices;
-    if (lesson?.lab && (watching || exercise)) await this.#choose({ watching: null, exercise: null });
+    this.#setAndStore({ plan, itemIndex: index });
+    // Clears the service and the exercise of an earlier item. The lab hides them, but closing it would show them again.
+    const { lesson: activity, watching, exercise } = this.#room.observer.roomState.choices;
+    if (activity?.lab && (watching || exercise)) await this.#setOptions({ watching: null, exercise: null });
   }
 
-  async #open(step: PlanStep | undefined, left: PlanStep | undefined, isBack: boolean): Promise<void> {
-    // A wall from free play would spoil the next lab.
-    if (left && 'watch' in left) await this.#change({ do: 'heal' });
-    if (step && 'lab' in step) await this.#lead.begin(step.lab, step.settings);
-    else if (step && 'question' in step) await this.#lead.ask(step);
+  async #open(item: Item | undefined, previousItem: Item | undefined, isGoingBack: boolean): Promise<void> {
+    // A partition left over from free play (a `watch` item) would spoil the next lab.
+    if (previousItem && 'watch' in previousItem) await this.#changeRoom({ do: 'heal' });
+    if (item && 'lab' in item) await this.#activityLead.openWithoutWaiting(item.lab, item.settings);
+    else if (item && 'question' in item) await this.#activityLead.ask(item);
     else {
-      const watched = step && 'watch' in step ? step : null;
-      if (watched?.watch === 'board') await this.#scene.open({ task: watched.task ?? DEFAULT_TASK, repeats: !isBack });
-      else await this.#choose({ watching: watched?.watch ?? null, exercise: exerciseOf(step) });
-      await this.#lead.close(watched ? MIN_NODES_FOR_FREE_PLAY : 0);
+      const freePlay = item && 'watch' in item ? item : null;
+      if (freePlay?.watch === 'board')
+        await this.#sceneLead.open({ task: freePlay.task ?? DEFAULT_TASK, restartsIfOver: !isGoingBack });
+      else await this.#setOptions({ watching: freePlay?.watch ?? null, exercise: exerciseOf(item) });
+      await this.#activityLead.close(freePlay ? MIN_NODES_FOR_FREE_PLAY : 0);
     }
   }
 
-  #choose(choices: SomeChoices): Promise<void> {
-    return this.#change({ do: 'choose', choices });
+  #setOptions(choices: SomeOptions): Promise<void> {
+    return this.#changeRoom({ do: 'choose', choices });
   }
 
-  async #change(change: NetworkChange): Promise<void> {
-    const refusal = await this.#room.commands.changeNetwork(change);
+  async #changeRoom(change: RoomChange): Promise<void> {
+    const refusal = await this.#room.commands.changeRoom(change);
     if (refusal) throw new Error(`${refusal.code}: ${refusal.message}`);
   }
 
-  #remember(taught: TaughtPlan | null): void {
-    this.#taught = taught;
+  #setAndStore(taught: TaughtPlan | null): void {
+    this.#taughtPlan = taught;
     this.#hadOtherFormat = false;
     this.#isStored = !this.#room.keepsRecords || TAUGHT_PLANS.save(this.#room.code, taught);
-    this.#changed();
+    this.#onChange();
   }
 }
 
-function exerciseOf(step: PlanStep | undefined): Exercise | null {
-  if (step && 'puzzle' in step) return { kind: 'puzzle', name: step.puzzle };
-  return step && 'example' in step ? { kind: 'example', name: step.example } : null;
+function exerciseOf(item: Item | undefined): Exercise | null {
+  if (item && 'puzzle' in item) return { kind: 'puzzle', name: item.puzzle };
+  return item && 'example' in item ? { kind: 'example', name: item.example } : null;
 }

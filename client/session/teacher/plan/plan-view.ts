@@ -1,12 +1,15 @@
 import type { Plan } from '#src/lesson/plan/plan.ts';
 
-/** The plan that is being taught, as the teacher's page shows and steers it. */
+/**
+ * The plan that is being taught, as the teacher's page shows and steers it. A plan is a list of items for one lesson,
+ * such as labs and questions.
+ */
 
 export interface PlanView {
   readonly plan: Plan;
-  /** The index of the current step: -1 before the first, and the number of steps after the last. */
-  readonly at: number;
-  /** The last move hasn't been completed yet. */
+  /** The index of the current item: -1 before the first, and the number of items after the last. */
+  readonly itemIndex: number;
+  /** A press of ‘Next’ or ‘Back’, or a jump to an item, is still being carried out. */
   readonly isBusy: boolean;
   /** False if a reload would lose the plan. */
   readonly isStored: boolean;
@@ -14,9 +17,9 @@ export interface PlanView {
 
 /** Each returns null, or a sentence that says why it failed. */
 export interface PlanActions {
-  /** Null puts the plan away. */
+  /** Chooses the plan to teach. Null removes it. */
   use(plan: Plan | null): Promise<string | null>;
-  /** Like `use`, but stays at the current step. */
+  /** Replaces the plan with an edited version, and stays at the current item. */
   revise(plan: Plan): Promise<string | null>;
   goTo(index: number): Promise<string | null>;
 }

@@ -1,22 +1,22 @@
-import type { Plan, PlanStep } from '#src/lesson/plan/plan.ts';
-import { RoomRecord } from '../room-record.ts';
+import type { Plan, Item } from '#src/lesson/plan/plan.ts';
+import { PerRoomStorage } from '../per-room-storage.ts';
 
 /**
- * The plan that is being taught in a room, and how far it has got. It stays in the teacher's browser, so the notes reach
- * neither the server nor a recording.
+ * The plan (a lesson's list of items) that is being taught in a room, and how far it has got. It stays in the teacher's
+ * browser, so the speaker's notes reach neither the server nor a recording.
  */
 export interface TaughtPlan {
   readonly plan: Plan;
-  /** The index of the current step: -1 before the first, and the number of steps after the last. */
-  readonly at: number;
-  /** The index of the step that is being opened, if one is. */
-  readonly entering?: number;
+  /** The index of the current item: -1 before the first, and the number of items after the last. */
+  readonly itemIndex: number;
+  /** Set while an item is being opened, so that a reloaded page can finish that. */
+  readonly enteringIndex?: number;
 }
 
-export const TAUGHT_PLANS = new RoomRecord<TaughtPlan>('netsplit.taught-plans', 1);
+export const TAUGHT_PLANS = new PerRoomStorage<TaughtPlan>('netsplit.taught-plans', 2);
 
-/** Null without a plan, before its first step and after its last. */
-export const currentStepOf = (taught: Pick<TaughtPlan, 'plan' | 'at'> | null): PlanStep | null =>
-  taught?.plan.steps[taught.at] ?? null;
+/** Null without a plan, before its first item and after its last. */
+export const currentItemOf = (taught: Pick<TaughtPlan, 'plan' | 'itemIndex'> | null): Item | null =>
+  taught?.plan.steps[taught.itemIndex] ?? null;
 
-export const notBegun = (plan: Plan): TaughtPlan => ({ plan, at: -1 });
+export const unstartedPlan = (plan: Plan): TaughtPlan => ({ plan, itemIndex: -1 });

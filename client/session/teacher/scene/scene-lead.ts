@@ -1,10 +1,10 @@
 import { actToJudge, backward, DEFAULT_TASK, forward, isOver, newScene } from '#src/lesson/board-scene/steps.ts';
 import { sideOf, splitInto, stepOf, withLatecomers } from '#src/lesson/board-scene/steps.ts';
-import { sidesOf } from '#src/node/network/parts.ts';
+import { sidesOf } from '#src/node/network/connected-components.ts';
 import type { BoardScene } from '#src/room/board-scene.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
-import type { SomeChoices } from '#src/room/choices.ts';
-import type { NetworkChange } from '#src/room/room-state.ts';
+import type { SomeOptions } from '#src/room/protocol-options.ts';
+import type { RoomChange } from '#src/room/room-state.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -13,45 +13,53 @@ import type { TaughtRoom } from '../taught-room.ts';
 import { THINGS } from '../../simulated/words.ts';
 import type { SceneWatch } from '#src/lesson/observer/scene-watch.ts';
 
+/**
+ * The board's scene is a guided exercise on the shared board. Students add short texts (‘things’) to a list, are split
+ * into a blue and a pink side by a partition (the `wall`), and see what is left when the sides are merged. Each such
+ * split is an act. `src/lesson/board-scene/README.md` has the rules.
+ */
+
 const TICK_MS: Milliseconds = 400;
 
-/** How long the sides get to meet. The outcome doesn't depend on it, so after this it's shown anyway. */
-const MEET_WITHIN_MS: Milliseconds = 6_000;
+/** How long healed sides get to exchange their edits. The outcome doesn't depend on that, so it's then shown anyway. */
+const CONVERGE_TIMEOUT_MS: Milliseconds = 6_000;
 
-/** How long a page that has just been reloaded waits to be told of all edits. Their authors may have left. */
-const INFORMED_WITHIN_MS: Milliseconds = 15_000;
+/** How long a page that has just been reloaded waits to receive all edits. Their authors may have left. */
+const ALL_EDITS_TIMEOUT_MS: Milliseconds = 15_000;
 
-/** How many simulated students of each side are told to add a thing in one step. To disagree, one is enough. */
-const MAX_PROMPTED = 3;
+/** How many simulated students of each side are told to add a thing in one step. The `dispute` act needs only one. */
+const MAX_PROMPTED_PER_SIDE = 3;
 
 /**
- * Takes a class through the board's scene. The scene is all in the room's state, so a reloaded page or a second one goes
- * on with it. `src/lesson/board-scene/README.md` has the rules.
+ * Takes a class through the scene. All of the scene's state is in the room's state, so a reloaded page or a second one
+ * can go on with it.
  */
 export class SceneLead {
   readonly #room: TaughtRoom;
-  readonly #changed: () => void;
+  readonly #onChange: () => void;
   /** Whether simulated students who do nothing by themselves are told to write, so that there's something to merge. */
-  readonly #prompts: () => boolean;
-  #watch: Promise<SceneWatch> | null = null;
-  /** Moves are made one after the other, because each depends on where the last has led. */
-  readonly #moves = new TaskQueue();
+  readonly #shouldPrompt: () => boolean;
+  /** Follows the students' edits, and works out each act's outcome. It's downloaded on first use. */
+  #sceneWatch: Promise<SceneWatch> | null = null;
+  /** Changes of the scene are made one after the other, because each builds on the last. */
+  readonly #queue = new TaskQueue();
   #cancelTick: Cancel | null = null;
   #isStopped = false;
-  #prompted = { moment: '', ids: new Set<NodeId>() };
+  /** The simulated students that have been told to write in the current step. */
+  #prompted = { stepKey: '', ids: new Set<NodeId>() };
   #promptCount = 0;
 
-  constructor(room: TaughtRoom, changed: () => void, prompts: () => boolean) {
+  constructor(room: TaughtRoom, onChange: () => void, shouldPrompt: () => boolean) {
     this.#room = room;
-    this.#changed = changed;
-    this.#prompts = prompts;
+    this.#onChange = onChange;
+    this.#shouldPrompt = shouldPrompt;
   }
 
   start(): void {
     this.#cancelTick = this.#timers.after(TICK_MS, () => {
-      const hasWork = this.shown !== null && this.#room.observer.roomConnection.signaling.connected;
+      const hasWork = this.currentScene !== null && this.#room.observer.roomConnection.signaling.connected;
       // What fails here is simply tried again with the next tick.
-      const work = hasWork ? this.#enqueue((scene, watch) => this.#keepUp(scene, watch)).catch(() => {}) : null;
+      const work = hasWork ? this.#enqueue((scene, watch) => this.#onTick(scene, watch)).catch(() => {}) : null;
       void Promise.resolve(work).then(() => this.#isStopped || this.start());
     });
   }
@@ -61,38 +69,41 @@ export class SceneLead {
     this.#cancelTick?.();
   }
 
-  get shown(): BoardScene | null {
-    return shownScene(this.#choices);
+  get currentScene(): BoardScene | null {
+    return shownScene(this.#options);
   }
 
   /**
-   * Goes on where the scene was left, so that looking at something else loses nothing. It only begins again, on a new
-   * board, for another task or another class.
-   *
-   * @param repeats whether a scene that is over begins again, too
+   * Shows the scene where it was left, so that looking at something else loses nothing. It only begins again, on a new
+   * board (a higher `edition`), for another task or another class.
+   * @param restartsIfOver whether a scene that is over begins again, too
    */
-  async open({ task, repeats = false }: { readonly task?: string; readonly repeats?: boolean } = {}): Promise<void> {
-    const { boardScene: left, boardEdition } = this.#choices;
-    const isOfThisBoard = left?.edition === boardEdition;
-    const onPhones = { watching: 'board', exercise: null } as const;
-    if (isOfThisBoard && (task ?? left.task) === left.task && !(repeats && isOver(left))) {
-      const isSameClass = left.reached === 0 || this.#room.observer.nodes().some(({ id }) => sideOf(left, id) !== null);
-      if (isSameClass) return this.#write({ ...left, isShown: true }, onPhones);
+  async open({
+    task,
+    restartsIfOver = false,
+  }: { readonly task?: string; readonly restartsIfOver?: boolean } = {}): Promise<void> {
+    const { boardScene: previous, boardEdition } = this.#options;
+    const isOnCurrentBoard = previous?.edition === boardEdition;
+    const showBoard = { watching: 'board', exercise: null } as const;
+    if (isOnCurrentBoard && (task ?? previous.task) === previous.task && !(restartsIfOver && isOver(previous))) {
+      const isSameClass =
+        previous.reached === 0 || this.#room.observer.nodes().some(({ id }) => sideOf(previous, id) !== null);
+      if (isSameClass) return this.#write({ ...previous, isShown: true }, showBoard);
     }
-    return this.#begin(boardEdition + Number(isOfThisBoard), task ?? left?.task ?? DEFAULT_TASK, onPhones);
+    return this.#begin(boardEdition + Number(isOnCurrentBoard), task ?? previous?.task ?? DEFAULT_TASK, showBoard);
   }
 
   /** Resolves once the next step is shown, with its outcome. */
   next(): Promise<void> {
     return this.#enqueue(async (scene, watch) => {
       if (isOver(scene) && actToJudge(scene) === null) return;
-      await this.#move(scene, forward(scene, watch.cast(scene)));
+      await this.#goTo(scene, forward(scene, watch.sceneClassOf(scene)));
       await this.#conclude(watch);
     });
   }
 
   back(): Promise<void> {
-    return this.#enqueue((scene, watch) => this.#move(scene, backward(scene, watch.hasWritten(scene))));
+    return this.#enqueue((scene, watch) => this.#goTo(scene, backward(scene, watch.hasWritten(scene))));
   }
 
   setTask(task: string): Promise<void> {
@@ -101,17 +112,18 @@ export class SceneLead {
 
   restart(): Promise<void> {
     return this.#enqueue(async ({ edition, task }) => {
-      await this.#change({ do: 'heal' });
+      await this.#changeRoom({ do: 'heal' });
       await this.#begin(edition + 1, task);
     });
   }
 
+  /** Hides the scene, so that the class can edit the board freely. */
   showFreeBoard(): Promise<void> {
     return this.#enqueue((scene) => this.#write({ ...scene, isShown: false }));
   }
 
-  get #choices() {
-    return this.#room.observer.network.choices;
+  get #options() {
+    return this.#room.observer.roomState.choices;
   }
 
   get #timers() {
@@ -119,96 +131,114 @@ export class SceneLead {
   }
 
   #enqueue(move: (scene: BoardScene, watch: SceneWatch) => Promise<void>): Promise<void> {
-    return this.#moves.add(async () => {
+    return this.#queue.add(async () => {
       const watch = await this.#loadWatch();
-      if (this.shown) await move(this.shown, watch);
+      if (this.currentScene) await move(this.currentScene, watch);
     });
   }
 
   #loadWatch(): Promise<SceneWatch> {
-    return (this.#watch ??= import('./start-scene-watch.ts').then(
+    return (this.#sceneWatch ??= import('./start-scene-watch.ts').then(
       ({ startSceneWatch }) => startSceneWatch(this.#room.observer),
       () => {
-        this.#watch = null;
+        this.#sceneWatch = null;
         throw new Error('The board’s steps couldn’t be loaded. Try again when the server is back.');
       },
     ));
   }
 
-  /** When the scene's wall comes down, so do the teacher's own, and students' plugs go back in. */
-  async #move(from: BoardScene, to: BoardScene): Promise<void> {
-    if (from.wall !== null && to.wall === null) await this.#change({ do: 'heal' });
+  /** When the scene's partition ends, the teacher's own link faults are healed too, and unplugged nodes reconnect. */
+  async #goTo(from: BoardScene, to: BoardScene): Promise<void> {
+    if (from.wall !== null && to.wall === null) await this.#changeRoom({ do: 'heal' });
     if (to !== from) await this.#write(to);
   }
 
-  /** What the lead does without being asked. */
-  async #keepUp(scene: BoardScene, watch: SceneWatch): Promise<void> {
+  /**
+   * Does what needs no button. It adopts a partition that the teacher has made before the first split, gives latecomers
+   * a side, writes an outcome that is due, and prompts a simulated student.
+   */
+  async #onTick(scene: BoardScene, watch: SceneWatch): Promise<void> {
     const { observer } = this.#room;
     const nodes = observer.nodes().map(({ id }) => id);
+    // `reached` is the furthest step so far. From the first split on, the CRDT libraries will be needed.
     if (scene.reached > 0) void watch.loadLibraries();
-    if (scene.reached === 0 && observer.network.rules.length > 0) {
-      const rules = rulesOf(observer.network);
+    if (scene.reached === 0 && observer.roomState.rules.length > 0) {
+      const rules = rulesOf(observer.roomState);
       const [blue, pink, third] = sidesOf(nodes, (a, b) => rules.isCut(a, b));
       if (blue && pink && !third) return this.#write(splitInto(scene, [blue, pink]));
     }
-    const seated = withLatecomers(scene, nodes);
-    if (seated !== scene) return this.#write(seated);
+    const withAllNodes = withLatecomers(scene, nodes);
+    if (withAllNodes !== scene) return this.#write(withAllNodes);
     await this.#conclude(watch);
     await this.#promptOne(scene, watch);
   }
 
-  /** Waits for the sides to meet, and writes what has become of their edits. Does nothing if that isn't due. */
+  /**
+   * After a heal, waits for the sides to exchange their edits, and writes the act's outcome. Does nothing if none is
+   * due.
+   */
   async #conclude(watch: SceneWatch): Promise<void> {
-    const healed = this.shown;
-    const act = healed && actToJudge(healed);
+    const healedScene = this.currentScene;
+    const act = healedScene && actToJudge(healedScene);
     if (!act) return;
-    const since = this.#timers.now();
-    const waitsFor = (isSo: boolean, withinMs: Milliseconds) => !isSo && this.#timers.now() < since + withinMs;
+    const startedAt = this.#timers.now();
+    const shouldWait = (isDone: boolean, timeoutMs: Milliseconds) =>
+      !isDone && this.#timers.now() < startedAt + timeoutMs;
     do await new Promise<void>((resolve) => this.#timers.after(TICK_MS, resolve));
-    while (waitsFor(watch.haveMet(healed), MEET_WITHIN_MS) || waitsFor(watch.isInformed(healed), INFORMED_WITHIN_MS));
-    const outcomes = await watch.judge(healed, act);
+    while (
+      shouldWait(watch.haveMerged(healedScene), CONVERGE_TIMEOUT_MS) ||
+      shouldWait(watch.hasAllEdits(healedScene), ALL_EDITS_TIMEOUT_MS)
+    );
+    const outcomes = await watch.judge(healedScene, act);
     // Another teacher's page may have been quicker.
-    const now = this.#choices.boardScene;
-    if (now?.edition === healed.edition && actToJudge(now) === act)
-      await this.#write({ ...now, outcomes: { ...now.outcomes, ...outcomes } });
+    const latest = this.#options.boardScene;
+    if (latest?.edition === healedScene.edition && actToJudge(latest) === act)
+      await this.#write({ ...latest, outcomes: { ...latest.outcomes, ...outcomes } });
   }
 
-  /** One with each tick, so that their writes don't collide. */
+  /** Tells one simulated student to edit. Only one does with each tick, so that their writes don't collide. */
   async #promptOne(scene: BoardScene, watch: SceneWatch): Promise<void> {
-    const { observer, classmates, commands } = this.#room;
-    if (!this.#prompts() || classmates.settings.alive) return;
-    const moment = `${scene.edition} ${stepOf(scene).name}`;
-    if (this.#prompted.moment !== moment) this.#prompted = { moment, ids: new Set() };
+    const { observer, simulatedStudents, commands } = this.#room;
+    // Simulated students who are `alive` write by themselves.
+    if (!this.#shouldPrompt() || simulatedStudents.settings.alive) return;
+    const stepKey = `${scene.edition} ${stepOf(scene).name}`;
+    if (this.#prompted.stepKey !== stepKey) this.#prompted = { stepKey, ids: new Set() };
     const { ids } = this.#prompted;
-    const wanted = stepOf(scene).act === 'dispute' ? 1 : MAX_PROMPTED;
+    const promptsPerSide = stepOf(scene).act === 'dispute' ? 1 : MAX_PROMPTED_PER_SIDE;
     const hasEnough = (id: NodeId) =>
-      [...ids].filter((other) => sideOf(scene, other) === sideOf(scene, id)).length >= wanted;
-    for (const { id, isClassmate } of observer.nodes()) {
+      [...ids].filter((other) => sideOf(scene, other) === sideOf(scene, id)).length >= promptsPerSide;
+    for (const { id, isSimulated } of observer.nodes()) {
       const actions =
-        isClassmate && !ids.has(id) && !hasEnough(id)
+        isSimulated && !ids.has(id) && !hasEnough(id)
           ? watch.editsFor(scene, id, THINGS[this.#promptCount % THINGS.length]!)
           : [];
       if (actions.length === 0) continue;
       ids.add(id);
       this.#promptCount += 1;
-      await commands.order({ do: 'edit', id, actions });
+      await commands.sendLabOrder({ do: 'edit', id, actions });
       return;
     }
   }
 
-  #begin(edition: number, task: string, others: SomeChoices = {}): Promise<void> {
-    return this.#write(newScene(edition, task), { ...others, boardEdition: edition });
+  #begin(edition: number, task: string, otherOptions: SomeOptions = {}): Promise<void> {
+    return this.#write(newScene(edition, task), { ...otherOptions, boardEdition: edition });
   }
 
-  /** @param scene made from the room's latest one, or a new one */
-  async #write(scene: Omit<BoardScene, 'turn'> & { readonly turn?: number }, others: SomeChoices = {}): Promise<void> {
-    const turn = (scene.turn ?? this.#choices.boardScene?.turn ?? 0) + 1;
-    await this.#change({ do: 'choose', choices: { ...others, boardScene: { ...scene, turn } } });
+  /**
+   * Puts the scene into the room's state. `turn` is its version number, and the server only accepts the next one.
+   * @param scene derived from the room's latest scene, or a new one without a `turn`
+   */
+  async #write(
+    scene: Omit<BoardScene, 'turn'> & { readonly turn?: number },
+    otherOptions: SomeOptions = {},
+  ): Promise<void> {
+    const turn = (scene.turn ?? this.#options.boardScene?.turn ?? 0) + 1;
+    await this.#changeRoom({ do: 'choose', choices: { ...otherOptions, boardScene: { ...scene, turn } } });
   }
 
-  async #change(change: NetworkChange): Promise<void> {
-    const refusal = await this.#room.commands.changeNetwork(change);
-    this.#changed();
+  async #changeRoom(change: RoomChange): Promise<void> {
+    const refusal = await this.#room.commands.changeRoom(change);
+    this.#onChange();
     if (refusal) throw new Error(`${refusal.code}: ${refusal.message}`);
   }
 }

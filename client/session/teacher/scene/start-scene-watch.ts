@@ -5,12 +5,15 @@ import { trueTime } from '../../../platform/time/true-time.ts';
 import { EngineCache } from '../../loading/engine-cache.ts';
 import type { Observer } from '../../observer/observer.ts';
 
-/** Gives a `SceneWatch` what it needs of this page. Like it, this file is only loaded with the first scene. */
+/**
+ * Connects a `SceneWatch` to this page's observer. It follows the students' edits during the guided exercise on the
+ * shared board, and merges them with each engine. Both files are only downloaded when that exercise first opens.
+ */
 export function startSceneWatch(observer: Observer): SceneWatch {
   return new SceneWatch({
     nodes: () => observer.nodes(),
     traceIndex: () => observer.collector.traceIndex,
-    hidden: () => observer.network.choices.hidden,
+    hidden: () => observer.roomState.choices.hidden,
     trueTime,
     engines: new EngineCache(LIGHT_ENGINES),
     runInSlices,

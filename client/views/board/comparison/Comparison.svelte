@@ -13,19 +13,22 @@
   import { ENGINE_ORDER } from './verdicts.ts';
   import type { MoreRows } from './result-row.ts';
 
-  /** What the ways of merging have made of the same edits: last write wins beside a CRDT, all of them, or their costs. */
+  /**
+   * Shows what several merge engines have made of the same edits of the shared board. It has three views: last write
+   * wins beside one CRDT, all engines, and the engines' costs.
+   */
   interface Props {
-    /** A new function whenever the edits have changed. */
+    /** Computes the comparison. The parent passes a new function whenever the edits have changed. */
     comparer: Comparer;
     engines: EngineLoader;
     authorOf: AuthorOf;
-    /** The CRDT that is shown beside last write wins. */
+    /** The CRDT that is shown beside last write wins. The default, 'crdt', is our own implementation. */
     crdt?: EngineName;
-    /** Shown from the start, beside the usual two. */
+    /** A third engine for the first view. */
     extraEngine?: EngineName | undefined;
-    /** Rows of a student's CRDT. */
-    moreRows?: ((folds: boolean) => MoreRows) | null;
-    /** A lab's own rows, instead of the usual two. */
+    /** Makes further rows, for a CRDT that a student has written. */
+    moreRows?: ((shouldFold: boolean) => MoreRows) | null;
+    /** A lab's own choice of engines and explanations for the first view. */
     focus?: BoardFocus | null;
   }
   const { comparer, engines, authorOf, crdt = 'crdt', extraEngine, moreRows, focus = null }: Props = $props();
@@ -37,15 +40,15 @@
   ] as const;
   let view = $state<(typeof VIEWS)[number]['value']>('few');
   /** Whether long stretches without differences are collapsed. */
-  let folds = $state(true);
+  let shouldFold = $state(true);
 
-  const rows = $derived(view === 'few' ? focus?.rows : undefined);
-  const wanted = $derived(
-    rows?.map(({ engine }) => engine) ??
+  const labRows = $derived(view === 'few' ? focus?.rows : undefined);
+  const wantedEngines = $derived(
+    labRows?.map(({ engine }) => engine) ??
       ENGINE_ORDER.filter((name) => view !== 'few' || ['lww', crdt, extraEngine].includes(name)),
   );
-  const ready = $derived(wanted.filter((name) => engines.isReady(name)));
-  const comparison = $derived(comparer(ready, { folds, costs: view === 'costs' }));
+  const readyEngines = $derived(wantedEngines.filter((name) => engines.isReady(name)));
+  const comparison = $derived(comparer(readyEngines, { shouldFold, withCosts: view === 'costs' }));
   const isFolded = $derived(
     comparison?.fields.some(({ results }) =>
       results.some(({ versions }) => versions.flat().some((part) => 'count' in part)),
@@ -53,7 +56,7 @@
   );
 
   $effect(() => {
-    const names = wanted;
+    const names = wantedEngines;
     untrack(() => engines.loadInBackground(names));
   });
 </script>
@@ -61,8 +64,9 @@
 <div class="stack">
   <div class="beside wrap tool gives-way">
     <Choice label="What to compare" options={VIEWS} chosen={view} onchoose={(value) => (view = value)} />
-    {#if view !== 'costs' && (isFolded || !folds)}
-      <Button look="plain" onclick={() => (folds = !folds)}>{folds ? 'Show everything' : 'Show the differences'}</Button
+    {#if view !== 'costs' && (isFolded || !shouldFold)}
+      <Button look="plain" onclick={() => (shouldFold = !shouldFold)}
+        >{shouldFold ? 'Show everything' : 'Show the differences'}</Button
       >
     {/if}
   </div>
@@ -78,20 +82,20 @@
       {comparison}
       {authorOf}
       large={view === 'few' && !focus?.isBelowDiagram}
-      labRows={rows}
-      moreRows={moreRows?.(folds)}
+      {labRows}
+      moreRows={moreRows?.(shouldFold)}
     />
   {/if}
-  {#each wanted.filter((name) => !ready.includes(name)) as engine (engine)}
-    {@const missing = engines.whyMissing(engine)}
+  {#each wantedEngines.filter((name) => !readyEngines.includes(name)) as engine (engine)}
+    {@const downloadState = engines.whyMissing(engine)}
     {@const { name } = ENGINE_WORDS[engine]}
-    {#if 'failed' in missing}
+    {#if 'failed' in downloadState}
       <p class="beside wrap" role="alert">
-        {name} couldn’t be loaded: {missing.failed}.
+        {name} couldn’t be loaded: {downloadState.failed}.
         <Button onclick={() => engines.loadInBackground([engine])}>Try again</Button>
       </p>
     {:else}
-      <label class="beside dim">Loading {name}… <progress value={missing.share}></progress></label>
+      <label class="beside dim">Loading {name}… <progress value={downloadState.share}></progress></label>
     {/if}
   {/each}
 </div>

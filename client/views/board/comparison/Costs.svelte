@@ -2,15 +2,17 @@
   import type { EngineCosts } from '#src/protocols/merge/comparison/comparison.ts';
   import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 
-  /** What each way of merging has cost for the same edits. */
+  /** A table of what each merge engine has cost for the same edits. */
   const { costs }: { costs: readonly EngineCosts[] } = $props();
 
   const COLUMNS = [
     { name: 'Bytes sent', costOf: ({ sentBytes }: EngineCosts) => sentBytes },
     { name: 'Bytes stored', costOf: ({ storedBytes }: EngineCosts) => storedBytes },
-    { name: 'Tombstones', costOf: ({ tombstones }: EngineCosts) => tombstones },
+    { name: 'Tombstones', costOf: ({ tombstoneCount }: EngineCosts) => tombstoneCount },
   ];
-  const maxima = $derived(COLUMNS.map(({ costOf }) => Math.max(1, ...costs.map((each) => costOf(each) ?? 0))));
+  const columnMaxima = $derived(
+    COLUMNS.map(({ costOf }) => Math.max(1, ...costs.map((engineCosts) => costOf(engineCosts) ?? 0))),
+  );
 </script>
 
 <table class="ruled">
@@ -21,17 +23,18 @@
     </tr>
   </thead>
   <tbody>
-    {#each costs as each (each.engine)}
+    {#each costs as engineCosts (engineCosts.engine)}
       <tr>
-        <th scope="row">{ENGINE_WORDS[each.engine].name}</th>
+        <th scope="row">{ENGINE_WORDS[engineCosts.engine].name}</th>
         {#each COLUMNS as { name, costOf }, nth (name)}
-          {@const count = costOf(each)}
+          {@const count = costOf(engineCosts)}
           <td>
+            <!-- An engine that keeps its whole history has no count of tombstones. -->
             {#if count === null}
               <span class="dim">its whole history</span>
             {:else}
               {count.toLocaleString('en')}
-              <span class="bar" style:width="{(100 * count) / maxima[nth]!}%"></span>
+              <span class="bar" style:width="{(100 * count) / columnMaxima[nth]!}%"></span>
             {/if}
           </td>
         {/each}

@@ -5,50 +5,64 @@
   import type { AuthorOf } from '../authors.ts';
   import FieldName from '../FieldName.svelte';
   import Parts from '../Parts.svelte';
-  import { isOfInterest, verdictWords } from './verdicts.ts';
+  import { isWorthShowing, verdictWords } from './verdicts.ts';
   import type { MoreRows, ResultRow } from './result-row.ts';
 
-  /** A table for each field, with a row for each way of merging. */
+  /**
+   * For each field of the shared board, a table with a row for each merge engine: what the engine has made of the
+   * field, and a verdict on that, such as ‘Lost’ or ‘All kept’.
+   */
   interface Props {
     comparison: Comparison;
     authorOf: AuthorOf;
-    /** Type that can be read from the back of a lecture hall. It only has room for two or three engines. */
+    /** Uses a font that can be read from the back of a lecture hall. Only two or three engines fit then. */
     large: boolean;
+    /** Makes further rows, for a CRDT that a student has written. */
     moreRows?: MoreRows | undefined;
-    /** A lab's own words for some engines. */
+    /** A lab's own names for engines, and its own words (`calls`) and explanations (`explains`) for verdicts. */
     labRows?: readonly FocusRow[] | undefined;
   }
   const { comparison, authorOf, large, moreRows, labRows }: Props = $props();
   const { engines, fields } = $derived(comparison);
 
-  /** Up to this many letters fill one line in the largest type. */
+  /** Up to this many letters fill one line in the largest font. */
   const LINE_LETTERS = 44;
 
   function rowsOf(field: ComparedField): readonly ResultRow[] {
     const { kind, results } = field;
     const rows = results.flatMap((result, nth) => {
       const engine = engines[nth]!;
-      if (!isOfInterest(engine, kind)) return [];
+      if (!isWorthShowing(engine, kind)) return [];
       const { versions, total, verdict } = result;
-      const words = verdictWords(engine, kind, result, authorOf);
+      const defaultWords = verdictWords(engine, kind, result, authorOf);
       const labRow = labRows?.find((each) => each.engine === engine);
       const name = labRow?.name ?? ENGINE_WORDS[engine].name;
-      const explanation = labRow?.explains?.[verdict] ?? words.explanation;
-      const ownWord = labRow?.calls?.[verdict];
-      // The lab's own word stands alone. A row without an explanation is narrow, and has no room for names either.
-      const whose = ownWord || (explanation === '' && labRow) ? '' : words.whose;
-      const isKept = verdict === 'kept' && !ownWord;
-      return { ...words, word: ownWord ?? words.word, whose, explanation, name, versions, total, verdict, isKept };
+      const explanation = labRow?.explains?.[verdict] ?? defaultWords.explanation;
+      const labWord = labRow?.calls?.[verdict];
+      // No names follow a lab's own word. A lab's row without an explanation is narrow, and has no room for them.
+      const affected = labWord || (explanation === '' && labRow) ? '' : defaultWords.affected;
+      const isKept = verdict === 'kept' && !labWord;
+      return {
+        ...defaultWords,
+        word: labWord ?? defaultWords.word,
+        affected,
+        explanation,
+        name,
+        versions,
+        total,
+        verdict,
+        isKept,
+      };
     });
     return [...rows, ...(moreRows?.(field) ?? [])];
   }
 
-  /** Longer results get smaller type, so that they cover about the same area. */
-  function scaleOf({ results }: ComparedField): number {
-    const letters = results.map(({ versions }) =>
+  /** Longer results get a smaller font, so that they cover about the same area. A fold counts as a quarter line. */
+  function fontScaleOf({ results }: ComparedField): number {
+    const letterCounts = results.map(({ versions }) =>
       versions.flat().reduce((sum, part) => sum + ('text' in part ? part.text.length : LINE_LETTERS / 4), 0),
     );
-    return Math.min(1, Math.sqrt(LINE_LETTERS / Math.max(1, ...letters)));
+    return Math.min(1, Math.sqrt(LINE_LETTERS / Math.max(1, ...letterCounts)));
   }
 </script>
 
@@ -61,11 +75,11 @@
 >
   {#each fields as field (`${field.kind} ${field.key}`)}
     {@const { kind, key } = field}
-    <section aria-label={key} style:--scale={scaleOf(field)}>
+    <section aria-label={key} style:--scale={fontScaleOf(field)}>
       {#if fields.length > 1}<h3><FieldName {field} /></h3>{/if}
       {#each rowsOf(field) as result (result.name)}
-        {@const { name, word, whose, explanation: why, isHarm, isKept, problem } = result}
-        <article aria-label={name} class:unexplained={why === ''}>
+        {@const { name, word, affected, explanation, isHarmful, isKept, problem } = result}
+        <article aria-label={name} class:unexplained={explanation === ''}>
           <p class="name">{name}</p>
           <div class="result">
             {#if problem}<p data-testid="crdt-problem" class="problem">{problem}</p>{/if}
@@ -81,11 +95,11 @@
               </p>
             {/each}
           </div>
-          <p data-testid="verdict-{result.verdict}" class="verdict" class:alarm={isHarm} class:good={isKept}>
-            <b>{word}{whose && ':'}</b>
-            {whose}
+          <p data-testid="verdict-{result.verdict}" class="verdict" class:alarm={isHarmful} class:good={isKept}>
+            <b>{word}{affected && ':'}</b>
+            {affected}
           </p>
-          {#if why}<p class="why dim">{why}</p>{/if}
+          {#if explanation}<p class="why dim">{explanation}</p>{/if}
         </article>
       {/each}
     </section>
@@ -99,7 +113,7 @@
     gap: var(--gap-5);
   }
 
-  /* A pile of accents stays in its own field and row. */
+  /* Stacked combining marks must not spill into other fields or rows. */
   h3,
   article {
     overflow-y: clip;

@@ -8,23 +8,27 @@
   import { compareRound, withPlainOpening, type RoundBoard } from '../round-board.ts';
 
   /**
-   * Compares how the engines have merged one team's edits in a lab's round. A new `edits` array is replayed from the
-   * start.
+   * Compares how the merge engines have merged one team's edits in a lab's round. A new `edits` array is replayed from
+   * the start. `RoundBoard` explains the props.
    */
   const { edits, opener, focus, authorOf }: RoundBoard & { authorOf: AuthorOf } = $props();
 
   const engines = new PageEngines();
+  /** Edits are replayed in short slices of time. `comparer` reads this counter, so it runs again for the next slice. */
   let replayedSlices = $state(0);
   const replays = new Replays(() => (replayedSlices += 1));
   onDestroy(() => replays.stop());
 
-  const comparer: Comparer = (wanted, options) => {
+  const comparer: Comparer = (engineNames, options) => {
     void replayedSlices;
-    const all = replays.catchUp(engines.factoriesOf(['crdt', ...wanted]), edits, (edit) => edit);
-    if (all === null) return null;
-    const order = all.get('crdt')!.read().engine;
-    const merged = wanted.map((name) => all.get(name)!.read());
-    return replays.areLedgersReady(merged) ? compareRound({ edits, opener, focus }, merged, order, options) : null;
+    // Our own CRDT, 'crdt', is always replayed: its tombstones tell the comparison where lost letters stood.
+    const replaysByEngine = replays.catchUp(engines.factoriesOf(['crdt', ...engineNames]), edits, (edit) => edit);
+    if (replaysByEngine === null) return null;
+    const referenceEngine = replaysByEngine.get('crdt')!.read().engine;
+    const mergeResults = engineNames.map((name) => replaysByEngine.get(name)!.read());
+    return replays.areLedgersReady(mergeResults)
+      ? compareRound({ edits, opener, focus }, mergeResults, referenceEngine, options)
+      : null;
   };
 </script>
 

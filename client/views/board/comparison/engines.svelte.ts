@@ -4,10 +4,12 @@ import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { EngineCache } from '../../../session/loading/engine-cache.ts';
 
-/** `share`: of the download, from 0 to 1. */
+/**
+ * Why a merge engine isn't ready: only a `share` of it is downloaded (0 to 1), or loading `failed` with this reason.
+ */
 export type MissingEngine = { readonly share: number } | { readonly failed: string };
 
-/** Whoever replays edits for a page: the page itself, or its worker. */
+/** Loads merge engines where a page replays its edits: in the page itself, or in its worker. */
 export interface EngineLoader {
   isReady(name: EngineName): boolean;
   whyMissing(name: EngineName): MissingEngine;
@@ -15,7 +17,10 @@ export interface EngineLoader {
   loadInBackground(names: readonly EngineName[]): void;
 }
 
-/** The engines that a page can compare. The two in WebAssembly are only downloaded when somebody wants to see them. */
+/**
+ * The merge engines that run in the page itself. It starts with `LIGHT_ENGINES`. The two in WebAssembly, Automerge and
+ * Loro, are only downloaded when somebody wants to see them.
+ */
 export class PageEngines extends EngineCache implements EngineLoader {
   constructor() {
     super(LIGHT_ENGINES, { mapType: SvelteMap });
@@ -25,7 +30,7 @@ export class PageEngines extends EngineCache implements EngineLoader {
     return this.get(name) !== undefined;
   }
 
-  /** @param names of engines that are ready */
+  /** @param names these engines must be ready */
   factoriesOf(names: readonly EngineName[]): ReadonlyMap<EngineName, EngineFactory> {
     return new Map(names.map((name) => [name, this.get(name)!]));
   }
@@ -35,6 +40,6 @@ export class PageEngines extends EngineCache implements EngineLoader {
   }
 
   loadInBackground(names: readonly EngineName[]): void {
-    for (const name of names) void this.load(name, { isNeeded: true });
+    for (const name of names) void this.load(name, { retriesAfterFailure: true });
   }
 }

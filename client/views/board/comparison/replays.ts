@@ -2,22 +2,25 @@ import type { EngineName } from '#src/protocols/merge/engine.ts';
 import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import type { Edit } from '#src/protocols/merge/edit.ts';
 import { replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
-import type { Merged, Replay } from '#src/protocols/merge/comparison/replay.ts';
+import type { MergeResult, Replay } from '#src/protocols/merge/comparison/replay.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** How long one redraw may spend on replaying edits. A long board takes several, so the page stays responsive. */
 const SLICE_MS: Milliseconds = 25;
 
-/** Follows a growing list of edits with a replay for each engine that a page shows. */
+/**
+ * Replays a growing list of the shared board's edits through each merge engine that a page shows. It works in short
+ * slices of time, and asks its owner to call again while work is left.
+ */
 export class Replays {
   readonly #replays = new Map<EngineName, Replay>();
-  readonly #onProgress: () => void;
-  #source: object | null = null;
+  readonly #onNextSlice: () => void;
+  #sourceEdits: object | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param onProgress is called soon after a method has run out of time, and should call that method again */
-  constructor(onProgress: () => void) {
-    this.#onProgress = onProgress;
+  /** @param onNextSlice is called soon after a method has run out of time, and should call that method again */
+  constructor(onNextSlice: () => void) {
+    this.#onNextSlice = onNextSlice;
   }
 
   /**
@@ -27,15 +30,15 @@ export class Replays {
   catchUp<Item>(
     engines: ReadonlyMap<EngineName, EngineFactory>,
     edits: readonly Item[],
-    editOf: (edit: Item) => Edit,
+    editOf: (item: Item) => Edit,
   ): ReadonlyMap<EngineName, Replay> | null {
-    if (edits !== this.#source) this.stop();
-    this.#source = edits;
-    const until = performance.now() + SLICE_MS;
-    for (const [name, make] of engines) {
-      const replay = this.#replays.get(name) ?? replayFor(make, name);
+    if (edits !== this.#sourceEdits) this.stop();
+    this.#sourceEdits = edits;
+    const deadline = performance.now() + SLICE_MS;
+    for (const [name, factory] of engines) {
+      const replay = this.#replays.get(name) ?? replayFor(factory, name);
       this.#replays.set(name, replay);
-      while (replay.length < edits.length && performance.now() < until) replay.add(editOf(edits[replay.length]!));
+      while (replay.length < edits.length && performance.now() < deadline) replay.add(editOf(edits[replay.length]!));
       if (replay.length === edits.length) continue;
       this.#continueSoon();
       return null;
@@ -43,12 +46,15 @@ export class Replays {
     return this.#replays;
   }
 
-  /** Updates the engines' ledgers for one slice of time. False if that wasn't enough. */
-  areLedgersReady(all: readonly Pick<Merged, 'engine' | 'keeper'>[]): boolean {
-    const until = performance.now() + SLICE_MS;
-    for (const { engine, keeper } of all) {
+  /**
+   * Updates the engines' ledgers for one slice of time, and returns false if that wasn't enough. A ledger says what
+   * became of each edit in one engine, and its `keeper` computes it step by step.
+   */
+  areLedgersReady(mergeResults: readonly Pick<MergeResult, 'engine' | 'keeper'>[]): boolean {
+    const deadline = performance.now() + SLICE_MS;
+    for (const { engine, keeper } of mergeResults) {
       while (!keeper.prepare(() => engine.fields())) {
-        if (performance.now() < until) continue;
+        if (performance.now() < deadline) continue;
         this.#continueSoon();
         return false;
       }
@@ -58,7 +64,7 @@ export class Replays {
 
   #continueSoon(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(this.#onProgress);
+    this.#timer = setTimeout(this.#onNextSlice);
   }
 
   stop(): void {

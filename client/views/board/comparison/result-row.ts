@@ -4,42 +4,52 @@ import type { CrdtResult } from '#src/workshop/projects/build-crdt/result.ts';
 import type { AuthorOf } from '../authors.ts';
 import { verdictWords, type VerdictWords } from './verdicts.ts';
 
-/** A student's code can also be wrong, leave nodes that disagree, or have no current result at all. */
+/** How a row judges its result. Besides an engine's verdicts, a CRDT that a student has written can get these. */
 export type RowVerdict =
   | CrdtResult['verdict']
   | FieldResult['verdict']
+  // Nodes that merge the same states in another order disagree.
   | 'diverged'
+  // The code has no data type for this kind of field.
   | 'absent'
+  // The field wasn't replayed through the code, and won't be.
   | 'skipped'
+  // The latest edits are still being replayed.
   | 'pending'
+  // The result lacks the latest edits, and the code no longer runs.
   | 'stale'
+  // The code has thrown.
   | 'stopped'
+  // The code has run out of time.
   | 'hung';
 
-/** One row of `Results.svelte`: what an engine, or a student's code, has made of a field. */
+/** One row of `Results.svelte`: what a merge engine, or a student's CRDT, has made of a field of the shared board. */
 export interface ResultRow extends VerdictWords, Pick<FieldResult, 'total'> {
   readonly name: string;
+  /** The field's concurrent versions, each as a list of parts. Most engines have only one. */
   readonly versions: readonly (readonly (ComparedPart | Fold)[])[];
   readonly verdict: RowVerdict;
+  /** Whether the row is drawn as a success, because all edits were kept. */
   readonly isKept: boolean;
   /** Stands in place of the result, if a student's code has thrown or run out of time. */
   readonly problem?: string;
 }
 
-/** The rows of a field that follow those of the engines. */
+/** Makes a field's further rows, which follow the engines' rows. */
 export type MoreRows = (field: ComparedField) => readonly ResultRow[];
 
+/** The row for the result of a student's CRDT. */
 export function crdtRow(name: string, kind: FieldKind, result: CrdtResult, authorOf: AuthorOf): ResultRow {
   const { parts, total, verdict, authors, explanation } = result;
   const versions = [parts];
   const words =
     verdict === 'wrong'
-      ? { word: 'Wrong', whose: '', isHarm: true }
-      : verdictWords('crdt', kind, { versions, total, verdict, authors, byClock: false }, authorOf);
+      ? { word: 'Wrong', affected: '', isHarmful: true }
+      : verdictWords('crdt', kind, { versions, total, verdict, authors, isLostToClock: false }, authorOf);
   return { ...words, name, versions, total, explanation, verdict, isKept: verdict === 'kept' };
 }
 
 /** A row that only says why it has no result. */
-export function emptyRow(name: string, verdict: RowVerdict, words: Omit<VerdictWords, 'whose'>): ResultRow {
-  return { ...words, name, whose: '', versions: [], total: null, verdict, isKept: false };
+export function emptyRow(name: string, verdict: RowVerdict, words: Omit<VerdictWords, 'affected'>): ResultRow {
+  return { ...words, name, affected: '', versions: [], total: null, verdict, isKept: false };
 }

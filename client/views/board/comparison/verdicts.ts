@@ -3,17 +3,18 @@ import type { EngineName } from '#src/protocols/merge/engine.ts';
 import type { FieldKind } from '#src/protocols/merge/edit.ts';
 import type { AuthorOf } from '../authors.ts';
 
-/** What a page says about one engine's result for one field. */
+/** The words in which a page gives its verdict on what one merge engine has made of one field of the shared board. */
 export interface VerdictWords {
+  /** The verdict itself, such as 'Lost'. */
   readonly word: string;
   /** Who is affected, such as 'Dove’s words'. Empty if nobody is. */
-  readonly whose: string;
+  readonly affected: string;
   readonly explanation: string;
   /** Whether somebody's edit didn't get the effect that they wanted, without the engine saying so. */
-  readonly isHarm: boolean;
+  readonly isHarmful: boolean;
 }
 
-const WORDS: { readonly [One in MergeVerdict]: readonly [word: string, isHarm: boolean] } = {
+const VERDICT_WORDS: { readonly [Verdict in MergeVerdict]: readonly [word: string, isHarmful: boolean] } = {
   lost: ['Lost', true],
   unmerged: ['Not merged', false],
   doubled: ['Doubled', true],
@@ -25,7 +26,7 @@ const WORDS: { readonly [One in MergeVerdict]: readonly [word: string, isHarm: b
   kept: ['All kept', false],
 };
 
-/** As pages list them: from the simplest rule to the libraries. */
+/** The order in which pages list the engines: from last write wins (`lww`), over our own `crdt`, to the libraries. */
 export const ENGINE_ORDER: readonly EngineName[] = [
   'lww',
   'lww-hybrid',
@@ -42,14 +43,14 @@ export const ENGINE_ORDER: readonly EngineName[] = [
  * Whether this engine is worth showing for this kind of field. `lww-paragraph` and `yjs-read-write` are variants of
  * other engines, and only differ from them for texts and for counters respectively.
  */
-export function isOfInterest(engine: EngineName, kind: FieldKind): boolean {
+export function isWorthShowing(engine: EngineName, kind: FieldKind): boolean {
   return (engine !== 'lww-paragraph' || kind === 'text') && (engine !== 'yjs-read-write' || kind === 'counter');
 }
 
 /** With more people than this, the text gives their number instead of their names. */
 const MAX_NAMED = 3;
 
-const LIST = new Intl.ListFormat('en-GB');
+const LIST_FORMAT = new Intl.ListFormat('en-GB');
 
 export function verdictWords(
   engine: EngineName,
@@ -57,35 +58,43 @@ export function verdictWords(
   result: FieldResult,
   authorOf: AuthorOf,
 ): VerdictWords {
-  const [usual, isHarm] = WORDS[result.verdict];
-  const { length: authors } = result.authors;
-  const word = result.verdict === 'repeated' && authors > 2 ? `Done ${authors} times` : usual;
-  return { word, isHarm, whose: affectedText(kind, result, authorOf), explanation: explain(engine, kind, result) };
+  const [defaultWord, isHarmful] = VERDICT_WORDS[result.verdict];
+  const { length: authorCount } = result.authors;
+  const word = result.verdict === 'repeated' && authorCount > 2 ? `Done ${authorCount} times` : defaultWord;
+  return {
+    word,
+    isHarmful,
+    affected: affectedText(kind, result, authorOf),
+    explanation: explain(engine, kind, result),
+  };
 }
 
 function affectedText(kind: FieldKind, { verdict, authors }: FieldResult, authorOf: AuthorOf): string {
   const names = authors.flatMap((id) => authorOf(id)?.name ?? []);
   if (names.length === 0) return '';
-  const owners = names.length > MAX_NAMED ? `${names.length} people’s` : LIST.format(names.map((name) => `${name}’s`));
+  const owners =
+    names.length > MAX_NAMED ? `${names.length} people’s` : LIST_FORMAT.format(names.map((name) => `${name}’s`));
   const plural = names.length > 1 ? 's' : '';
   if (verdict === 'resurrected') return `${owners} removal${plural}`;
   if (verdict !== 'lost') return '';
-  const thing = {
+  const nounByKind = {
     text: 'words',
     counter: `count${plural}`,
     value: `value${plural}`,
     list: `edit${plural}`,
     set: `item${plural}`,
   };
-  return `${owners} ${thing[kind]}`;
+  return `${owners} ${nounByKind[kind]}`;
 }
 
-function explain(engine: EngineName, kind: FieldKind, { verdict, byClock }: FieldResult): string {
+function explain(engine: EngineName, kind: FieldKind, { verdict, isLostToClock }: FieldResult): string {
   switch (verdict) {
     case 'lost':
-      if (byClock) return 'Its author’s clock was behind, so the new write counts as older than what was there.';
+      if (isLostToClock) return 'Its author’s clock was behind, so the new write counts as older than what was there.';
       if (engine === 'yjs-read-write') return 'Each read the total and wrote a new one, and only one total stays.';
-      return isLastWriteWins(engine) ? onlyTheLatest(engine, kind) : 'The item was removed, and its move went with it.';
+      return isLastWriteWins(engine)
+        ? whyOverwritten(engine, kind)
+        : 'The item was removed, and its move went with it.';
     case 'unmerged':
       return 'It keeps each version whole, and somebody has to merge them by hand.';
     case 'doubled':
@@ -93,7 +102,7 @@ function explain(engine: EngineName, kind: FieldKind, { verdict, byClock }: Fiel
       if (engine === 'lww-paragraph') return 'One cut a paragraph in two, while another wrote it whole.';
       return 'It can’t move an item, so each deleted it and inserted a copy.';
     case 'resurrected':
-      if (isLastWriteWins(engine)) return onlyTheLatest(engine, kind);
+      if (isLastWriteWins(engine)) return whyOverwritten(engine, kind);
       if (engine === 'siblings') return 'It unites the versions, and one of them still has the item.';
       if (engine === 'crdt') return 'A removal only affects places that its author had seen, so the move wins.';
       if (engine === 'loro') return 'The later Lamport time or the higher id decides, and that was the move’s.';
@@ -119,7 +128,7 @@ function isLastWriteWins(engine: EngineName): boolean {
   return engine.startsWith('lww');
 }
 
-function onlyTheLatest(engine: EngineName, kind: FieldKind): string {
+function whyOverwritten(engine: EngineName, kind: FieldKind): string {
   if (engine === 'lww-hybrid') return 'A better clock doesn’t help, because neither had seen the other’s edit.';
   if (engine === 'lww-paragraph' && kind === 'text')
     return 'Both wrote in one paragraph, and only its latest version stays.';

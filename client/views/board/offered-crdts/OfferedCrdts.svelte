@@ -8,18 +8,24 @@
   import type { MoreRows } from '../comparison/result-row.ts';
   import { ShownCrdt } from './shown-crdt.svelte.ts';
 
-  /** Lets the teacher choose one of the CRDTs that students have offered. No code runs before that. */
+  /**
+   * Lets the teacher add a student's own CRDT to the comparison of merge engines. Students write these CRDTs and offer
+   * them to the class. No code runs before the teacher has chosen it.
+   */
   interface Props {
-    /** The code by its author. */
+    /** The source code of each offered CRDT, by its author. */
     offers: ReadonlyMap<NodeId, string>;
     /** The edits that the comparison shows, in causal order. */
     edits: readonly Edit[];
-    wasShared: CompareOptions['wasShared'];
+    /** Whether all sides of the network's split had this edit before it. Undefined if there has been no split. */
+    precedesSplit: CompareOptions['precedesSplit'];
     authorOf: AuthorOf;
-    /** Gets the rows for the comparison, or null if no CRDT is shown. */
-    onrows: (rowsOf: ((folds: boolean) => MoreRows) | null) => void;
+    /**
+     * Is called with a function that makes the chosen CRDT's rows for the comparison, or with null if none is chosen.
+     */
+    onrows: (rowsOf: ((shouldFold: boolean) => MoreRows) | null) => void;
   }
-  const { offers, edits, wasShared, authorOf, onrows }: Props = $props();
+  const { offers, edits, precedesSplit, authorOf, onrows }: Props = $props();
 
   /** More offers than this go into a menu. */
   const MAX_BUTTONS = 3;
@@ -27,7 +33,7 @@
   /** The code stays as it was when the teacher chose it, even if its author offers another. */
   let chosen = $state.raw<{ readonly node: NodeId; readonly code: string; readonly crdt: ShownCrdt } | null>(null);
   const titleOf = (node: NodeId) => `${authorOf(node)!.name}’s CRDT`;
-  const choices = $derived(
+  const selectableAuthors = $derived(
     [...offers].flatMap(([node, code]) => (node === chosen?.node && code === chosen.code ? [] : node)),
   );
   const labelOf = (node: NodeId) => (node === chosen?.node ? 'Show its new version' : `Show ${titleOf(node)}`);
@@ -45,8 +51,8 @@
     if (!chosen) return;
     const { node, crdt } = chosen;
     untrack(() =>
-      onrows((folds) => (field) => [
-        crdt.rowOf(titleOf(node), field, authorOf, wasShared ? { folds, wasShared } : { folds }),
+      onrows((shouldFold) => (field) => [
+        crdt.rowOf(titleOf(node), field, authorOf, precedesSplit ? { shouldFold, precedesSplit } : { shouldFold }),
       ]),
     );
     return () => {
@@ -56,14 +62,14 @@
   });
 
   $effect(() => {
-    const [crdt, shown] = [chosen?.crdt, edits];
-    untrack(() => crdt?.show(shown));
+    const [crdt, currentEdits] = [chosen?.crdt, edits];
+    untrack(() => crdt?.setEdits(currentEdits));
   });
 </script>
 
 {#if chosen}<Button aria-pressed="true" onclick={() => (chosen = null)}>Hide {titleOf(chosen.node)}</Button>{/if}
-{#if choices.length <= MAX_BUTTONS}
-  {#each choices as node (node)}<Button onclick={() => choose(node)}>{labelOf(node)}</Button>{/each}
+{#if selectableAuthors.length <= MAX_BUTTONS}
+  {#each selectableAuthors as node (node)}<Button onclick={() => choose(node)}>{labelOf(node)}</Button>{/each}
 {:else}
   <select
     aria-label="Show a student’s CRDT"
@@ -73,7 +79,7 @@
     }}
   >
     <option value="">Show a student’s CRDT…</option>
-    {#each choices as node (node)}<option value={node}>{labelOf(node)}</option>{/each}
+    {#each selectableAuthors as node (node)}<option value={node}>{labelOf(node)}</option>{/each}
   </select>
 {/if}
 

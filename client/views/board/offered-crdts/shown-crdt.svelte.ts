@@ -1,7 +1,7 @@
 import type { CompareOptions, ComparedField } from '#src/protocols/merge/comparison/comparison.ts';
-import { type Edit, fieldId, fieldOf, kindOf } from '#src/protocols/merge/edit.ts';
+import { type Edit, fieldId, fieldIdOf, fieldKindOf } from '#src/protocols/merge/edit.ts';
 import { CRDT_TYPES } from '#src/workshop/student-code/crdt/contract.ts';
-import { KIND_OF_TYPE, resultOf } from '#src/workshop/projects/build-crdt/result.ts';
+import { FIELD_KIND_BY_TYPE, crdtResultOf } from '#src/workshop/projects/build-crdt/result.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import {
   type FieldReport,
@@ -9,10 +9,12 @@ import {
   type ReplayReport,
   replayReportSchema,
 } from '../../../sandbox/crdt-requests.ts';
-import { NO_ANSWER } from '../../../sandbox/protocol-code.ts';
+import { NO_ANSWER } from '../../../sandbox/requests.ts';
 import { Sandbox } from '../../../sandbox/sandbox.ts';
 import type { AuthorOf } from '../authors.ts';
 import { crdtRow, emptyRow, type ResultRow, type RowVerdict } from '../comparison/result-row.ts';
+
+/** Runs a CRDT that a student has written on the class's real edits, so that it can be compared with the others. */
 
 /**
  * How many fields are replayed. Each may keep the sandbox busy until its watchdog fires, and a class can add hundreds.
@@ -30,48 +32,51 @@ const MAX_MESSAGE_LENGTH = 160;
 
 const TOO_SLOW = 'It didn’t come back. It never ends, ran out of memory, or is too slow for this many edits.';
 
+/** A field of the shared board: its edits, and the data type in the student's code that is to hold it. */
 type ReplayedField = ReplayCrdtRequest['fields'][number] & { readonly id: string };
 
-/** A student's CRDT on the teacher's page: plays the class's edits through it in a sandbox, and makes its rows. */
+/**
+ * The student's CRDT that the teacher has chosen. It replays the edits in a sandbox, and makes the comparison's rows.
+ */
 export class ShownCrdt {
-  /** By `fieldId`. */
-  #reports = $state.raw<ReadonlyMap<string, ReplayedField & { readonly report: FieldReport }>>(new Map());
+  /** The sandbox's latest report on each field, with the edits that it's about. */
+  #reportsByFieldId = $state.raw<ReadonlyMap<string, ReplayedField & { readonly report: FieldReport }>>(new Map());
   /** The fields as the comparison shows them now. Their reports may be about fewer edits. */
   #fields = $state.raw<readonly ReplayedField[]>([]);
   readonly #code: string;
   #sandbox: Sandbox | null = null;
 
-  #isBusy = false;
-  /** Code that has hung once isn't run again, and neither is any after `stop`. */
-  #isOver = $state(false);
+  #isReplaying = false;
+  /** Set by `stop`, and when the code hangs or fails as a whole. The code is never run again after that. */
+  #isStopped = $state(false);
 
   constructor(code: string) {
     this.#code = code;
   }
 
-  /** @param edits of the whole board, in causal order */
-  show(edits: readonly Edit[]): void {
-    this.#fields = fieldsOf(edits);
-    if (!this.#isBusy) void this.#replayWhileEditsCome();
+  /** @param edits all edits of the board, in causal order */
+  setEdits(edits: readonly Edit[]): void {
+    this.#fields = groupByField(edits);
+    if (!this.#isReplaying) void this.#replayWhileEditsCome();
   }
 
   stop(): void {
-    this.#isOver = true;
+    this.#isStopped = true;
     this.#sandbox?.stop();
     this.#sandbox?.remove();
   }
 
   rowOf(name: string, field: ComparedField, authorOf: AuthorOf, options: CompareOptions): ResultRow {
-    const note = (verdict: RowVerdict, word: string, explanation: string) =>
-      emptyRow(name, verdict, { word, explanation, isHarm: false });
-    if (field.kind === 'list') return note('absent', 'No list', 'Lists aren’t part of ‘Build a CRDT’.');
-    const wanted = this.#fields.find(({ id }) => id === fieldId(field));
-    if (!wanted) return note('skipped', 'Not played', `Only ${MAX_FIELDS} fields go through this code.`);
-    const replayed = this.#reports.get(wanted.id);
+    const statusRow = (verdict: RowVerdict, word: string, explanation: string) =>
+      emptyRow(name, verdict, { word, explanation, isHarmful: false });
+    if (field.kind === 'list') return statusRow('absent', 'No list', 'Lists aren’t part of ‘Build a CRDT’.');
+    const currentField = this.#fields.find(({ id }) => id === fieldId(field));
+    if (!currentField) return statusRow('skipped', 'Not played', `Only ${MAX_FIELDS} fields go through this code.`);
+    const replayed = this.#reportsByFieldId.get(currentField.id);
     if (!replayed)
-      return this.#isOver
-        ? note('skipped', 'Not played', 'The code was stopped before.')
-        : note('pending', 'Merging…', '');
+      return this.#isStopped
+        ? statusRow('skipped', 'Not played', 'The code was stopped before.')
+        : statusRow('pending', 'Merging…', '');
     const { type, edits, report } = replayed;
     if ('stopped' in report) {
       const { line } = report.stopped;
@@ -80,68 +85,77 @@ export class ShownCrdt {
       const problem = `${line === null ? '' : `Line ${line}: `}${message}`.slice(0, MAX_MESSAGE_LENGTH);
 
       return {
-        ...emptyRow(name, hasHung ? 'hung' : 'stopped', { word: 'Stopped', explanation: '', isHarm: true }),
+        ...emptyRow(name, hasHung ? 'hung' : 'stopped', { word: 'Stopped', explanation: '', isHarmful: true }),
         problem,
       };
     }
-    if (report.outcome === null) return note('absent', `No ${type}`, `This code has no ${type} yet.`);
-    const row = crdtRow(name, field.kind, resultOf(type, edits, report.outcome, options), authorOf);
-    if (!this.#isCurrent(wanted)) {
-      const word = this.#isOver ? 'Out of date' : 'Merging…';
-      const verdict = this.#isOver ? 'stale' : 'pending';
+    if (report.outcome === null) return statusRow('absent', `No ${type}`, `This code has no ${type} yet.`);
+    const row = crdtRow(name, field.kind, crdtResultOf(type, edits, report.outcome, options), authorOf);
+    if (!this.#isCurrent(currentField)) {
+      const word = this.#isStopped ? 'Out of date' : 'Merging…';
+      const verdict = this.#isStopped ? 'stale' : 'pending';
       const explanation = 'This lacks the latest edits.';
-      return { ...row, verdict, word, whose: '', explanation, isHarm: false, isKept: false };
+      return { ...row, verdict, word, affected: '', explanation, isHarmful: false, isKept: false };
     }
     if (report.outcome.converges) return row;
     const explanation =
       'This is one node’s result. A node that merges the same states in another order shows something else.';
-    return { ...row, verdict: 'diverged', word: 'Nodes disagree', whose: '', explanation, isHarm: true, isKept: false };
+    return {
+      ...row,
+      verdict: 'diverged',
+      word: 'Nodes disagree',
+      affected: '',
+      explanation,
+      isHarmful: true,
+      isKept: false,
+    };
   }
 
   #isCurrent({ id, edits }: ReplayedField): boolean {
-    const replayed = this.#reports.get(id)?.edits;
-    return edits.length === replayed?.length && edits.every((edit, nth) => edit === replayed[nth]);
+    const replayedEdits = this.#reportsByFieldId.get(id)?.edits;
+    return edits.length === replayedEdits?.length && edits.every((edit, nth) => edit === replayedEdits[nth]);
   }
 
   async #replayWhileEditsCome(): Promise<void> {
-    this.#isBusy = true;
-    while (!this.#isOver) {
-      const changed = this.#fields.filter((field) => !this.#isCurrent(field));
-      if (changed.length === 0) break;
-      await this.#replay(changed);
+    this.#isReplaying = true;
+    while (!this.#isStopped) {
+      const outdatedFields = this.#fields.filter((field) => !this.#isCurrent(field));
+      if (outdatedFields.length === 0) break;
+      await this.#replay(outdatedFields);
       await new Promise((resume) => setTimeout(resume, PAUSE_MS));
     }
-    this.#isBusy = false;
+    this.#isReplaying = false;
   }
 
   async #replay(fields: readonly ReplayedField[]): Promise<void> {
-    const waiting = [...fields];
-    const order = { does: 'replay crdt', code: this.#code, fields } satisfies ReplayCrdtRequest;
+    const unansweredFields = [...fields];
+    const request = { kind: 'replay crdt', code: this.#code, fields } satisfies ReplayCrdtRequest;
     const sandbox = (this.#sandbox ??= new Sandbox());
-    let busyReports = 0;
-    await sandbox.run<ReplayReport>(order, replayReportSchema, (received) => {
-      if ('isBusy' in received && ++busyReports <= MAX_BUSY_REPORTS) return false;
-      const sent = 'isBusy' in received ? { problem: { message: NO_ANSWER, file: null, line: null } } : received;
-      const isFatal = 'problem' in sent;
-      const report = isFatal ? { stopped: sent.problem } : sent;
-      const answered = waiting
+    let busyReportCount = 0;
+    // The sandbox reports on one field after the other. The callback returns true once it expects no more reports.
+    await sandbox.run<ReplayReport>(request, replayReportSchema, (message) => {
+      if ('isBusy' in message && ++busyReportCount <= MAX_BUSY_REPORTS) return false;
+      const answer = 'isBusy' in message ? { problem: { message: NO_ANSWER, file: null, line: null } } : message;
+      const isFatal = 'problem' in answer;
+      const report = isFatal ? { stopped: answer.problem } : answer;
+      const newReports = unansweredFields
         .splice(0, isFatal ? Infinity : 1)
         .map((field) => [field.id, { ...field, report }] as const);
-      this.#reports = new Map([...this.#reports, ...answered]);
-      this.#isOver ||= isFatal;
-      return waiting.length === 0;
+      this.#reportsByFieldId = new Map([...this.#reportsByFieldId, ...newReports]);
+      this.#isStopped ||= isFatal;
+      return unansweredFields.length === 0;
     });
     // The code may have left a timer running.
     sandbox.stop();
   }
 }
 
-/** Texts come last, because they take by far the longest. */
-function fieldsOf(edits: readonly Edit[]): ReplayedField[] {
+/** Groups the edits by their field. Texts come last, because they take by far the longest to replay. */
+function groupByField(edits: readonly Edit[]): ReplayedField[] {
   const fields = new Map<string, ReplayedField & { readonly edits: Edit[] }>();
   for (const edit of edits) {
-    const id = fieldOf(edit.action);
-    const type = CRDT_TYPES.find((type) => KIND_OF_TYPE[type] === kindOf(edit.action));
+    const id = fieldIdOf(edit.action);
+    const type = CRDT_TYPES.find((type) => FIELD_KIND_BY_TYPE[type] === fieldKindOf(edit.action));
     if (type && !fields.has(id) && fields.size < MAX_FIELDS) fields.set(id, { id, type, edits: [] });
     fields.get(id)?.edits.push(edit);
   }

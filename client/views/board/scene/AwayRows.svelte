@@ -2,10 +2,13 @@
   import type { AwayRow } from '#src/lesson/board-scene/picture.ts';
   import Things from './Things.svelte';
 
-  /** A row for each student or side that wrote while cut off: what they wrote, and what became of it. */
+  /**
+   * A table with a row for each student or side that wrote on the shared board while cut off. A row has their names,
+   * quotes of what they wrote (`chips`), and a sentence about what the merge has kept of it (`fate`).
+   */
   const { title, rows }: { title: string; rows: readonly AwayRow[] } = $props();
 
-  /** More would leave no room for the board. */
+  /** More rows would leave no room for the board. */
   const MAX_ROWS = 6;
 </script>
 

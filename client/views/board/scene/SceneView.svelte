@@ -3,31 +3,37 @@
   import AwayRows from './AwayRows.svelte';
   import Things from './Things.svelte';
 
-  /** One step of the board's scene. All sizes follow the font size that it's given. */
+  /**
+   * Draws one step of the board's scene: a guided exercise in which students add short texts (‘things’) to a list, are
+   * split into two sides, and see what a merge keeps. All sizes are relative to the inherited font size.
+   */
   interface Props {
     picture: ScenePicture;
-    /** On the projector, it fills its box and never scrolls. Elsewhere it's as long as it needs. */
-    isFitted?: boolean;
-    self?: string | undefined;
+    /** True on the projector, where the scene fills its box and never scrolls. Otherwise it's as tall as it needs. */
+    fitsBox?: boolean;
+    /** On a phone, the id of the student's own node, whose things are outlined. */
+    ownId?: string | undefined;
   }
-  const { picture, isFitted = false, self }: Props = $props();
-  const { headline, why, answers, lists, hasWall, decisions, scores, away, notes } = $derived(picture);
+  const { picture, fitsBox = false, ownId }: Props = $props();
+  const { headline, why, answers, lists, hasWall, decisions, scores, away, footnotes } = $derived(picture);
 
-  /** Things are as large as they can be. Only if they don't fit at the smallest size, some are left out. */
+  /** The font sizes to try for the things. Only if they don't fit at the smallest size, some are left out. */
   const SIZES_EM = [1.7, 1.45, 1.25, 1.05];
-  /** A few large things have their authors' names. */
-  const NAMED = { maxThings: 6, minEm: 1.25 };
+  /** Things only show their authors' names if they are this few and this large. */
+  const AUTHOR_NAME_LIMITS = { maxThings: 6, minEm: 1.25 };
 
-  const layout = $derived(`${headline} ${lists.length}`);
-  /** Within a step it only shrinks, so that the picture doesn't flicker while the class writes. */
-  let em = $derived((void layout, SIZES_EM[0]!));
-  const onoverflow = (at: number) => (em = SIZES_EM.find((size) => size < at) ?? at);
-  const namesAuthors = $derived(
-    isFitted && em >= NAMED.minEm && lists.every(({ chips }) => chips.length <= NAMED.maxThings),
+  const stepKey = $derived(`${headline} ${lists.length}`);
+  /** Resets at each step. Within a step it only shrinks, so that the picture doesn't flicker while the class writes. */
+  let fontEm = $derived((void stepKey, SIZES_EM[0]!));
+  const onoverflow = (overflowedEm: number) => (fontEm = SIZES_EM.find((size) => size < overflowedEm) ?? overflowedEm);
+  const showsAuthors = $derived(
+    fitsBox &&
+      fontEm >= AUTHOR_NAME_LIMITS.minEm &&
+      lists.every(({ chips }) => chips.length <= AUTHOR_NAME_LIMITS.maxThings),
   );
 </script>
 
-<div class="scene" class:fitted={isFitted}>
+<div class="scene" class:fitted={fitsBox}>
   <h2 aria-live="polite">{headline}</h2>
   {#if why}<p class="why">{why}</p>{/if}
   {#if answers.length > 0}
@@ -66,7 +72,7 @@
           <h3 data-testid="writers"><b class={side}>{title}</b>{status && ` · ${status}`}</h3>
           {#if detail}<p class="detail">{detail}</p>{/if}
           <div class="things">
-            <Things {chips} fitting={isFitted ? { em, onoverflow } : null} {self} {namesAuthors} />
+            <Things {chips} autoFit={fitsBox ? { em: fontEm, onoverflow } : null} {ownId} {showsAuthors} />
           </div>
         </div>
       {/each}
@@ -78,9 +84,9 @@
       {#each scores as score (score)}<b data-testid="score">{score}</b>{/each}
     </p>
   {/if}
-  {#if notes.length > 0}
+  {#if footnotes.length > 0}
     <div class="notes">
-      {#each notes as note (note)}<p>{note}</p>{/each}
+      {#each footnotes as note (note)}<p>{note}</p>{/each}
     </div>
   {/if}
 </div>

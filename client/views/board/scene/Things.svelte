@@ -3,42 +3,49 @@
   import type { Chip } from '#src/lesson/board-scene/picture.ts';
   import { getHidden, wordsAttributes } from '../../hidden-words.ts';
 
-  /** Students' things, each in its side's colour. */
+  /**
+   * Draws the short texts (‘things’) that students have added to a list as small labels (chips). Each has the colour of
+   * its author's side of the partition.
+   */
   interface Props {
     chips: readonly Chip[];
     /**
-     * Keeps it within the height that it's given: what doesn't fit is counted instead.
-     * `onoverflow` is told at which size that happened, and may try a smaller one.
+     * Keeps the list within its box, at the font size `em`: things that don't fit are hidden and counted. `onoverflow`
+     * is then called with that size, and the parent may try a smaller one.
      */
-    fitting?: { readonly em: number; onoverflow(em: number): void } | null;
-    namesAuthors?: boolean;
-    /** This student's things are outlined. */
-    self?: string | undefined;
+    autoFit?: { readonly em: number; onoverflow(em: number): void } | null;
+    showsAuthors?: boolean;
+    /** The id of the node whose things are outlined. */
+    ownId?: string | undefined;
   }
-  const { chips, fitting = null, namesAuthors = false, self }: Props = $props();
+  const { chips, autoFit = null, showsAuthors = false, ownId }: Props = $props();
 
+  /** Returns the words and names that the teacher has hidden. */
   const hidden = getHidden();
-  let list: HTMLElement;
+  let listElement: HTMLElement;
   let width = $state(0);
   let height = $state(0);
-  let leftOut = $state(0);
+  let omittedCount = $state(0);
+  /** Changes whenever the things have to be fitted again. */
   const fingerprint = $derived(
-    fitting ? `${fitting.em} ${namesAuthors} ${chips.map(({ shown, author }) => shown + author).join()}` : null,
+    autoFit
+      ? `${autoFit.em} ${showsAuthors} ${chips.map(({ displayText, author }) => displayText + author).join()}`
+      : null,
   );
 
   /** Only the browser knows how wide words are, so this takes things away until the rest fits. */
   function fit(): void {
-    const things = [...list.children] as HTMLElement[];
-    const more = things.pop()!;
-    const overflows = (element: HTMLElement) => element.offsetTop + element.offsetHeight > list.clientHeight;
+    const things = [...listElement.children] as HTMLElement[];
+    const moreLabel = things.pop()!;
+    const overflows = (element: HTMLElement) => element.offsetTop + element.offsetHeight > listElement.clientHeight;
     for (const thing of things) thing.hidden = false;
-    more.hidden = true;
-    let count = things.filter((thing) => !overflows(thing)).length;
-    for (const thing of things.slice(count)) thing.hidden = true;
-    more.hidden = count === things.length;
-    while (count > 0 && !more.hidden && overflows(more)) things[--count]!.hidden = true;
-    leftOut = things.length - count;
-    if (count < things.length) fitting!.onoverflow(fitting!.em);
+    moreLabel.hidden = true;
+    let visibleCount = things.filter((thing) => !overflows(thing)).length;
+    for (const thing of things.slice(visibleCount)) thing.hidden = true;
+    moreLabel.hidden = visibleCount === things.length;
+    while (visibleCount > 0 && !moreLabel.hidden && overflows(moreLabel)) things[--visibleCount]!.hidden = true;
+    omittedCount = things.length - visibleCount;
+    if (visibleCount < things.length) autoFit!.onoverflow(autoFit!.em);
   }
 
   $effect(() => {
@@ -48,24 +55,24 @@
 </script>
 
 <ul
-  bind:this={list}
+  bind:this={listElement}
   bind:clientWidth={width}
   bind:clientHeight={height}
-  class:fitted={fitting !== null}
-  style:font-size={fitting && `${fitting.em}em`}
+  class:fitted={autoFit !== null}
+  style:font-size={autoFit && `${autoFit.em}em`}
 >
-  {#each chips as { by, text, shown, author, side, isGone }, nth (nth)}
+  {#each chips as { by, text, displayText, author, side, isGone }, nth (nth)}
     <li
       class={side}
       class:gone={isGone}
-      class:marked={by === self}
+      class:marked={by === ownId}
       {...text === '' ? { 'data-by': by } : wordsAttributes(hidden(), by, text)}
     >
-      <svelte:element this={isGone ? 'del' : 'span'}>{shown}</svelte:element>
-      {#if namesAuthors && author}<small>{author}</small>{/if}
+      <svelte:element this={isGone ? 'del' : 'span'}>{displayText}</svelte:element>
+      {#if showsAuthors && author}<small>{author}</small>{/if}
     </li>
   {/each}
-  {#if fitting}<li class="more" hidden>and {leftOut} more</li>{/if}
+  {#if autoFit}<li class="more" hidden>and {omittedCount} more</li>{/if}
 </ul>
 
 <style>
@@ -92,7 +99,7 @@
     color: var(--hue);
     font-weight: 650;
     line-height: 1.25;
-    /* A pile of accents stays in its own thing. */
+    /* Stacked combining marks must not spill into other things. */
     overflow: clip;
   }
 
@@ -125,7 +132,7 @@
   }
 
   .more {
-    /* Wide enough for any count, because it's measured before it knows its number. */
+    /* Wide enough for any count, because this label is measured before the count is known. */
     min-width: 7.4em;
     background: none;
     font-weight: 400;

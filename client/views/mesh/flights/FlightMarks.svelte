@@ -1,18 +1,19 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import { CanvasColors } from '../../../ui/dom/canvas.ts';
-  import { inOrder } from '../../marks/protocol-looks.ts';
-  import { FlightPainter, VisibleFlights } from './flight-course.ts';
-  import type { MeshStage } from '../mesh-stage.svelte.ts';
-  import type { FlightSource, MotionCount } from './flight-source.ts';
+  import { inLegendOrder } from '../../marks/protocol-looks.ts';
+  import { FlightPainter, VisibleFlights } from './flight-animation.ts';
+  import type { MeshLayout } from '../mesh-layout.svelte.ts';
+  import type { FlightSource, FlightCounts } from './flight-source.ts';
 
+  /** A canvas over the picture of the class, on which messages in flight move along their links. */
   interface Props {
-    stage: MeshStage;
-    motion: FlightSource;
-    /** Called twice a second. */
-    oncount: (count: MotionCount) => void;
+    layout: MeshLayout;
+    flightSource: FlightSource;
+    /** Is called twice a second, with the counts for the legend. */
+    oncount: (counts: FlightCounts) => void;
   }
-  const { stage, motion, oncount }: Props = $props();
+  const { layout, flightSource, oncount }: Props = $props();
 
   /** If a replay jumps forwards, messages older than this are skipped. */
   const MAX_CATCH_UP_MS = 2_000;
@@ -23,41 +24,46 @@
   /** Nobody can read a number that changes more often. */
   const COUNT_EVERY_MS = 500;
 
-  function run(canvas: HTMLCanvasElement): () => void {
+  function animate(canvas: HTMLCanvasElement): () => void {
     const colors = new CanvasColors(canvas);
-    const unwatch = colors.watch(() => {});
+    // Watching keeps the colours up to date with the theme. The next frame draws anyway, so the callback is empty.
+    const stopWatchingColors = colors.watch(() => {});
     const painter = new FlightPainter(canvas, colors, prefersReducedMotion.current);
-    const visible = new VisibleFlights();
+    const visibleFlights = new VisibleFlights();
     const protocols = new Set<string>();
-    let seenUntil = motion.now() - MAX_CATCH_UP_MS;
-    let frame = 0;
+    let readUntil = flightSource.now() - MAX_CATCH_UP_MS;
+    let frameRequest = 0;
     let drawnAt = -Infinity;
     let countedAt = -Infinity;
-    const draw = (at: number): void => {
-      frame = requestAnimationFrame(draw);
-      if (at - drawnAt < FRAME_MS) return;
-      drawnAt = at;
-      const now = motion.now();
-      const from = Math.max(Math.min(seenUntil, now), now - MAX_CATCH_UP_MS);
-      seenUntil = now;
-      visible.add(motion.flightsBetween(from, now), now);
-      const drawn = visible.drawn();
-      for (const { protocol } of drawn) protocols.add(protocol);
-      painter.draw(drawn, now, stage.places);
-      if (at - countedAt < COUNT_EVERY_MS) return;
-      countedAt = at;
-      oncount({ drawn: drawn.length, all: visible.all, protocols: inOrder(protocols) });
+    const draw = (frameTime: number): void => {
+      frameRequest = requestAnimationFrame(draw);
+      if (frameTime - drawnAt < FRAME_MS) return;
+      drawnAt = frameTime;
+      const now = flightSource.now();
+      const readFrom = Math.max(Math.min(readUntil, now), now - MAX_CATCH_UP_MS);
+      readUntil = now;
+      visibleFlights.add(flightSource.flightsBetween(readFrom, now), now);
+      const drawnFlights = visibleFlights.flightsToDraw();
+      for (const { protocol } of drawnFlights) protocols.add(protocol);
+      painter.draw(drawnFlights, now, layout.places);
+      if (frameTime - countedAt < COUNT_EVERY_MS) return;
+      countedAt = frameTime;
+      oncount({
+        drawnCount: drawnFlights.length,
+        totalCount: visibleFlights.count,
+        protocols: inLegendOrder(protocols),
+      });
     };
     // Browsers run no frames in a hidden tab, so nothing is drawn there.
-    frame = requestAnimationFrame(draw);
+    frameRequest = requestAnimationFrame(draw);
     return () => {
-      cancelAnimationFrame(frame);
-      unwatch();
+      cancelAnimationFrame(frameRequest);
+      stopWatchingColors();
     };
   }
 </script>
 
-<canvas aria-hidden="true" {@attach run}></canvas>
+<canvas aria-hidden="true" {@attach animate}></canvas>
 
 <style>
   canvas {

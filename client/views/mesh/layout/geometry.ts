@@ -1,4 +1,4 @@
-/** In pixels; y runs down. */
+/** A point on the screen, in pixels. `y` grows downwards. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -24,7 +24,7 @@ export const centreOf = ({ left, top, right, bottom }: Box): Point => ({
 
 export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
-export function middleOf(points: readonly Point[]): Point {
+export function centroidOf(points: readonly Point[]): Point {
   let x = 0;
   let y = 0;
   for (const point of points) {
@@ -37,9 +37,9 @@ export function middleOf(points: readonly Point[]): Point {
 /** The line between two discs, from edge to edge, leaving `gap` pixels at each end. */
 export function lineBetween(a: Disc, b: Disc, gap = 0): readonly [Point, Point] {
   const length = distance(a, b) || 1;
-  const at = (away: number): Point => ({
-    x: a.x + ((b.x - a.x) * away) / length,
-    y: a.y + ((b.y - a.y) * away) / length,
+  const pointAt = (distanceFromA: number): Point => ({
+    x: a.x + ((b.x - a.x) * distanceFromA) / length,
+    y: a.y + ((b.y - a.y) * distanceFromA) / length,
   });
-  return [at(Math.min(a.radius + gap, length / 2)), at(Math.max(length - b.radius - gap, length / 2))];
+  return [pointAt(Math.min(a.radius + gap, length / 2)), pointAt(Math.max(length - b.radius - gap, length / 2))];
 }

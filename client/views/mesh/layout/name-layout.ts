@@ -13,69 +13,73 @@ import {
   RIGHT,
   textWidthPx,
 } from './name-position.ts';
-import { MAX_WITH_RAYS, type NodePlace, type Places } from './ring.ts';
+import { MAX_WITH_RAYS, type NodePlace, type NodePlaces } from './ring.ts';
 
-type Names = ReadonlyMap<string, PlacedName>;
+type PlacedNames = ReadonlyMap<string, PlacedName>;
 
 /**
- * Puts each name on a side of its disc where it's inside the picture and covers nothing. Even small discs get large
- * names, if those point outwards, stay apart, and needn't be cut for it.
+ * Places the nodes' names in the picture of the class, by node id. Each name goes on a side of its node's disc where
+ * it's inside the picture and covers nothing. Even small discs get the large font, if all names point outwards from
+ * their ring (as rays), stay apart, and aren't truncated more often because of it.
  */
-export function placeNames(nodes: readonly LabelledNode[], places: Places, box: Box): Names {
-  const usual = namesSized(fontPxFor, nodes, places, box);
-  const hasRoom = [...places.values()].every(({ ray, spacing }) => ray !== null && spacing >= LINE_PX);
-  if (!hasRoom) return usual;
-  const large = namesSized(() => LARGE_FONT_PX, nodes, places, box);
-  const cutCount = (names: Names) => [...names.values()].filter(({ text }) => text.endsWith('…')).length;
-  return cutCount(large) <= cutCount(usual) ? large : usual;
+export function placeNames(nodes: readonly LabelledNode[], places: NodePlaces, box: Box): PlacedNames {
+  const defaultNames = placeWithFont(fontPxFor, nodes, places, box);
+  const hasRoom = [...places.values()].every(({ rayAngle, spacing }) => rayAngle !== null && spacing >= LINE_PX);
+  if (!hasRoom) return defaultNames;
+  const largeNames = placeWithFont(() => LARGE_FONT_PX, nodes, places, box);
+  const truncatedCount = (names: PlacedNames) => [...names.values()].filter(({ text }) => text.endsWith('…')).length;
+  return truncatedCount(largeNames) <= truncatedCount(defaultNames) ? largeNames : defaultNames;
 }
 
-function namesSized(
+function placeWithFont(
   fontPxOf: (place: NodePlace) => number,
   nodes: readonly LabelledNode[],
-  places: Places,
+  places: NodePlaces,
   box: Box,
-): Names {
+): PlacedNames {
   const occupiedBoxes = [...places.values()].map((place) => squareAround(place, place.radius + 2));
   const names = new Map<string, PlacedName>();
   for (const node of nodes) {
     const place = places.get(node.id);
     if (place === undefined || place.isNameless) continue;
-    if (place.ray !== null) {
+    if (place.rayAngle !== null) {
+      // In a large class, a name that points outwards has to end within its group's area.
       names.set(
         node.id,
-        nameAt(place.ray, node, place, (places.size > MAX_WITH_RAYS.nodes && place.area) || box, fontPxOf(place)),
+        nameAt(place.rayAngle, node, place, (places.size > MAX_WITH_RAYS.nodes && place.area) || box, fontPxOf(place)),
       );
       continue;
     }
-    const at = (side: number): PlacedName => nameAt(side, node, place, box, fontPxOf(place));
-    const below = withinRow(at(BELOW), place, places);
-    const options = [below, { ...below, caption: null }, at(ABOVE), at(RIGHT), at(LEFT)];
-    const [best] = options
+    const nameOnSide = (side: number): PlacedName => nameAt(side, node, place, box, fontPxOf(place));
+    const below = withCaptionFitted(nameOnSide(BELOW), place, places);
+    const candidates = [below, { ...below, caption: null }, nameOnSide(ABOVE), nameOnSide(RIGHT), nameOnSide(LEFT)];
+    // The candidate with the lowest penalty wins. Covering one disc or name costs 1.
+    const [best] = candidates
       .map((name) => {
-        const frame = frameOf(name, place);
-        const covered = occupiedBoxes.filter((other) => overlap(other, frame)).length;
-        const outside = contains(box, frame) ? 0 : 99;
-        const cut = name.text === node.name ? 0 : 1.5;
-        const beyondWall = contains(place.area ?? box, frame) ? 0 : 1;
-        return { name, frame, penalty: covered + outside + beyondWall + cut };
+        const bounds = boundsOf(name, place);
+        const overlapCount = occupiedBoxes.filter((other) => overlap(other, bounds)).length;
+        const outsidePenalty = contains(box, bounds) ? 0 : 99;
+        const truncationPenalty = name.text === node.name ? 0 : 1.5;
+        const beyondAreaPenalty = contains(place.area ?? box, bounds) ? 0 : 1;
+        return { name, bounds, penalty: overlapCount + outsidePenalty + beyondAreaPenalty + truncationPenalty };
       })
       .sort((a, b) => a.penalty - b.penalty);
-    occupiedBoxes.push(best!.frame);
+    occupiedBoxes.push(best!.bounds);
     names.set(node.id, best!.name);
   }
   return names;
 }
 
 /** The caption below a name may reach halfway to the next disc in its row, whose own caption takes the other half. */
-function withinRow(name: PlacedName, disc: Point, places: Places): PlacedName {
+function withCaptionFitted(name: PlacedName, disc: Point, places: NodePlaces): PlacedName {
   if (name.caption === null) return name;
   const row = [...places.values()].filter((other) => other !== disc && Math.abs(other.y - disc.y) < LINE_PX);
   const widthPx = Math.min(...row.map(({ x }) => Math.abs(x - disc.x)));
   return { ...name, caption: fitText(name.caption, widthPx, name.fontPx) };
 }
 
-function frameOf({ x, y, anchor, text, fontPx, caption }: PlacedName, disc: Point): Box {
+/** The box that a name and its caption cover. A line of text is 1.2 times as high as its font size. */
+function boundsOf({ x, y, anchor, text, fontPx, caption }: PlacedName, disc: Point): Box {
   const width = textWidthPx(text, fontPx);
   const left = disc.x + x - { start: 0, middle: width / 2, end: width }[anchor];
   const top = disc.y + y - fontPx * 0.6;

@@ -1,11 +1,14 @@
 import { type Box, centreOf, type Point } from './geometry.ts';
 import type { NodePlace } from './ring.ts';
 
+/** Positions and truncates one node's name next to its disc, in a picture of the mesh. */
+
 export interface LabelledNode {
   readonly id: string;
   readonly name: string;
   /** A second line, shown if the name is below its disc and there's room. */
   readonly caption?: string | null;
+  /** The node's role in Raft. A leader has a crown above its disc. */
   readonly role?: { readonly role: string } | null;
 }
 
@@ -15,7 +18,7 @@ export interface PlacedName extends Point {
   /** Degrees, clockwise. */
   readonly rotation: number;
   readonly fontPx: number;
-  /** Cut to fit. */
+  /** The name, truncated to fit. */
   readonly text: string;
   readonly caption: string | null;
 }
@@ -24,50 +27,55 @@ export interface PlacedName extends Point {
 export const [RIGHT, BELOW, LEFT, ABOVE] = [0, Math.PI / 2, Math.PI, -Math.PI / 2];
 /** Wider names are cut. Most have six letters. */
 const MAX_WIDTH_PX = 150;
-const RAY_WIDTH_PX = 100;
+/** The limit for a ray: a name that is rotated to point outwards from a crowded ring of nodes. */
+const MAX_RAY_WIDTH_PX = 100;
+/** Between a name and its disc, the next name or the picture's edge. */
 const GAP_PX = 8;
 /** Space for a leader's crown above a disc. */
 const CROWN_PX = 12;
 /** From a name to the line below it. */
 export const LINE_PX = 18;
 
-/** The last row can read names of this size. */
+/** On a projector, names of this size can be read from the back of the room. */
 export const LARGE_FONT_PX = 16;
 /** Small discs get small names. */
 export const fontPxFor = ({ radius }: NodePlace): number => (radius < 14 ? 13 : LARGE_FONT_PX);
 
 /** Places a name in a student's picture: on the outer side of its disc, off the link to the node in the middle. */
-export function nameAround(node: LabelledNode, place: NodePlace, box: Box): PlacedName {
-  const side = place.ray ?? (place.y < centreOf(box).y ? ABOVE : BELOW);
-  return nameAt(side, node, place, box, fontPxFor(place), Math.min(MAX_WIDTH_PX, place.spacing - GAP_PX));
+export function nameOnOuterSide(node: LabelledNode, place: NodePlace, box: Box): PlacedName {
+  const sideAngle = place.rayAngle ?? (place.y < centreOf(box).y ? ABOVE : BELOW);
+  return nameAt(sideAngle, node, place, box, fontPxFor(place), Math.min(MAX_WIDTH_PX, place.spacing - GAP_PX));
 }
 
+/** Places a name on the side of its disc that `sideAngle` points to, and truncates it to stay within `box`. */
 export function nameAt(
-  side: number,
+  sideAngle: number,
   { name, caption, role }: LabelledNode,
-  { x, y, radius, ray }: NodePlace,
+  { x, y, radius, rayAngle }: NodePlace,
   box: Box,
   fontPx: number,
   maxWidthPx = MAX_WIDTH_PX,
 ): PlacedName {
-  const [dx, dy] = [Math.cos(side), Math.sin(side)];
+  const [dx, dy] = [Math.cos(sideAngle), Math.sin(sideAngle)];
   const isLeft = dx < -1e-9;
-  const isCentred = ray === null && Math.abs(dx) < 0.5;
-  const away = radius + GAP_PX + (isCentred ? fontPx * 0.4 + (dy < 0 ? CROWN_PX : 0) : 0);
-  // How far it is to the edge of the picture. Behind the disc, the distance is negative.
-  const across = Math.max((box.right - x) / dx, (box.left - x) / dx);
-  const down = Math.max((box.bottom - y) / dy, (box.top - y) / dy);
-  const room = isCentred ? 2 * Math.min(x - box.left, box.right - x) : Math.min(across, down) - away - GAP_PX;
-  const widthPx = Math.min(ray === null ? maxWidthPx : RAY_WIDTH_PX, room);
+  const isCentred = rayAngle === null && Math.abs(dx) < 0.5;
+  const offsetPx = radius + GAP_PX + (isCentred ? fontPx * 0.4 + (dy < 0 ? CROWN_PX : 0) : 0);
+  // The distances to the box's edges along the name's direction. Of two opposite edges, the one ahead is positive.
+  const horizontalRoomPx = Math.max((box.right - x) / dx, (box.left - x) / dx);
+  const verticalRoomPx = Math.max((box.bottom - y) / dy, (box.top - y) / dy);
+  const roomPx = isCentred
+    ? 2 * Math.min(x - box.left, box.right - x)
+    : Math.min(horizontalRoomPx, verticalRoomPx) - offsetPx - GAP_PX;
+  const widthPx = Math.min(rayAngle === null ? maxWidthPx : MAX_RAY_WIDTH_PX, roomPx);
   // A name that points upwards steps over the crown, into the gap at the picture's edge.
-  const offset = away + (ray !== null && dy < -0.8 && role?.role === 'leader' ? CROWN_PX : 0);
+  const totalOffsetPx = offsetPx + (rayAngle !== null && dy < -0.8 && role?.role === 'leader' ? CROWN_PX : 0);
   return {
-    x: offset * dx,
-    y: offset * dy,
+    x: totalOffsetPx * dx,
+    y: totalOffsetPx * dy,
     fontPx,
     anchor: isCentred ? 'middle' : isLeft ? 'end' : 'start',
     // Names on the left are turned around, so that they aren't upside down.
-    rotation: ray === null ? 0 : (side * 180) / Math.PI + (isLeft ? 180 : 0),
+    rotation: rayAngle === null ? 0 : (sideAngle * 180) / Math.PI + (isLeft ? 180 : 0),
     text: fitText(name, widthPx, fontPx),
     caption: isCentred && dy > 0 && caption ? fitText(caption, widthPx, fontPx) : null,
   };
@@ -78,16 +86,17 @@ export function nameAt(
  * rounded up.
  */
 export function fitText(text: string, widthPx: number, fontPx: number): string {
-  const room = widthPx / fontPx;
-  if (textWidthPx(text, 1) <= room) return text;
-  let kept = '';
-  let used = 0.9;
+  const roomEms = widthPx / fontPx;
+  if (textWidthPx(text, 1) <= roomEms) return text;
+  let prefix = '';
+  // This starts with the width of the ellipsis.
+  let usedEms = 0.9;
   for (const letter of text) {
-    used += letterEms(letter);
-    if (used > room) break;
-    kept += letter;
+    usedEms += letterEms(letter);
+    if (usedEms > roomEms) break;
+    prefix += letter;
   }
-  return `${kept.trimEnd()}…`;
+  return `${prefix.trimEnd()}…`;
 }
 
 /** An upper bound of the text's width. */

@@ -1,19 +1,29 @@
-import { type Box, centreOf, type Disc, heightOf, middleOf, type Point, widthOf } from './geometry.ts';
+import { type Box, centreOf, type Disc, heightOf, centroidOf, type Point, widthOf } from './geometry.ts';
 
-/** Where a node is drawn. Each group lies on an oval, so that no link passes under a node. */
+/**
+ * Places the nodes of each group on an oval, so that no link passes under a node, and decides how their names are set.
+ * Names are upright if there's room. In a crowded group they're rays, which point outwards from the oval, or the nodes
+ * stand in two columns with their names sideways. If that doesn't fit either, there are no names. Lengths are in
+ * pixels.
+ */
 
+/** Where one node is drawn, and how large. */
 export interface NodePlace extends Disc {
-  /** Its side of the wall, or its team's tile. Null for a bridge, and if its name may go anywhere. */
+  /**
+   * Its group's area: a side of a partition's wall, or a team's tile. Null if its name may go anywhere, and for a node
+   * on the wall.
+   */
   readonly area: Box | null;
-  /** In a crowded group, names point outwards, like rays: this way, in radians clockwise from the right. */
-  readonly ray: number | null;
+  /** The direction in which its name points, in radians clockwise from the right. Null for an upright name. */
+  readonly rayAngle: number | null;
   /** The distance to its neighbours. */
   readonly spacing: number;
-  /** In a lecture, there may be no room for names. */
+  /** In a large class, there may be no room for names. */
   readonly isNameless?: boolean;
 }
 
-export type Places = ReadonlyMap<string, NodePlace>;
+/** By node id. */
+export type NodePlaces = ReadonlyMap<string, NodePlace>;
 
 export interface GroupArea {
   readonly members: readonly string[];
@@ -23,21 +33,25 @@ export interface GroupArea {
 /** The largest disc is visible from the back row on a projector. The smallest can still show a node's state. */
 const MAX_RADIUS = 24;
 const MIN_RADIUS = 9;
+/** The radius of a student's own node, in the middle of their picture. */
 const CENTRE_RADIUS = 30;
 /** If neighbours are closer than this, their names overlap. */
 const UPRIGHT_SPACING_PX = 66;
 /** In an area narrower than this, upright names need `NARROW_SPACING_PX`, because there's no room beside the oval. */
-const NARROW_PX = 720;
+const NARROW_AREA_PX = 720;
 const NARROW_SPACING_PX = 80;
 /** From a group's oval to the edge of its area: half a name, a crown above, a name and a line below. */
-const MARGIN = { beside: 62, above: 42, below: 64 };
+const MARGIN_PX = { beside: 62, above: 42, below: 64 };
 /** A name below its disc, and the space around it. */
-const NAME_PX = 32;
+const NAME_HEIGHT_PX = 32;
 /** From a disc to the lower edge of its name. */
-const NAME_ENDS_PX = 25;
+const NAME_BOTTOM_PX = 25;
 /** Names that point outwards need up to this much space around the oval. */
-const RAY_PX = 120;
-/** Names that the last row can read: the room for seven letters, and what keeps them apart on an oval or in rows. */
+const MAX_RAY_ROOM_PX = 120;
+/**
+ * What names need to be read from the back of the room: the `length` of seven letters, their `spacing` on an oval, the
+ * height of a `row` in columns, and the oval's smallest radius.
+ */
 const LARGE_RAY_PX = { length: 100, spacing: 18, row: 24, minRadius: 50 };
 /** In a crowded group, a disc's radius is this share of the distance to its neighbours. */
 const CROWDED_RADIUS_SHARE = 0.34;
@@ -48,71 +62,80 @@ const MAX_ASPECT_RATIO = 2;
 /** A large class gets a flatter oval, because it needs the whole edge of the picture for its nodes. */
 const MAX_CROWDED_ASPECT_RATIO = 4;
 /** An oval is never squeezed below this diameter by its aspect ratio, so that two nodes fit side by side. */
-const PAIR_PX = 130;
+const MIN_PAIR_DIAMETER_PX = 130;
 /** The least distance between nodes whose names point outwards: the height of such a name. */
-const RAY_SPACING_PX = 10.5;
+const MIN_RAY_SPACING_PX = 10.5;
 /** With more nodes, and in more groups, names that point outwards would reach into other groups. */
 export const MAX_WITH_RAYS = { nodes: 24, groups: 4 };
 /** A team's tile needs this height for two rows of discs with their names. */
 const MIN_TEAM_HEIGHT_PX = 170;
-/** A team in two columns: the room for a name on each side, for the discs between them, and for one row. */
+/**
+ * For a group in two columns: the usual and the least width of a name, the least distance `between` the columns, the
+ * least height of a `row`, and the margins above and below together (`around`).
+ */
 const COLUMNS_PX = { name: 72, shortestName: 50, between: 30, row: 14, around: 18 };
 
 /**
- * `wall` is the space to keep from a wall between the groups. Nodes in `previous` move as little as possible; the
- * others are new. If `isProjected`, large names matter more than a large oval.
+ * Places each group in its area. `wallMarginPx` is the space to keep from a wall between the groups. Nodes in
+ * `previousPoints` move as little as possible, and the others are new. If the picture `isProjected` for a whole room,
+ * large names matter more than a large oval.
  */
 export function placeGroups(
   groups: readonly GroupArea[],
-  wall = 0,
-  previous: ReadonlyMap<string, Point> = new Map(),
+  wallMarginPx = 0,
+  previousPoints: ReadonlyMap<string, Point> = new Map(),
   isProjected = true,
-): Places {
+): NodePlaces {
   const areManyGroups =
     groups.length > MAX_WITH_RAYS.groups && sum(groups.map(({ members }) => members.length)) > MAX_WITH_RAYS.nodes;
   const ringsWithNames = groups.map(
     ({ members: { length }, area }) =>
-      ringIn(area, length, wall, areManyGroups, isProjected) ?? columnsIn(area, length, wall),
+      ringIn(area, length, wallMarginPx, areManyGroups, isProjected) ?? columnsIn(area, length, wallMarginPx),
   );
   const haveRoomForNames = !ringsWithNames.includes(null);
   const rings = groups.map(({ members, area }, i) => ({
     members,
     area,
-    ...(haveRoomForNames ? ringsWithNames[i]! : ringWithoutNames(area, members.length, wall)),
+    ...(haveRoomForNames ? ringsWithNames[i]! : ringWithoutNames(area, members.length, wallMarginPx)),
   }));
-  const nearest = Math.min(...rings.map(({ spacing }) => spacing));
-  const minRadius = Math.min(MIN_RADIUS, nearest * (areManyGroups ? CROWDED_RADIUS_SHARE : MAX_RADIUS_SHARE));
+  const minSpacing = Math.min(...rings.map(({ spacing }) => spacing));
+  const minRadius = Math.min(MIN_RADIUS, minSpacing * (areManyGroups ? CROWDED_RADIUS_SHARE : MAX_RADIUS_SHARE));
   const radius = Math.max(minRadius, Math.min(MAX_RADIUS, ...rings.map((ring) => ring.radius)));
   return new Map(
-    rings.flatMap(({ members, area, ring, names, spacing }) => {
-      const isSideways = names === 'sideways';
-      const common = { radius, area: wall > 0 || isSideways ? area : null, spacing, isNameless: !haveRoomForNames };
-      const points = isSideways ? inColumns(ring, members) : around(ring, members, previous);
+    rings.flatMap(({ members, area, oval, nameStyle, spacing }) => {
+      const isSideways = nameStyle === 'sideways';
+      const common = {
+        radius,
+        area: wallMarginPx > 0 || isSideways ? area : null,
+        spacing,
+        isNameless: !haveRoomForNames,
+      };
+      const points = isSideways ? inColumns(oval, members) : onOval(oval, members, previousPoints);
       return points.map(([id, point]): [string, NodePlace] => [
         id,
-        { ...point, ...common, ray: rayOf(point, ring, names) },
+        { ...point, ...common, rayAngle: rayAngleOf(point, oval, nameStyle) },
       ]);
     }),
   );
 }
 
-function rayOf({ x, y }: Point, ring: Oval, names: Ring['names']): number | null {
-  if (names === 'sideways') return x < ring.x ? Math.PI : 0;
+function rayAngleOf({ x, y }: Point, oval: Oval, nameStyle: Ring['nameStyle']): number | null {
+  if (nameStyle === 'sideways') return x < oval.x ? Math.PI : 0;
   // At a right angle to the oval: names that all pointed away from its centre would meet.
-  return names === 'rays' ? Math.atan2((y - ring.y) / ring.ry ** 2, (x - ring.x) / ring.rx ** 2) : null;
+  return nameStyle === 'rays' ? Math.atan2((y - oval.y) / oval.ry ** 2, (x - oval.x) / oval.rx ** 2) : null;
 }
 
 /** Places one node in the middle, and the others on an oval around it. */
-export function placeAround(centreId: string, ids: readonly string[], box: Box): Places {
+export function placeAround(centreId: string, ids: readonly string[], box: Box): NodePlaces {
   const others = ids.filter((id) => id !== centreId);
-  const around = others.length > 1 ? others : ids;
+  const ringIds = others.length > 1 ? others : ids;
   // Names are above or below their discs, so both need the same space.
-  const ring = { ...box, top: box.top + MARGIN.below - MARGIN.above };
-  const places = placeGroups([{ members: around, area: ring }], 0, new Map(), false);
-  if (around === ids) return places;
+  const ringArea = { ...box, top: box.top + MARGIN_PX.below - MARGIN_PX.above };
+  const places = placeGroups([{ members: ringIds, area: ringArea }], 0, new Map(), false);
+  if (ringIds === ids) return places;
   return new Map([
     ...places,
-    [centreId, { ...centreOf(box), radius: CENTRE_RADIUS, area: null, ray: null, spacing: 130 }],
+    [centreId, { ...centreOf(box), radius: CENTRE_RADIUS, area: null, rayAngle: null, spacing: 130 }],
   ]);
 }
 
@@ -121,64 +144,77 @@ interface Oval extends Point {
   readonly ry: number;
 }
 
+/** The layout of one group. */
 interface Ring {
-  readonly ring: Oval;
-  readonly names: 'upright' | 'rays' | 'sideways' | null;
+  readonly oval: Oval;
+  /** Null if there's no room for names. */
+  readonly nameStyle: 'upright' | 'rays' | 'sideways' | null;
   readonly spacing: number;
   /** The largest radius of a disc at which all discs and names fit. */
   readonly radius: number;
 }
 
-/** A group's oval. Null if there's no room for names. */
-function ringIn(area: Box, count: number, wall: number, isOneOfMany: boolean, isProjected: boolean): Ring | null {
-  const beside = Math.min(MARGIN.beside, widthOf(area) * 0.22) + wall;
-  const upright = ovalIn(
+/** Lays out `count` nodes with their names, preferring upright names. Null if there's no room for names. */
+function ringIn(
+  area: Box,
+  count: number,
+  wallMarginPx: number,
+  isOneOfMany: boolean,
+  isProjected: boolean,
+): Ring | null {
+  const beside = Math.min(MARGIN_PX.beside, widthOf(area) * 0.22) + wallMarginPx;
+  const uprightOval = ovalIn(
     area,
     beside,
-    MARGIN.above + wall / 2,
-    MARGIN.below,
+    MARGIN_PX.above + wallMarginPx / 2,
+    MARGIN_PX.below,
     isOneOfMany ? MAX_CROWDED_ASPECT_RATIO : MAX_ASPECT_RATIO,
   );
-  const spacing = spacingOf(upright, count);
-  const isRoomy = !isOneOfMany || heightOf(area) >= (count > 2 ? MIN_TEAM_HEIGHT_PX : MIN_TEAM_HEIGHT_PX / 2);
-  const aboveName = area.bottom - upright.y - upright.ry - NAME_ENDS_PX;
-  const radius = Math.min((spacing - NAME_PX) / 2, aboveName);
-  if (isRoomy && spacing >= (widthOf(area) < NARROW_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
-    return { ring: upright, names: 'upright', spacing, radius };
-  const room = (side: number): number => Math.min(RAY_PX, 36 + side * 0.15) + wall / 2;
+  const spacing = spacingOf(uprightOval, count);
+  const isTallEnough = !isOneOfMany || heightOf(area) >= (count > 2 ? MIN_TEAM_HEIGHT_PX : MIN_TEAM_HEIGHT_PX / 2);
+  const maxRadiusAboveName = area.bottom - uprightOval.y - uprightOval.ry - NAME_BOTTOM_PX;
+  const radius = Math.min((spacing - NAME_HEIGHT_PX) / 2, maxRadiusAboveName);
+  if (isTallEnough && spacing >= (widthOf(area) < NARROW_AREA_PX ? NARROW_SPACING_PX : UPRIGHT_SPACING_PX))
+    return { oval: uprightOval, nameStyle: 'upright', spacing, radius };
+  // The margin for rays grows with the size of the area.
+  const rayRoomPx = (sideLength: number): number =>
+    Math.min(MAX_RAY_ROOM_PX, 36 + sideLength * 0.15) + wallMarginPx / 2;
   const ovalWith = (minRoomPx: number): Oval => {
-    const [aside, above] = [widthOf(area), heightOf(area)].map((side) => Math.max(minRoomPx, room(side)));
-    return ovalIn(area, aside!, above!, above!, MAX_CROWDED_ASPECT_RATIO);
+    const [marginBeside, marginAbove] = [widthOf(area), heightOf(area)].map((sideLength) =>
+      Math.max(minRoomPx, rayRoomPx(sideLength)),
+    );
+    return ovalIn(area, marginBeside!, marginAbove!, marginAbove!, MAX_CROWDED_ASPECT_RATIO);
   };
   const forLargeNames = ovalWith(LARGE_RAY_PX.length);
   const hasRoom = isProjected && Math.min(forLargeNames.rx, forLargeNames.ry) >= LARGE_RAY_PX.minRadius;
-  const areLarge = hasRoom && spacingOf(forLargeNames, count) >= LARGE_RAY_PX.spacing;
+  const fitsLargeNames = hasRoom && spacingOf(forLargeNames, count) >= LARGE_RAY_PX.spacing;
   // In a low area, names that point upwards would be cut, but two columns may still hold large ones.
-  const columns = isProjected && !areLarge && !isOneOfMany ? columnsIn(area, count, wall, LARGE_RAY_PX.length) : null;
-  if (columns !== null && columns.spacing >= LARGE_RAY_PX.row && columns.ring.rx >= COLUMNS_PX.between) return columns;
-  const ring = areLarge ? forLargeNames : ovalWith(0);
-  const crowded = spacingOf(ring, count);
-  if (isOneOfMany || crowded < RAY_SPACING_PX) return null;
-  return { ring, names: 'rays', spacing: crowded, radius: crowded * CROWDED_RADIUS_SHARE };
+  const columns =
+    isProjected && !fitsLargeNames && !isOneOfMany ? columnsIn(area, count, wallMarginPx, LARGE_RAY_PX.length) : null;
+  if (columns !== null && columns.spacing >= LARGE_RAY_PX.row && columns.oval.rx >= COLUMNS_PX.between) return columns;
+  const oval = fitsLargeNames ? forLargeNames : ovalWith(0);
+  const raySpacing = spacingOf(oval, count);
+  if (isOneOfMany || raySpacing < MIN_RAY_SPACING_PX) return null;
+  return { oval, nameStyle: 'rays', spacing: raySpacing, radius: raySpacing * CROWDED_RADIUS_SHARE };
 }
 
 /** An oval whose nodes are in two columns, with their names to the left and right. Null if there's no room for that. */
-function columnsIn(area: Box, count: number, wall: number, namePx = COLUMNS_PX.name): Ring | null {
+function columnsIn(area: Box, count: number, wallMarginPx: number, namePx = COLUMNS_PX.name): Ring | null {
   const { shortestName, between, row, around } = COLUMNS_PX;
   const rows = Math.ceil(count / 2);
-  const [width, height] = [widthOf(area) - wall, heightOf(area) - wall];
+  const [width, height] = [widthOf(area) - wallMarginPx, heightOf(area) - wallMarginPx];
   const spacing = Math.min((height - around) / rows, UPRIGHT_SPACING_PX);
   if (spacing < row || width < 2 * shortestName + between) return null;
   const ry = (rows * spacing) / 2;
   const rx = Math.max(between / 2, Math.min(width / 2 - namePx - spacing / 4, MAX_ASPECT_RATIO * ry));
-  return { ring: { ...centreOf(area), rx, ry }, names: 'sideways', spacing, radius: Math.min(spacing, rx) / 4 };
+  return { oval: { ...centreOf(area), rx, ry }, nameStyle: 'sideways', spacing, radius: Math.min(spacing, rx) / 4 };
 }
 
-function ringWithoutNames(area: Box, count: number, wall: number): Ring {
-  const margin = Math.min(MAX_RADIUS + MIN_RADIUS, Math.min(widthOf(area), heightOf(area)) / 4) + wall / 2;
-  const ring = ovalIn(area, 1.5 * margin, margin, margin);
-  const spacing = spacingOf(ring, count);
-  return { ring, names: null, spacing, radius: Math.min(spacing * CROWDED_RADIUS_SHARE, margin / 3) };
+function ringWithoutNames(area: Box, count: number, wallMarginPx: number): Ring {
+  const margin = Math.min(MAX_RADIUS + MIN_RADIUS, Math.min(widthOf(area), heightOf(area)) / 4) + wallMarginPx / 2;
+  const oval = ovalIn(area, 1.5 * margin, margin, margin);
+  const spacing = spacingOf(oval, count);
+  return { oval, nameStyle: null, spacing, radius: Math.min(spacing * CROWDED_RADIUS_SHARE, margin / 3) };
 }
 
 function ovalIn(
@@ -186,7 +222,7 @@ function ovalIn(
   beside: number,
   above: number,
   below: number,
-  flattest = MAX_ASPECT_RATIO,
+  maxAspectRatio = MAX_ASPECT_RATIO,
 ): Oval {
   const rx = Math.max(1, (right - left) / 2 - beside);
   const ry = Math.max(1, (bottom - top - above - below) / 2);
@@ -194,8 +230,8 @@ function ovalIn(
   const share = Math.min(1, (bottom - top) / (above + below));
   return {
     ...centreOf({ left, top: top + above * share, right, bottom: bottom - below * share }),
-    rx: Math.min(rx, Math.max(ry * flattest, PAIR_PX / 2)),
-    ry: Math.min(ry, Math.max(rx * flattest, PAIR_PX / 2)),
+    rx: Math.min(rx, Math.max(ry * maxAspectRatio, MIN_PAIR_DIAMETER_PX / 2)),
+    ry: Math.min(ry, Math.max(rx * maxAspectRatio, MIN_PAIR_DIAMETER_PX / 2)),
   };
 }
 
@@ -209,8 +245,11 @@ const WHOLE_TURN = 2 * Math.PI;
 
 const EDGE_POINTS = 256;
 
-/** Equal angles would crowd the ends of a long oval, so this converts between angles and equal steps along its edge. */
-function edgeOf({ rx, ry }: Oval) {
+/**
+ * Equal angles would crowd the ends of a long oval, so nodes are spaced by their distance along its edge. A turn is
+ * that distance, scaled so that the whole edge is 2π. This converts between angles and turns.
+ */
+function perimeterOf({ rx, ry }: Oval) {
   const angles = Array.from({ length: EDGE_POINTS + 1 }, (_, i) => (WHOLE_TURN * i) / EDGE_POINTS);
   const lengths = [0];
   for (const [i, angle] of angles.slice(1).entries()) {
@@ -218,14 +257,15 @@ function edgeOf({ rx, ry }: Oval) {
     lengths.push(lengths[i]! + Math.hypot(rx * dx, ry * dy));
   }
   const turns = lengths.map((length) => (WHOLE_TURN * length) / lengths.at(-1)!);
+  // Looks `value` up in the table `from`, and interpolates linearly in the table `to`.
   const convert = (value: number, from: readonly number[], to: readonly number[]) => {
-    const within = ((value % WHOLE_TURN) + WHOLE_TURN) % WHOLE_TURN;
-    const next = Math.max(
+    const wrapped = ((value % WHOLE_TURN) + WHOLE_TURN) % WHOLE_TURN;
+    const nextIndex = Math.max(
       1,
-      from.findIndex((each) => each >= within),
+      from.findIndex((each) => each >= wrapped),
     );
-    const share = (within - from[next - 1]!) / (from[next]! - from[next - 1]!);
-    return to[next - 1]! + share * (to[next]! - to[next - 1]!);
+    const share = (wrapped - from[nextIndex - 1]!) / (from[nextIndex]! - from[nextIndex - 1]!);
+    return to[nextIndex - 1]! + share * (to[nextIndex]! - to[nextIndex - 1]!);
   };
   return {
     turnOf: (angle: number) => convert(angle, angles, turns),
@@ -234,23 +274,24 @@ function edgeOf({ rx, ry }: Oval) {
 }
 
 /** Places nodes clockwise on the oval. They keep their order, and newcomers enter at the top. */
-function around(ring: Oval, ids: readonly string[], previous: ReadonlyMap<string, Point>): [string, Point][] {
-  const { x, y, rx, ry } = ring;
+function onOval(oval: Oval, ids: readonly string[], previousPoints: ReadonlyMap<string, Point>): [string, Point][] {
+  const { x, y, rx, ry } = oval;
   if (ids.length === 1) return [[ids[0]!, { x, y }]];
-  const middle = middleOf(ids.flatMap((id) => previous.get(id) ?? []));
-  const edge = edgeOf(ring);
+  const centroid = centroidOf(ids.flatMap((id) => previousPoints.get(id) ?? []));
+  const perimeter = perimeterOf(oval);
   const turnOf = (point: Point): number =>
-    edge.turnOf(Math.atan2((point.x - middle.x) / rx, (middle.y - point.y) / ry));
-  const turns = new Map(ids.map((id) => [id, previous.has(id) ? turnOf(previous.get(id)!) : WHOLE_TURN]));
-  const order = ids.toSorted((a, b) => turns.get(a)! - turns.get(b)! || (a < b ? -1 : 1));
+    perimeter.turnOf(Math.atan2((point.x - centroid.x) / rx, (centroid.y - point.y) / ry));
+  const turns = new Map(ids.map((id) => [id, previousPoints.has(id) ? turnOf(previousPoints.get(id)!) : WHOLE_TURN]));
+  const clockwiseIds = ids.toSorted((a, b) => turns.get(a)! - turns.get(b)! || (a < b ? -1 : 1));
   const step = WHOLE_TURN / ids.length;
-  const turned = order.flatMap((id, i) => (previous.has(id) ? turns.get(id)! - i * step : []));
-  let start = Math.atan2(sum(turned.map(Math.sin)), sum(turned.map(Math.cos)));
+  // Each known node would stay where it is at some rotation of the ring. The ring takes their circular mean.
+  const rotations = clockwiseIds.flatMap((id, i) => (previousPoints.has(id) ? turns.get(id)! - i * step : []));
+  let startTurn = Math.atan2(sum(rotations.map(Math.sin)), sum(rotations.map(Math.cos)));
   // Two nodes are side by side, or one above the other.
-  const level = rx >= ry ? -Math.PI / 2 : 0;
-  if (ids.length === 2) start = level - Math.PI * Math.round((level - start) / Math.PI);
-  return order.map((id, i) => {
-    const angle = edge.angleOf(start + i * step);
+  const firstAngle = rx >= ry ? -Math.PI / 2 : 0;
+  if (ids.length === 2) startTurn = firstAngle - Math.PI * Math.round((firstAngle - startTurn) / Math.PI);
+  return clockwiseIds.map((id, i) => {
+    const angle = perimeter.angleOf(startTurn + i * step);
     return [id, { x: x + rx * Math.sin(angle), y: y - ry * Math.cos(angle) }];
   });
 }
@@ -259,9 +300,9 @@ function around(ring: Oval, ids: readonly string[], previous: ReadonlyMap<string
 function inColumns({ x, y, rx, ry }: Oval, ids: readonly string[]): [string, Point][] {
   const rows = Math.ceil(ids.length / 2);
   return ids.toSorted().map((id, i) => {
-    const down = (2 * Math.floor(i / 2) + 1) / rows - 1;
-    const across = Math.sqrt(1 - down ** 2) * (i % 2 === 0 ? -1 : 1);
-    return [id, { x: x + rx * across, y: y + ry * down }];
+    const yShare = (2 * Math.floor(i / 2) + 1) / rows - 1;
+    const xShare = Math.sqrt(1 - yShare ** 2) * (i % 2 === 0 ? -1 : 1);
+    return [id, { x: x + rx * xShare, y: y + ry * yShare }];
   });
 }
 

@@ -1,36 +1,36 @@
 <script lang="ts">
   import type { Plot } from '#src/lesson/observer/charts.ts';
-  import { figure } from '../format-measurement.ts';
+  import { formatMeasurement } from '../format-measurement.ts';
 
-  /** For each variant: what theory expects, next to this class's result. */
+  /** A lab's first measure, for each value of one setting: a bar for this class's latest result, and one for theory. */
   const { plot }: { plot: Plot } = $props();
 
-  const line = $derived(plot.lines[0]!);
+  const series = $derived(plot.lines[0]!);
   const columns = $derived(
     plot.values
-      .map((value, at) => ({
+      .map((value, index) => ({
         value,
-        theory: line.theory[at] ?? null,
-        played: line.dots.findLast((dot) => dot.at === at) ?? null,
+        theory: series.theory[index] ?? null,
+        measured: series.dots.findLast((dot) => dot.valueIndex === index) ?? null,
       }))
-      .filter(({ theory, played }) => theory !== null || played !== null),
+      .filter(({ theory, measured }) => theory !== null || measured !== null),
   );
   const maxValue = $derived(
-    Math.max(...columns.flatMap(({ theory, played }) => [theory ?? 0, played?.value ?? 0])) || 1,
+    Math.max(...columns.flatMap(({ theory, measured }) => [theory ?? 0, measured?.value ?? 0])) || 1,
   );
 </script>
 
 {#snippet bar(value: number, kind: 'class' | 'theory')}
-  <span class={kind} style:height="{(100 * value) / maxValue}%"><b>{figure(value, plot)}</b></span>
+  <span class={kind} style:height="{(100 * value) / maxValue}%"><b>{formatMeasurement(value, plot)}</b></span>
 {/snippet}
 
 <figure>
-  <figcaption><b>{line.label}</b></figcaption>
+  <figcaption><b>{series.label}</b></figcaption>
   <div class="columns">
-    {#each columns as { value, theory, played } (value)}
-      <div class:now={played?.isNow}>
+    {#each columns as { value, theory, measured } (value)}
+      <div class:now={measured?.isCurrent}>
         <div class="bars">
-          {#if played}{@render bar(played.value, 'class')}{/if}
+          {#if measured}{@render bar(measured.value, 'class')}{/if}
           {#if theory !== null}{@render bar(theory, 'theory')}{/if}
         </div>
         <p class="small">{value}</p>
@@ -40,7 +40,7 @@
   <p class="axis small dim">
     <span>{plot.axis}</span>
     <span>
-      {#if columns.some(({ played }) => played)}<i class="class"></i> your class{/if}
+      {#if columns.some(({ measured }) => measured)}<i class="class"></i> your class{/if}
       {#if columns.some(({ theory }) => theory !== null)}<i class="theory"></i> expected{/if}
     </span>
   </p>

@@ -1,35 +1,36 @@
 <script lang="ts">
   import type { TraceEvent } from '#src/node/trace/event.ts';
-  import type { Scene } from '#src/lesson/observer/class-moment.ts';
+  import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
   import Button from '../../../ui/Button.svelte';
   import { secondOfDay } from '../../words/time-words.ts';
-  import { MAX_LINES, tickerLines } from './election-problems.ts';
+  import { MAX_LINES, problemLines } from './election-problems.ts';
   import type { ElectionWatch } from './election-watch.ts';
 
-  /** Competing leaders and violated rules of Raft, as far as this page has heard. */
+  /** Lists competing leaders and violations of Raft's invariants, as far as the events that reached this page show. */
   interface Props {
     watch: ElectionWatch;
-    /** Increases whenever there's something new. */
+    /** Increases whenever the trace changes. `watch` isn't reactive, so reading this makes the list update. */
     version: number;
-    scene: Pick<Scene, 'nodes' | 'at'>;
+    /** The nodes as they are at the time that the page shows. */
+    classMoment: Pick<ClassMoment, 'nodes' | 'at'>;
     /** Shows these events, oldest first, in the space-time diagram. */
     onshow: (events: readonly TraceEvent[]) => void;
-    /** Only shows violations. It's for a view that already says who leads. */
-    onlyAlarms?: boolean;
+    /** Leaves out competing leaders and the all-clear, for a view that already says who leads. */
+    onlyViolations?: boolean;
   }
   const props: Props = $props();
-  const { watch, version, scene, onlyAlarms = false } = $derived(props);
+  const { watch, version, classMoment, onlyViolations = false } = $derived(props);
 
-  const names = $derived(new Map<string, string>(scene.nodes.map(({ id, name }) => [id, name])));
-  const nameOf = (id: string): string => names.get(id) ?? 'someone who left';
+  const namesById = $derived(new Map<string, string>(classMoment.nodes.map(({ id, name }) => [id, name])));
+  const nameOf = (id: string): string => namesById.get(id) ?? 'someone who left';
   const lines = $derived(
-    version >= 0 ? tickerLines(scene, watch, nameOf).filter(({ isAlarm }) => isAlarm || !onlyAlarms) : [],
+    version >= 0 ? problemLines(classMoment, watch, nameOf).filter(({ isAlarm }) => isAlarm || !onlyViolations) : [],
   );
-  const hiddenCount = $derived(Math.max(0, lines.length - MAX_LINES));
+  const omittedCount = $derived(Math.max(0, lines.length - MAX_LINES));
   const showsAllClear = $derived(
-    !onlyAlarms &&
+    !onlyViolations &&
       lines.every(({ isAlarm }) => !isAlarm) &&
-      scene.nodes.some(({ electionState }) => electionState !== null),
+      classMoment.nodes.some(({ electionState }) => electionState !== null),
   );
 </script>
 
@@ -49,7 +50,7 @@
       </p>
     </div>
   {/each}
-  {#if hiddenCount > 0}<p class="small dim">and {hiddenCount} more before</p>{/if}
+  {#if omittedCount > 0}<p class="small dim">and {omittedCount} more before</p>{/if}
   {#if showsAllClear}<p data-testid="no-rule-broken" class="small dim">
       As far as this page has heard, no rule of Raft was broken.
     </p>{/if}

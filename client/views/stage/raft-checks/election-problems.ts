@@ -1,20 +1,24 @@
 import type { RaftRule } from '#src/protocols/raft/invariants.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import type { Scene } from '#src/lesson/observer/class-moment.ts';
+import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
 import { asSentence, shortNameList } from '../../words/sentences.ts';
 import type { ElectionWatch } from './election-watch.ts';
 
-export interface TickerLine {
+/**
+ * One line of `ElectionProblems.svelte`: competing leaders, a violated invariant of Raft, or a student's Raft that has
+ * failed.
+ */
+export interface ProblemLine {
   readonly key: string;
   readonly text: string;
   /** False for competing leaders, which alone violate no rule of Raft. */
   readonly isAlarm: boolean;
   /** The violated rule in words. */
   readonly rule: string | null;
-  /** When it began or became evident. Null if no event shows it. */
+  /** When the problem began or became evident. Null if no event shows that. */
   readonly since: Milliseconds | null;
-  /** Oldest first. */
+  /** The events that show the problem, the oldest first. */
   readonly events: readonly TraceEvent[];
 }
 
@@ -30,26 +34,27 @@ export const RULE_WORDS: { readonly [Rule in RaftRule]: string } = {
   'state machines agree': 'the same entries make the same store everywhere',
 };
 
-/** Current problems first, then earlier ones, the newest first. */
-export function tickerLines(
-  { nodes, at }: Pick<Scene, 'nodes' | 'at'>,
+/** Competing leaders come first, then failures of a student's Raft, then violations. Each kind has its newest first. */
+export function problemLines(
+  { nodes, at }: Pick<ClassMoment, 'nodes' | 'at'>,
   watch: ElectionWatch,
   nameOf: (id: string) => string,
-): TickerLine[] {
+): ProblemLine[] {
   const findings = watch.findingsAt(at);
   const leaders = nodes.filter(({ electionState }) => electionState?.role === 'leader').map(({ id }) => id);
   const isAlreadyReported = findings.some(
     ({ rule, events }) => rule === 'one leader a term' && leaders.every((id) => events.some(({ node }) => node === id)),
   );
-  const violations = findings.map(({ rule, describe: say, since, events }, i) => ({
+  const violations = findings.map(({ rule, describe, since, events }, i) => ({
     key: `${since} ${i} ${rule}`,
-    text: asSentence(say(nameOf)).slice(0, -1),
+    // A headline has no full stop.
+    text: asSentence(describe(nameOf)).slice(0, -1),
     isAlarm: true,
     rule: RULE_WORDS[rule],
     since,
     events: events.toSorted((a, b) => a.at - b.at),
   }));
-  const stopped = watch.failuresAt(at).map(({ node, at: since, detail }, i) => ({
+  const crashes = watch.failuresAt(at).map(({ node, at: since, detail }, i) => ({
     key: `stopped ${since} ${i}`,
     text: `The student’s Raft stopped in ${nameOf(node)}’s tab, which runs our own now. ${String(detail['problem'])}`,
     isAlarm: true,
@@ -57,26 +62,26 @@ export function tickerLines(
     since,
     events: [],
   }));
-  const all = [...stopped, ...violations];
-  return leaders.length < 2 || isAlreadyReported ? all : [competingLeaders(leaders, watch, at, nameOf), ...all];
+  const alarms = [...crashes, ...violations];
+  return leaders.length < 2 || isAlreadyReported ? alarms : [competingLeaders(leaders, watch, at, nameOf), ...alarms];
 }
 
 /** Several nodes lead, each in its own term. At least one of them hasn't heard yet that it was replaced. */
 function competingLeaders(
   leaders: readonly NodeId[],
   watch: ElectionWatch,
-  at: Milliseconds,
+  time: Milliseconds,
   nameOf: (id: string) => string,
-): TickerLine {
-  const notes = leaders
-    .map((id) => watch.roleEventAt(id, at))
+): ProblemLine {
+  const roleEvents = leaders
+    .map((id) => watch.roleEventAt(id, time))
     .filter((event) => event !== undefined)
     .sort((a, b) => a.at - b.at);
   // The problem began when the second node became leader, so the two earliest events show it.
-  const events = notes.slice(0, 2);
+  const events = roleEvents.slice(0, 2);
   return {
     key: `now ${leaders.join()}`,
-    text: `${COUNTS[leaders.length] ?? leaders.length} leaders: ${shortNameList(leaders.map(nameOf))}`,
+    text: `${NUMBER_WORDS[leaders.length] ?? leaders.length} leaders: ${shortNameList(leaders.map(nameOf))}`,
     isAlarm: false,
     rule: null,
     since: events[1]?.at ?? null,
@@ -84,4 +89,4 @@ function competingLeaders(
   };
 }
 
-const COUNTS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight'];
+const NUMBER_WORDS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight'];

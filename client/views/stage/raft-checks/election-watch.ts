@@ -1,74 +1,82 @@
 import { ValueOverTime } from '#src/node/trace/by-time.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { MAX_COUNTED_NODES } from '#src/node/trace/metrics.ts';
-import { tickOf } from '#src/node/trace/timeline.ts';
-import type { NoteEvent, TraceIndex } from '#src/node/trace/trace-index.ts';
+import { tickOf } from '#src/node/trace/node-history.ts';
+import type { Annotation, TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { RaftInvariants, raftNoteOf, type RaftViolation } from '#src/protocols/raft/invariants.ts';
+import { RaftInvariants, parseRaftAnnotation, type RaftViolation } from '#src/protocols/raft/invariants.ts';
 
 /** Once a Raft is broken, every further entry violates a rule, so only the first findings are worth keeping. */
 export const MAX_FINDINGS = 100;
 
 /**
- * How many of the nodes' statements are kept for each configuration. With their vector clocks, they take a few
- * megabytes. The store of a usual lesson only has a few hundred log entries.
+ * How many of the nodes' statements (annotations about their roles, votes and logs) are kept for each configuration.
+ * With their vector clocks, they take a few megabytes. A usual lesson only has a few hundred log entries.
  */
 export const MAX_WATCHED_STATEMENTS = 5_000;
 
-/** A batch takes some 20 ms on a phone. */
-const BATCH_SIZE = 1_000;
+/** Checking this many events takes about 20 ms on a phone. */
+const EVENTS_PER_SLICE = 1_000;
 
-const isOfElection = (event: TraceEvent): event is NoteEvent => event.type === 'note' && event.protocol === 'election';
+const isElectionAnnotation = (event: TraceEvent): event is Annotation =>
+  event.type === 'annotation' && event.protocol === 'election';
 
 /** A violation, with the time when its evidence was complete. */
 export interface ElectionFinding extends RaftViolation {
   readonly since: Milliseconds;
 }
 
-/** Checks the elections of a class while it runs. WATCH-1 to WATCH-3 are in ../README.md. */
+/**
+ * Checks Raft's invariants while a class runs, from the annotations that the nodes' Raft records in the trace. It keeps
+ * each violation with its evidence. Events that it has missed never cause a false alarm.
+ */
 export class ElectionWatch {
   private readonly traceIndex: TraceIndex;
   private readonly invariants = new RaftInvariants(MAX_WATCHED_STATEMENTS);
   private readonly findings: ElectionFinding[] = [];
   /** Each node's role over time. It's kept here because the trace evicts old events, and a node may lead for hours. */
   private readonly roleEvents = new Map<NodeId, ValueOverTime<TraceEvent>>();
-  private unfollow: () => void = () => {};
-  /** Where a student's Raft has stopped, and why. */
-  private readonly failures: NoteEvent[] = [];
-  private waiting: NoteEvent[] = [];
+  private unsubscribe: () => void = () => {};
+  /** The annotations that say that a Raft which a student wrote has stopped on some node, and why. */
+  private readonly failures: Annotation[] = [];
+  private uncheckedEvents: Annotation[] = [];
 
   constructor(traceIndex: TraceIndex) {
     this.traceIndex = traceIndex;
   }
 
-  /** Catches up in batches, so that the page stays responsive after a long lesson. */
+  /**
+   * Checks the events so far in slices, so that the page stays responsive after a long lesson, and then follows new
+   * ones.
+   */
   start(): void {
-    for (const [, events] of this.traceIndex.rows()) this.waiting.push(...events.filter(isOfElection));
-    this.unfollow = this.traceIndex.follow((event) => {
-      if (!isOfElection(event)) return;
-      this.waiting.push(event);
-      if (this.waiting.length === 1) this.processBatch();
+    for (const [, events] of this.traceIndex.rows()) this.uncheckedEvents.push(...events.filter(isElectionAnnotation));
+    this.unsubscribe = this.traceIndex.follow((event) => {
+      if (!isElectionAnnotation(event)) return;
+      this.uncheckedEvents.push(event);
+      // If other events are waiting, a timer is already set for the next slice.
+      if (this.uncheckedEvents.length === 1) this.checkSlice();
     });
-    this.processBatch();
+    this.checkSlice();
   }
 
   stop(): void {
-    this.unfollow();
-    this.waiting = [];
+    this.unsubscribe();
+    this.uncheckedEvents = [];
   }
 
-  private processBatch(): void {
-    for (const event of this.waiting.slice(0, BATCH_SIZE)) this.check(event);
-    this.waiting = this.waiting.slice(BATCH_SIZE);
-    if (this.waiting.length > 0) setTimeout(() => this.processBatch());
+  private checkSlice(): void {
+    for (const event of this.uncheckedEvents.slice(0, EVENTS_PER_SLICE)) this.check(event);
+    this.uncheckedEvents = this.uncheckedEvents.slice(EVENTS_PER_SLICE);
+    if (this.uncheckedEvents.length > 0) setTimeout(() => this.checkSlice());
   }
 
-  /** Newest first. */
+  /** The violations that were evident by this time, the newest first. */
   findingsAt(time: Milliseconds): ElectionFinding[] {
     return this.findings.filter(({ since }) => since <= time).sort((a, b) => b.since - a.since);
   }
 
-  failuresAt(time: Milliseconds): NoteEvent[] {
+  failuresAt(time: Milliseconds): Annotation[] {
     return this.failures.filter(({ at }) => at <= time).sort((a, b) => b.at - a.at);
   }
 
@@ -76,19 +84,20 @@ export class ElectionWatch {
     return this.roleEvents.get(node)?.at(time);
   }
 
-  private check(event: NoteEvent): void {
+  private check(event: Annotation): void {
     if (event.kind === 'gave up' && this.failures.length < MAX_FINDINGS) this.failures.push(event);
-    if (raftNoteOf(event)?.kind === 'role') this.recordRole(event);
+    if (parseRaftAnnotation(event)?.kind === 'role') this.recordRole(event);
     for (const violation of this.invariants.add(event)) {
       if (this.findings.length >= MAX_FINDINGS) return;
       this.findings.push({ ...violation, since: Math.max(...violation.events.map(({ at }) => at)) });
     }
   }
 
-  private recordRole(event: NoteEvent): void {
-    const known = this.roleEvents.get(event.node);
-    if (known === undefined && this.roleEvents.size >= MAX_COUNTED_NODES) return;
-    const roleEvents = known ?? new ValueOverTime<TraceEvent>();
+  private recordRole(event: Annotation): void {
+    // The number of nodes is limited, because a trace is untrusted.
+    const existing = this.roleEvents.get(event.node);
+    if (existing === undefined && this.roleEvents.size >= MAX_COUNTED_NODES) return;
+    const roleEvents = existing ?? new ValueOverTime<TraceEvent>();
     roleEvents.set(event.at, tickOf(event), event);
     this.roleEvents.set(event.node, roleEvents);
   }

@@ -14,27 +14,36 @@ const messages = messagesOf({
   outcome: [{}, { commit: v.boolean() }],
 });
 
-const reports = { votes: v.boolean(), commits: v.boolean() };
+/** A participant reports its vote, and later its outcome: true if it committed, and false if it aborted. */
+const reports = { votedYes: v.boolean(), didCommit: v.boolean() };
 
 export type LabTypes = {
+  /**
+   * `keepsDisk`: the coordinator's disk survives its crash. `givesUp`: the share of simulated students who back out.
+   */
   settings: { keepsDisk: boolean; givesUp: number; mayVoteNo: boolean };
+  /** The buttons that students press: the coordinator's to start the vote, a participant's to vote or to back out. */
   choices: { begin: true; vote: boolean; giveUp: true };
+  /** On disk: a participant's vote, and the outcome once this node knows it. */
   persisted: { yes: boolean; commit: boolean };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 type Host = LabHost<LabTypes>;
 
-/** The coordinator tells one node at a time, slowly enough for a class to follow. */
-const EACH_MS: Milliseconds = 2_000;
+/** The coordinator leaves this long between two replies with the outcome, so that a class can follow. */
+const OUTCOME_GAP_MS: Milliseconds = 2_000;
 
 /** A node whose student hasn't voted by then votes no, if it may. */
 const VOTE_WITHIN_MS: Milliseconds = 60_000;
 
 /** How long a node waits for the outcome before its student may back out. */
-const TIMEOUT_MS: Milliseconds = 6_000;
+const BACK_OUT_AFTER_MS: Milliseconds = 6_000;
 
-/** Two-phase commit: first everyone votes, and they only commit if all have said yes. */
+/**
+ * Two-phase commit: first the participants vote, and they only commit if all have said yes. The first node of the group
+ * is the coordinator. Each node is a student's device, and `host.choose` offers that student buttons.
+ */
 export const commit: LabProtocol<LabTypes> = {
   lane: 'stream',
   recovers: true,
@@ -45,17 +54,19 @@ export const commit: LabProtocol<LabTypes> = {
 
 function coordinator(host: Host): Player<LabTypes> {
   const { others, persisted } = host;
-  /** Nodes that asked for the outcome before there was one. */
+  /** Replies to the participants that asked for the outcome before there was one. */
   const waiting: ((body: { commit: boolean }) => void)[] = [];
+  /** Whether the coordinator has asked for votes since it last started. A crash resets this. */
   let hasBegun = false;
-  let withdrawOffer = () => {};
-  let nextTellAt = 0;
+  let cancelBeginChoice = () => {};
+  let nextReplyAt = 0;
 
-  const tell = (answer: (body: { commit: boolean }) => void) => {
+  /** Replies with the outcome, but no sooner than OUTCOME_GAP_MS after the previous reply. */
+  const sendOutcome = (answer: (body: { commit: boolean }) => void) => {
     const now = host.monotonic();
-    const at = Math.max(now, nextTellAt);
-    nextTellAt = at + EACH_MS;
-    host.after(at - now, () => answer({ commit: persisted.commit === true }));
+    const replyAt = Math.max(now, nextReplyAt);
+    nextReplyAt = replyAt + OUTCOME_GAP_MS;
+    host.after(replyAt - now, () => answer({ commit: persisted.commit === true }));
   };
 
   /**
@@ -63,7 +74,7 @@ function coordinator(host: Host): Player<LabTypes> {
    * (Unless it has lost its disk: then it can't know.) That is a decision like any other: it's saved, and it's final.
    */
   const recoverOutcome = () => {
-    withdrawOffer();
+    cancelBeginChoice();
     const commit = persisted.commit ?? false;
     host.persist({ commit });
     return { commit };
@@ -72,12 +83,12 @@ function coordinator(host: Host): Player<LabTypes> {
   return {
     start() {
       if (persisted.commit !== undefined) return;
-      withdrawOffer = host.choose('begin', [true], () => {
+      cancelBeginChoice = host.choose('begin', [true], () => {
         hasBegun = true;
         host.callWithRetry(others, 'prepare', {}, (votes) => {
-          const isAll = votes.size === others.length;
-          host.persist({ commit: isAll && [...votes.values()].every(({ yes }) => yes) });
-          waiting.splice(0).forEach(tell);
+          const haveAllVoted = votes.size === others.length;
+          host.persist({ commit: haveAllVoted && [...votes.values()].every(({ yes }) => yes) });
+          waiting.splice(0).forEach(sendOutcome);
         });
       });
     },
@@ -85,53 +96,55 @@ function coordinator(host: Host): Player<LabTypes> {
       // The coordinator has restarted since it asked for this node's vote.
       if (!hasBegun) answer(recoverOutcome());
       else if (persisted.commit === undefined) waiting.push(answer);
-      else tell(answer);
+      else sendOutcome(answer);
     },
   };
 }
 
 function participant(host: Host): Player<LabTypes> {
   const { persisted, group, settings } = host;
-  let withdrawBallot = () => {};
+  let cancelVoteChoice = () => {};
 
-  const end = (commit: boolean) => {
+  const decide = (commit: boolean) => {
     host.persist({ commit });
-    host.report({ commits: commit });
+    host.report({ didCommit: commit });
   };
 
   /**
    * This node has promised to accept either outcome, and only the coordinator knows which it is. Until it
    * replies, the node is in doubt, or blocked.
    */
-  const lock = () => {
+  const awaitOutcome = () => {
     const stopAsking = host.callWithRetry([group[0]!], 'outcome', {}, ([answer]) => {
-      stopThinking();
-      if (answer) end(answer[1].commit);
+      cancelBackOut();
+      // `answer` is the only entry of a map: the coordinator's id, and its reply.
+      if (answer) decide(answer[1].commit);
     });
-    let stopThinking = host.after(TIMEOUT_MS, () => {
-      stopThinking = host.choose('giveUp', [true], () => {
+    // After a while, the student may break the protocol by aborting alone.
+    let cancelBackOut = host.after(BACK_OUT_AFTER_MS, () => {
+      cancelBackOut = host.choose('giveUp', [true], () => {
         stopAsking();
-        end(false);
+        decide(false);
       });
     });
   };
 
   return {
     start() {
-      if (persisted.yes && persisted.commit === undefined) lock();
+      if (persisted.yes && persisted.commit === undefined) awaitOutcome();
     },
     prepare(_from, _body, answer) {
       if (persisted.yes !== undefined) return answer({ yes: persisted.yes });
       const vote = (yes: boolean) => {
         host.persist({ yes });
-        host.report({ votes: yes });
+        host.report({ votedYes: yes });
         answer({ yes });
-        if (yes) lock();
-        else end(false);
+        if (yes) awaitOutcome();
+        else decide(false);
       };
       // A coordinator that has restarted may ask again while the student still thinks. There is only one vote.
-      withdrawBallot();
-      withdrawBallot = host.choose('vote', settings.mayVoteNo ? [true, false] : [true], vote, {
+      cancelVoteChoice();
+      cancelVoteChoice = host.choose('vote', settings.mayVoteNo ? [true, false] : [true], vote, {
         withinMs: VOTE_WITHIN_MS,
         otherwise: () => !settings.mayVoteNo,
       });

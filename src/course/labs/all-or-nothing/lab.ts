@@ -4,10 +4,17 @@ import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { commit, type LabTypes } from './commit.ts';
 import { concept, secondsBlocked, story, labels } from './story.ts';
 
+/**
+ * Describes the lab ‘All or nothing’, in which two-phase commit (`commit.ts`) blocks because its coordinator crashes.
+ * To commit is to pay. The first player is the coordinator, and the others are participants. A player's `place` is its
+ * index in the group, and `reported` has the latest values that its node has reported. `at` says when it reported each.
+ * `downAt` and `upAt` are when its node last crashed and came back.
+ */
+
 /** How long the coordinator is down. */
 const DOWN_MS = 10_000;
 
-const paid = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.commits);
+const payers = (players: Group<LabTypes>) => players.filter(({ reported }) => reported.didCommit);
 
 export default {
   name: 'all-or-nothing',
@@ -16,7 +23,8 @@ export default {
   settings: {
     keepsDisk: oneOf('The coordinator keeps its disk', [true, false], true),
     givesUp: oneOf('Simulated students who back out', [0, 0.05, 0.5], 0),
-    // A single ‘no’ ends the round before anybody is blocked, and most classes have somebody who tries it.
+    // This is off by default: a single ‘no’ ends the round before anybody is blocked, and in most classes somebody
+    // tries it.
     mayVoteNo: oneOf('You may vote no', [false, true], false),
   },
   variants: {
@@ -32,11 +40,11 @@ export default {
   }),
   choices: {
     begin: { label: () => 'Ask everyone to pay' },
-    vote: { label: (yes) => (yes ? 'Yes, I’ll pay' : 'No'), classmate: () => true },
+    vote: { label: (yes) => (yes ? 'Yes, I’ll pay' : 'No'), simulatedChoice: () => true },
     giveUp: {
       label: () => 'Back out',
       breaksRules: true,
-      classmate: (_from, random, { givesUp }) => (random() < givesUp ? true : undefined),
+      simulatedChoice: (_from, random, { givesUp }) => (random() < givesUp ? true : undefined),
     },
   },
   // If somebody leaves without a vote, the coordinator aborts, and nobody is blocked.
@@ -51,98 +59,112 @@ export default {
       },
       // If everyone says no, nobody asks for the outcome, and there's no moment to crash.
       until: ([coordinator, ...others]) =>
-        coordinator.downAt !== null || others.every(({ reported }) => reported.votes === false),
+        coordinator.downAt !== null || others.every(({ reported }) => reported.votedYes === false),
     },
     { label: 'The others are blocked', until: ([coordinator]) => coordinator.isUp },
     {
       label: 'The coordinator is back and tells the others',
-      // If the coordinator's page was reloaded, some nodes may never have been asked
-      // to vote. They wait for nothing.
+      // If the coordinator's page was reloaded, some nodes may never have been asked to vote. The step doesn't wait for
+      // them.
       until: ([, ...others]) =>
-        others.every(({ reported }) => reported.votes === undefined || reported.commits !== undefined),
+        others.every(({ reported }) => reported.votedYes === undefined || reported.didCommit !== undefined),
     },
   ],
-  live: (all) => [haveReported(all.slice(1), 'votes'), 'have promised to pay'],
+  live: (players) => [haveReported(players.slice(1), 'votedYes'), 'have promised to pay'],
   role: ({ place, group, reported }, _settings, nameOf) => {
     if (place === 0)
       return { title: 'The coordinator', text: 'You ask everyone to pay. If all say yes, you tell them to do it.' };
     const title = 'A participant';
-    if (reported.commits !== undefined)
-      return { title, text: reported.commits ? 'You have paid.' : 'You haven’t paid.' };
-    const text = reported.votes
+    if (reported.didCommit !== undefined)
+      return { title, text: reported.didCommit ? 'You have paid.' : 'You haven’t paid.' };
+    const text = reported.votedYes
       ? `You promised to pay if everyone does. Only ${nameOf(group[0]!)} knows the outcome, so you’re blocked.`
       : 'Will you pay?';
     return { title, text };
   },
-  badge: ({ votes, commits }) => (votes && commits === undefined ? 'lock' : null),
-  result: ([all]) => {
-    const [count, size, blocked] = [paid(all).length, all.length - 1, secondsBlocked(all)];
-    if (count === 0)
-      return all.slice(1).every(({ reported }) => reported.votes)
+  badge: ({ votedYes, didCommit }) => (votedYes && didCommit === undefined ? 'lock' : null),
+  result: ([players]) => {
+    const [payerCount, participantCount, blockedSeconds] = [
+      payers(players).length,
+      players.length - 1,
+      secondsBlocked(players),
+    ];
+    if (payerCount === 0)
+      return players.slice(1).every(({ reported }) => reported.votedYes)
         ? 'Nobody paid, because the coordinator crashed before it had decided.'
         : 'Nobody paid, because not everyone voted yes.';
-    if (count < size) return `All or nothing? ${count} of ${size} paid, and ${size - count} didn’t.`;
-    const end = `${count} of ${size} paid`;
-    return blocked.length === 0
-      ? `${end}.`
-      : `${end}, but one crash blocked ${blocked.length} of you for ${Math.round(meanOf(blocked))} seconds.`;
+    if (payerCount < participantCount)
+      return `All or nothing? ${payerCount} of ${participantCount} paid, and ${participantCount - payerCount} didn’t.`;
+    const paidText = `${payerCount} of ${participantCount} paid`;
+    return blockedSeconds.length === 0
+      ? `${paidText}.`
+      : `${paidText}, but one crash blocked ${blockedSeconds.length} of you for ${Math.round(meanOf(blockedSeconds))} seconds.`;
   },
-  /** Somebody may already have paid, and you can't know that. So it's never safe to back out. */
+  /** The answer that every round shows: somebody may already have paid, so it's never safe to back out. */
   outcome: () => 'No',
   story,
-  leavesOut: ([all]) => {
-    const [count, size, blocked] = [paid(all).length, all.length - 1, secondsBlocked(all)];
-    const rest =
-      count < size
-        ? `${size - count} didn’t`
-        : `${blocked.length} had to wait, for ${Math.round(meanOf(blocked) || 0)} seconds on average`;
-    return `In all, ${count} of ${size} paid, and ${rest}.`;
+  leavesOut: ([players]) => {
+    const [payerCount, participantCount, blockedSeconds] = [
+      payers(players).length,
+      players.length - 1,
+      secondsBlocked(players),
+    ];
+    const restText =
+      payerCount < participantCount
+        ? `${participantCount - payerCount} didn’t`
+        : `${blockedSeconds.length} had to wait, for ${Math.round(meanOf(blockedSeconds) || 0)} seconds on average`;
+    return `In all, ${payerCount} of ${participantCount} paid, and ${restText}.`;
   },
   labels,
   concept,
-  personalResult: ({ place, reported, at, downAt }, all) => {
+  personalResult: ({ place, reported, at, downAt }, players) => {
     if (place === 0) return downAt === null ? null : 'You crashed before everyone knew the outcome.';
-    const others = paid(all).length > 0 ? 'although others paid' : 'and neither did anyone else';
-    if (!reported.commits) return `You didn’t pay, ${others}.`;
-    const { votes: votedAt = Infinity, commits: paidAt = 0 } = at;
-    const waited = Math.round((paidAt - votedAt) / 1_000);
-    return waited > 1 ? `You promised to pay, waited ${waited} seconds for the outcome, and paid.` : 'You paid.';
+    const aboutOthers = payers(players).length > 0 ? 'although others paid' : 'and neither did anyone else';
+    if (!reported.didCommit) return `You didn’t pay, ${aboutOthers}.`;
+    const { votedYes: votedAt = Infinity, didCommit: paidAt = 0 } = at;
+    const waitedSeconds = Math.round((paidAt - votedAt) / 1_000);
+    return waitedSeconds > 1
+      ? `You promised to pay, waited ${waitedSeconds} seconds for the outcome, and paid.`
+      : 'You paid.';
   },
   properties: () => [
     always(
       'All pay, or nobody does',
-      (all) =>
-        paid(all).length === 0 || all.slice(1).every(({ reported }) => reported.votes && reported.commits !== false),
+      (players) =>
+        payers(players).length === 0 ||
+        players.slice(1).every(({ reported }) => reported.votedYes && reported.didCommit !== false),
     ),
-    sometimes('Somebody pays', (all) => paid(all).length > 0),
+    sometimes('Somebody pays', (players) => payers(players).length > 0),
   ],
   measures: {
     paid: {
       label: 'Participants who paid',
+      // With empty limits, a student's own protocol needn't match theory here.
       limits: () => ({}),
       theory: ({ keepsDisk, givesUp }, size) => 1 + (keepsDisk ? (size - 2) * (1 - givesUp) : 0),
-      covers: (all) => paid(all).length > 0,
-      mean: (all) => paid(all).length,
+      covers: (players) => payers(players).length > 0,
+      mean: (players) => payers(players).length,
     },
     broken: {
       label: 'Rounds in which some paid and others didn’t',
       limits: () => ({ mayBeLower: true }),
       theory: ({ keepsDisk, givesUp }, size) => (keepsDisk ? 1 - (1 - givesUp) ** (size - 2) : 1),
-      covers: (all) => paid(all).length > 0,
-      share: (all) => paid(all).length > 0 && paid(all).length < all.length - 1,
+      covers: (players) => payers(players).length > 0,
+      share: (players) => payers(players).length > 0 && payers(players).length < players.length - 1,
     },
     locked: {
       label: 'Seconds that you were blocked, all together',
       theory: ({ givesUp }, size) => (givesUp === 0 ? ((size - 2) * DOWN_MS) / 1_000 : null),
-      // Somebody knows the outcome, and can tell the others long before the coordinator is back.
+      // The goal for a student's own protocol: one participant knows the outcome, and could tell the others long before
+      // the coordinator is back.
       limits: () => ({ maxMean: 10 }),
-      mean: (all) => {
-        const [{ downAt, upAt }, ...others] = all;
+      mean: (players) => {
+        const [{ downAt, upAt }, ...others] = players;
         if (downAt === null || upAt === null) return undefined;
-        // If it was back this soon, its page was only reloaded. That isn't the crash we measure.
+        // If the coordinator was back this soon, its page was only reloaded. That isn't the scripted crash.
         if (upAt - downAt < DOWN_MS / 2) return undefined;
-        const lockedMs = others.map(({ at }) => Math.min(at.commits ?? upAt, upAt) - downAt);
-        return lockedMs.reduce((sum, ms) => sum + Math.max(0, ms), 0) / 1_000;
+        const blockedMs = others.map(({ at }) => Math.min(at.didCommit ?? upAt, upAt) - downAt);
+        return blockedMs.reduce((sum, ms) => sum + Math.max(0, ms), 0) / 1_000;
       },
     },
   },

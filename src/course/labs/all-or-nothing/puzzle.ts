@@ -1,6 +1,11 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './commit.ts';
 
+/**
+ * A puzzle on two-phase commit, in which to commit is to pay. The student plays the network, and tampers with a few
+ * messages of a small simulated round. The seed fixes that round, and `solution` refers to its messages by number. The
+ * first player is the coordinator.
+ */
 export default {
   goal: 'Make sure that nobody pays, although everybody has voted yes.',
   setup:
@@ -9,12 +14,13 @@ export default {
   explanation:
     'The coordinator crashed before it had saved an outcome. Then it can’t have told anybody to pay, so ‘no’ is safe.',
   settings: {},
-  nodes: 3,
+  nodeCount: 3,
   seed: 1,
-  isSolved: ([[, ...others]]) => others.every(({ reported }) => reported.votes && !reported.commits),
-  shows: (_id, { votes, commits }) => {
-    if (commits === undefined) return votes ? 'promised' : null;
-    return commits ? 'paid' : 'didn’t pay';
+  isSolved: ([[, ...others]]) => others.every(({ reported }) => reported.votedYes && !reported.didCommit),
+  shows: (_id, { votedYes, didCommit }) => {
+    if (didCommit === undefined) return votedYes ? 'promised' : null;
+    return didCommit ? 'paid' : 'didn’t pay';
   },
+  // The coordinator crashes when this message reaches it, before it has saved an outcome.
   solution: [{ message: 6, do: 'crash', node: 'receiver' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,20 +1,24 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write two-phase commit themselves. `bug` plants one mistake in `commit.ts` by
+ * replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // The coordinator decides, but doesn't save its decision, so a crash makes it forget.
   bug: {
     file: 'commit.ts',
-    was: 'host.persist({ commit: isAll && [...votes.values()].every(({ yes }) => yes) });',
-    is: 'persisted.commit = isAll && [...votes.values()].every(({ yes }) => yes);',
+    was: 'host.persist({ commit: haveAllVoted && [...votes.values()].every(({ yes }) => yes) });',
+    is: 'persisted.commit = haveAllVoted && [...votes.values()].every(({ yes }) => yes);',
   },
   empty: {
     'commit.ts': {
       coordinator: `
   const { others, persisted } = host;
-  /** Answers one after the other, so that a class can follow. */
-  let told = 0;
-  const tell = (answer: (body: { commit: boolean }) => void, commit: boolean) =>
-    host.after(EACH_MS * told++, () => answer({ commit }));
+  /** Sends one reply after the other, so that a class can follow. */
+  let replyCount = 0;
+  const sendOutcome = (answer: (body: { commit: boolean }) => void, commit: boolean) =>
+    host.after(OUTCOME_GAP_MS * replyCount++, () => answer({ commit }));
 
   return {
     start() {
@@ -25,7 +29,7 @@ export default {
       });
     },
     outcome(_from, _body, answer) {
-      // 3. Somebody voted yes, and asks whether to pay: tell(answer, true) or tell(answer, false).
+      // 3. Somebody voted yes, and asks whether to pay: sendOutcome(answer, true) or sendOutcome(answer, false).
       //    Some ask before all votes are in. Others ask after you've crashed and restarted.
       //    Once you've told anybody an outcome, it must never change, not even after another restart.
     },

@@ -1,8 +1,21 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { anyOf, type LabHost, type LabProtocol, type Player } from '../../../lesson/lab-kit/lab.ts';
-import { CHOOSE_WITHIN_MS, clerk, EVERY_MS, messages, PRICE, reports, type LabTypes, type Ware } from './clerk.ts';
+import {
+  CHOOSE_WITHIN_MS,
+  clerk,
+  REPEAT_EVERY_MS,
+  messages,
+  INITIAL_PRICE,
+  reports,
+  type LabTypes,
+  type Ware,
+} from './clerk.ts';
 
-/** Two clerks share a price list. A baker tells one of them what cake costs, and customers ask either. */
+/**
+ * A lab on the CAP theorem. The first two nodes are clerks, which replicate a price list (`clerk.ts`). The third is the
+ * baker, who tells the first clerk what cake costs. All others are customers, who ask either clerk. `cake` is always
+ * the price of cake, in euros.
+ */
 export const bakery: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
@@ -11,31 +24,34 @@ export const bakery: LabProtocol<LabTypes> = {
   create: (host) => [clerk, clerk, baker][host.group.indexOf(host.self)]?.(host) ?? customer(host),
 };
 
-/** Raises the price of cake until both clerks have noticed that they're cut off, and then once more. */
+/**
+ * Raises the price of cake until both clerks have noticed that they're cut off, and then once more. After that, the
+ * baker opens the shop: it tells the customers to start asking.
+ */
 function baker(host: LabHost<LabTypes>): Player<LabTypes> {
   const { persisted } = host;
-  const [first, second, , ...customers] = host.group as [NodeId, NodeId, ...NodeId[]];
+  const [firstClerk, secondClerk, , ...customers] = host.group as [NodeId, NodeId, ...NodeId[]];
   let haveClerksDecided = false;
 
-  const open = () => void host.callWithRetry(customers, 'open', {}, () => {});
+  const openShop = () => void host.callWithRetry(customers, 'open', {}, () => {});
 
   const raise = (cake: number): void => {
     host.persist({ cake });
-    const [isLast, askedAt] = [haveClerksDecided, host.monotonic()];
-    host.callWithRetry([first], 'raise', { cake }, (answers) => {
+    const [isLastRaise, askedAt] = [haveClerksDecided, host.monotonic()];
+    host.callWithRetry([firstClerk], 'raise', { cake }, (answers) => {
       const waitedMs = host.monotonic() - askedAt;
-      if (answers.get(first)?.counts) host.report({ cake, waitedMs });
-      if (!isLast) return void host.after(EVERY_MS, () => raise(cake + 1));
+      if (answers.get(firstClerk)?.isAccepted) host.report({ cake, waitedMs });
+      if (!isLastRaise) return void host.after(REPEAT_EVERY_MS, () => raise(cake + 1));
       host.persist({ isOpen: true });
-      open();
+      openShop();
     });
   };
 
   return {
     start() {
-      if (persisted.isOpen) return open();
-      host.callWithRetry([first, second], 'decided', {}, () => (haveClerksDecided = true));
-      raise(persisted.cake ?? PRICE + 1);
+      if (persisted.isOpen) return openShop();
+      host.callWithRetry([firstClerk, secondClerk], 'decided', {}, () => (haveClerksDecided = true));
+      raise(persisted.cake ?? INITIAL_PRICE + 1);
     },
   };
 }
@@ -43,36 +59,36 @@ function baker(host: LabHost<LabTypes>): Player<LabTypes> {
 /** Asks for both prices. If one clerk refuses, the customer asks the other. */
 function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   const clerks = host.group.slice(0, 2);
-  const heard: LabTypes['reported']['heard'] = [];
+  const quotes: LabTypes['reported']['quotes'] = [];
   let isDone = false;
-  /** Answers the baker, who opens the shop again after a reload. */
+  /** Replies to the latest `open`, once this customer is done. A baker whose page was reloaded sends `open` again. */
   let answerBaker: (() => void) | null = null;
 
-  const ask = (ware: Ware, remaining: readonly NodeId[], onEnd: () => void): void => {
-    if (remaining.length === 0) return onEnd();
-    host.report({ wants: ware });
-    const go = (clerk: NodeId) =>
+  const ask = (ware: Ware, unaskedClerks: readonly NodeId[], onEnd: () => void): void => {
+    if (unaskedClerks.length === 0) return onEnd();
+    host.report({ wantedWare: ware });
+    const askClerk = (clerk: NodeId) =>
       host.callWithRetry([clerk], 'price', { ware }, (answers) => {
         const price = answers.get(clerk)?.price;
-        heard.push({ ware, clerk: clerk === clerks[0] ? 0 : 1, price: price ?? null });
-        host.report({ heard });
-        ask(ware, price ? [] : remaining.filter((id) => id !== clerk), onEnd);
+        quotes.push({ ware, clerk: clerk === clerks[0] ? 0 : 1, price: price ?? null });
+        host.report({ quotes });
+        ask(ware, price ? [] : unaskedClerks.filter((id) => id !== clerk), onEnd);
       });
-    const otherwise = () => anyOf(remaining, () => host.random());
-    host.choose('clerk', remaining, go, { withinMs: CHOOSE_WITHIN_MS, otherwise });
+    const anyClerk = () => anyOf(unaskedClerks, () => host.random());
+    host.choose('clerk', unaskedClerks, askClerk, { withinMs: CHOOSE_WITHIN_MS, otherwise: anyClerk });
   };
 
   return {
     open(_from, _body, answer) {
       if (isDone) return answer({});
-      const end = () => {
+      const finish = () => {
         isDone = true;
         host.report({ isDone });
         answerBaker!();
       };
       const isAsking = answerBaker !== null;
       answerBaker = () => answer({});
-      if (!isAsking) ask('cake', clerks, () => ask('bread', clerks, end));
+      if (!isAsking) ask('cake', clerks, () => ask('bread', clerks, finish));
     },
   };
 }

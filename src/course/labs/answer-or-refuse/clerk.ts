@@ -2,13 +2,24 @@ import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { messagesOf, type LabHost, type Messages, type Player, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
+/**
+ * The clerk's side of a lab on the CAP theorem, and the lab's messages. Two clerks are replicas of a price list. A
+ * baker writes to the first clerk, and customers read from either: see `bakery.ts`. Then the link between the clerks is
+ * cut. `cake` is always the price of cake, in euros.
+ */
+
 const ware = v.picklist(['cake', 'bread']);
 
 export const messages = messagesOf({
-  raise: [{ cake: v.number() }, { counts: v.boolean() }],
+  /** From the baker to the first clerk: a new price. */
+  raise: [{ cake: v.number() }, { isAccepted: v.boolean() }],
+  /** From one clerk to the other: its current price. */
   copy: [{ cake: v.number() }, {}],
+  /** From the baker to a clerk, which only replies once it has a policy. */
   decided: [{}, {}],
+  /** From the baker to a customer: start asking for prices. */
   open: [{}, {}],
+  /** From a customer to a clerk. The reply's price is null if the clerk refuses. */
   price: [{ ware }, { price: v.nullable(v.number()) }],
 });
 
@@ -21,15 +32,21 @@ export type Policy = v.InferOutput<typeof policy>;
 export const reports = {
   cake: v.number(),
   policy,
-  /** How long the baker waited until the newest price counted. */
+  /** How long the baker waited until the newest price was accepted. */
   waitedMs: v.number(),
-  wants: ware,
-  /** The answers that a customer has got. `clerk` is a place in the group, and `price` is null for a refusal. */
-  heard: v.array(v.object({ ware, clerk: v.picklist([0, 1]), price: v.nullable(v.number()) })),
+  /** The ware whose price a customer is asking for. */
+  wantedWare: ware,
+  /** The replies that a customer has got. `clerk` is 0 or 1, and `price` is null for a refusal. */
+  quotes: v.array(v.object({ ware, clerk: v.picklist([0, 1]), price: v.nullable(v.number()) })),
+  /** A customer has finished asking. */
   isDone: v.literal(true),
 };
 
 export type LabTypes = {
+  /**
+   * `counts`: whether a new price is replicated asynchronously or synchronously. `alone`: whether the cut-off clerks
+   * have fixed, opposite policies, or their students choose.
+   */
   settings: { counts: 'at once' | 'when both have it'; alone: 'one answers' | 'each decides' };
   choices: { policy: Policy; clerk: NodeId };
   persisted: { cake: number; policy: Policy; isOpen: true };
@@ -38,12 +55,14 @@ export type LabTypes = {
 };
 
 /** The first price of cake and bread, in euros. Only cake gets dearer, so its highest price is the newest. */
-export const PRICE = 2;
+export const INITIAL_PRICE = 2;
 
 /** After this long without a reply, a clerk assumes that it's cut off. Until then, the price keeps rising. */
 const TIMEOUT_MS: Milliseconds = 3_000;
-export const EVERY_MS: Milliseconds = 500;
+/** The pause before a clerk sends its price again, and before the baker raises it again. */
+export const REPEAT_EVERY_MS: Milliseconds = 500;
 
+/** After this long, a student's choice is made for them. */
 export const CHOOSE_WITHIN_MS: Milliseconds = 10_000;
 
 /**
@@ -53,62 +72,63 @@ export const CHOOSE_WITHIN_MS: Milliseconds = 10_000;
 export function clerk(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted, settings } = host;
   const place = group.indexOf(host.self);
-  const other = group[1 - place]!;
-  /** Called once this clerk has decided on a policy. */
-  const waiting: (() => void)[] = [];
+  const otherClerk = group[1 - place]!;
+  /** Callbacks that run once this clerk has decided on a policy. */
+  const onDecided: (() => void)[] = [];
 
   /** Old prices may arrive late, so the price never falls. */
-  const write = (price: number): void => {
-    const cake = Math.max(price, persisted.cake ?? PRICE);
+  const storePrice = (price: number): void => {
+    const cake = Math.max(price, persisted.cake ?? INITIAL_PRICE);
     host.persist({ cake });
     host.report({ cake });
   };
 
   /** Keeps sending the price to the other clerk. If there's no reply, this one has to decide on a policy. */
-  const copy = (): void => {
-    const stopAsking = host.callWithRetry([other], 'copy', { cake: persisted.cake! }, () => {
+  const replicate = (): void => {
+    const stopAsking = host.callWithRetry([otherClerk], 'copy', { cake: persisted.cake! }, () => {
       stopWaiting();
-      host.after(EVERY_MS, copy);
+      host.after(REPEAT_EVERY_MS, replicate);
     });
     const stopWaiting = host.after(TIMEOUT_MS, () => {
       stopAsking();
-      const one: Policy = place === 0 ? 'refuse' : 'answer';
-      const from: Policy[] = settings.alone === 'one answers' ? [one] : ['answer', 'refuse'];
-      host.choose('policy', from, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise: () => one });
+      const defaultPolicy: Policy = place === 0 ? 'refuse' : 'answer';
+      const policies: Policy[] = settings.alone === 'one answers' ? [defaultPolicy] : ['answer', 'refuse'];
+      host.choose('policy', policies, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise: () => defaultPolicy });
     });
   };
 
   const decide = (policy: Policy): void => {
     host.persist({ policy });
     host.report({ policy });
-    for (const goOn of waiting) goOn();
+    for (const callback of onDecided) callback();
   };
 
   return {
     start() {
-      write(PRICE);
-      if (!persisted.policy) copy();
+      storePrice(INITIAL_PRICE);
+      if (!persisted.policy) replicate();
     },
     raise(_from, { cake }, answer) {
       const accept = (): void => {
-        write(cake);
-        answer({ counts: true });
+        storePrice(cake);
+        answer({ isAccepted: true });
       };
-      const alone = () => (persisted.policy === 'refuse' ? answer({ counts: false }) : accept());
-      if (persisted.policy || settings.counts === 'at once') return alone();
-      const stopAsking = host.callWithRetry([other], 'copy', { cake }, accept);
-      waiting.push(stopAsking, alone);
+      /** Handles the new price without waiting for the other clerk. */
+      const handleLocally = () => (persisted.policy === 'refuse' ? answer({ isAccepted: false }) : accept());
+      if (persisted.policy || settings.counts === 'at once') return handleLocally();
+      const stopAsking = host.callWithRetry([otherClerk], 'copy', { cake }, accept);
+      onDecided.push(stopAsking, handleLocally);
     },
     copy(_from, { cake }, answer) {
-      write(cake);
+      storePrice(cake);
       answer({});
     },
     decided(_from, _body, answer) {
       if (persisted.policy) answer({});
-      else waiting.push(() => answer({}));
+      else onDecided.push(() => answer({}));
     },
     price(_from, { ware }, answer) {
-      const price = ware === 'cake' ? persisted.cake! : PRICE;
+      const price = ware === 'cake' ? persisted.cake! : INITIAL_PRICE;
       answer({ price: persisted.policy === 'refuse' ? null : price });
     },
   };

@@ -1,47 +1,60 @@
 import { anyOf, between, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { bakery } from './bakery.ts';
-import { PRICE, type Policy, type LabTypes, type Ware } from './clerk.ts';
-import { concept, heardBy, story, labels } from './story.ts';
+import { INITIAL_PRICE, type Policy, type LabTypes, type Ware } from './clerk.ts';
+import { concept, quotesOf, story, labels } from './story.ts';
+
+/**
+ * Describes the lab ‘Answer or refuse?’, on the CAP theorem. Two clerks replicate a price list, until the link between
+ * them (‘the line’) is cut. Then each has a policy: to answer from its own list, or to refuse.
+ *
+ * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Places
+ * 0 and 1 are the clerks, 2 is the baker, and the rest are customers. `cake` is the price of cake, and a quote is a
+ * clerk's reply to a customer.
+ */
 
 /** Latency between the clerks, and between a clerk and anyone else: slow enough for a class to follow. */
-const LINE_MS = 500;
-const TO_CLERK_MS = 250;
+const LINE_LATENCY_MS = 500;
+const TO_CLERK_LATENCY_MS = 250;
 
 /** The line is cut when cake costs this much. */
-const CUT_AT = PRICE + 3;
+const CUT_AT_PRICE = INITIAL_PRICE + 3;
 
 const WARES: readonly Ware[] = ['cake', 'bread'];
 
 const clerksOf = ([first, second]: Group<LabTypes>) => [first, second];
-const customersOf = (all: Group<LabTypes>) => all.slice(3);
+const customersOf = (players: Group<LabTypes>) => players.slice(3);
 /** The true price of cake, as the baker has last set it. */
-const newest = (all: Group<LabTypes>) => all[2]!.reported.cake ?? PRICE;
-/** Also true if one clerk was away for so long that the other one believes that the line is cut. */
-const isCut = (all: Group<LabTypes>) => newest(all) >= CUT_AT || clerksOf(all).some(({ reported }) => reported.policy);
+const newestPrice = (players: Group<LabTypes>) => players[2]!.reported.cake ?? INITIAL_PRICE;
+/** Whether the line is cut. That's also so if one clerk was away for so long that the other has chosen a policy. */
+const isCut = (players: Group<LabTypes>) =>
+  newestPrice(players) >= CUT_AT_PRICE || clerksOf(players).some(({ reported }) => reported.policy);
 
 /** Which of the two clerks, 0 or 1, have this policy. */
-const placesOf = (all: Group<LabTypes>, policy: Policy) =>
-  clerksOf(all).flatMap(({ reported, place }) => (reported.policy === policy ? place : []));
+const clerkPlacesWith = (players: Group<LabTypes>, policy: Policy) =>
+  clerksOf(players).flatMap(({ reported, place }) => (reported.policy === policy ? place : []));
 
 /** For each customer: whether a clerk with this policy refused to name the price, or named an old one. */
-const complaints = (all: Group<LabTypes>, policy: Policy, ware: Ware) => {
-  const places = placesOf(all, policy);
-  const costs = ware === 'cake' ? newest(all) : PRICE;
+const complaints = (players: Group<LabTypes>, policy: Policy, ware: Ware) => {
+  const places = clerkPlacesWith(players, policy);
+  const truePrice = ware === 'cake' ? newestPrice(players) : INITIAL_PRICE;
   const answers = (reported: Partial<LabTypes['reported']>) =>
-    heardBy(reported).filter((heard) => heard.ware === ware && places.includes(heard.clerk));
+    quotesOf(reported).filter((quote) => quote.ware === ware && places.includes(quote.clerk));
   return places.length === 0
     ? []
-    : customersOf(all).map(({ reported }) => answers(reported).some(({ price }) => price === null || price < costs));
+    : customersOf(players).map(({ reported }) =>
+        answers(reported).some(({ price }) => price === null || price < truePrice),
+      );
 };
 
-const count = (all: Group<LabTypes>, policy: Policy, ware: Ware) =>
-  complaints(all, policy, ware).filter(Boolean).length;
+const complaintCount = (players: Group<LabTypes>, policy: Policy, ware: Ware) =>
+  complaints(players, policy, ware).filter(Boolean).length;
 
+/** The answers to the two questions that the class may be asked. The code below picks them by index. */
 const REMEDY_ANSWERS = ['Both answer', 'Both refuse', 'One answers, one refuses', 'Nothing helps'];
 const BETTER_CLERK_ANSWERS = ['The one who answers', 'The one who refuses', 'It depends on what you ask'];
-const marked = (answers: readonly string[], truth: number) =>
-  answers.map((text, i) => (i === truth ? right(text) : text));
+const withRightAnswer = (answers: readonly string[], rightIndex: number) =>
+  answers.map((text, i) => (i === rightIndex ? right(text) : text));
 
 export default {
   name: 'answer-or-refuse',
@@ -60,135 +73,149 @@ export default {
     const change = mayBeStale
       ? 'Then the baker raises the price of cake, but not of bread.'
       : 'Then the baker wants more for cake, but a new price counts only once both clerks have it.';
-    const before = `Two clerks each have a price list, and pass new prices on to each other. The line between them is cut. ${change}`;
+    const situation = `Two clerks each have a price list, and pass new prices on to each other. The line between them is cut. ${change}`;
     return alone === 'each decides'
       ? {
-          setup: `${before} Each clerk can refuse to answer, or use the old list.`,
+          setup: `${situation} Each clerk can refuse to answer, or use the old list.`,
           question: 'What must they do so that nobody complains?',
-          answers: marked(REMEDY_ANSWERS, 3),
+          answers: withRightAnswer(REMEDY_ANSWERS, 3),
         }
       : {
-          setup: `${before} One clerk refuses to answer customers, the other uses the old list.`,
+          setup: `${situation} One clerk refuses to answer customers, the other uses the old list.`,
           question: 'Whom would you rather ask?',
-          answers: marked(BETTER_CLERK_ANSWERS, mayBeStale ? 2 : 0),
+          answers: withRightAnswer(BETTER_CLERK_ANSWERS, mayBeStale ? 2 : 0),
         };
   },
   reservedRoles: 3,
-  links: (all) => {
-    const [first, second, ...others] = all;
-    const line = isCut(all) ? { blackhole: true } : { latencyMs: LINE_MS };
-    const ways = others.flatMap(({ id }) =>
-      clerksOf(all).flatMap((clerk) => between(clerk.id, id, { latencyMs: TO_CLERK_MS })),
+  links: (players) => {
+    const [first, second, ...others] = players;
+    const lineFault = isCut(players) ? { blackhole: true } : { latencyMs: LINE_LATENCY_MS };
+    const linksToClerks = others.flatMap(({ id }) =>
+      clerksOf(players).flatMap((clerk) => between(clerk.id, id, { latencyMs: TO_CLERK_LATENCY_MS })),
     );
-    return [...between(first.id, second.id, line), ...ways];
+    return [...between(first.id, second.id, lineFault), ...linksToClerks];
   },
   choices: {
     policy: {
       label: (policy) => (policy === 'answer' ? 'Answer from my own list' : 'Refuse to answer'),
-      classmate: anyOf,
+      simulatedChoice: anyOf,
     },
-    clerk: { label: (id, nameOf) => `Ask ${nameOf(id)}`, classmate: anyOf },
+    clerk: { label: (id, nameOf) => `Ask ${nameOf(id)}`, simulatedChoice: anyOf },
   },
   script: () => [
     { label: 'Cake gets dearer', until: isCut },
     {
       label: 'The line between the clerks is cut',
-      until: (all) => clerksOf(all).every(({ reported }) => reported.policy),
+      until: (players) => clerksOf(players).every(({ reported }) => reported.policy),
     },
     {
       label: 'You ask what cake and bread cost',
-      until: (all) => customersOf(all).every(({ reported }) => reported.isDone),
+      until: (players) => customersOf(players).every(({ reported }) => reported.isDone),
     },
   ],
-  live: (all) => [
-    all.flatMap(({ reported }) => reported.heard ?? []).filter(({ price }) => price === null).length,
+  live: (players) => [
+    players.flatMap(({ reported }) => reported.quotes ?? []).filter(({ price }) => price === null).length,
     'questions refused',
   ],
   role: ({ place, group, reported }, _settings, nameOf) => {
-    const cake = `Cake costs €${reported.cake ?? PRICE}.`;
+    const cake = `Cake costs €${reported.cake ?? INITIAL_PRICE}.`;
     if (place === 2)
       return { title: 'The baker', text: `You raise the price of cake and tell ${nameOf(group[0]!)}. ${cake}` };
     if (place < 2) {
-      const says = `You can’t reach the other clerk, so you ${reported.policy === 'answer' ? 'use your own list' : 'refuse to answer'}.`;
+      const cutOffText = `You can’t reach the other clerk, so you ${reported.policy === 'answer' ? 'use your own list' : 'refuse to answer'}.`;
       return {
         title: 'A clerk',
-        text: reported.policy ? says : `You have the price list. ${cake}`,
+        text: reported.policy ? cutOffText : `You have the price list. ${cake}`,
       };
     }
-    const heard = heardBy(reported).map(({ ware, clerk, price }) => {
+    const quoteTexts = quotesOf(reported).map(({ ware, clerk, price }) => {
       const name = nameOf(group[clerk]!);
       return price ? `${name} says that ${ware} costs €${price}.` : `${name} refuses to answer.`;
     });
-    const says = [...heard, reported.isDone ? '' : `What does ${reported.wants} cost?`].join(' ');
-    return { title: 'A customer', text: reported.wants ? says : 'You’ll soon ask what cake and bread cost.' };
+    const shoppingText = [...quoteTexts, reported.isDone ? '' : `What does ${reported.wantedWare} cost?`].join(' ');
+    return {
+      title: 'A customer',
+      text: reported.wantedWare ? shoppingText : 'You’ll soon ask what cake and bread cost.',
+    };
   },
   badge: (reported) => {
-    const cake = reported.cake ?? heardBy(reported).find(({ ware, price }) => ware === 'cake' && price)?.price;
+    const cake = reported.cake ?? quotesOf(reported).find(({ ware, price }) => ware === 'cake' && price)?.price;
     return reported.policy === 'refuse' ? 'red' : cake ? `€${cake}` : null;
   },
-  hasResult: (all) =>
-    clerksOf(all).every(({ reported }) => reported.policy) && customersOf(all).some(({ reported }) => reported.isDone),
-  result: ([all]) => {
-    const [answer, refuse] = [placesOf(all, 'answer').length, placesOf(all, 'refuse').length];
-    if (answer + refuse < 2) return 'The line between the clerks was never cut.';
-    const isWrong = count(all, 'answer', 'cake') > 0;
-    if (answer === 1)
-      return `The clerk who answered was ${isWrong ? 'wrong about cake, but right about bread' : 'always right'}. The other gave no price, so never a wrong one.`;
-    const [cake, bread] = WARES.map((ware) => count(all, answer ? 'answer' : 'refuse', ware));
-    return `Both clerks ${answer ? 'answered' : 'refused'}. Complaints: ${cake} about cake, ${bread} about bread.`;
+  hasResult: (players) =>
+    clerksOf(players).every(({ reported }) => reported.policy) &&
+    customersOf(players).some(({ reported }) => reported.isDone),
+  result: ([players]) => {
+    const [answeringCount, refusingCount] = [
+      clerkPlacesWith(players, 'answer').length,
+      clerkPlacesWith(players, 'refuse').length,
+    ];
+    if (answeringCount + refusingCount < 2) return 'The line between the clerks was never cut.';
+    const hadStalePrice = complaintCount(players, 'answer', 'cake') > 0;
+    if (answeringCount === 1)
+      return `The clerk who answered was ${hadStalePrice ? 'wrong about cake, but right about bread' : 'always right'}. The other gave no price, so never a wrong one.`;
+    const [cakeComplaints, breadComplaints] = WARES.map((ware) =>
+      complaintCount(players, answeringCount ? 'answer' : 'refuse', ware),
+    );
+    return `Both clerks ${answeringCount ? 'answered' : 'refused'}. Complaints: ${cakeComplaints} about cake, ${breadComplaints} about bread.`;
   },
-  outcome: ([all], { alone }) => {
-    if (alone === 'one answers') return BETTER_CLERK_ANSWERS[count(all, 'answer', 'cake') > 0 ? 2 : 0]!;
-    const isFine = WARES.every((ware) => count(all, 'answer', ware) + count(all, 'refuse', ware) === 0);
-    return REMEDY_ANSWERS[isFine ? [1, 2, 0][placesOf(all, 'answer').length]! : 3]!;
+  outcome: ([players], { alone }) => {
+    if (alone === 'one answers') return BETTER_CLERK_ANSWERS[complaintCount(players, 'answer', 'cake') > 0 ? 2 : 0]!;
+    const hasNoComplaints = WARES.every(
+      (ware) => complaintCount(players, 'answer', ware) + complaintCount(players, 'refuse', ware) === 0,
+    );
+    // With 0, 1 or 2 clerks who answer, the remedy is that both refuse, that one does, or that both answer.
+    return REMEDY_ANSWERS[hasNoComplaints ? [1, 2, 0][clerkPlacesWith(players, 'answer').length]! : 3]!;
   },
   story,
   labels,
   concept,
-  personalResult: ({ place, reported }, all) => {
-    if (place === 2) return `You raised the price of cake to €${newest(all)}.`;
+  personalResult: ({ place, reported }, players) => {
+    if (place === 2) return `You raised the price of cake to €${newestPrice(players)}.`;
     if (place < 2)
       return `You were cut off, and ${reported.policy === 'answer' ? 'answered from your own list' : 'refused to answer'}.`;
     if (!reported.isDone) return null;
-    const cake = heardBy(reported).find(({ ware, price }) => ware === 'cake' && price)?.price;
+    const cake = quotesOf(reported).find(({ ware, price }) => ware === 'cake' && price)?.price;
     return cake
-      ? `You heard that cake costs €${cake}. ${cake < newest(all) ? `By then, it cost €${newest(all)}` : 'That was right'}.`
+      ? `You heard that cake costs €${cake}. ${cake < newestPrice(players) ? `By then, it cost €${newestPrice(players)}` : 'That was right'}.`
       : 'Both clerks turned you away.';
   },
   properties: ({ counts, alone }) => [
-    always('Nobody is told an old price for cake', (all) => count(all, 'answer', 'cake') === 0, {
+    always('Nobody is told an old price for cake', (players) => complaintCount(players, 'answer', 'cake') === 0, {
       isRequired: alone === 'one answers' && counts === 'when both have it',
     }),
-    always('Nobody is told a wrong price for bread', (all) => count(all, 'answer', 'bread') === 0),
+    always('Nobody is told a wrong price for bread', (players) => complaintCount(players, 'answer', 'bread') === 0),
   ],
   measures: {
     cake: {
       label: 'Customers who were told an old price for cake',
       theory: ({ counts, alone }) => (alone === 'one answers' ? Number(counts === 'at once') : null),
+      // With empty limits, a student's own protocol needn't match theory here.
       limits: () => ({}),
-      share: (all) => complaints(all, 'answer', 'cake'),
+      share: (players) => complaints(players, 'answer', 'cake'),
     },
     bread: {
       label: 'Customers who were told an old price for bread',
       theory: ({ alone }) => (alone === 'one answers' ? 0 : null),
 
-      share: (all) => complaints(all, 'answer', 'bread'),
+      share: (players) => complaints(players, 'answer', 'bread'),
     },
     refused: {
       label: 'Customers that a clerk turned away',
       theory: ({ alone }) => (alone === 'one answers' ? 1 / 2 : null),
-      share: (all) => WARES.flatMap((ware) => complaints(all, 'refuse', ware)),
+      share: (players) => WARES.flatMap((ware) => complaints(players, 'refuse', ware)),
     },
     waited: {
       label: 'Seconds until a new price counted',
-      theory: ({ counts }) => (2 * TO_CLERK_MS + (counts === 'at once' ? 0 : 2 * LINE_MS)) / 1_000,
+      theory: ({ counts }) => (2 * TO_CLERK_LATENCY_MS + (counts === 'at once' ? 0 : 2 * LINE_LATENCY_MS)) / 1_000,
       /**
-       * Rounded down to half a second, because the class's own network adds a little. If the first clerk
-       * answers on its own, it doesn't ask the other one, so that doesn't count.
+       * Rounded down to half a second, because the class's own network adds a little. It's only measured if the first
+       * clerk refuses: otherwise it accepts the last price without asking the other clerk.
        */
-      mean: (all) => {
-        const isUsual = all[0].reported.policy === 'refuse' && clerksOf(all).every(({ downAt }) => downAt === null);
-        return isUsual ? Math.floor(all[2]!.reported.waitedMs! / 500) / 2 : undefined;
+      mean: (players) => {
+        const isComparable =
+          players[0].reported.policy === 'refuse' && clerksOf(players).every(({ downAt }) => downAt === null);
+        return isComparable ? Math.floor(players[2]!.reported.waitedMs! / 500) / 2 : undefined;
       },
     },
   },

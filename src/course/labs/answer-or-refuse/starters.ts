@@ -1,18 +1,22 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write the clerk themselves. `bug` plants one mistake in `clerk.ts` by replacing a
+ * piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // A clerk who refuses to answer still accepts new prices, and the other clerk never hears of them.
   bug: {
     file: 'clerk.ts',
-    was: "const alone = () => (persisted.policy === 'refuse' ? answer({ counts: false }) : accept());",
-    is: 'const alone = () => accept();',
+    was: "const handleLocally = () => (persisted.policy === 'refuse' ? answer({ isAccepted: false }) : accept());",
+    is: 'const handleLocally = () => accept();',
   },
   empty: {
     'clerk.ts': {
-      copy: `
+      replicate: `
     // The other clerk needs your prices.
-    // 1. Send yours: host.callWithRetry([other], 'copy', { cake: persisted.cake! }, () => …) calls you back when it has
-    //    arrived. Do it again after EVERY_MS: host.after(EVERY_MS, copy).
+    // 1. Send yours: host.callWithRetry([otherClerk], 'copy', { cake: persisted.cake! }, () => …) calls you back
+    //    when it has arrived. Then do it again: host.after(REPEAT_EVERY_MS, replicate).
     // 2. No reply for TIMEOUT_MS? Then the line is cut. host.callWithRetry returns a function that stops asking.
     // 3. Now you're alone. Do you answer customers from your own list, or refuse?
     //    decide('answer') or decide('refuse') says so. One of you should answer, and the other refuse:

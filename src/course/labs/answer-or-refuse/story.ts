@@ -1,75 +1,90 @@
 import type { Concept, Report, Story, StoryBuilder, Labels, PlayerView } from '../../../lesson/lab-kit/lab.ts';
-import { PRICE, type LabTypes } from './clerk.ts';
+import { INITIAL_PRICE, type LabTypes } from './clerk.ts';
 import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import { type Diagram, type HoldingsItem, WITH_VERDICT } from '../../../room/lesson/diagram.ts';
+import { type Diagram, type HoldingsItem, WITH_VERDICT } from '../../../room/activity/diagram.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 
-export const heardBy = ({ heard = [] }: Report<LabTypes>['reported']) => heard;
+/**
+ * Explains on the projector how a round of the CAP lab went. Two clerks replicate a price list, and are cut off from
+ * each other. `cake` is the price of cake, and a quote is a clerk's reply to a customer, with a null price for a
+ * refusal. A story is a timeline with up to three captioned `moments`. `holdings` makes a table, in which
+ * `shownAt(n, …)` reveals a cell at moment n.
+ */
 
-type Heard = ReturnType<typeof heardBy>[number];
+export const quotesOf = ({ quotes = [] }: Report<LabTypes>['reported']) => quotes;
 
-/** A customer who was told an old price by one clerk, and turned away by the other. */
-export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<LabTypes> | string => {
-  const [one, other, baker, ...customers] = all;
+type Quote = ReturnType<typeof quotesOf>[number];
+
+/**
+ * Shows the customer with the most to complain about: ideally, an old price from one clerk and a refusal from the
+ * other.
+ */
+export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }): Story<LabTypes> | string => {
+  const [firstClerk, secondClerk, baker, ...customers] = players;
   // A clerk only reports a policy once it has noticed that the line is cut.
-  const cut = reports.findLast(({ id, reported }) => reported.policy && (id === one.id || id === other.id));
-  const newest = baker!.reported.cake ?? PRICE;
-  const isOld = ({ ware, price }: Heard) => ware === 'cake' && price !== null && price < newest;
-  const [best] = customers
+  const cutReport = reports.findLast(
+    ({ id, reported }) => reported.policy && (id === firstClerk.id || id === secondClerk.id),
+  );
+  const newestPrice = baker!.reported.cake ?? INITIAL_PRICE;
+  const isStale = ({ ware, price }: Quote) => ware === 'cake' && price !== null && price < newestPrice;
+  const [customer] = customers
     .filter(({ reported }) => reported.isDone)
     .map(({ id, reported }) => {
-      const heard = heardBy(reported).toSorted((a, b) => Number(isOld(b)) - Number(isOld(a)));
-      const [answered, refused] = [heard.find(({ price }) => price), heard.findLast(({ price }) => !price)];
-      const shown = answered && refused ? [answered, refused] : heard.slice(0, 2);
-      const complaints = shown.filter((each) => isOld(each) || !each.price).length;
-      return { id, reported, shown, complaints, answerCount: heard.length };
+      const quotes = quotesOf(reported).toSorted((a, b) => Number(isStale(b)) - Number(isStale(a)));
+      const [answered, refused] = [quotes.find(({ price }) => price), quotes.findLast(({ price }) => !price)];
+      const shownQuotes = answered && refused ? [answered, refused] : quotes.slice(0, 2);
+      const complaintCount = shownQuotes.filter((each) => isStale(each) || !each.price).length;
+      return { id, reported, shownQuotes, complaintCount, answerCount: quotes.length };
     })
-    .sort((a, b) => b.complaints - a.complaints || a.answerCount - b.answerCount);
-  if (!cut) return 'The line between the clerks was never cut. Play it again.';
-  if (!best) return 'No customer had finished asking. Play it again.';
+    .sort((a, b) => b.complaintCount - a.complaintCount || a.answerCount - b.answerCount);
+  if (!cutReport) return 'The line between the clerks was never cut. Play it again.';
+  if (!customer) return 'No customer had finished asking. Play it again.';
 
-  const answers = best.shown.flatMap((each) => {
-    const nth = heardBy(best.reported).indexOf(each);
-    const report = reports.find(({ id, reported }) => id === best.id && heardBy(reported).length > nth);
+  const answers = customer.shownQuotes.flatMap((each) => {
+    const quoteIndex = quotesOf(customer.reported).indexOf(each);
+    const report = reports.find(({ id, reported }) => id === customer.id && quotesOf(reported).length > quoteIndex);
     if (report === undefined) return [];
-    const name = nameOf(one.group[each.clerk]!);
+    const name = nameOf(firstClerk.group[each.clerk]!);
     const answer = report.cause;
-    const says = each.price
-      ? `${name} tells a customer that ${each.ware} costs €${each.price}${isOld(each) ? `. By now, it’s €${newest}` : ', which is right'}.`
+    const caption = each.price
+      ? `${name} tells a customer that ${each.ware} costs €${each.price}${isStale(each) ? `. By now, it’s €${newestPrice}` : ', which is right'}.`
       : `For all ${name} knows, the other clerk may have a newer price by now. So it won’t say what ${each.ware} costs.`;
-    return { at: report.at, clerk: each.clerk, says, messages: [answer?.cause ?? [], answer ?? []].flat() };
+    // The report was caused by the clerk's reply, and that reply by the customer's question.
+    return { at: report.at, clerk: each.clerk, caption, messages: [answer?.cause ?? [], answer ?? []].flat() };
   });
-  const [does, doesOther] = [one, other].map(({ reported }) =>
+  const [firstPolicyText, secondPolicyText] = [firstClerk, secondClerk].map(({ reported }) =>
     reported.policy === 'refuse' ? 'refuses to answer' : 'uses its own list',
   );
-  const times = [cut.at, ...answers.map(({ at }) => at)].sort((a, b) => a - b);
-  /** A clerk's answers appear when the customer first hears from it. */
+  const momentTimes = [cutReport.at, ...answers.map(({ at }) => at)].sort((a, b) => a - b);
+  /** The moment at which a clerk's row appears: when the customer first hears from it, or else at the very end. */
   const momentOf = ({ place }: PlayerView<LabTypes>) => {
-    const heard = answers.find(({ clerk }) => clerk === place);
-    return heard ? times.indexOf(heard.at) : WITH_VERDICT;
+    const firstAnswer = answers.find(({ clerk }) => clerk === place);
+    return firstAnswer ? momentTimes.indexOf(firstAnswer.at) : WITH_VERDICT;
   };
   return {
     who: [
-      [one.id, 'a clerk'],
-      [best.id, 'a customer'],
-      [other.id, 'a clerk'],
+      [firstClerk.id, 'a clerk'],
+      [customer.id, 'a customer'],
+      [secondClerk.id, 'a clerk'],
     ],
     messages: answers.flatMap((each) => each.messages),
-    diagram: pricesDiagram([one, other], newest, nameOf, times.indexOf(cut.at), momentOf),
+    diagram: pricesDiagram([firstClerk, secondClerk], newestPrice, nameOf, momentTimes.indexOf(cutReport.at), momentOf),
     shows: (id, reported) => {
       const { ware = 'cake', price } =
-        id === best.id ? (heardBy(reported).at(-1) ?? {}) : { price: reported.policy === 'refuse' ? 0 : reported.cake };
+        id === customer.id
+          ? (quotesOf(reported).at(-1) ?? {})
+          : { price: reported.policy === 'refuse' ? 0 : reported.cake };
       return price ? `${ware}: €${price}` : price === undefined ? null : 'no answer';
     },
     moments: [
       [
-        cut.id,
-        cut.at,
-        (other.reported.cake ?? PRICE) < newest
-          ? `The baker tells one clerk, ${nameOf(one.id)}, that cake costs more. The line to the other clerk, ${nameOf(other.id)}, is cut.`
-          : `The line between two clerks is cut. ${nameOf(one.id)} ${does}, ${does === doesOther ? `and so does ${nameOf(other.id)}` : `${nameOf(other.id)} ${doesOther}`}.`,
+        cutReport.id,
+        cutReport.at,
+        (secondClerk.reported.cake ?? INITIAL_PRICE) < newestPrice
+          ? `The baker tells one clerk, ${nameOf(firstClerk.id)}, that cake costs more. The line to the other clerk, ${nameOf(secondClerk.id)}, is cut.`
+          : `The line between two clerks is cut. ${nameOf(firstClerk.id)} ${firstPolicyText}, ${firstPolicyText === secondPolicyText ? `and so does ${nameOf(secondClerk.id)}` : `${nameOf(secondClerk.id)} ${secondPolicyText}`}.`,
       ],
-      ...answers.map(({ at, says }) => [best.id, at, says] as const),
+      ...answers.map(({ at, caption }) => [customer.id, at, caption] as const),
     ],
   };
 };
@@ -77,23 +92,23 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }): Story<L
 /** What each clerk says about each ware, below what is true. */
 function pricesDiagram(
   clerks: readonly PlayerView<LabTypes>[],
-  newest: number,
+  newestPrice: number,
   nameOf: (id: NodeId) => string,
   cutMoment: number,
   momentOf: (clerk: PlayerView<LabTypes>) => number,
 ): Diagram {
-  const answering = clerks.filter(({ reported }) => reported.policy !== 'refuse');
-  const isOutOfDate = answering.some(({ reported }) => (reported.cake ?? PRICE) < newest);
+  const answeringClerks = clerks.filter(({ reported }) => reported.policy !== 'refuse');
+  const isOutOfDate = answeringClerks.some(({ reported }) => (reported.cake ?? INITIAL_PRICE) < newestPrice);
   const rows = clerks
     .toSorted((a, b) => momentOf(a) - momentOf(b))
     .map((clerk) => {
-      const { cake = PRICE } = clerk.reported;
-      const rowOf = (does: string, ...items: HoldingsItem[]) =>
-        row(`${nameOf(clerk.id)} ${does}`, ...items.map((item) => shownAt(momentOf(clerk), item)));
-      if (!answering.includes(clerk))
+      const { cake = INITIAL_PRICE } = clerk.reported;
+      const rowOf = (verb: string, ...items: HoldingsItem[]) =>
+        row(`${nameOf(clerk.id)} ${verb}`, ...items.map((item) => shownAt(momentOf(clerk), item)));
+      if (!answeringClerks.includes(clerk))
         return rowOf('refuses', missing('no answer, so no wrong one'), missing('no answer, so no wrong one'));
-      const saysOfCake = cake < newest ? wrong(`€${cake}: out of date`) : marked(`€${cake}: right`);
-      return rowOf('answers', saysOfCake, marked(`€${PRICE}: right`));
+      const cakeCell = cake < newestPrice ? wrong(`€${cake}: out of date`) : marked(`€${cake}: right`);
+      return rowOf('answers', cakeCell, marked(`€${INITIAL_PRICE}: right`));
     });
   const verdict = isOutOfDate
     ? 'A clerk that is cut off can’t know what has changed. It either risks a wrong price, or gives none.'
@@ -104,8 +119,8 @@ function pricesDiagram(
     rows: [
       row(
         'The baker’s price',
-        shownAt(cutMoment, plain(`€${newest}${newest > PRICE ? ', just raised' : ''}`)),
-        shownAt(cutMoment, plain(`€${PRICE}, as always`)),
+        shownAt(cutMoment, plain(`€${newestPrice}${newestPrice > INITIAL_PRICE ? ', just raised' : ''}`)),
+        shownAt(cutMoment, plain(`€${INITIAL_PRICE}, as always`)),
       ),
       ...rows,
     ],

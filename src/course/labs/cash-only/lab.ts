@@ -1,20 +1,28 @@
 import { isComplete, between, oneOf, right, type Group, type Lab, type Question } from '../../../lesson/lab-kit/lab.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { concept, story, labels } from './story.ts';
-import { anyPayment, BY_CARD, SIGN_MS, TILL_WAITS_MS, TILLS, tills, type LabTypes } from './tills.ts';
+import { randomPayment, CARD_SHARE, SIGN_MS, BANK_TIMEOUT_MS, TILL_COUNT, tills, type LabTypes } from './tills.ts';
+
+/**
+ * Describes the lab ‘Cash only’, on cascading failures (`tills.ts`). A shop's tills get stuck waiting for a silent
+ * bank, unless a guard helps: a till for cards is a bulkhead, and a ‘cash only’ sign is a circuit breaker.
+ *
+ * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
+ * 0 is the shop, 1 is the bank, and the rest are customers.
+ */
 
 type Settings = LabTypes['settings'];
 
 const isNobodyServed = ([, , ...customers]: Group<LabTypes>) =>
   customers.every(({ reported }) => reported.isServed === false);
-const stuckOf = ([shop]: Group<LabTypes>) => shop.reported.stuck ?? 0;
+const stuckTillCountOf = ([shop]: Group<LabTypes>) => shop.reported.stuckTillCount ?? 0;
 
 /**
  * Whether nobody has left, and somebody has paid by card since the bank went silent. Only such rounds are compared with
  * theory.
  */
-const hasTestedTills = (all: Group<LabTypes>) =>
-  isComplete(all) && (all[0].reported.stuck ?? all[0].reported.hasSign) !== undefined;
+const hasTestedTills = (players: Group<LabTypes>) =>
+  isComplete(players) && (players[0].reported.stuckTillCount ?? players[0].reported.hasSign) !== undefined;
 
 /** In smaller classes, the shop may close before enough of you have paid by card. */
 const MIN_CLASS_FOR_THEORY = 6;
@@ -22,18 +30,18 @@ const MIN_CLASS_FOR_THEORY = 6;
 const SETUP_OF_GUARD: { readonly [guard in Settings['guard']]: string } = {
   none: 'Most of you pay cash, and some by card.',
   'a till for cards': 'One is only for cards, and the others are only for cash.',
-  'a sign': `If the bank doesn’t answer within ${TILL_WAITS_MS / 1_000} seconds, a till gives up. Then a sign says ‘cash only’ for ${SIGN_MS / 1_000} seconds.`,
+  'a sign': `If the bank doesn’t answer within ${BANK_TIMEOUT_MS / 1_000} seconds, a till gives up. Then a sign says ‘cash only’ for ${SIGN_MS / 1_000} seconds.`,
 };
 
-const NOBODY = 'Soon nobody is served';
+const NOBODY_SERVED_ANSWER = 'Soon nobody is served';
 
 const question = ({ guard }: Settings): Question => {
-  const setup = `A shop has ${TILLS} tills. ${SETUP_OF_GUARD[guard]}`;
+  const setup = `A shop has ${TILL_COUNT} tills. ${SETUP_OF_GUARD[guard]}`;
   if (guard === 'none')
     return {
       setup: `${setup} Then the bank stops answering.`,
       question: 'What happens to those who pay cash?',
-      answers: ['Nothing', 'They wait a little', right(NOBODY)],
+      answers: ['Nothing', 'They wait a little', right(NOBODY_SERVED_ANSWER)],
     };
   return {
     setup,
@@ -42,9 +50,15 @@ const question = ({ guard }: Settings): Question => {
   };
 };
 
-const someTills = (count: number) =>
-  count === TILLS ? `All ${TILLS} tills` : count > 1 ? `${count} tills` : count === 1 ? 'One till' : 'No till';
-const things = (count: number) => `${count} ${count === 1 ? 'thing' : 'things'}`;
+const tillsText = (count: number) =>
+  count === TILL_COUNT
+    ? `All ${TILL_COUNT} tills`
+    : count > 1
+      ? `${count} tills`
+      : count === 1
+        ? 'One till'
+        : 'No till';
+const thingsText = (count: number) => `${count} ${count === 1 ? 'thing' : 'things'}`;
 
 export default {
   name: 'cash-only',
@@ -62,27 +76,28 @@ export default {
   links: ([shop, bank]) => (bank.reported.isSilent ? between(shop.id, bank.id, { blackhole: true }) : []),
   choices: {
     pays: {
-      label: (pays) => (pays === 'cash' ? 'Pay cash' : 'Pay by card'),
-      classmate: (_from, random) => anyPayment(random),
+      label: (payment) => (payment === 'cash' ? 'Pay cash' : 'Pay by card'),
+      simulatedChoice: (_from, random) => randomPayment(random),
     },
-    unplug: { label: () => 'Pull the plug', classmate: () => true },
+    unplug: { label: () => 'Pull the plug', simulatedChoice: () => true },
   },
   script: () => [
     { label: 'You all go shopping', until: ([, bank]) => bank.reported.isSilent === true },
     {
       label: 'The bank doesn’t answer',
-      until: (all) => all[0].reported.isOpen === false || (stuckOf(all) === TILLS && isNobodyServed(all)),
+      until: (players) =>
+        players[0].reported.isOpen === false || (stuckTillCountOf(players) === TILL_COUNT && isNobodyServed(players)),
     },
   ],
-  live: ([shop]) => [shop.reported.stuck ?? 0, 'tills stuck'],
+  live: ([shop]) => [shop.reported.stuckTillCount ?? 0, 'tills stuck'],
   role: ({ place, reported }) => {
-    const { stuck, hasSign, isSilent, isServed, bought = 0 } = reported;
+    const { stuckTillCount, hasSign, isSilent, isServed, purchaseCount = 0 } = reported;
     if (place === 0) {
       const text = hasSign
         ? 'Your sign says ‘cash only’.'
-        : stuck
-          ? `The bank doesn’t answer. ${someTills(stuck)} got stuck.`
-          : `You have ${TILLS} tills. For each card, they ask the bank.`;
+        : stuckTillCount
+          ? `The bank doesn’t answer. ${tillsText(stuckTillCount)} got stuck.`
+          : `You have ${TILL_COUNT} tills. For each card, they ask the bank.`;
       return { title: 'The shop', text };
     }
     if (place === 1)
@@ -93,62 +108,75 @@ export default {
     const text =
       isServed === false
         ? 'Nobody served you. Try again?'
-        : bought > 0
-          ? `You’ve bought ${things(bought)}. How do you pay for the next one?`
+        : purchaseCount > 0
+          ? `You’ve bought ${thingsText(purchaseCount)}. How do you pay for the next one?`
           : 'You go shopping. How do you pay?';
     return { title: 'A customer', text };
   },
   badge: ({ isServed, isSilent }) => (isServed === false || isSilent ? 'red' : isServed ? 'green' : null),
-  hasResult: (all) => stuckOf(all) > 0 || all[0].reported.hasSign !== undefined,
-  result: ([all]) => {
-    const { stuck = 0, hasSign } = all[0].reported;
+  hasResult: (players) => stuckTillCountOf(players) > 0 || players[0].reported.hasSign !== undefined,
+  result: ([players]) => {
+    const { stuckTillCount = 0, hasSign } = players[0].reported;
     if (hasSign !== undefined)
-      return `No till got stuck. Each gave up after ${TILL_WAITS_MS / 1_000} seconds, and served those with cash.`;
-    if (stuck === TILLS)
-      return `${TILLS} card payments stopped the whole shop. Nobody was served any more, not even with cash.`;
-    return stuck > 0
-      ? `${someTills(stuck)} got stuck, because the bank didn’t answer. The others went on serving you.`
+      return `No till got stuck. Each gave up after ${BANK_TIMEOUT_MS / 1_000} seconds, and served those with cash.`;
+    if (stuckTillCount === TILL_COUNT)
+      return `${TILL_COUNT} card payments stopped the whole shop. Nobody was served any more, not even with cash.`;
+    return stuckTillCount > 0
+      ? `${tillsText(stuckTillCount)} got stuck, because the bank didn’t answer. The others went on serving you.`
       : 'Nobody paid by card after the bank was gone, so no till got stuck.';
   },
-  outcome: ([all], { guard }) => {
-    if (guard !== 'none') return stuckOf(all) === 0 ? 'None' : `${stuckOf(all)}`;
-    return stuckOf(all) === TILLS ? NOBODY : stuckOf(all) > 0 ? 'They wait a little' : 'Nothing';
+  outcome: ([players], { guard }) => {
+    if (guard !== 'none') return stuckTillCountOf(players) === 0 ? 'None' : `${stuckTillCountOf(players)}`;
+    return stuckTillCountOf(players) === TILL_COUNT
+      ? NOBODY_SERVED_ANSWER
+      : stuckTillCountOf(players) > 0
+        ? 'They wait a little'
+        : 'Nothing';
   },
   story,
   leavesOut: () => 'The picture doesn’t show every customer.',
   labels,
   concept,
-  personalResult: ({ place, reported: { bought = 0, isServed, pays } }, all) => {
+  personalResult: ({ place, reported: { purchaseCount = 0, isServed, payment } }, players) => {
     if (place === 0) return null;
-    if (place === 1) return `${someTills(stuckOf(all))} got stuck while you were gone.`;
-    const end = pays === 'cash' ? 'Then nobody served you, although you had cash.' : 'Then your card didn’t work.';
-    return `You bought ${things(bought)}.${isServed === false ? ` ${end}` : ''}`;
+    if (place === 1) return `${tillsText(stuckTillCountOf(players))} got stuck while you were gone.`;
+    const failureText =
+      payment === 'cash' ? 'Then nobody served you, although you had cash.' : 'Then your card didn’t work.';
+    return `You bought ${thingsText(purchaseCount)}.${isServed === false ? ` ${failureText}` : ''}`;
   },
   properties: ({ guard }) => [
     guard === 'a sign'
-      ? eventually('No till is stuck', (all) => !hasTestedTills(all) || stuckOf(all) === 0)
-      : eventually('At most one till is stuck', (all) => !hasTestedTills(all) || stuckOf(all) <= 1, {
-          isRequired: guard !== 'none',
-        }),
+      ? eventually('No till is stuck', (players) => !hasTestedTills(players) || stuckTillCountOf(players) === 0)
+      : eventually(
+          'At most one till is stuck',
+          (players) => !hasTestedTills(players) || stuckTillCountOf(players) <= 1,
+          {
+            isRequired: guard !== 'none',
+          },
+        ),
   ],
   measures: {
     stuck: {
       label: 'Tills that got stuck',
       theory: ({ guard }, size) => {
-        if (guard === 'none') return size < MIN_CLASS_FOR_THEORY ? null : TILLS;
+        if (guard === 'none') return size < MIN_CLASS_FOR_THEORY ? null : TILL_COUNT;
         return guard === 'a sign' ? 0 : 1;
       },
+      // Without a guard, a student's own protocol needn't match theory. With one, it may also do better.
       limits: ({ guard }) => (guard === 'none' ? {} : { mayBeLower: true }),
       covers: hasTestedTills,
-      mean: stuckOf,
+      mean: stuckTillCountOf,
     },
     sales: {
       label: 'Cash sales between the first stuck till and the last',
-      /** Each customer pays by card with the same probability, and two more have to. */
+      /**
+       * After the first stuck till, it takes one card to block each other till. The cash sales before each card follow
+       * a geometric distribution.
+       */
       theory: ({ guard }, size) =>
-        guard === 'none' && size >= MIN_CLASS_FOR_THEORY ? ((TILLS - 1) * (1 - BY_CARD)) / BY_CARD : null,
+        guard === 'none' && size >= MIN_CLASS_FOR_THEORY ? ((TILL_COUNT - 1) * (1 - CARD_SHARE)) / CARD_SHARE : null,
       covers: isComplete,
-      mean: (all) => (stuckOf(all) === TILLS ? all[0].reported.sales : undefined),
+      mean: (players) => (stuckTillCountOf(players) === TILL_COUNT ? players[0].reported.cashSaleCount : undefined),
     },
   },
   explanation:

@@ -1,22 +1,26 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write the shop themselves. `bug` plants one mistake in `tills.ts` by replacing a
+ * piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // A free till serves the first customer in line, even if it shouldn't take their card.
   bug: {
     file: 'tills.ts',
-    was: 'const next = [...line.values()].find((customer) => takes(till, customer));',
+    was: 'const next = [...line.values()].find((customer) => accepts(till, customer));',
     is: 'const [next] = line.values();',
   },
   empty: {
     'tills.ts': {
       serve: `
     // This till is free. For now, it serves nobody.
-    // 1. Find the first customer whom it takes: line.values() has them in order, and takes(till, customer)
-    //    says whether it does. If there's none, free.add(till), and you'll be called for the next customer.
-    // 2. Take the customer out of the line, and the till out of 'free'. A cash sale takes SALE_MS. Then call
+    // 1. Find the first customer whom it accepts: line.values() has them in order, and accepts(till, customer)
+    //    says whether it does. If there's none, freeTills.add(till), and you'll be called for the next customer.
+    // 2. Take the customer out of the line, and the till out of 'freeTills'. A cash sale takes SALE_MS. Then call
     //    customer.answer({ isSold: true, isOpen }), and serve the next one.
     // 3. For a card, charge(till, (isSold) => …) asks the bank. But if hasSign, don't even ask.
-    // 4. Count the cash sales in 'sales'.
+    // 4. Count the cash sales in 'cashSaleCount'.
   `,
     },
   },

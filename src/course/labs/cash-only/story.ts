@@ -1,83 +1,117 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { type Concept, type Story, type StoryBuilder, type Labels, bodyOf } from '../../../lesson/lab-kit/lab.ts';
 import { holdings, marked, plain, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import { WITH_VERDICT } from '../../../room/lesson/diagram.ts';
-import { TILL_WAITS_MS, TILLS, type LabTypes } from './tills.ts';
+import { WITH_VERDICT } from '../../../room/activity/diagram.ts';
+import { BANK_TIMEOUT_MS, TILL_COUNT, type LabTypes } from './tills.ts';
 
-/** Events in the same step have almost the same time. */
-const SAME_STEP_MS: Milliseconds = 5;
+/**
+ * Explains on the projector how a round of ‘Cash only’ went: a shop's tills get stuck waiting for a silent bank, unless
+ * the `guard` setting protects them. A story is a timeline with up to three captioned `moments`. `holdings` makes a
+ * table, in which `shownAt(n, …)` reveals a cell at moment n.
+ */
 
-/** A card that the bank never answered, and what became of somebody with cash. */
+/** A message can seem to leave this much later than another event that happened together with it. */
+const TIME_TOLERANCE_MS: Milliseconds = 5;
+
+/** Shows a card payment that the bank never answered, and what then became of a customer with cash. */
 export const story: StoryBuilder<LabTypes> = (
   [shop, bank],
   { messages, reports, nameOf },
   { guard },
 ): Story<LabTypes> | string => {
   const isGuarded = guard !== 'none';
-  const charge = messages.find(({ type, arrivesAt }) => type.startsWith('charge') && arrivesAt === null);
-  const card = reports.find(
-    ({ at, reported }) => charge && at > charge.sentAt && reported.pays === 'card' && reported.isServed === false,
+  const lostCharge = messages.find(({ type, arrivesAt }) => type.startsWith('charge') && arrivesAt === null);
+  const failedCardReport = reports.find(
+    ({ at, reported }) =>
+      lostCharge && at > lostCharge.sentAt && reported.payment === 'card' && reported.isServed === false,
   );
-  const stuck = reports.find(({ reported }) => reported.hasSign || reported.stuck === (isGuarded ? 1 : TILLS));
-  if (!charge || !card || !stuck) return 'Too few of you paid by card this time. Play it again.';
+  const stuckReport = reports.find(
+    ({ reported }) => reported.hasSign || reported.stuckTillCount === (isGuarded ? 1 : TILL_COUNT),
+  );
+  if (!lostCharge || !failedCardReport || !stuckReport) return 'Too few of you paid by card this time. Play it again.';
 
   const hadCash = (id: NodeId, at: Milliseconds) =>
-    id !== card.id &&
-    at > stuck.at &&
-    reports.findLast((one) => one.id === id && one.at <= at)?.reported.pays === 'cash';
-  const sale = messages.find(({ type, to, sentAt }) => type === 'buy-answer' && hadCash(to, sentAt));
-  const wait = messages.find(
-    (one) => bodyOf(one, 'buy')?.pays === 'cash' && one.from !== card.id && one.sentAt > stuck.at,
+    id !== failedCardReport.id &&
+    at > stuckReport.at &&
+    reports.findLast((each) => each.id === id && each.at <= at)?.reported.payment === 'cash';
+  const cashSale = messages.find(({ type, to, sentAt }) => type === 'buy-answer' && hadCash(to, sentAt));
+  const cashRequest = messages.find(
+    (each) =>
+      bodyOf(each, 'buy')?.payment === 'cash' && each.from !== failedCardReport.id && each.sentAt > stuckReport.at,
   );
-  const [cashPayer, at = 0] = isGuarded ? [sale?.to, sale?.sentAt] : [wait?.from, wait?.sentAt];
-  const buy = (id: NodeId | undefined, before: Milliseconds) =>
-    messages.findLast(({ type, from, sentAt }) => type === 'buy' && from === id && sentAt <= before + SAME_STEP_MS) ??
-    [];
+  const [cashPayer, cashAt = 0] = isGuarded
+    ? [cashSale?.to, cashSale?.sentAt]
+    : [cashRequest?.from, cashRequest?.sentAt];
+  const lastPurchase = (id: NodeId | undefined, before: Milliseconds) =>
+    messages.findLast(
+      ({ type, from, sentAt }) => type === 'buy' && from === id && sentAt <= before + TIME_TOLERANCE_MS,
+    ) ?? [];
 
-  const [a, b] = [nameOf(card.id), cashPayer === undefined ? '' : nameOf(cashPayer)];
-  const [whatTillsDid, whatCashDid] = {
+  const [cardPayerName, cashPayerName] = [
+    nameOf(failedCardReport.id),
+    cashPayer === undefined ? '' : nameOf(cashPayer),
+  ];
+  const [tillsCaption, cashCaption] = {
     none: [
-      `After two more card payments, all ${TILLS} tills were waiting for the bank.`,
-      `${b} had cash and didn’t need the bank, but no till was free.`,
+      `After two more card payments, all ${TILL_COUNT} tills were waiting for the bank.`,
+      `${cashPayerName} had cash and didn’t need the bank, but no till was free.`,
     ],
     'a till for cards': [
       'The till for cards was stuck. The others never need the bank.',
-      `So ${b} could still pay cash.`,
+      `So ${cashPayerName} could still pay cash.`,
     ],
     'a sign': [
-      `After ${TILL_WAITS_MS / 1_000} seconds, the till gave up, and a sign said ‘cash only’.`,
-      `No till had to wait for the bank any more, and ${b} could pay cash.`,
+      `After ${BANK_TIMEOUT_MS / 1_000} seconds, the till gave up, and a sign said ‘cash only’.`,
+      `No till had to wait for the bank any more, and ${cashPayerName} could pay cash.`,
     ],
   }[guard] as [string, string];
   return {
-    who: [[bank.id, 'the bank'], [shop.id, 'the shop'], card.id, ...(cashPayer === undefined ? [] : [cashPayer])],
-    messages: [buy(card.id, charge.sentAt), charge, buy(cashPayer, at), (isGuarded && sale) || []].flat(),
+    who: [
+      [bank.id, 'the bank'],
+      [shop.id, 'the shop'],
+      failedCardReport.id,
+      ...(cashPayer === undefined ? [] : [cashPayer]),
+    ],
+    messages: [
+      lastPurchase(failedCardReport.id, lostCharge.sentAt),
+      lostCharge,
+      lastPurchase(cashPayer, cashAt),
+      (isGuarded && cashSale) || [],
+    ].flat(),
     diagram: isGuarded ? undefined : tillsDiagram(cashPayer === undefined ? WITH_VERDICT : 2),
     shows: (id, reported) => {
       if (id === shop.id)
-        return reported.hasSign ? 'cash only' : reported.stuck ? `${reported.stuck} of ${TILLS} stuck` : null;
+        return reported.hasSign
+          ? 'cash only'
+          : reported.stuckTillCount
+            ? `${reported.stuckTillCount} of ${TILL_COUNT} stuck`
+            : null;
       return reported.isServed === false ? 'not served' : null;
     },
     moments: [
-      [shop.id, charge.sentAt, `${a} paid by card. The till asked the bank, and waited for an answer that never came.`],
-      [shop.id, stuck.at, whatTillsDid],
-      ...(cashPayer === undefined ? [] : [[cashPayer, at, whatCashDid] as const]),
+      [
+        shop.id,
+        lostCharge.sentAt,
+        `${cardPayerName} paid by card. The till asked the bank, and waited for an answer that never came.`,
+      ],
+      [shop.id, stuckReport.at, tillsCaption],
+      ...(cashPayer === undefined ? [] : [[cashPayer, cashAt, cashCaption] as const]),
     ],
   };
 };
 
-/** @param refusedAt the moment at which somebody with cash isn't served */
-function tillsDiagram(refusedAt: number) {
-  const waits = wrong('waits for the bank');
-  const tills = Array.from({ length: TILLS }, (_, till) =>
-    row(`Till ${till + 1}`, shownAt(0, till === 0 ? waits : plain('works')), shownAt(1, waits)),
+/** A table of the tills getting stuck. At the story's `refusalMoment`, a customer with cash isn't served. */
+function tillsDiagram(refusalMoment: number) {
+  const waitingCell = wrong('waits for the bank');
+  const tillRows = Array.from({ length: TILL_COUNT }, (_, till) =>
+    row(`Till ${till + 1}`, shownAt(0, till === 0 ? waitingCell : plain('works')), shownAt(1, waitingCell)),
   );
   return holdings({
     title: '',
-    columns: ['After 1 card payment', `After ${TILLS} card payments`],
+    columns: ['After 1 card payment', `After ${TILL_COUNT} card payments`],
     rows: [
-      ...tills,
-      row('Customers with cash', shownAt(0, marked('are served')), shownAt(refusedAt, wrong('aren’t served'))),
+      ...tillRows,
+      row('Customers with cash', shownAt(0, marked('are served')), shownAt(refusalMoment, wrong('aren’t served'))),
     ],
     verdict:
       'A till that waits for the bank serves nobody else, and it never gives up. So each card blocks one more till.',
@@ -112,7 +146,7 @@ const CONCEPTS: { readonly [guard in LabTypes['settings']['guard']]: Concept } =
 export const concept = ({ guard }: LabTypes['settings']): Concept => CONCEPTS[guard];
 
 export const labels: Labels<LabTypes> = {
-  buy: ({ pays }) => (pays === 'cash' ? 'with cash' : 'by card'),
+  buy: ({ payment }) => (payment === 'cash' ? 'with cash' : 'by card'),
   'buy-answer': ({ isSold }) => (isSold ? 'sold' : 'not sold'),
   charge: 'is this card good?',
   'charge-answer': 'yes',

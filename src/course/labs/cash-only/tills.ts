@@ -13,25 +13,29 @@ const PAYMENTS = ['cash', 'card'] as const;
 type Payment = (typeof PAYMENTS)[number];
 
 const messages = messagesOf({
-  buy: [{ pays: v.picklist(PAYMENTS) }, { isSold: v.boolean(), isOpen: v.boolean() }],
+  buy: [{ payment: v.picklist(PAYMENTS) }, { isSold: v.boolean(), isOpen: v.boolean() }],
   charge: [{}, {}],
 });
 
 const reports = {
-  /** Reported by the shop: tills that wait for the bank for ever, and cash sales since the first of them. */
-  stuck: v.number(),
-  sales: v.number(),
+  /**
+   * Reported by the shop: how many tills are stuck waiting for the bank, and the cash sales since the first got stuck.
+   */
+  stuckTillCount: v.number(),
+  cashSaleCount: v.number(),
+  /** Whether the shop's sign says ‘cash only’, which means that the circuit breaker is open. */
   hasSign: v.boolean(),
   isOpen: v.boolean(),
-  /** Reported by the bank. */
+  /** Reported by the bank: its student has pulled the plug. `lab.ts` then cuts its link to the shop. */
   isSilent: v.boolean(),
-  /** Reported by a customer. */
-  pays: v.picklist(PAYMENTS),
+  /** Reported by a customer: how it pays, whether its latest attempt succeeded, and how many have. */
+  payment: v.picklist(PAYMENTS),
   isServed: v.boolean(),
-  bought: v.number(),
+  purchaseCount: v.number(),
 };
 
 export type LabTypes = {
+  /** How the shop protects itself against a bank that doesn't answer. */
   settings: { guard: 'none' | 'a till for cards' | 'a sign' };
   choices: { pays: Payment; unplug: boolean };
   reported: Reported<typeof reports>;
@@ -40,35 +44,39 @@ export type LabTypes = {
 
 interface Customer {
   readonly id: NodeId;
-  readonly pays: Payment;
+  readonly payment: Payment;
   readonly answer: (body: { readonly isSold: boolean; readonly isOpen: boolean }) => void;
 }
 
-export const TILLS = 3;
+export const TILL_COUNT = 3;
+/** How long a cash sale takes, and how long the shop is open. */
 const SALE_MS = 250;
 const OPEN_MS = 30_000;
 
 /** How long a till waits for the bank if it can give up: much longer than the bank usually takes. */
-export const TILL_WAITS_MS = 2_000;
+export const BANK_TIMEOUT_MS = 2_000;
+/** How long the ‘cash only’ sign stays up. */
 export const SIGN_MS = 10_000;
 
 /** For this long, everything works. Then the student who plays the bank may pull its plug. */
-const CALM_MS = 3_000;
+const UNPLUG_AFTER_MS = 3_000;
 const UNPLUG_WITHIN_MS = 8_000;
 
+/** If a student hasn't chosen how to pay by then, chance decides. */
 const PAY_WITHIN_MS = 4_000;
 
 /** How long a customer waits to be served, before leaving and trying again. */
-const CUSTOMER_WAITS_MS = 3_000;
+const CUSTOMER_TIMEOUT_MS = 3_000;
 
 /** The share of payments by card, where no person chooses. */
-export const BY_CARD = 0.2;
-export const anyPayment = (random: () => number): Payment => (random() < BY_CARD ? 'card' : 'cash');
+export const CARD_SHARE = 0.2;
+export const randomPayment = (random: () => number): Payment => (random() < CARD_SHARE ? 'card' : 'cash');
 
 /**
- * If a customer pays by card, the till waits for the bank. Two guards from Nygard's 'Release It!' limit the damage:
- * a till for cards is a bulkhead, and a sign is a circuit breaker. Left out: the bank may already have charged a
- * card when the till gives up.
+ * A cascading failure. The first node is a shop, whose tills are a pool of workers. The second is a bank, and the
+ * others are customers. If a customer pays by card, the till waits for the bank. Two guards from Nygard's 'Release It!'
+ * limit the damage: a till for cards is a bulkhead, and a sign is a circuit breaker. Left out: the bank may already
+ * have charged a card when the till gives up.
  */
 export const tills: LabProtocol<LabTypes> = {
   lane: 'stream',
@@ -84,49 +92,49 @@ function shop(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, settings } = host;
   /** The customers who wait, in order. Those who try again keep their place. */
   const line = new Map<NodeId, Customer>();
-  const free = new Set(Array.from({ length: TILLS }, (_, till) => till));
-  /**
-   * The tills that have waited for the bank for longer than TILL_WAITS_MS. They stay in here even if it answers later.
-   */
-  const stuck = new Set<number>();
-  let [sales, salesBefore] = [0, 0];
+  const freeTills = new Set(Array.from({ length: TILL_COUNT }, (_, till) => till));
+  /** The tills that have waited longer than BANK_TIMEOUT_MS. They stay in here even if the bank answers later. */
+  const stuckTills = new Set<number>();
+  let [cashSaleCount, salesBeforeFirstStuck] = [0, 0];
   let [isOpen, hasSign] = [true, false];
 
-  /** If there's a till for cards, it takes nothing else, and the others take only cash. */
-  const takes = (till: number, { pays }: Customer) =>
-    settings.guard !== 'a till for cards' || (till === 0) === (pays === 'card');
+  /**
+   * Whether a till accepts this customer. If till 0 is for cards, it takes nothing else, and the others take only cash.
+   */
+  const accepts = (till: number, { payment }: Customer) =>
+    settings.guard !== 'a till for cards' || (till === 0) === (payment === 'card');
 
   /** Serves the first customer in line that this till accepts, and then the next one. */
   const serve = (till: number): void => {
-    const next = [...line.values()].find((customer) => takes(till, customer));
-    if (!next) return void free.add(till);
+    const next = [...line.values()].find((customer) => accepts(till, customer));
+    if (!next) return void freeTills.add(till);
     line.delete(next.id);
-    free.delete(till);
-    const end = (isSold: boolean) => {
+    freeTills.delete(till);
+    const finishSale = (isSold: boolean) => {
       next.answer({ isSold, isOpen });
       serve(till);
     };
-    if (next.pays === 'card') return hasSign ? end(false) : charge(till, end);
-    sales += 1;
-    host.after(SALE_MS, () => end(true));
+    if (next.payment === 'card') return hasSign ? finishSale(false) : charge(till, finishSale);
+    cashSaleCount += 1;
+    host.after(SALE_MS, () => finishSale(true));
   };
 
   /** Keeps the till busy until the bank answers, even if the customer has left. */
-  const charge = (till: number, end: (isSold: boolean) => void): void => {
-    const before = sales;
+  const charge = (till: number, finishSale: (isSold: boolean) => void): void => {
+    const salesBeforeCharge = cashSaleCount;
     const stopAsking = host.callWithRetry([group[1]!], 'charge', {}, () => {
       stopWaiting();
-      end(true);
+      finishSale(true);
     });
-    const stopWaiting = host.after(TILL_WAITS_MS, () => {
+    const stopWaiting = host.after(BANK_TIMEOUT_MS, () => {
       if (settings.guard === 'a sign') {
         stopAsking();
         putUpSign();
-        return end(false);
+        return finishSale(false);
       }
-      if (stuck.size === 0) salesBefore = before;
-      stuck.add(till);
-      host.report({ stuck: stuck.size, sales: sales - salesBefore });
+      if (stuckTills.size === 0) salesBeforeFirstStuck = salesBeforeCharge;
+      stuckTills.add(till);
+      host.report({ stuckTillCount: stuckTills.size, cashSaleCount: cashSaleCount - salesBeforeFirstStuck });
     });
   };
 
@@ -146,46 +154,46 @@ function shop(host: LabHost<LabTypes>): Player<LabTypes> {
         host.report({ isOpen });
       });
     },
-    buy(id, { pays }, answer) {
-      line.set(id, { id, pays, answer });
-      for (const till of [...free]) serve(till);
+    buy(id, { payment }, answer) {
+      line.set(id, { id, payment, answer });
+      for (const till of [...freeTills]) serve(till);
     },
   };
 }
 
 function bank(host: LabHost<LabTypes>): Player<LabTypes> {
   const unplug = () => host.report({ isSilent: true });
-  const until = { withinMs: UNPLUG_WITHIN_MS, otherwise: () => true };
+  const deadline = { withinMs: UNPLUG_WITHIN_MS, otherwise: () => true };
   return {
-    start: () => void host.after(CALM_MS, () => host.choose('unplug', [true], unplug, until)),
+    start: () => void host.after(UNPLUG_AFTER_MS, () => host.choose('unplug', [true], unplug, deadline)),
     charge: (_from, _body, answer) => answer({}),
   };
 }
 
 function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   const shop = host.group[0]!;
-  let bought = 0;
+  let purchaseCount = 0;
 
-  const buy = (pays: Payment): void => {
-    host.report({ pays });
-    const stopWaiting = host.after(CUSTOMER_WAITS_MS, () => {
+  const buy = (payment: Payment): void => {
+    host.report({ payment });
+    const stopWaiting = host.after(CUSTOMER_TIMEOUT_MS, () => {
       stopAsking();
       host.report({ isServed: false });
-      come();
+      choosePayment();
     });
-    const stopAsking = host.callWithRetry([shop], 'buy', { pays }, (answers) => {
+    const stopAsking = host.callWithRetry([shop], 'buy', { payment }, (answers) => {
       stopWaiting();
       const { isSold = false, isOpen = false } = answers.get(shop) ?? {};
-      if (isSold) bought += 1;
-      host.report({ bought, isServed: isSold });
-      if (isOpen) come();
+      if (isSold) purchaseCount += 1;
+      host.report({ purchaseCount, isServed: isSold });
+      if (isOpen) choosePayment();
     });
   };
 
-  const come = (): void => {
-    const otherwise = () => anyPayment(() => host.random());
+  const choosePayment = (): void => {
+    const otherwise = () => randomPayment(() => host.random());
     host.choose('pays', PAYMENTS, buy, { withinMs: PAY_WITHIN_MS, otherwise });
   };
 
-  return { start: come };
+  return { start: choosePayment };
 }

@@ -18,36 +18,37 @@ import {
 import type { WithBoard } from '../../../lesson/lab-kit/services.ts';
 
 /** How many taps the whole group makes together. */
-export const TAPS = 30;
+export const TOTAL_TAPS = 30;
 
-/** How many of the taps the node at this place makes. They're shared as evenly as possible. */
-export const tapsOf = (place: number, size: number) => Math.floor((TAPS + place) / size);
+/** How many taps the node at this index of the group makes. They're shared as evenly as possible. */
+export const tapQuotaOf = (place: number, size: number) => Math.floor((TOTAL_TAPS + place) / size);
 
 /** How many goals the sender has counted itself. */
-const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(TAPS));
+const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(TOTAL_TAPS));
 
+/** `goal` is sent once for each tap, and may be lost or duplicated. `total` is a node's final count, and is retried. */
 const messages = messagesOf({ ...boardMessages, goal: [{ count }], total: [{ count }, {}] });
 
 const reports = {
   ...boardReports,
-  /** The score that it wrote with each of its taps. */
-  wrote: v.array(v.number()),
+  /** The score that this node wrote with each of its taps. */
+  writtenScores: v.array(v.number()),
   /**
-   * How many taps its board knows, and the score that they made: in one number where the last write wins, and in Yjs
-   * with an entry for each node.
+   * How many taps this node's board has, and the score that they made: in one number where the last write wins, and in
+   * a Yjs counter with an entry for each node.
    */
-  taps: v.number(),
-  overwritten: v.number(),
-  counter: v.number(),
+  tapCount: v.number(),
+  lwwScore: v.number(),
+  crdtScore: v.number(),
   /**
-   * Two scores from its own taps and the `goal` messages: adding 1 for each of them, and summing each node's highest
-   * count.
+   * Two scores from this node's taps and the `goal` messages: adding 1 for each of them, and a grow-only counter
+   * (G-Counter), which sums each node's highest count.
    */
-  added: v.number(),
-  entries: v.number(),
-  /** The first node whose message it got twice. */
-  twiceFrom: v.string(),
-  /** All others have its final entry. */
+  addOneScore: v.number(),
+  gCounterScore: v.number(),
+  /** The sender of the first message that this node got twice. */
+  firstDuplicateFrom: v.string(),
+  /** All others have this node's final count. */
   hasSynced: v.boolean(),
 };
 
@@ -56,12 +57,13 @@ export type LabTypes = {
   /** Null if the student stops tapping. */
   choices: { goal: true | null };
   persisted: {
+    /** The id of the edit that created this round's counter on the board. */
     opening: string;
-    wrote: number[];
+    writtenScores: number[];
     isDone: boolean;
-    added: number;
+    addOneScore: number;
     entries: { [node: string]: number };
-    twiceFrom: string;
+    firstDuplicateFrom: string;
   };
   services: WithBoard;
   reported: Reported<typeof reports>;
@@ -69,82 +71,86 @@ export type LabTypes = {
 };
 
 /**
- * Each tap adds 1 on the board. The board never delivers an edit twice, so to show what repeats do, nodes also count with
- * plain messages.
+ * Students count goals by tapping a button. Each tap adds 1 on the board, the class's replicated document, which merges
+ * the same edits in several ways (engines). The board never delivers an edit twice, so to show what duplicates do,
+ * nodes also count with plain messages.
  */
 export const goals: LabProtocol<LabTypes> = { lane: 'datagram', messages, reports, recovers: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, others, persisted } = host;
+  /** Reads and edits this round's own counter on the board. */
   const fields = new RoundFields(host);
   const sendsGoals = host.settings.messages === 'come twice';
   const entries = { ...persisted.entries };
 
-  /** A grow-only counter has an entry for each node. Only that node raises it, so the higher number is the newer one. */
+  /** A grow-only counter has an entry for each node. Only that node raises it, so the higher number is the newer. */
   const mergeEntry = (node: string, count: number): void => {
     entries[node] = Math.max(entries[node] ?? 0, count);
   };
 
-  /** Updates both scores, `added` and `entries`. */
-  const learn = (node: string, count: number, newGoals: number): void => {
+  /** Records a node's own count, and updates both scores that come from messages. */
+  const recordCount = (node: string, count: number, newGoals: number): void => {
     mergeEntry(node, count);
-    const added = (persisted.added ?? 0) + newGoals;
-    host.persist({ added, entries: { ...entries } });
-    host.report({ added, entries: sumOf(Object.values(entries)) });
+    const addOneScore = (persisted.addOneScore ?? 0) + newGoals;
+    host.persist({ addOneScore, entries: { ...entries } });
+    host.report({ addOneScore, gCounterScore: sumOf(Object.values(entries)) });
   };
 
-  const score = (engine: 'lww' | 'yjs') => fields.read(engine, 'counter', 'goals') ?? 0;
-  const ownTaps = () => persisted.wrote?.length ?? 0;
+  const scoreIn = (engine: 'lww' | 'yjs') => fields.read(engine, 'counter', 'goals') ?? 0;
+  const ownTapCount = () => persisted.writtenScores?.length ?? 0;
 
-  const count = (): void => {
-    host.report({ taps: fields.edits.length, overwritten: score('lww'), counter: score('yjs') });
-    host.report({ isDone: persisted.isDone ?? false, has: fields.mark });
+  const reportBoard = (): void => {
+    host.report({ tapCount: fields.edits.length, lwwScore: scoreIn('lww'), crdtScore: scoreIn('yjs') });
+    host.report({ isDone: persisted.isDone ?? false, fingerprint: fields.fingerprint });
   };
 
   const tap = (): void => {
-    const wrote = [...(persisted.wrote ?? []), score('lww') + 1];
+    const writtenScores = [...(persisted.writtenScores ?? []), scoreIn('lww') + 1];
     fields.edit({ do: 'increment', key: 'goals', by: 1 });
-    host.persist({ wrote });
-    host.report({ wrote });
-    count();
+    host.persist({ writtenScores });
+    host.report({ writtenScores });
+    reportBoard();
     if (!sendsGoals) return;
-    learn(self, wrote.length, 1);
-    for (const other of others) host.send(other, 'goal', { count: wrote.length });
+    recordCount(self, writtenScores.length, 1);
+    for (const other of others) host.send(other, 'goal', { count: writtenScores.length });
   };
 
   const finish = (): void => {
     host.persist({ isDone: true });
-    count();
+    reportBoard();
+    if (!sendsGoals) return;
     // A message may have been lost. Sending an entry again does no harm.
-    if (sendsGoals) host.callWithRetry(others, 'total', { count: ownTaps() }, () => host.report({ hasSynced: true }));
+    host.callWithRetry(others, 'total', { count: ownTapCount() }, () => host.report({ hasSynced: true }));
   };
 
-  const write = (): void => {
-    if (persisted.isDone || ownTaps() >= tapsOf(group.indexOf(self), group.length)) return finish();
-    const chosen = (goal: true | null): void => {
+  /** Offers the student one tap after the other, until the quota is used up or the student stops. */
+  const offerTap = (): void => {
+    if (persisted.isDone || ownTapCount() >= tapQuotaOf(group.indexOf(self), group.length)) return finish();
+    const onChoice = (goal: true | null): void => {
       if (goal === null) return finish();
       tap();
-      write();
+      offerTap();
     };
-    host.choose('goal', [true], chosen, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
+    host.choose('goal', [true], onChoice, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
   };
 
   return {
     ...playOnBoard(host, {
       open: () => fields.open({ do: 'increment', key: 'goals', by: 0 }),
-      begun: () => host.report({ hasBegun: true }),
-      write,
-      count: fields.ifChanged(count),
+      onBegun: () => host.report({ hasBegun: true }),
+      write: offerTap,
+      count: fields.ifChanged(reportBoard),
     }),
     goal(from, { count }) {
-      if (count === entries[from] && persisted.twiceFrom === undefined) {
-        host.persist({ twiceFrom: from });
-        host.report({ twiceFrom: from });
+      if (count === entries[from] && persisted.firstDuplicateFrom === undefined) {
+        host.persist({ firstDuplicateFrom: from });
+        host.report({ firstDuplicateFrom: from });
       }
-      learn(from, count, 1);
+      recordCount(from, count, 1);
     },
     total(from, { count }, answer) {
-      learn(from, count, 0);
+      recordCount(from, count, 0);
       answer({});
     },
   };

@@ -1,8 +1,18 @@
 import { boardScript, countText, haveMerged, linksWith, whileWriting } from '../../../lesson/lab-kit/board-lab.ts';
 import { isComplete, oneOf, right, sumOf, type BoardFocus, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { goals, TAPS, tapsOf, type LabTypes } from './goals.ts';
+import { goals, TOTAL_TAPS, tapQuotaOf, type LabTypes } from './goals.ts';
 import { concept, story } from './story.ts';
+
+/**
+ * Describes the lab ‘Count the goals’ (`goals.ts`), in which students tap to raise a shared score. With slow messages,
+ * last write wins (LWW) loses updates. With duplicated messages, ‘add 1’ counts too many. A grow-only counter
+ * (G-Counter) survives both.
+ *
+ * The lab is played on the board, the class's replicated document, and `focus` chooses which of the board's ways to
+ * merge the result compares. A player's `place` is its index in the group, and `reported` has the latest values that
+ * its node has reported.
+ */
 
 type Settings = LabTypes['settings'];
 
@@ -12,15 +22,16 @@ const DUPLICATE_SHARE = 0.5;
 
 const ANSWERS = { fewer: 'No, fewer', same: 'Yes', more: 'No, more' };
 
-const comeTwice = ({ messages }: Settings) => messages === 'come twice';
-const eachOf = (all: Group<LabTypes>, field: 'added' | 'entries') => all.map(({ reported }) => reported[field] ?? 0);
-const highestAdded = (all: Group<LabTypes>) => Math.max(...eachOf(all, 'added'));
+const hasDuplicates = ({ messages }: Settings) => messages === 'come twice';
+const scoresOf = (players: Group<LabTypes>, field: 'addOneScore' | 'gCounterScore') =>
+  players.map(({ reported }) => reported[field] ?? 0);
+const highestAddOneScore = (players: Group<LabTypes>) => Math.max(...scoresOf(players, 'addOneScore'));
 
 /** Theory is about a class in which everybody taps, and nobody misses a message because of a reload. */
-const isUndisturbed = (all: Group<LabTypes>) =>
-  isComplete(all) &&
-  all.every(({ downAt }) => downAt === null) &&
-  sumOf(all.map(({ reported }) => reported.wrote?.length ?? 0)) === TAPS;
+const isUndisturbed = (players: Group<LabTypes>) =>
+  isComplete(players) &&
+  players.every(({ downAt }) => downAt === null) &&
+  sumOf(players.map(({ reported }) => reported.writtenScores?.length ?? 0)) === TOTAL_TAPS;
 
 const COUNTER_ROW: BoardFocus['rows'][number] = {
   engine: 'yjs',
@@ -35,7 +46,7 @@ export default {
   uses: { board: true },
   moreEngines: ['yjs'],
   focus: (settings) =>
-    comeTwice(settings)
+    hasDuplicates(settings)
       ? { rows: [COUNTER_ROW], openingEdits: 1, isBelowDiagram: true }
       : {
           rows: [
@@ -54,83 +65,90 @@ export default {
   settings: { messages: oneOf('Messages', ['are slow', 'come twice'], 'are slow') },
   variants: { 'You send ‘add 1’, and messages come twice': { messages: 'come twice' } },
   question: (settings) => {
-    const correct = comeTwice(settings) ? ANSWERS.more : ANSWERS.fewer;
+    const rightAnswer = hasDuplicates(settings) ? ANSWERS.more : ANSWERS.fewer;
     return {
-      setup: comeTwice(settings)
-        ? `Together, you tap ${TAPS} times. Each tap sends a message to everybody, who adds 1 for it. Half of the messages arrive twice.`
-        : `Together, you tap ${TAPS} times. Each tap reads the score on your phone, adds 1, and sends the new score to everybody. Messages take a second, and none is lost.`,
-      question: `Will ${TAPS} taps make ${TAPS}?`,
-      answers: [ANSWERS.same, ANSWERS.fewer, ANSWERS.more].map((text) => (text === correct ? right(text) : text)),
+      setup: hasDuplicates(settings)
+        ? `Together, you tap ${TOTAL_TAPS} times. Each tap sends a message to everybody, who adds 1 for it. Half of the messages arrive twice.`
+        : `Together, you tap ${TOTAL_TAPS} times. Each tap reads the score on your phone, adds 1, and sends the new score to everybody. Messages take a second, and none is lost.`,
+      question: `Will ${TOTAL_TAPS} taps make ${TOTAL_TAPS}?`,
+      answers: [ANSWERS.same, ANSWERS.fewer, ANSWERS.more].map((text) => (text === rightAnswer ? right(text) : text)),
     };
   },
-  links: (all, settings) =>
-    comeTwice(settings)
-      ? linksWith(all, () => ({ duplicate: DUPLICATE_SHARE }))
-      : whileWriting(all, () => ({ latencyMs: LATENCY_MS })),
-  choices: { goal: { label: () => 'Goal! +1', classmate: () => true } },
+  links: (players, settings) =>
+    hasDuplicates(settings)
+      ? linksWith(players, () => ({ duplicate: DUPLICATE_SHARE }))
+      : whileWriting(players, () => ({ latencyMs: LATENCY_MS })),
+  choices: { goal: { label: () => 'Goal! +1', simulatedChoice: () => true } },
   script: (settings) => [
     ...boardScript<LabTypes>('Count your goals', 'The last messages arrive'),
-    ...(comeTwice(settings)
+    ...(hasDuplicates(settings)
       ? [
           {
             label: 'You compare your counts',
-            until: (all: Group<LabTypes>) => all.every(({ reported }) => reported.hasSynced),
+            until: (players: Group<LabTypes>) => players.every(({ reported }) => reported.hasSynced),
           },
         ]
       : []),
   ],
-  live: (all) => [all.flatMap(({ reported }) => reported.wrote ?? []).length, 'taps so far'],
-  role: ({ place, group, reported: { wrote = [], overwritten = 0, added = 0, isDone } }, settings) => ({
+  live: (players) => [players.flatMap(({ reported }) => reported.writtenScores ?? []).length, 'taps so far'],
+  role: ({ place, group, reported: { writtenScores = [], lwwScore = 0, addOneScore = 0, isDone } }, settings) => ({
     title: 'A fan',
-    text: `${isDone ? 'Done. You tapped' : 'You’ve tapped'} ${wrote.length} of ${countText(tapsOf(place, group.length), 'time')}.\nThe score on your phone: ${comeTwice(settings) ? added : overwritten}`,
+    text: `${isDone ? 'Done. You tapped' : 'You’ve tapped'} ${writtenScores.length} of ${countText(tapQuotaOf(place, group.length), 'time')}.\nThe score on your phone: ${hasDuplicates(settings) ? addOneScore : lwwScore}`,
   }),
-  result: ([all], settings) => {
-    const { taps = 0, overwritten = 0, counter = 0 } = all[0].reported;
-    if (!comeTwice(settings))
-      return `${countText(taps, 'tap')} made ${overwritten} in one shared number. Adding up each phone’s own count of its taps made ${counter}.`;
-    const [lowest, highest] = [Math.min(...eachOf(all, 'entries')), Math.max(...eachOf(all, 'entries'))];
-    return `${countText(taps, 'tap')} made up to ${highestAdded(all)} with ‘add 1’. Adding up each fan’s own count made ${lowest === highest ? `${lowest} on every phone` : `${lowest} to ${highest}`}.`;
+  result: ([players], settings) => {
+    const { tapCount = 0, lwwScore = 0, crdtScore = 0 } = players[0].reported;
+    if (!hasDuplicates(settings))
+      return `${countText(tapCount, 'tap')} made ${lwwScore} in one shared number. Adding up each phone’s own count of its taps made ${crdtScore}.`;
+    const [lowest, highest] = [
+      Math.min(...scoresOf(players, 'gCounterScore')),
+      Math.max(...scoresOf(players, 'gCounterScore')),
+    ];
+    return `${countText(tapCount, 'tap')} made up to ${highestAddOneScore(players)} with ‘add 1’. Adding up each fan’s own count made ${lowest === highest ? `${lowest} on every phone` : `${lowest} to ${highest}`}.`;
   },
-  outcome: ([all], settings) => {
-    const { taps = 0, overwritten = 0 } = all[0].reported;
-    const score = comeTwice(settings) ? highestAdded(all) : overwritten;
-    return score === taps ? ANSWERS.same : score < taps ? ANSWERS.fewer : ANSWERS.more;
+  outcome: ([players], settings) => {
+    const { tapCount = 0, lwwScore = 0 } = players[0].reported;
+    const score = hasDuplicates(settings) ? highestAddOneScore(players) : lwwScore;
+    return score === tapCount ? ANSWERS.same : score < tapCount ? ANSWERS.fewer : ANSWERS.more;
   },
   story,
   labels: { goal: ({ count }) => `my goal number ${count}`, total: ({ count }) => `I counted ${count}` },
   concept,
-  personalResult: ({ reported: { wrote = [], added } }) => {
-    if (added !== undefined) return `By adding 1 for each tap and message, your phone got to ${added}.`;
-    return wrote.length === 0 ? null : `Your taps wrote these scores: ${wrote.join(', ')}.`;
+  personalResult: ({ reported: { writtenScores = [], addOneScore } }) => {
+    if (addOneScore !== undefined) return `By adding 1 for each tap and message, your phone got to ${addOneScore}.`;
+    return writtenScores.length === 0 ? null : `Your taps wrote these scores: ${writtenScores.join(', ')}.`;
   },
   properties: (settings) => [
-    eventually('An entry for each node counts every tap once', (all) => {
-      if (comeTwice(settings)) return !isUndisturbed(all) || eachOf(all, 'entries').every((sum) => sum === TAPS);
-      return !haveMerged(all) || all[0].reported.counter === all[0].reported.taps;
+    eventually('An entry for each node counts every tap once', (players) => {
+      if (hasDuplicates(settings))
+        return !isUndisturbed(players) || scoresOf(players, 'gCounterScore').every((sum) => sum === TOTAL_TAPS);
+      return !haveMerged(players) || players[0].reported.crdtScore === players[0].reported.tapCount;
     }),
   ],
   measures: {
     overwritten: {
       label: 'The score in one shared number',
-      mean: ([{ reported }], settings) => (comeTwice(settings) ? undefined : (reported.overwritten ?? 0)),
+      mean: ([{ reported }], settings) => (hasDuplicates(settings) ? undefined : (reported.lwwScore ?? 0)),
     },
     added: {
       label: 'A phone’s score with ‘add 1’',
-      // A node's own taps take no message.
-      theory: (settings, size) => (comeTwice(settings) ? TAPS + DUPLICATE_SHARE * (TAPS - TAPS / size) : null),
+      // A node's own taps need no message, so they are never duplicated.
+      theory: (settings, size) =>
+        hasDuplicates(settings) ? TOTAL_TAPS + DUPLICATE_SHARE * (TOTAL_TAPS - TOTAL_TAPS / size) : null,
       covers: isUndisturbed,
-      mean: (all, settings) => (comeTwice(settings) ? eachOf(all, 'added') : undefined),
+      mean: (players, settings) => (hasDuplicates(settings) ? scoresOf(players, 'addOneScore') : undefined),
     },
     counter: {
       label: 'The score with a count for each phone',
-      theory: () => TAPS,
+      theory: () => TOTAL_TAPS,
       covers: isUndisturbed,
-      mean: (all, settings) => (comeTwice(settings) ? eachOf(all, 'entries') : (all[0].reported.counter ?? 0)),
+      mean: (players, settings) =>
+        hasDuplicates(settings) ? scoresOf(players, 'gCounterScore') : (players[0].reported.crdtScore ?? 0),
     },
   },
   chart: {
     kind: 'bars',
     label: 'The score',
+    // The keys are those of `measures`.
     of: { overwritten: 'one number', added: '‘add 1’', counter: 'a count each' },
   },
   explanation:

@@ -1,5 +1,9 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write the merge of a grow-only counter themselves. `bug` plants one mistake in
+ * `goals.ts` by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // An entry grows with every message, so a repeated one counts again.
   bug: {
@@ -10,7 +14,7 @@ export default {
   empty: {
     'goals.ts': {
       mergeEntry: `
-    // This node says that it has counted so many goals itself. The score is the sum of all entries.
+    // 'node' says that it has counted 'count' goals itself. The score is the sum of all entries.
     // 1. Keep that number in entries[node], which is undefined at first.
     // 2. The same message may come twice, and an old one may come after a newer one.
   `,

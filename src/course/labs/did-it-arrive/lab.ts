@@ -1,7 +1,16 @@
 import { anyOf, between, oneOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { concept, story, labels } from './story.ts';
-import { ATTEMPTS, FATES, ticketShop, type Fate, type LabTypes } from './ticket-shop.ts';
+import { MAX_ATTEMPTS, SILENCE_CAUSES, ticketShop, type SilenceGuess, type LabTypes } from './ticket-shop.ts';
+
+/**
+ * Describes the lab ‘Did it arrive?’, on retries and idempotence (`ticket-shop.ts`). Buyers ask a shop for a ticket
+ * over lossy links. Two settings say whether the shop deduplicates requests (`remembers`), and whether it crashes
+ * (`falls`).
+ *
+ * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
+ * 0 is the shop, and the rest are buyers.
+ */
 
 /** How long the shop is down. */
 const DOWN_MS = 2_500;
@@ -13,8 +22,9 @@ const LATENCY_MS = 200;
 const SLOW_REPLY_MS = 1_200;
 
 /**
- * In a class of seven, one round in eight would happen to sell no second ticket. So the first buyer's link loses nothing and is slow instead,
- * which makes it ask exactly twice. A smaller group has too few buyers to spare one.
+ * In a class of seven, one round in eight would happen to sell no second ticket. So the first buyer's link loses
+ * nothing and is slow instead, which makes that buyer ask exactly twice. A group of up to four has too few buyers to
+ * spare one.
  */
 const hasSlowLink = ({ loss, falls }: LabTypes['settings'], size: number) => loss > 0 && !falls && size > 4;
 
@@ -22,23 +32,28 @@ const isOnSlowLink = ({ place, group }: PlayerView<LabTypes>, settings: LabTypes
   place === 1 && hasSlowLink(settings, group.length);
 
 /** The mean over all buyers, if one of them may be on the slow link. */
-const meanOfBuyers = (settings: LabTypes['settings'], size: number, usual: number, onSlowLink: number) =>
-  hasSlowLink(settings, size) ? (onSlowLink + (size - 2) * usual) / (size - 1) : usual;
+const meanOfBuyers = (settings: LabTypes['settings'], size: number, onNormalLink: number, onSlowLink: number) =>
+  hasSlowLink(settings, size) ? (onSlowLink + (size - 2) * onNormalLink) / (size - 1) : onNormalLink;
 
 const buyersOf = ([, ...buyers]: Group<LabTypes>) => buyers;
-const soldTo = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) => shop.reported.sold?.[place] ?? 0;
-const allSold = (all: Group<LabTypes>) => buyersOf(all).reduce((sum, buyer) => sum + soldTo(all, buyer), 0);
+const soldTo = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) => shop.reported.ticketsSold?.[place] ?? 0;
+const totalSold = (players: Group<LabTypes>) =>
+  buyersOf(players).reduce((sum, buyer) => sum + soldTo(players, buyer), 0);
 
 /** What really happened to a first request that got no reply. */
-function fateOf(all: Group<LabTypes>, buyer: PlayerView<LabTypes>, settings: LabTypes['settings']): Fate {
-  if (!hasFirstArrived(all, buyer)) return 'request lost';
+function trueCauseOf(
+  players: Group<LabTypes>,
+  buyer: PlayerView<LabTypes>,
+  settings: LabTypes['settings'],
+): SilenceGuess {
+  if (!hasFirstArrived(players, buyer)) return 'request lost';
   return isOnSlowLink(buyer, settings) ? 'answer late' : 'answer lost';
 }
 
 const hasFirstArrived = ([shop]: Group<LabTypes>, { place }: PlayerView<LabTypes>) =>
-  shop.reported.first?.[place] === true;
+  shop.reported.firstRequestArrived?.[place] === true;
 
-const FATE_LABELS: { readonly [fate in Fate]: string } = {
+const GUESS_LABELS: { readonly [guess in SilenceGuess]: string } = {
   'request lost': 'My request was lost',
   'shop down': 'The shop was down',
   'answer lost': 'The reply was lost',
@@ -46,24 +61,32 @@ const FATE_LABELS: { readonly [fate in Fate]: string } = {
   'nobody can know': 'Nobody can know',
 };
 
-const times = (count = 0) => (count === 1 ? 'once' : `${count} times`);
+const timesText = (count = 0) => (count === 1 ? 'once' : `${count} times`);
 
-const answersFor = (buyers: number) => [`Fewer than ${buyers}`, `${buyers}`, `More than ${buyers}`];
+const answersFor = (buyerCount: number) => [`Fewer than ${buyerCount}`, `${buyerCount}`, `More than ${buyerCount}`];
 
-/** The index in `answersFor` of what most rounds show. */
-function likeliestAnswer(settings: LabTypes['settings'], buyers: number): number {
+/**
+ * The answer that most rounds show, as an index in `answersFor`: 0 for fewer tickets than buyers, 1 for as many, and 2
+ * for more.
+ */
+function likeliestAnswer(settings: LabTypes['settings'], buyerCount: number): number {
   const { loss, remembers, falls } = settings;
-  const hitsSomebody = (chance: number) => 1 - (1 - chance) ** buyers > 0.5;
+  const probablyHitsSomebody = (chance: number) => 1 - (1 - chance) ** buyerCount > 0.5;
   // With a crash, a buyer has one attempt before it, and one or two after it.
-  const neverBuys = falls ? loss ** 2 : loss ** ATTEMPTS;
+  const noSaleChance = falls ? loss ** 2 : loss ** MAX_ATTEMPTS;
   // A lost reply makes a buyer buy twice.
-  if (!remembers && (hitsSomebody(loss) || hasSlowLink(settings, buyers + 1)) && loss * (1 - loss) > neverBuys)
+  if (
+    !remembers &&
+    (probablyHitsSomebody(loss) || hasSlowLink(settings, buyerCount + 1)) &&
+    loss * (1 - loss) > noSaleChance
+  )
     return 2;
-  return hitsSomebody(neverBuys) ? 0 : 1;
+  return probablyHitsSomebody(noSaleChance) ? 0 : 1;
 }
 
 /** Whether every buyer has a ticket, or has made the last attempt. */
-const haveAllEnded = (all: Group<LabTypes>) => buyersOf(all).every(({ reported }) => reported.hasTicket !== undefined);
+const haveAllEnded = (players: Group<LabTypes>) =>
+  buyersOf(players).every(({ reported }) => reported.hasTicket !== undefined);
 
 export default {
   name: 'did-it-arrive',
@@ -81,9 +104,9 @@ export default {
   },
   question: (settings, size) => {
     const { loss, remembers, falls } = settings;
-    const crash = ` The shop soon crashes, and is back after ${DOWN_MS / 1_000} seconds.`;
+    const crashText = ` The shop soon crashes, and is back after ${DOWN_MS / 1_000} seconds.`;
     return {
-      setup: `${size - 1} of you buy one ticket each. ${loss === 0 ? 'No messages' : `${100 * loss}% of messages`} get lost each way${hasSlowLink(settings, size) ? ', and one link is slow' : ''}. After a second without a reply, you try again, up to ${ATTEMPTS - 1} times.${falls ? crash : ''}${remembers ? ' The shop recognises buyers who try again.' : ''}`,
+      setup: `${size - 1} of you buy one ticket each. ${loss === 0 ? 'No messages' : `${100 * loss}% of messages`} get lost each way${hasSlowLink(settings, size) ? ', and one link is slow' : ''}. After a second without a reply, you try again, up to ${MAX_ATTEMPTS - 1} times.${falls ? crashText : ''}${remembers ? ' The shop recognises buyers who try again.' : ''}`,
       question: 'How many tickets will the shop probably sell?',
       answers: answersFor(size - 1).map((text, i) => (i === likeliestAnswer(settings, size - 1) ? right(text) : text)),
     };
@@ -98,10 +121,10 @@ export default {
       ];
     }),
   choices: {
-    fate: { label: (fate) => FATE_LABELS[fate], classmate: (_from, random) => anyOf(FATES, random) },
+    fate: { label: (guess) => GUESS_LABELS[guess], simulatedChoice: (_from, random) => anyOf(SILENCE_CAUSES, random) },
   },
   script: ({ falls }) => [
-    { label: 'Everyone buys a ticket', until: (all) => allSold(all) > 0 || haveAllEnded(all) },
+    { label: 'Everyone buys a ticket', until: (players) => totalSold(players) > 0 || haveAllEnded(players) },
     ...(falls
       ? [
           {
@@ -117,41 +140,46 @@ export default {
     },
     {
       label: 'What happened to your first request?',
-      until: (all) => buyersOf(all).every(({ reported }) => reported.asked === 1 || reported.guess !== undefined),
+      until: (players) =>
+        buyersOf(players).every(({ reported }) => reported.attemptCount === 1 || reported.guess !== undefined),
     },
   ],
-  live: ([shop]) => [(shop.reported.sold ?? []).reduce((sum, sold) => sum + sold, 0), 'tickets sold'],
-  role: ({ place, reported: { asked = 0, hasTicket, guess } }) => {
+  live: ([shop]) => [(shop.reported.ticketsSold ?? []).reduce((sum, count) => sum + count, 0), 'tickets sold'],
+  role: ({ place, reported: { attemptCount = 0, hasTicket, guess } }) => {
     if (place === 0) return { title: 'The ticket shop', text: 'You sell a ticket to everyone who asks.' };
-    const isAsked = hasTicket !== undefined && asked > 1 && guess === undefined;
+    const mustGuess = hasTicket !== undefined && attemptCount > 1 && guess === undefined;
     const text = hasTicket
-      ? `You have your ticket${asked > 1 ? `, after you tried ${times(asked)}` : ''}.`
-      : `You have tried ${times(asked)} and got no reply.`;
-    return { title: 'A buyer', text: `${text}${isAsked ? ' What happened to your first request?' : ''}` };
+      ? `You have your ticket${attemptCount > 1 ? `, after you tried ${timesText(attemptCount)}` : ''}.`
+      : `You have tried ${timesText(attemptCount)} and got no reply.`;
+    return { title: 'A buyer', text: `${text}${mustGuess ? ' What happened to your first request?' : ''}` };
   },
   badge: ({ hasTicket }) => (hasTicket === undefined ? null : hasTicket ? 'green' : 'red'),
-  hasResult: (all) => allSold(all) > 0,
-  result: ([all]) =>
-    all ? `${buyersOf(all).length} of you wanted one ticket each. The shop sold ${allSold(all)}.` : '',
-  outcome: ([all]) => answersFor(all[0].group.length - 1)[1 + Math.sign(allSold(all) - buyersOf(all).length)]!,
+  hasResult: (players) => totalSold(players) > 0,
+  result: ([players]) =>
+    players ? `${buyersOf(players).length} of you wanted one ticket each. The shop sold ${totalSold(players)}.` : '',
+  outcome: ([players]) =>
+    answersFor(players[0].group.length - 1)[1 + Math.sign(totalSold(players) - buyersOf(players).length)]!,
   story,
-  leavesOut: ([all]) =>
-    `The picture shows 1 of the ${buyersOf(all).length} buyers. All of them together were sold ${allSold(all)} ${allSold(all) === 1 ? 'ticket' : 'tickets'}.`,
+  leavesOut: ([players]) =>
+    `The picture shows 1 of the ${buyersOf(players).length} buyers. All of them together were sold ${totalSold(players)} ${totalSold(players) === 1 ? 'ticket' : 'tickets'}.`,
   labels,
   concept,
-  personalResult: (self, all) => {
-    if (self.place === 0) return `You sold ${allSold(all)} tickets to ${buyersOf(all).length} buyers.`;
-    const { asked = 1, hasTicket, guess } = self.reported;
-    const got = `You tried ${times(asked)} and got ${hasTicket ? 'a' : 'no'} ticket.`;
-    const sold = ` The shop sold you ${soldTo(all, self)}.`;
-    const first = hasFirstArrived(all, self) ? 'arrived, but no reply came in time' : 'never arrived';
-    const known = guess === 'nobody can know' ? 'You were right: nobody could know.' : 'You couldn’t have known that.';
-    return asked === 1 ? got : `${got}${sold} Your first request ${first}. ${known}`;
+  personalResult: (self, players) => {
+    if (self.place === 0) return `You sold ${totalSold(players)} tickets to ${buyersOf(players).length} buyers.`;
+    const { attemptCount = 1, hasTicket, guess } = self.reported;
+    const attemptsText = `You tried ${timesText(attemptCount)} and got ${hasTicket ? 'a' : 'no'} ticket.`;
+    const soldText = ` The shop sold you ${soldTo(players, self)}.`;
+    const firstRequestText = hasFirstArrived(players, self) ? 'arrived, but no reply came in time' : 'never arrived';
+    const guessText =
+      guess === 'nobody can know' ? 'You were right: nobody could know.' : 'You couldn’t have known that.';
+    return attemptCount === 1
+      ? attemptsText
+      : `${attemptsText}${soldText} Your first request ${firstRequestText}. ${guessText}`;
   },
   properties: () => [
     // The lab's own shop only keeps this if it recognises repeats. A student's shop has to keep it with any settings.
-    always('Nobody buys twice', (all) => buyersOf(all).every((buyer) => soldTo(all, buyer) <= 1)),
-    sometimes('A buyer gets a ticket', (all) => buyersOf(all).some(({ reported }) => reported.hasTicket)),
+    always('Nobody buys twice', (players) => buyersOf(players).every((buyer) => soldTo(players, buyer) <= 1)),
+    sometimes('A buyer gets a ticket', (players) => buyersOf(players).some(({ reported }) => reported.hasTicket)),
   ],
   measures: {
     sold: {
@@ -159,27 +187,36 @@ export default {
       theory: (settings, size) => {
         const { loss, remembers, falls } = settings;
         if (falls) return null;
-        if (remembers) return meanOfBuyers(settings, size, 1 - loss ** ATTEMPTS, 1);
-        const answered = (1 - loss) ** 2;
-        return meanOfBuyers(settings, size, ((1 - loss) * (1 - (1 - answered) ** ATTEMPTS)) / answered, 2);
+        // A shop that deduplicates sells one ticket, unless every request is lost.
+        if (remembers) return meanOfBuyers(settings, size, 1 - loss ** MAX_ATTEMPTS, 1);
+        // Otherwise it sells one for each request that arrives, and a buyer tries until a round trip succeeds.
+        const roundTripChance = (1 - loss) ** 2;
+        return meanOfBuyers(
+          settings,
+          size,
+          ((1 - loss) * (1 - (1 - roundTripChance) ** MAX_ATTEMPTS)) / roundTripChance,
+          2,
+        );
       },
       limits: () => ({ mayBeLower: true }),
-      mean: (all) => buyersOf(all).map((buyer) => soldTo(all, buyer)),
+      mean: (players) => buyersOf(players).map((buyer) => soldTo(players, buyer)),
     },
     got: {
       label: 'Buyers who got a ticket',
       theory: (settings, size) =>
-        settings.falls ? null : meanOfBuyers(settings, size, 1 - (1 - (1 - settings.loss) ** 2) ** ATTEMPTS, 1),
+        settings.falls ? null : meanOfBuyers(settings, size, 1 - (1 - (1 - settings.loss) ** 2) ** MAX_ATTEMPTS, 1),
       limits: ({ loss, falls }) => (falls || loss > 0.3 ? {} : { minMean: 0.9 }),
-      share: (all) => buyersOf(all).flatMap(({ reported }) => reported.hasTicket ?? []),
+      share: (players) => buyersOf(players).flatMap(({ reported }) => reported.hasTicket ?? []),
     },
     guessed: {
       label: 'Right guesses about the first request, simulated students included',
-      theory: ({ falls }) => (falls ? null : 1 / FATES.length),
-      share: (all, settings) =>
-        buyersOf(all).flatMap((buyer) => {
+      theory: ({ falls }) => (falls ? null : 1 / SILENCE_CAUSES.length),
+      share: (players, settings) =>
+        buyersOf(players).flatMap((buyer) => {
           const { guess } = buyer.reported;
-          return guess === undefined || guess === 'nobody can know' ? [] : guess === fateOf(all, buyer, settings);
+          return guess === undefined || guess === 'nobody can know'
+            ? []
+            : guess === trueCauseOf(players, buyer, settings);
         }),
     },
   },

@@ -1,7 +1,12 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './ticket-shop.ts';
-import { salesOf, showsTickets } from './puzzle-texts.ts';
+import { salesText, ticketStateText } from './puzzle-texts.ts';
 
+/**
+ * A puzzle on the retries of `ticket-shop.ts`, whose first player is the shop. The student plays the network, and
+ * tampers with a few messages of a small simulated round. The seed fixes that round, and `solution` refers to its
+ * messages by number.
+ */
 export default {
   goal: 'Make the shop sell a ticket to a buyer who goes home without one.',
   setup:
@@ -10,11 +15,11 @@ export default {
   explanation:
     'The shop sold the ticket, but no reply reached the buyer before it gave up. Recognising repeats makes it safe to retry, but a timeout still doesn’t mean that a request has failed: its outcome is unknown.',
   settings: { loss: 0, remembers: true },
-  nodes: 2,
+  nodeCount: 2,
   seed: 1,
-  isSolved: ([[shop, buyer]]) => shop.reported.sold?.[buyer.place] === 1 && buyer.reported.hasTicket === false,
-  result: salesOf,
-  shows: showsTickets,
+  isSolved: ([[shop, buyer]]) => shop.reported.ticketsSold?.[buyer.place] === 1 && buyer.reported.hasTicket === false,
+  result: salesText,
+  shows: ticketStateText,
   solution: [
     { message: 0, do: 'pause', node: 'receiver' },
     { message: 1, do: 'pause', node: 'receiver' },

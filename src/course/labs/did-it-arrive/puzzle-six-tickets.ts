@@ -1,7 +1,12 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './ticket-shop.ts';
-import { salesOf, showsTickets } from './puzzle-texts.ts';
+import { salesText, ticketStateText } from './puzzle-texts.ts';
 
+/**
+ * A puzzle on the retries of `ticket-shop.ts`, whose first player is the shop. The student plays the network, and
+ * tampers with a few messages of a small simulated round. The seed fixes that round, and `solution` refers to its
+ * messages by number.
+ */
 export default {
   goal: 'Sell six tickets to a buyer who asks at most five times.',
   setup:
@@ -10,11 +15,11 @@ export default {
   explanation:
     'While no ticket arrived, the buyer kept retrying, and the shop took every retry for a new order. Then the network added a copy of its own. A limit on retries doesn’t limit duplicates: only a receiver that deduplicates does.',
   settings: { loss: 0 },
-  nodes: 2,
+  nodeCount: 2,
   seed: 1,
-  isSolved: ([[shop, buyer]]) => (shop.reported.sold?.[buyer.place] ?? 0) >= 6,
-  result: salesOf,
-  shows: showsTickets,
+  isSolved: ([[shop, buyer]]) => (shop.reported.ticketsSold?.[buyer.place] ?? 0) >= 6,
+  result: salesText,
+  shows: ticketStateText,
   solution: [
     { message: 0, do: 'delay' },
     { message: 1, do: 'pause', node: 'receiver' },

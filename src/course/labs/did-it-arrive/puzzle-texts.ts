@@ -2,19 +2,24 @@ import { sumOf } from '../../../lesson/lab-kit/lab.ts';
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './ticket-shop.ts';
 
-/** How this lab's puzzles describe a round. */
+/**
+ * Texts that the ticket shop's puzzles share. The first player is the shop, which reports the tickets that it has sold
+ * to each buyer, by the buyer's `place`: its index in the group.
+ */
 
-const tickets = (count: number) => (count === 1 ? 'one ticket' : `${count || 'no'} tickets`);
+const ticketsText = (count: number) => (count === 1 ? 'one ticket' : `${count || 'no'} tickets`);
 
-export const salesOf: Required<Puzzle<LabTypes>>['result'] = ([[shop, ...buyers]], nameOf) =>
+/** The result of a round: a sentence or two for each buyer. */
+export const salesText: Required<Puzzle<LabTypes>>['result'] = ([[shop, ...buyers]], nameOf) =>
   buyers
     .map(({ id, place, reported }) => {
-      const sold = `The shop sold ${nameOf(id)} ${tickets(shop.reported.sold?.[place] ?? 0)}.`;
-      return reported.hasTicket ? sold : `${sold} ${nameOf(id)} gave up without one.`;
+      const sentence = `The shop sold ${nameOf(id)} ${ticketsText(shop.reported.ticketsSold?.[place] ?? 0)}.`;
+      return reported.hasTicket ? sentence : `${sentence} ${nameOf(id)} gave up without one.`;
     })
     .join(' ');
 
-export const showsTickets: Required<Puzzle<LabTypes>>['shows'] = (_id, { sold, hasTicket }) => {
-  if (sold) return `${sumOf(sold)} sold`;
+/** The label on a node's row in the timeline, from what the node has reported so far. */
+export const ticketStateText: Required<Puzzle<LabTypes>>['shows'] = (_id, { ticketsSold, hasTicket }) => {
+  if (ticketsSold) return `${sumOf(ticketsSold)} sold`;
   return hasTicket === undefined ? null : hasTicket ? 'has a ticket' : 'no ticket';
 };

@@ -1,23 +1,27 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write the ticket shop themselves. `bug` plants one mistake in `ticket-shop.ts` by
+ * replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // Buyers don't notice that their ticket has arrived, so they keep asking.
   bug: {
     file: 'ticket-shop.ts',
-    was: 'if (persisted.hasTicket === undefined) end(true);',
+    was: 'if (persisted.hasTicket === undefined) finish(true);',
     is: 'if (persisted.hasTicket === undefined) host.report({ hasTicket: true });',
   },
   empty: {
     'ticket-shop.ts': {
       sell: `
-  const sold = host.group.map(() => 0);
+  const ticketsSold = host.group.map(() => 0);
   return {
     buy(from, { attempt }) {
       // A buyer asks for a ticket. Its first request has the attempt 1.
       // 1. Sell it one, and send it: host.send(from, 'ticket', {}). Any message can get lost.
       // 2. A buyer without an answer asks again. It must not get a second ticket.
       // 3. host.persist(…) saves what the shop needs after a crash: it comes back in host.persisted.
-      host.report({ sold });
+      host.report({ ticketsSold });
     },
   };
 `,

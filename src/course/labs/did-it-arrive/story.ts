@@ -3,56 +3,70 @@ import { messagesBetween } from '../../../lesson/lab-kit/story.ts';
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
 import type { LabTypes } from './ticket-shop.ts';
 
-/** A buyer who got no reply, and therefore bought again. */
-export const story: StoryBuilder<LabTypes> = (all, past, { remembers }): Story<LabTypes> | string => {
-  const [shop, ...buyers] = all;
-  const cases = buyers.flatMap(({ id }) => {
+/**
+ * Explains on the projector how a round at the ticket shop went. A story is a timeline with up to three captioned
+ * `moments`. The first player is the shop. A message's `arrivesAt` is null if it was lost, and a reply's `cause` is its
+ * request.
+ */
+
+/** Shows a buyer who got no reply, and therefore asked again. If the shop `remembers`, it deduplicates the retry. */
+export const story: StoryBuilder<LabTypes> = (players, past, { remembers }): Story<LabTypes> | string => {
+  const [shop, ...buyers] = players;
+  const candidates = buyers.flatMap(({ id }) => {
     const messages = messagesBetween(past, shop.id, id);
     const requests = messages.filter(({ type }) => type === 'buy');
-    const [sale, second, third] = requests.filter(({ arrivesAt }) => arrivesAt !== null);
+    // The first three requests that reached the shop. The first of them made the sale.
+    const [sale, secondArrival, thirdArrival] = requests.filter(({ arrivesAt }) => arrivesAt !== null);
     const retry = requests[requests.indexOf(sale!) + 1];
-    if (!sale || !second || !retry) return [];
+    if (!sale || !secondArrival || !retry) return [];
     const reply = messages.find(({ cause }) => cause === sale);
-    return [{ id, messages, sale, reply, retry, second, third }];
+    return [{ id, messages, sale, reply, retry, secondArrival, thirdArrival }];
   });
-  // A reply that was lost is easier to see than one that was late.
-  const isLate = ({ reply }: (typeof cases)[number]) => Number(reply?.arrivesAt !== null);
+  // Candidates with a lower rank come first. A reply that was lost is easier to see than one that was late.
+  const replyRank = ({ reply }: (typeof candidates)[number]) => Number(reply?.arrivesAt !== null);
   // If the first sale came from a retry, the picture would begin with ‘buy, again’.
-  const beginsLater = ({ messages, sale }: (typeof cases)[number]) => Number(messages[0] !== sale);
-  const [simplest] = cases.sort(
-    (a, b) => beginsLater(a) - beginsLater(b) || isLate(a) - isLate(b) || a.messages.length - b.messages.length,
+  const saleRank = ({ messages, sale }: (typeof candidates)[number]) => Number(messages[0] !== sale);
+  const [simplest] = candidates.sort(
+    (a, b) => saleRank(a) - saleRank(b) || replyRank(a) - replyRank(b) || a.messages.length - b.messages.length,
   );
   if (!simplest) return 'Nobody’s request reached the shop twice this time. Play it again.';
-  const { id, messages, sale, reply, retry, second, third } = simplest;
+  const { id, messages, sale, reply, retry, secondArrival, thirdArrival } = simplest;
   const name = past.nameOf(id);
   const whatFollowed = !reply
     ? 'then crashed before it could reply'
     : reply.arrivesAt === null
       ? 'but the reply was lost'
       : 'but the reply was late';
-  const lengthMs = second.arrivesAt! - sale.sentAt;
-  const lastReplyAt = messages.find(({ cause }) => cause === second)?.arrivesAt ?? 0;
-  const endsAt = Math.max(second.arrivesAt! + 0.7 * lengthMs, lastReplyAt + 0.1 * lengthMs);
+  const lengthMs = secondArrival.arrivesAt! - sale.sentAt;
+  const lastReplyAt = messages.find(({ cause }) => cause === secondArrival)?.arrivesAt ?? 0;
+  const endsAt = Math.max(secondArrival.arrivesAt! + 0.7 * lengthMs, lastReplyAt + 0.1 * lengthMs);
   return {
-    // Long enough to read the second sale, and to see its ticket arrive. A third sale would have no sentence.
+    // The timeline's range, with margins that are shares of `lengthMs`. It's long enough to read the second sale, and
+    // to see its ticket arrive. It ends before a third sale, which would have no caption.
     span: {
       from: sale.sentAt - 0.15 * lengthMs,
-      to: Math.max(second.arrivesAt! + 1, Math.min(endsAt, third?.arrivesAt ?? Infinity)),
+      to: Math.max(secondArrival.arrivesAt! + 1, Math.min(endsAt, thirdArrival?.arrivesAt ?? Infinity)),
     },
     who: [[shop.id, 'the ticket shop'], id],
-    messages: messages.filter(({ sentAt, cause }) => sentAt <= second.sentAt || cause === sale || cause === second),
-    shows: (one, { sold, hasTicket }, rows) => {
-      if (one !== shop.id) return hasTicket ? 'has a ticket' : 'no ticket yet';
+    messages: messages.filter(
+      ({ sentAt, cause }) => sentAt <= secondArrival.sentAt || cause === sale || cause === secondArrival,
+    ),
+    shows: (nodeId, { ticketsSold, hasTicket }, rows) => {
+      if (nodeId !== shop.id) return hasTicket ? 'has a ticket' : 'no ticket yet';
       const buyer = buyers.find((each) => rows.includes(each.id));
-      const count = buyer ? (sold?.[buyer.place] ?? 0) : 0;
+      const count = buyer ? (ticketsSold?.[buyer.place] ?? 0) : 0;
       return count === 0 ? null : `sold: ${count}`;
     },
     moments: [
       [shop.id, reply?.sentAt ?? sale.arrivesAt!, `The shop sold ${name} a ticket, ${whatFollowed}.`],
-      [id, retry.sentAt, `${name} heard nothing, so ${name} ${retry === second ? 'tried again' : 'kept trying'}.`],
+      [
+        id,
+        retry.sentAt,
+        `${name} heard nothing, so ${name} ${retry === secondArrival ? 'tried again' : 'kept trying'}.`,
+      ],
       [
         shop.id,
-        second.arrivesAt!,
+        secondArrival.arrivesAt!,
         remembers
           ? `The shop recognised ${name} and sent the same ticket.`
           : `The shop can’t tell a retry from a new order, so it sold ${name} a second ticket.`,
@@ -66,17 +80,17 @@ export const concept = ({ remembers }: LabTypes['settings']): Concept =>
     ? {
         name: 'idempotence',
         more: 'repeating a request changes nothing',
-        ...READ,
+        ...FURTHER_READING,
         read: 'Idempotence',
         href: 'https://en.wikipedia.org/wiki/Idempotence',
       }
     : {
         name: 'at-least-once delivery',
         more: 'you repeat a request until you get a reply, so it may arrive more than once',
-        ...READ,
+        ...FURTHER_READING,
       };
 
-const READ = {
+const FURTHER_READING = {
   read: 'Reliable messaging',
   href: 'https://en.wikipedia.org/wiki/Reliable_messaging',
   source: ddiaChapter(8),

@@ -11,16 +11,19 @@ import {
 const messages = messagesOf({ buy: [{ attempt: v.number() }], ticket: [{}] });
 
 /** The possible reasons why a request gets no reply. The buyer can't tell these apart. */
-export const FATES = ['request lost', 'shop down', 'answer lost', 'answer late'] as const;
-const guess = v.picklist([...FATES, 'nobody can know']);
-export type Fate = v.InferOutput<typeof guess>;
+export const SILENCE_CAUSES = ['request lost', 'shop down', 'answer lost', 'answer late'] as const;
+const guess = v.picklist([...SILENCE_CAUSES, 'nobody can know']);
+export type SilenceGuess = v.InferOutput<typeof guess>;
 
 const reports = {
-  /** Reported by the shop, by the buyer's place: how many tickets it sold, and whether the first request arrived. */
-  sold: v.array(v.number()),
-  first: v.array(v.boolean()),
+  /**
+   * Reported by the shop for each buyer, by its index in the group: tickets sold, and whether its first request
+   * arrived.
+   */
+  ticketsSold: v.array(v.number()),
+  firstRequestArrived: v.array(v.boolean()),
   /** Reported by a buyer: how often it has asked so far, how that ended, and what its student thinks went wrong. */
-  asked: v.number(),
+  attemptCount: v.number(),
   hasTicket: v.boolean(),
   guess,
 };
@@ -28,12 +31,13 @@ const reports = {
 export type LabTypes = {
   /** `remembers`: the shop deduplicates requests. `falls`: it crashes and restarts. */
   settings: { loss: number; remembers: boolean; falls: boolean };
-  choices: { fate: Fate };
-  /** The shop saves for each buyer how many tickets it sold, and whether the first request arrived. */
+  /** A buyer's student guesses why the first request got no reply. */
+  choices: { fate: SilenceGuess };
+  /** Each node saves what it reports, except the guess, so that it can go on after a crash. */
   persisted: {
-    sold: readonly number[];
-    first: readonly boolean[];
-    asked: number;
+    ticketsSold: readonly number[];
+    firstRequestArrived: readonly boolean[];
+    attemptCount: number;
     hasTicket: boolean;
   };
   reported: Reported<typeof reports>;
@@ -41,15 +45,18 @@ export type LabTypes = {
 };
 
 /** How often a buyer tries, and how long it waits for a reply each time. */
-export const ATTEMPTS = 5;
+export const MAX_ATTEMPTS = 5;
 const TIMEOUT_MS = 1_000;
 
 /** How long it takes to print a ticket. */
-const PRINTS_MS = 100;
+const PRINTING_MS = 100;
 
 const GUESS_WITHIN_MS = 15_000;
 
-/** A buyer that gets no reply has to retry. If only the reply was lost, it may buy a second ticket. */
+/**
+ * At-least-once delivery. The first node is a ticket shop, and the others buy one ticket each. A buyer that gets no
+ * reply has to retry. If only the reply was lost, it may buy a second ticket, unless the shop is idempotent.
+ */
 export const ticketShop: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
@@ -60,16 +67,16 @@ export const ticketShop: LabProtocol<LabTypes> = {
 
 function sell(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted, settings } = host;
-  const sold = group.map((_buyer, place) => persisted.sold?.[place] ?? 0);
-  const first = group.map((_buyer, place) => persisted.first?.[place] ?? false);
+  const ticketsSold = group.map((_buyer, place) => persisted.ticketsSold?.[place] ?? 0);
+  const firstRequestArrived = group.map((_buyer, place) => persisted.firstRequestArrived?.[place] ?? false);
   return {
     buy(from, { attempt }) {
       const buyer = group.indexOf(from);
-      if (attempt === 1) first[buyer] = true;
-      if (!settings.remembers || sold[buyer] === 0) sold[buyer]! += 1;
-      host.persist({ sold: [...sold], first: [...first] });
-      host.report({ sold, first });
-      host.after(PRINTS_MS, () => host.send(from, 'ticket', {}));
+      if (attempt === 1) firstRequestArrived[buyer] = true;
+      if (!settings.remembers || ticketsSold[buyer] === 0) ticketsSold[buyer]! += 1;
+      host.persist({ ticketsSold: [...ticketsSold], firstRequestArrived: [...firstRequestArrived] });
+      host.report({ ticketsSold, firstRequestArrived });
+      host.after(PRINTING_MS, () => host.send(from, 'ticket', {}));
     },
   };
 }
@@ -78,20 +85,21 @@ function buy(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted } = host;
 
   const ask = (attempt: number) => {
-    if (attempt > ATTEMPTS) return end(false);
-    host.persist({ asked: attempt });
-    host.report({ asked: attempt });
+    if (attempt > MAX_ATTEMPTS) return finish(false);
+    host.persist({ attemptCount: attempt });
+    host.report({ attemptCount: attempt });
     host.send(group[0]!, 'buy', { attempt });
     host.after(TIMEOUT_MS, () => {
       if (persisted.hasTicket === undefined) ask(attempt + 1);
     });
   };
 
-  const end = (hasTicket: boolean) => {
+  const finish = (hasTicket: boolean) => {
     host.persist({ hasTicket });
     host.report({ hasTicket });
-    if (persisted.asked === 1) return;
-    host.choose('fate', [...FATES, 'nobody can know'], (guess) => host.report({ guess }), {
+    // If the first attempt worked, there's nothing to guess.
+    if (persisted.attemptCount === 1) return;
+    host.choose('fate', [...SILENCE_CAUSES, 'nobody can know'], (guess) => host.report({ guess }), {
       withinMs: GUESS_WITHIN_MS,
       otherwise: () => 'nobody can know',
     });
@@ -99,11 +107,11 @@ function buy(host: LabHost<LabTypes>): Player<LabTypes> {
 
   return {
     start() {
-      if (persisted.hasTicket === undefined) ask((persisted.asked ?? 0) + 1);
-      else end(persisted.hasTicket);
+      if (persisted.hasTicket === undefined) ask((persisted.attemptCount ?? 0) + 1);
+      else finish(persisted.hasTicket);
     },
     ticket() {
-      if (persisted.hasTicket === undefined) end(true);
+      if (persisted.hasTicket === undefined) finish(true);
     },
   };
 }

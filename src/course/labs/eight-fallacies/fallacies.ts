@@ -1,6 +1,11 @@
 import * as v from 'valibot';
 import { messagesOf, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
+/**
+ * The messages and data of a lab on the eight fallacies of distributed computing. Customers fetch a list of items from
+ * a shop eight times. Each of these rounds has another fault, which they have to guess. `shopping.ts` is the protocol.
+ */
+
 /** Programmers take these for granted (Deutsch and others, 1994). In each round, another one is false. */
 export const FALLACIES = [
   'reliable',
@@ -14,53 +19,56 @@ export const FALLACIES = [
 ] as const;
 export type Fallacy = (typeof FALLACIES)[number];
 
-export const THINGS = 50;
+export const ITEM_COUNT = 50;
 
-/** A shop makes as many items as it's asked for. */
-const count = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(THINGS));
+/** The number of items in a request. It needs a limit, because a shop makes as many items as it's asked for. */
+const count = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(ITEM_COUNT));
 
-const thing = v.object({
+const itemSchema = v.object({
   number: v.number(),
-  /** A number, but text in an old format. */
+  /** A number, or a text such as '6 euros' in the round that has an old format. */
   price: v.union([v.number(), v.string()]),
   picture: v.string(),
 });
-export type Thing = v.InferOutput<typeof thing>;
+export type ShopItem = v.InferOutput<typeof itemSchema>;
 
 export const messages = messagesOf({
+  /** From the second shop to a customer: fetch the list, and reply with your guess. */
   go: [{ round: v.number() }, { guess: v.picklist(FALLACIES) }],
-  get: [{ round: v.number(), from: v.number(), count }, { things: v.pipe(v.array(thing), v.minLength(1)) }],
+  /** From a customer to a shop: `count` items, starting at position `from`, which counts from 1. */
+  get: [{ round: v.number(), from: v.number(), count }, { things: v.pipe(v.array(itemSchema), v.minLength(1)) }],
+  /** From the second shop to a customer: the fallacy that this round was about. */
   was: [{ round: v.number(), fallacy: v.picklist(FALLACIES) }, {}],
 });
 
 export const reports = {
   /** Reported by the second shop: how many rounds are over. */
-  played: v.number(),
+  finishedRoundCount: v.number(),
   /**
    * Reported by a customer: in how many rounds it has guessed, how often rightly, the last round's fallacy, and its
    * guess in this round.
    */
-  guessed: v.number(),
-  named: v.number(),
-  was: v.picklist(FALLACIES),
-  says: v.nullable(v.picklist(FALLACIES)),
+  guessCount: v.number(),
+  rightGuessCount: v.number(),
+  lastFallacy: v.picklist(FALLACIES),
+  currentGuess: v.nullable(v.picklist(FALLACIES)),
   /**
-   * A customer's view of the list: different items, repeated ones, the sum of their prices, prices that came as text,
-   * their size, the time for all, and for the slowest in ms.
+   * What a customer has seen of the list: different items, repeated ones, the sum of their prices, prices that came as
+   * text, the size of the pictures, and the time for the whole list and for the slowest item.
    */
-  things: v.number(),
-  twice: v.number(),
-  sum: v.number(),
-  oldPrices: v.number(),
+  itemCount: v.number(),
+  duplicateCount: v.number(),
+  priceSum: v.number(),
+  textPriceCount: v.number(),
   kB: v.number(),
   seconds: v.number(),
-  slowest: v.number(),
-  /** The first shop was silent, so it asked the second. */
-  other: v.boolean(),
+  slowestReplyMs: v.number(),
+  /** The first shop was silent, so this customer asked the second. */
+  hasSwitchedShop: v.boolean(),
   /** Seconds for the list with slow messages, for the same in a single call, and with little bandwidth. */
-  latency: v.number(),
-  oneCall: v.number(),
-  bandwidth: v.number(),
+  highLatencySeconds: v.number(),
+  singleCallSeconds: v.number(),
+  lowBandwidthSeconds: v.number(),
 };
 
 export type LabTypes = {
@@ -68,41 +76,41 @@ export type LabTypes = {
   /** In which order the fallacies are shown. Only the two shops know it. */
   secret: { order: readonly Fallacy[] };
   choices: { begin: number; guess: Fallacy };
-  /** The second shop saves the number of its round, and of the last one that has begun. */
-  persisted: { round: number; begun: number; guess: Fallacy; named: number; guessed: number };
+  /** The second shop saves its current round, and the last one that has begun. A customer saves its guesses. */
+  persisted: { round: number; begunRound: number; guess: Fallacy; rightGuessCount: number; guessCount: number };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
 /** The correct total for all items: item n costs €n. */
-export const SUM = (THINGS * (THINGS + 1)) / 2;
+export const CORRECT_TOTAL = (ITEM_COUNT * (ITEM_COUNT + 1)) / 2;
 
 /** One item in five has a large picture. */
-const bytesOf = (number: number) => (number % 5 === 0 ? 4_000 : 60);
+const pictureBytesOf = (number: number) => (number % 5 === 0 ? 4_000 : 60);
 
-const cleanThing = (number: number): Thing => ({
+const correctItem = (number: number): ShopItem => ({
   number,
   price: number,
-  picture: 'x'.repeat(bytesOf(number)),
+  picture: 'x'.repeat(pictureBytesOf(number)),
 });
 
-/** The item at this place, as the shop sends it. Some fallacies only show on the links, not here. */
-export function thingAt(place: number, broken: Fallacy | null): Thing {
-  const clean = cleanThing(place);
-  switch (broken) {
+/** The item at this position of the list, as the shop sends it. Some fallacies only show on the links, not here. */
+export function itemAt(position: number, fallacy: Fallacy | null): ShopItem {
+  const item = correctItem(position);
+  switch (fallacy) {
     case 'secure':
       // Somebody changes a price on the way.
-      return place === 7 ? { ...clean, price: 700 } : clean;
+      return position === 7 ? { ...item, price: 700 } : item;
     case 'administrator':
       // One administrator sorts by price, the other one in reverse. So some
       // items come twice, and others never.
-      return place % 2 === 0 ? cleanThing(THINGS + 1 - place) : clean;
+      return position % 2 === 0 ? correctItem(ITEM_COUNT + 1 - position) : item;
     case 'cost':
       // The same picture in a wasteful format, which takes four times as many bytes.
-      return { ...clean, picture: clean.picture.repeat(4) };
+      return { ...item, picture: item.picture.repeat(4) };
     case 'homogeneous':
-      return place % 5 === 1 ? { ...clean, price: `${place} euros` } : clean;
+      return position % 5 === 1 ? { ...item, price: `${position} euros` } : item;
     default:
-      return clean;
+      return item;
   }
 }

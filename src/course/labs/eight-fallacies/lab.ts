@@ -1,9 +1,18 @@
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import { anyOf, between, outOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
-import { FALLACIES, SUM, THINGS, type Fallacy, type LabTypes } from './fallacies.ts';
+import { FALLACIES, CORRECT_TOTAL, ITEM_COUNT, type Fallacy, type LabTypes } from './fallacies.ts';
 import { shopping } from './shopping.ts';
-import { concept, meanOf, story, labels } from './story.ts';
+import { concept, meanSecondsOf, story, labels } from './story.ts';
+
+/**
+ * Describes the lab ‘Eight fallacies’ (`shopping.ts`). Customers fetch a list from a shop eight times, each time with
+ * another fault, and guess which it was.
+ *
+ * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
+ * 0 is the shop that has the faults, 1 is a second shop that runs the rounds, and the rest are customers. Only the
+ * shops know the order of the faults, as their `secret`.
+ */
 
 const FALLACY_LABELS: { readonly [fallacy in Fallacy]: string } = {
   reliable: 'Messages get lost',
@@ -21,23 +30,23 @@ const END_TO_END =
   'Every device on the way found the message whole. Only you could see that the price was wrong. This is called the end-to-end argument.';
 
 const customers = ([, , ...others]: Group<LabTypes>) => others;
-const haveGuessed = (all: Group<LabTypes>, rounds: number) =>
-  customers(all).every(({ reported }) => (reported.guessed ?? 0) >= rounds);
+const haveGuessed = (players: Group<LabTypes>, rounds: number) =>
+  customers(players).every(({ reported }) => (reported.guessCount ?? 0) >= rounds);
 
-const faults = (count: number) => `${count} ${count === 1 ? 'fault' : 'faults'}`;
+const faultsText = (count: number) => `${count} ${count === 1 ? 'fault' : 'faults'}`;
 
-const joinSentences = (all: readonly (string | false)[]) => all.filter((one) => one !== false).join(' ');
+const joinSentences = (parts: readonly (string | false)[]) => parts.filter((part) => part !== false).join(' ');
 
-/** Everything that a customer can see. */
+/** The clues from which a customer guesses the fault. */
 const symptomsOf = ({ reported, group }: PlayerView<LabTypes>, nameOf: (id: PlayerView<LabTypes>['id']) => string) =>
   joinSentences([
-    `You got ${reported.things} different items in ${reported.seconds!.toFixed(1)} s.`,
-    (reported.twice ?? 0) > 0 && `${reported.twice} came twice.`,
-    `The slowest reply took ${Math.round(reported.slowest ?? 0)} ms.`,
+    `You got ${reported.itemCount} different items in ${reported.seconds!.toFixed(1)} s.`,
+    (reported.duplicateCount ?? 0) > 0 && `${reported.duplicateCount} came twice.`,
+    `The slowest reply took ${Math.round(reported.slowestReplyMs ?? 0)} ms.`,
     `You pay for ${reported.kB} kB.`,
-    `The prices add up to €${reported.sum}; it should be €${SUM}.`,
-    (reported.oldPrices ?? 0) > 0 && `${reported.oldPrices} prices were text.`,
-    reported.other === true && `${nameOf(group[0]!)} didn’t reply, so you asked ${nameOf(group[1]!)}.`,
+    `The prices add up to €${reported.priceSum}; it should be €${CORRECT_TOTAL}.`,
+    (reported.textPriceCount ?? 0) > 0 && `${reported.textPriceCount} prices were text.`,
+    reported.hasSwitchedShop === true && `${nameOf(group[0]!)} didn’t reply, so you asked ${nameOf(group[1]!)}.`,
   ]);
 
 const ANSWERS = ['No longer', 'Twice as long', 'Many times as long'] as const;
@@ -49,8 +58,8 @@ export default {
   settings: {},
   variants: {},
   question: () => ({
-    setup: `You fetch a list of ${THINGS} items from a shop, one after the other. Each reply takes a fraction of a second.`,
-    question: `How much longer do ${THINGS} requests take than a single one for all items?`,
+    setup: `You fetch a list of ${ITEM_COUNT} items from a shop, one after the other. Each reply takes a fraction of a second.`,
+    question: `How much longer do ${ITEM_COUNT} requests take than a single one for all items?`,
     answers: [ANSWERS[0], ANSWERS[1], right(ANSWERS[2])],
   }),
   reservedRoles: 2,
@@ -58,85 +67,93 @@ export default {
     const order = shuffled(FALLACIES, random);
     return group.map((_id, place) => ({ order: place < 2 ? order : [] }));
   },
-  links: (all) => {
-    const [shop, second] = all;
-    const broken = shop.secret.order[second.reported.played ?? 0];
+  links: (players) => {
+    const [shop, secondShop] = players;
+    const fallacy = shop.secret.order[secondShop.reported.finishedRoundCount ?? 0];
+    // The other four faults are in the items that the first shop sends.
     const rules = {
       reliable: { loss: 0.2 },
       latency: { latencyMs: 25 },
       bandwidth: { bytesPerSecond: 15_000, burstBytes: 500 },
       topology: { blackhole: true },
     } as const;
-    const rule = rules[broken as keyof typeof rules];
-    return rule ? customers(all).flatMap(({ id }) => between(shop.id, id, rule)) : [];
+    const rule = rules[fallacy as keyof typeof rules];
+    return rule ? customers(players).flatMap(({ id }) => between(shop.id, id, rule)) : [];
   },
   choices: {
     begin: { label: (round) => `Begin round ${round + 1}` },
     guess: {
       label: (fallacy) => FALLACY_LABELS[fallacy],
-      classmate: (from, random) => anyOf(from, random),
+      simulatedChoice: (from, random) => anyOf(from, random),
     },
   },
   script: () =>
     FALLACIES.map((_fallacy, round) => ({
       label: `Fault ${round + 1} of ${FALLACIES.length}: what is wrong?`,
       // The links already have the fault of this round.
-      does: (room, [, second]) => room.choose(second.id, 'begin', round),
-      until: (all) => haveGuessed(all, round + 1) && (all[1].reported.played ?? 0) > round,
+      does: (room, [, secondShop]) => room.choose(secondShop.id, 'begin', round),
+      until: (players) => haveGuessed(players, round + 1) && (players[1].reported.finishedRoundCount ?? 0) > round,
     })),
-  live: (all) => [totalReported(all, 'named'), 'fallacies named'],
+  live: (players) => [totalReported(players, 'rightGuessCount'), 'fallacies named'],
   role: (self, _settings, nameOf) => {
     const { place, reported } = self;
-    if (place < 2) return { title: 'A shop', text: `You have a list of ${THINGS} items.` };
-    const before = reported.was !== undefined && `Last time: ${FALLACY_LABELS[reported.was].toLowerCase()}.`;
-    const lesson = reported.was === 'secure' && END_TO_END;
-    const fetches = (reported.guessed ?? 0) < FALLACIES.length && 'You are fetching the list.';
-    if (reported.says)
+    if (place < 2) return { title: 'A shop', text: `You have a list of ${ITEM_COUNT} items.` };
+    const lastFaultText =
+      reported.lastFallacy !== undefined && `Last time: ${FALLACY_LABELS[reported.lastFallacy].toLowerCase()}.`;
+    const moral = reported.lastFallacy === 'secure' && END_TO_END;
+    const fetchingText = (reported.guessCount ?? 0) < FALLACIES.length && 'You are fetching the list.';
+    if (reported.currentGuess)
       return {
         title: 'A customer',
-        text: `You said: ${FALLACY_LABELS[reported.says]}. Wait for the others.`,
+        text: `You said: ${FALLACY_LABELS[reported.currentGuess]}. Wait for the others.`,
       };
     return {
       title: 'A customer',
-      text: reported.things ? `What’s wrong? ${symptomsOf(self, nameOf)}` : joinSentences([before, lesson, fetches]),
+      text: reported.itemCount
+        ? `What’s wrong? ${symptomsOf(self, nameOf)}`
+        : joinSentences([lastFaultText, moral, fetchingText]),
     };
   },
-  hasResult: (all) => customers(all).some(({ reported }) => reported.guessed),
-  result: ([all]) => {
-    const [each, single] = [meanOf(all, 'latency'), meanOf(all, 'oneCall')];
-    if (single > 0)
-      return `${THINGS} small requests took ${each.toFixed(1)} seconds. One request for all ${THINGS} items took only ${single.toFixed(1)} seconds.`;
-    const best = Math.max(...customers(all).map(({ reported }) => reported.named ?? 0));
-    const shown = Math.max(...customers(all).map(({ reported }) => reported.guessed ?? 0));
-    return `The best of you spotted ${best} of ${faults(shown)}.`;
+  hasResult: (players) => customers(players).some(({ reported }) => reported.guessCount),
+  result: ([players]) => {
+    const [oneByOneSeconds, singleSeconds] = [
+      meanSecondsOf(players, 'highLatencySeconds'),
+      meanSecondsOf(players, 'singleCallSeconds'),
+    ];
+    if (singleSeconds > 0)
+      return `${ITEM_COUNT} small requests took ${oneByOneSeconds.toFixed(1)} seconds. One request for all ${ITEM_COUNT} items took only ${singleSeconds.toFixed(1)} seconds.`;
+    const bestScore = Math.max(...customers(players).map(({ reported }) => reported.rightGuessCount ?? 0));
+    const faultCount = Math.max(...customers(players).map(({ reported }) => reported.guessCount ?? 0));
+    return `The best of you spotted ${bestScore} of ${faultsText(faultCount)}.`;
   },
-  outcome: ([all]) => {
-    const times = meanOf(all, 'latency') / meanOf(all, 'oneCall');
-    return ANSWERS[times < 1.5 ? 0 : times < 3 ? 1 : 2];
+  outcome: ([players]) => {
+    const slowdown = meanSecondsOf(players, 'highLatencySeconds') / meanSecondsOf(players, 'singleCallSeconds');
+    return ANSWERS[slowdown < 1.5 ? 0 : slowdown < 3 ? 1 : 2];
   },
   story,
   leavesOut: () => 'The times are averages of all customers.',
   labels,
   concept,
-  personalResult: ({ reported: { named = 0, guessed } }) =>
-    guessed ? `You spotted ${named} of ${faults(guessed)}.` : null,
+  personalResult: ({ reported: { rightGuessCount = 0, guessCount } }) =>
+    guessCount ? `You spotted ${rightGuessCount} of ${faultsText(guessCount)}.` : null,
   measures: {
     named: {
       label: 'Faults spotted',
       theory: () => 1 / FALLACIES.length,
-      share: (all) => customers(all).flatMap(({ reported }) => outOf(reported.named ?? 0, reported.guessed ?? 0)),
+      share: (players) =>
+        customers(players).flatMap(({ reported }) => outOf(reported.rightGuessCount ?? 0, reported.guessCount ?? 0)),
     },
     latency: {
-      label: `Seconds for ${THINGS} requests, if each takes time`,
-      mean: (all) => customers(all).flatMap(({ reported }) => reported.latency ?? []),
+      label: `Seconds for ${ITEM_COUNT} requests, if each takes time`,
+      mean: (players) => customers(players).flatMap(({ reported }) => reported.highLatencySeconds ?? []),
     },
     oneCall: {
       label: 'Seconds for a single request instead',
-      mean: (all) => customers(all).flatMap(({ reported }) => reported.oneCall ?? []),
+      mean: (players) => customers(players).flatMap(({ reported }) => reported.singleCallSeconds ?? []),
     },
     bandwidth: {
-      label: `Seconds for ${THINGS} requests, if large messages take longer`,
-      mean: (all) => customers(all).flatMap(({ reported }) => reported.bandwidth ?? []),
+      label: `Seconds for ${ITEM_COUNT} requests, if large messages take longer`,
+      mean: (players) => customers(players).flatMap(({ reported }) => reported.lowBandwidthSeconds ?? []),
     },
   },
   explanation:

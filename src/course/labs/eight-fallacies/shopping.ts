@@ -1,8 +1,17 @@
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import { anyOf, type LabHost, type LabProtocol, type Player } from '../../../lesson/lab-kit/lab.ts';
-import { FALLACIES, messages, reports, thingAt, THINGS, type Fallacy, type LabTypes, type Thing } from './fallacies.ts';
+import {
+  FALLACIES,
+  messages,
+  reports,
+  itemAt,
+  ITEM_COUNT,
+  type Fallacy,
+  type LabTypes,
+  type ShopItem,
+} from './fallacies.ts';
 
-/** By then, the faults of this round apply to all links. */
+/** How long the second shop waits before a round begins, so that the round's faults apply to all links. */
 const PREPARE_MS: Milliseconds = 1_000;
 
 /** After this long without a reply, a customer asks the other shop. */
@@ -10,7 +19,10 @@ const TIMEOUT_MS: Milliseconds = 4_000;
 
 const GUESS_WITHIN_MS: Milliseconds = 25_000;
 
-/** Everyone fetches the same list eight times, one item at a time, and guesses what was wrong. */
+/**
+ * A lab on the eight fallacies of distributed computing. The first two nodes are shops, and the others are customers.
+ * In each of eight rounds, customers fetch the same list, one item at a time, and their students guess what was wrong.
+ */
 export const shopping: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
@@ -23,31 +35,32 @@ export const shopping: LabProtocol<LabTypes> = {
 function shop(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted, secret } = host;
   const customers = group.slice(2);
-  const isFirst = host.self === group[0];
+  const isFirstShop = host.self === group[0];
 
-  const play = (round: number): void => {
+  const runRound = (round: number): void => {
     host.persist({ round });
-    host.report({ played: round });
+    host.report({ finishedRoundCount: round });
     const fallacy = secret.order[round];
     if (fallacy === undefined) return;
-    const go = () =>
+    const collectGuesses = () =>
       host.callWithRetry(customers, 'go', { round }, () =>
-        host.callWithRetry(customers, 'was', { round, fallacy }, () => play(round + 1)),
+        host.callWithRetry(customers, 'was', { round, fallacy }, () => runRound(round + 1)),
       );
     const begin = () => {
-      host.persist({ begun: round });
-      host.after(PREPARE_MS, go);
+      host.persist({ begunRound: round });
+      host.after(PREPARE_MS, collectGuesses);
     };
-    // The script only chooses this once, even if the page is reloaded after that.
-    if (persisted.begun === round) begin();
+    // The lab's script makes the choice `begin` once for each round, so after a reload the shop mustn't wait for it
+    // again.
+    if (persisted.begunRound === round) begin();
     else host.choose('begin', [round], begin);
   };
 
   return {
-    start: () => void (!isFirst && play(persisted.round ?? 0)),
+    start: () => void (!isFirstShop && runRound(persisted.round ?? 0)),
     get(_from, { round, from, count }, answer) {
-      const broken = isFirst ? secret.order[round]! : null;
-      answer({ things: Array.from({ length: count }, (_thing, i) => thingAt(from + i, broken)) });
+      const fallacy = isFirstShop ? secret.order[round]! : null;
+      answer({ things: Array.from({ length: count }, (_item, i) => itemAt(from + i, fallacy)) });
     },
   };
 }
@@ -56,65 +69,66 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted } = host;
   /** The last round that has begun. Before the first one, it's -1. */
   let round = -1;
-  /** Requests for this round's guess, until it's made. A shop that has restarted asks a second time. */
-  const waiting: ((body: { guess: Fallacy }) => void)[] = [];
+  /** Replies to `go` that wait for this round's guess. There are two if the shop has restarted and asked again. */
+  const pendingReplies: ((body: { guess: Fallacy }) => void)[] = [];
+  /** How long the latest list took. */
   let seconds = 0;
   /** Which shop to ask: 0 or 1, by its place in the group. */
-  let nearest = 0;
+  let shopIndex = 0;
 
-  const get = (from: number, count: number, onEnd: (things: readonly Thing[]) => void): void => {
-    const fetch = (place: number) => {
+  const fetchItems = (from: number, count: number, onEnd: (items: readonly ShopItem[]) => void): void => {
+    const askShop = (place: number) => {
       const shop = group[place]!;
       return host.callWithRetry([shop], 'get', { round, from, count }, (answers) => {
         stopWaiting();
-        const things = answers.get(shop)?.things;
-        if (things) onEnd(things);
+        const items = answers.get(shop)?.things;
+        if (items) onEnd(items);
       });
     };
-    const stopAsking = fetch(nearest);
+    const stopAsking = askShop(shopIndex);
     const stopWaiting = host.after(TIMEOUT_MS, () => {
       stopAsking();
-      nearest = 1;
-      host.report({ other: true });
-      fetch(nearest);
+      shopIndex = 1;
+      host.report({ hasSwitchedShop: true });
+      askShop(shopIndex);
     });
   };
 
-  const getAll = (onEnd: () => void): void => {
-    const began = host.monotonic();
-    const things: Thing[] = [];
-    let slowest = 0;
-    const next = (): void => {
-      const asked = host.monotonic();
-      get(things.length + 1, 1, ([thing]) => {
-        things.push(thing!);
-        slowest = Math.max(slowest, host.monotonic() - asked);
-        if (things.length < THINGS) return next();
-        seconds = (host.monotonic() - began) / 1_000;
-        const { different, twice, sum, oldPrices, kB } = summaryOf(things);
-        host.report({ things: different, twice, sum, oldPrices, kB, seconds, slowest });
+  const fetchOneByOne = (onEnd: () => void): void => {
+    const startedAt = host.monotonic();
+    const items: ShopItem[] = [];
+    let slowestReplyMs = 0;
+    const fetchNext = (): void => {
+      const askedAt = host.monotonic();
+      fetchItems(items.length + 1, 1, ([item]) => {
+        items.push(item!);
+        slowestReplyMs = Math.max(slowestReplyMs, host.monotonic() - askedAt);
+        if (items.length < ITEM_COUNT) return fetchNext();
+        seconds = (host.monotonic() - startedAt) / 1_000;
+        const { itemCount, duplicateCount, priceSum, textPriceCount, kB } = summaryOf(items);
+        host.report({ itemCount, duplicateCount, priceSum, textPriceCount, kB, seconds, slowestReplyMs });
         onEnd();
       });
     };
-    host.report({ things: 0, other: false, says: null });
-    next();
+    host.report({ itemCount: 0, hasSwitchedShop: false, currentGuess: null });
+    fetchNext();
   };
 
   return {
     go(_from, body, answer) {
-      if (body.round === round && waiting.length === 0) return answer({ guess: persisted.guess! });
-      waiting.push(answer);
-      if (waiting.length > 1) return;
+      if (body.round === round && pendingReplies.length === 0) return answer({ guess: persisted.guess! });
+      pendingReplies.push(answer);
+      if (pendingReplies.length > 1) return;
       round = body.round;
-      nearest = 0;
-      getAll(() =>
+      shopIndex = 0;
+      fetchOneByOne(() =>
         host.choose(
           'guess',
           FALLACIES,
           (guess) => {
             host.persist({ guess });
-            host.report({ says: guess });
-            for (const each of waiting.splice(0)) each({ guess });
+            host.report({ currentGuess: guess });
+            for (const reply of pendingReplies.splice(0)) reply({ guess });
           },
           {
             withinMs: GUESS_WITHIN_MS,
@@ -125,27 +139,29 @@ function customer(host: LabHost<LabTypes>): Player<LabTypes> {
     },
     was(_from, { fallacy, ...body }, answer) {
       answer({});
-      if ((persisted.guessed ?? 0) > body.round) return;
-      const named = (persisted.named ?? 0) + (persisted.guess === fallacy ? 1 : 0);
-      host.persist({ guessed: body.round + 1, named });
-      host.report({ guessed: body.round + 1, named, was: fallacy, says: null, things: 0 });
-      if (fallacy === 'bandwidth') host.report({ bandwidth: seconds });
+      if ((persisted.guessCount ?? 0) > body.round) return;
+      const rightGuessCount = (persisted.rightGuessCount ?? 0) + (persisted.guess === fallacy ? 1 : 0);
+      const guessCount = body.round + 1;
+      host.persist({ guessCount, rightGuessCount });
+      host.report({ guessCount, rightGuessCount, lastFallacy: fallacy, currentGuess: null, itemCount: 0 });
+      if (fallacy === 'bandwidth') host.report({ lowBandwidthSeconds: seconds });
       if (fallacy !== 'latency') return;
-      host.report({ latency: seconds });
-      const began = host.monotonic();
-      get(1, THINGS, () => host.report({ oneCall: (host.monotonic() - began) / 1_000 }));
+      host.report({ highLatencySeconds: seconds });
+      // For comparison, fetch the whole list again in a single call.
+      const startedAt = host.monotonic();
+      fetchItems(1, ITEM_COUNT, () => host.report({ singleCallSeconds: (host.monotonic() - startedAt) / 1_000 }));
     },
   };
 }
 
-function summaryOf(things: readonly Thing[]) {
-  const different = new Set(things.map(({ number }) => number)).size;
-  const prices = things.map(({ price }) => (typeof price === 'number' ? price : parseInt(price)));
+function summaryOf(items: readonly ShopItem[]) {
+  const itemCount = new Set(items.map(({ number }) => number)).size;
+  const prices = items.map(({ price }) => (typeof price === 'number' ? price : parseInt(price)));
   return {
-    different,
-    twice: things.length - different,
-    sum: prices.reduce((sum, price) => sum + price, 0),
-    oldPrices: things.filter(({ price }) => typeof price === 'string').length,
-    kB: Math.round(things.reduce((sum, { picture }) => sum + picture.length, 0) / 1_000),
+    itemCount,
+    duplicateCount: items.length - itemCount,
+    priceSum: prices.reduce((sum, price) => sum + price, 0),
+    textPriceCount: items.filter(({ price }) => typeof price === 'string').length,
+    kB: Math.round(items.reduce((sum, { picture }) => sum + picture.length, 0) / 1_000),
   };
 }

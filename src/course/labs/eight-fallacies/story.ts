@@ -1,53 +1,65 @@
 import type { Concept, Group, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
 import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import { THINGS, type LabTypes } from './fallacies.ts';
+import { ITEM_COUNT, type LabTypes } from './fallacies.ts';
 
-/** The mean of all customers; NaN if none has finished. */
-export const meanOf = (all: Group<LabTypes>, field: 'latency' | 'oneCall') => {
-  const each = all.slice(2).flatMap(({ reported }) => reported[field] ?? []);
-  return each.reduce((sum, one) => sum + one, 0) / each.length;
+/**
+ * Explains on the projector why fetching a list item by item is slow. The first two players are shops, and the rest are
+ * customers. A story is a timeline with up to three captioned `moments`. `holdings` makes a table, in which
+ * `shownAt(n, …)` reveals a cell at moment n.
+ */
+
+/** The customers' mean time for the list, fetched item by item or in a single call. NaN if none has finished. */
+export const meanSecondsOf = (players: Group<LabTypes>, field: 'highLatencySeconds' | 'singleCallSeconds') => {
+  const times = players.slice(2).flatMap(({ reported }) => reported[field] ?? []);
+  return times.reduce((sum, seconds) => sum + seconds, 0) / times.length;
 };
 
 /** How many requests are drawn. After three, everyone knows how it goes on. */
-const SHOWN = 3;
+const DRAWN_REQUEST_COUNT = 3;
 
-/** A customer that only asks for the next item when the last one is there, while each message takes time. */
-export const story: StoryBuilder<LabTypes> = (all, { messages, reports }): Story<LabTypes> | string => {
-  const [shop, , ...customers] = all;
-  const measured = customers.find(({ reported }) => reported.latency && reported.oneCall);
-  const end = reports.find(({ id, reported }) => id === measured?.id && reported.was === 'latency')?.at ?? -Infinity;
-  const gets = messages.filter(({ type, from, sentAt }) => type === 'get' && from === measured?.id && sentAt < end);
-  const trips = gets
-    .slice(-THINGS)
-    .slice(0, SHOWN)
+/** Shows a customer that only asks for the next item when the last one is there, in the round with high latency. */
+export const story: StoryBuilder<LabTypes> = (players, { messages, reports }): Story<LabTypes> | string => {
+  const [shop, , ...customers] = players;
+  const customer = customers.find(({ reported }) => reported.highLatencySeconds && reported.singleCallSeconds);
+  const latencyRoundEndAt =
+    reports.find(({ id, reported }) => id === customer?.id && reported.lastFallacy === 'latency')?.at ?? -Infinity;
+  const requests = messages.filter(
+    ({ type, from, sentAt }) => type === 'get' && from === customer?.id && sentAt < latencyRoundEndAt,
+  );
+  const roundTrips = requests
+    .slice(-ITEM_COUNT)
+    .slice(0, DRAWN_REQUEST_COUNT)
     .flatMap((get) => {
       const reply = messages.find(({ type, cause }) => type === 'get-answer' && cause === get);
       return reply?.arrivesAt ? [{ get, reply }] : [];
     });
-  const [first, second, third] = trips;
-  if (!measured || !first || !second || !third)
+  const [first, second, third] = roundTrips;
+  if (!customer || !first || !second || !third)
     return 'Nobody measured both ways to fetch the list this time. Play it again.';
-  const { id } = measured;
-  const [each, single] = [meanOf(all, 'latency'), meanOf(all, 'oneCall')];
+  const { id } = customer;
+  const [oneByOneSeconds, singleSeconds] = [
+    meanSecondsOf(players, 'highLatencySeconds'),
+    meanSecondsOf(players, 'singleCallSeconds'),
+  ];
   return {
     who: [
       [id, 'a customer'],
       [shop.id, 'the shop'],
     ],
-    messages: trips.flatMap(({ get, reply }) => [get, reply]),
+    messages: roundTrips.flatMap(({ get, reply }) => [get, reply]),
     diagram: holdings({
       title: '',
       columns: ['Waits for a reply', 'Time in all'],
       rows: [
         row(
-          `${THINGS} small requests`,
-          shownAt(0, plain(`${THINGS} times`)),
-          shownAt(0, withBar(wrong(`${each.toFixed(1)} s`), each, each)),
+          `${ITEM_COUNT} small requests`,
+          shownAt(0, plain(`${ITEM_COUNT} times`)),
+          shownAt(0, withBar(wrong(`${oneByOneSeconds.toFixed(1)} s`), oneByOneSeconds, oneByOneSeconds)),
         ),
         row(
           'One large request',
           shownAt(1, plain('once')),
-          shownAt(1, withBar(marked(`${single.toFixed(1)} s`), single, each)),
+          shownAt(1, withBar(marked(`${singleSeconds.toFixed(1)} s`), singleSeconds, oneByOneSeconds)),
         ),
       ],
       verdict: 'Every request has to travel to the shop and back, however little it asks for. These waits add up.',
@@ -56,9 +68,9 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, reports }): Story
       [
         id,
         first.get.sentAt,
-        `You asked for one item, waited for the reply, and only then asked for the next: ${THINGS} times.`,
+        `You asked for one item, waited for the reply, and only then asked for the next: ${ITEM_COUNT} times.`,
       ],
-      [id, third.get.sentAt, `With one request for all ${THINGS} items, you waited only once.`],
+      [id, third.get.sentAt, `With one request for all ${ITEM_COUNT} items, you waited only once.`],
     ],
   };
 };

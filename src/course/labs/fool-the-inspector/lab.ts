@@ -11,21 +11,39 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import { haveReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { CASH, COUNTING_MS, PAYS_EVERY_MS, snapshot, type LabTypes } from './snapshot.ts';
-import { concept, missedBy, moneyOf, story, sumOf, totalOf, twiceBy, labels } from './story.ts';
+import { INITIAL_CASH, ONE_BY_ONE_MS, PAY_EVERY_MS, snapshot, type LabTypes } from './snapshot.ts';
+import {
+  concept,
+  eurosMissed,
+  trueTotalOf,
+  story,
+  sumOfField,
+  countedTotalOf,
+  eurosCountedTwice,
+  labels,
+} from './story.ts';
+
+/**
+ * Describes the lab ‘Fool the inspector’, on consistent snapshots (`snapshot.ts`). Nodes keep paying each other while
+ * an inspector adds up their money. The setting `count` says how: ‘with marks’ is the Chandy–Lamport algorithm.
+ *
+ * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
+ * 0 is the inspector.
+ */
 
 type Settings = LabTypes['settings'];
 
-/** How long a euro is on its way. If it took much longer, nodes would think that others have crashed. */
-const TRAVELS_MS = 400;
+/** The latency of every link. If it were much higher, nodes would think that others have crashed. */
+const LATENCY_MS = 400;
 
-/** A link's latency without any rule. */
-const USUAL_MS = 30;
-const SLOW_LINK = { latencyMs: TRAVELS_MS - USUAL_MS };
+/** A link's typical latency before the lab adds any. */
+const BASE_LATENCY_MS = 30;
+const SLOW_LINK = { latencyMs: LATENCY_MS - BASE_LATENCY_MS };
 
 const ANSWERS = ['No', 'Yes, too low', 'Yes, too high', 'Yes, either way'] as const;
 
-const TRUTH: { readonly [count in Settings['count']]: (typeof ANSWERS)[number] } = {
+/** The right answer, and below it the question's introduction, for each way to count. */
+const RIGHT_ANSWERS: { readonly [count in Settings['count']]: (typeof ANSWERS)[number] } = {
   'one by one': 'Yes, either way',
   'all at once': 'Yes, too low',
   'with marks': 'No',
@@ -38,30 +56,33 @@ const SETUPS: { readonly [count in Settings['count']]: string } = {
 };
 
 const question = ({ count }: Settings): Question => ({
-  setup: `You each have €${CASH}, and keep paying each other. ${SETUPS[count]}`,
+  setup: `You each have €${INITIAL_CASH}, and keep paying each other. ${SETUPS[count]}`,
   question: 'Everyone tells the truth. Can the sum be wrong?',
-  answers: ANSWERS.map((answer) => (answer === TRUTH[count] ? right(answer) : answer)),
+  answers: ANSWERS.map((answer) => (answer === RIGHT_ANSWERS[count] ? right(answer) : answer)),
 });
 
-/** Theory is about random payments, not those that the class steers. With marks, they make no difference. */
-const isUnsteered = (all: Group<LabTypes>, { count }: Settings) =>
-  count === 'with marks' || all.every(({ reported }) => (reported.pays ?? 'anyone') === 'anyone');
+/**
+ * Whether theory applies: it assumes that nobody has chosen their payees. With marks, the payees make no difference.
+ */
+const arePaymentsRandom = (players: Group<LabTypes>, { count }: Settings) =>
+  count === 'with marks' || players.every(({ reported }) => (reported.payeeChoice ?? 'anyone') === 'anyone');
 
 /** How many euros are missed, and how many are counted twice, on average. */
-function expected({ count }: Settings, size: number): { missed: number; twice: number } {
-  if (count === 'with marks') return { missed: 0, twice: 0 };
-  const gapMs = count === 'one by one' ? COUNTING_MS / (size - 1) : 0;
-  // The inspector counts its own money first. Its questions take as long as a euro.
-  const countedAt = Array.from({ length: size }, (_, place) => place && place * gapMs + TRAVELS_MS);
+function expectedErrors({ count }: Settings, size: number): { missed: number; doubled: number } {
+  if (count === 'with marks') return { missed: 0, doubled: 0 };
+  const gapMs = count === 'one by one' ? ONE_BY_ONE_MS / (size - 1) : 0;
+  // When each node is counted. The inspector counts its own money at time 0, and its questions take as long as a euro.
+  const countedAt = Array.from({ length: size }, (_, place) => place && place * gapMs + LATENCY_MS);
   // A euro is missed if it leaves before its payer is counted, and arrives after its payee was. This is how
   // long that's possible, for each pair of nodes. If it's negative, euros are counted twice for that time.
-  const times = countedAt.flatMap((payer, a) =>
-    countedAt.flatMap((payee, b) => (a === b ? [] : payer - (payee - TRAVELS_MS))),
+  const missWindowsMs = countedAt.flatMap((payerAt, a) =>
+    countedAt.flatMap((payeeAt, b) => (a === b ? [] : payerAt - (payeeAt - LATENCY_MS))),
   );
-  const eurosIn = (all: readonly Milliseconds[]) => all.reduce((sum, ms) => sum + ms, 0) / PAYS_EVERY_MS / (size - 1);
+  const eurosIn = (durations: readonly Milliseconds[]) =>
+    durations.reduce((sum, ms) => sum + ms, 0) / PAY_EVERY_MS / (size - 1);
   return {
-    missed: eurosIn(times.filter((ms) => ms > 0)),
-    twice: -eurosIn(times.filter((ms) => ms < 0)),
+    missed: eurosIn(missWindowsMs.filter((ms) => ms > 0)),
+    doubled: -eurosIn(missWindowsMs.filter((ms) => ms < 0)),
   };
 }
 
@@ -77,94 +98,101 @@ export default {
     'With marks: try to fool it now': { count: 'with marks' },
   },
   question,
-  links: (all) => all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => between(a.id, b.id, SLOW_LINK))),
+  links: (players) => players.flatMap((a, i) => players.slice(i + 1).flatMap((b) => between(a.id, b.id, SLOW_LINK))),
   choices: {
     pays: {
-      label: (pays) => `Pay ${pays}`,
-      classmate: (from, random, { count }) => (count === 'with marks' ? anyOf(from, random) : 'anyone'),
+      label: (payeeChoice) => `Pay ${payeeChoice}`,
+      simulatedChoice: (from, random, { count }) => (count === 'with marks' ? anyOf(from, random) : 'anyone'),
     },
-    count: { label: () => 'Count the money', classmate: () => true },
+    count: { label: () => 'Count the money', simulatedChoice: () => true },
   },
   needsEverybody: true,
   script: () => [
     {
       label: 'Can you make money appear? Choose who gets your money',
-      until: ([inspector]) => inspector.reported.counted !== undefined,
+      until: ([inspector]) => inspector.reported.recordedCash !== undefined,
     },
     {
       label: 'The inspector adds up',
-      until: (all) => (all[0].reported.sums ?? 0) >= all.length,
-      howFar: (all) => (all[0].reported.sums ?? 0) / all.length,
+      until: (players) => (players[0].reported.sumCount ?? 0) >= players.length,
+      howFar: (players) => (players[0].reported.sumCount ?? 0) / players.length,
     },
   ],
-  live: (all) => [haveReported(all, 'counted'), 'have been counted'],
+  live: (players) => [haveReported(players, 'recordedCash'), 'have been counted'],
   role: ({ place, group, reported }, { count }) => {
-    const { cash = CASH, counted, pays, sums = 0, total = 0 } = reported;
-    const isCounted = counted !== undefined;
+    const { cash = INITIAL_CASH, recordedCash, payeeChoice, sumCount = 0, total = 0 } = reported;
+    const isCounted = recordedCash !== undefined;
     if (place === 0)
       return {
         title: 'The inspector',
         text: isCounted
-          ? `You’ve counted ${sums} of ${group.length}: €${total}.`
+          ? `You’ve counted ${sumCount} of ${group.length}: €${total}.`
           : 'Soon you count everyone’s money. The others try to fool you.',
       };
-    const line =
+    const orderText =
       count === 'one by one' ? ` The inspector begins with number 1, and ends with number ${group.length}.` : '';
-    const plan = pays ? ` You pay ${pays}.` : `${line} How do you pay to make the sum too high?`;
+    const payeeText = payeeChoice
+      ? ` You pay ${payeeChoice}.`
+      : `${orderText} How do you pay to make the sum too high?`;
     return {
       title: `Number ${place + 1} of ${group.length}`,
-      text: `You have €${cash}.${isCounted ? ` You were counted with €${counted}.` : plan}`,
+      text: `You have €${cash}.${isCounted ? ` You were counted with €${recordedCash}.` : payeeText}`,
     };
   },
-  badge: ({ total, counted }) => (total === undefined ? (counted === undefined ? null : 'green') : `${total}`),
-  result: ([all]) => {
-    const sum = `You had €${moneyOf(all)}, and the inspector counted €${totalOf(all)}.`;
-    if (!isComplete(all)) return `${sum} But somebody left, and took money along.`;
-    const [isLow, isHigh] = [missedBy(all) > 0, twiceBy(all) > 0];
-    if (isLow && totalOf(all) === moneyOf(all)) return `${sum} That was luck: it missed as many as it counted twice.`;
-    if (isLow && isHigh) return `${sum} Some euros were missed, and others counted twice.`;
-    if (isLow || isHigh) return `${sum} Some euros were ${isLow ? 'missed' : 'counted twice'}.`;
-    return `${sum}${sumOf(all, 'onTheWay') > 0 ? ' Even the euros on their way were counted.' : ''}`;
+  badge: ({ total, recordedCash }) =>
+    total === undefined ? (recordedCash === undefined ? null : 'green') : `${total}`,
+  result: ([players]) => {
+    const sum = `You had €${trueTotalOf(players)}, and the inspector counted €${countedTotalOf(players)}.`;
+    if (!isComplete(players)) return `${sum} But somebody left, and took money along.`;
+    const [hasMissed, hasDoubleCounted] = [eurosMissed(players) > 0, eurosCountedTwice(players) > 0];
+    if (hasMissed && countedTotalOf(players) === trueTotalOf(players))
+      return `${sum} That was luck: it missed as many as it counted twice.`;
+    if (hasMissed && hasDoubleCounted) return `${sum} Some euros were missed, and others counted twice.`;
+    if (hasMissed || hasDoubleCounted) return `${sum} Some euros were ${hasMissed ? 'missed' : 'counted twice'}.`;
+    return `${sum}${sumOfField(players, 'inFlightEuros') > 0 ? ' Even the euros on their way were counted.' : ''}`;
   },
-  outcome: ([all]) => {
-    if (!isComplete(all)) return '';
-    const [isLow, isHigh] = [missedBy(all) > 0, twiceBy(all) > 0];
-    return ANSWERS[Number(isLow) + 2 * Number(isHigh)]!;
+  outcome: ([players]) => {
+    if (!isComplete(players)) return '';
+    const [hasMissed, hasDoubleCounted] = [eurosMissed(players) > 0, eurosCountedTwice(players) > 0];
+    return ANSWERS[Number(hasMissed) + 2 * Number(hasDoubleCounted)]!;
   },
   story,
-  leavesOut: ([all]) =>
-    isComplete(all)
-      ? `The picture shows examples. Of everybody’s €${moneyOf(all)}, €${missedBy(all)} was missed and €${twiceBy(all)} counted twice: that makes €${totalOf(all)}.`
+  leavesOut: ([players]) =>
+    isComplete(players)
+      ? `The picture shows examples. Of everybody’s €${trueTotalOf(players)}, €${eurosMissed(players)} was missed and €${eurosCountedTwice(players)} counted twice: that makes €${countedTotalOf(players)}.`
       : null,
   labels,
   concept,
-  personalResult: ({ reported: { counted, onTheWay = 0, twice = 0 } }) => {
-    if (counted === undefined) return null;
-    const also = onTheWay > 0 ? `, and €${onTheWay} was on its way to you` : '';
-    return `When you were counted, you had €${counted}${also}.${twice > 0 ? ` €${twice} of it had been counted before.` : ''}`;
+  personalResult: ({ reported: { recordedCash, inFlightEuros = 0, doubleCountedEuros = 0 } }) => {
+    if (recordedCash === undefined) return null;
+    const inFlightText = inFlightEuros > 0 ? `, and €${inFlightEuros} was on its way to you` : '';
+    return `When you were counted, you had €${recordedCash}${inFlightText}.${doubleCountedEuros > 0 ? ` €${doubleCountedEuros} of it had been counted before.` : ''}`;
   },
   properties: ({ count }) => {
     const isRequired = count === 'with marks';
     return [
-      always('No euro is missed', (all) => !isComplete(all) || missedBy(all) <= 0, { isRequired }),
-      always('No euro is counted twice', (all) => !isComplete(all) || twiceBy(all) <= 0, { isRequired }),
+      always('No euro is missed', (players) => !isComplete(players) || eurosMissed(players) <= 0, { isRequired }),
+      always('No euro is counted twice', (players) => !isComplete(players) || eurosCountedTwice(players) <= 0, {
+        isRequired,
+      }),
     ];
   },
   measures: {
     missed: {
       label: 'Euros that were missed',
-      theory: (settings, size) => expected(settings, size).missed,
+      theory: (settings, size) => expectedErrors(settings, size).missed,
+      // With empty limits, a student's own protocol needn't match theory here.
       limits: () => ({}),
-      covers: isUnsteered,
+      covers: arePaymentsRandom,
       // Somebody who leaves takes money along.
-      mean: (all) => (isComplete(all) ? missedBy(all) : undefined),
+      mean: (players) => (isComplete(players) ? eurosMissed(players) : undefined),
     },
     twice: {
       label: 'Euros that were counted twice',
-      theory: (settings, size) => expected(settings, size).twice,
+      theory: (settings, size) => expectedErrors(settings, size).doubled,
       limits: () => ({}),
-      covers: isUnsteered,
-      mean: (all) => (isComplete(all) ? twiceBy(all) : undefined),
+      covers: arePaymentsRandom,
+      mean: (players) => (isComplete(players) ? eurosCountedTwice(players) : undefined),
     },
   },
   explanation:

@@ -1,6 +1,11 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
-import { CASH, type LabTypes } from './snapshot.ts';
+import { INITIAL_CASH, type LabTypes } from './snapshot.ts';
 
+/**
+ * A puzzle on a snapshot without markers (`snapshot.ts`), whose first player is the inspector. The student plays the
+ * network, and tampers with a few messages of a small simulated round. The seed fixes that round, and `solution` refers
+ * to its messages by number.
+ */
 export default {
   goal: 'Hide fifteen euros from the inspector.',
   setup:
@@ -9,9 +14,9 @@ export default {
   explanation:
     'Euros on their way are in nobody’s pocket. One late message also holds up all that follow it on the same link.',
   settings: { count: 'all at once' },
-  nodes: 2,
+  nodeCount: 2,
   seed: 23,
-  isSolved: ([all]) => all[0].reported.total! <= CASH * all.length - 15,
+  isSolved: ([players]) => players[0].reported.total! <= INITIAL_CASH * players.length - 15,
   solution: [
     { message: 26, do: 'delay' },
     { message: 31, do: 'pause', node: 'sender' },

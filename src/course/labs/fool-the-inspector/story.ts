@@ -10,79 +10,96 @@ import {
   isComplete,
 } from '../../../lesson/lab-kit/lab.ts';
 import { holdings, marked, plain, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import { type LabTypes, CASH } from './snapshot.ts';
+import { type LabTypes, INITIAL_CASH } from './snapshot.ts';
 
-export const sumOf = (all: Group<LabTypes>, field: 'twice' | 'onTheWay') =>
-  all.reduce((sum, { reported }) => sum + (reported[field] ?? 0), 0);
+/**
+ * Explains on the projector why an inspector's sum of moving money was wrong, or right with marks (the markers of
+ * Chandy and Lamport). The first player is the inspector. A story is a timeline with up to three captioned `moments`.
+ * Its `cut` is a line through the times at which the nodes were counted. `holdings` makes a table, in which
+ * `shownAt(n, …)` reveals a cell at moment n.
+ */
 
-export const moneyOf = (all: Group<LabTypes>) => CASH * all[0].group.length;
-export const totalOf = ([inspector]: Group<LabTypes>) => inspector.reported.total ?? 0;
-/** Students' own protocols may not report every euro that is counted twice. */
-export const twiceBy = (all: Group<LabTypes>) => Math.max(sumOf(all, 'twice'), totalOf(all) - moneyOf(all));
-export const missedBy = (all: Group<LabTypes>) => moneyOf(all) + twiceBy(all) - totalOf(all);
+export const sumOfField = (players: Group<LabTypes>, field: 'doubleCountedEuros' | 'inFlightEuros') =>
+  players.reduce((sum, { reported }) => sum + (reported[field] ?? 0), 0);
+
+export const trueTotalOf = (players: Group<LabTypes>) => INITIAL_CASH * players[0].group.length;
+export const countedTotalOf = ([inspector]: Group<LabTypes>) => inspector.reported.total ?? 0;
+/**
+ * At least the inspector's surplus, because students' own protocols may not report every euro that is counted twice.
+ */
+export const eurosCountedTwice = (players: Group<LabTypes>) =>
+  Math.max(sumOfField(players, 'doubleCountedEuros'), countedTotalOf(players) - trueTotalOf(players));
+export const eurosMissed = (players: Group<LabTypes>) =>
+  trueTotalOf(players) + eurosCountedTwice(players) - countedTotalOf(players);
 
 const CUT_LABEL = 'when each was counted';
 
-const shows: NonNullable<Story<LabTypes>['shows']> = (_id, { counted }) =>
-  counted === undefined ? null : 'count is done';
+const shows: NonNullable<Story<LabTypes>['shows']> = (_id, { recordedCash }) =>
+  recordedCash === undefined ? null : 'count is done';
 
-/** A euro that was counted twice and one that was missed, or else the one kind that there was. */
-export const story: StoryBuilder<LabTypes> = (all, past, { count }): Story<LabTypes> | string => {
-  const [{ id: inspector, group, reported }] = all;
+/** Shows a euro that was counted twice and one that was missed, or else the one kind that there was. */
+export const story: StoryBuilder<LabTypes> = (players, past, { count }): Story<LabTypes> | string => {
+  const [{ id: inspector, group, reported }] = players;
   const { messages, reports, nameOf } = past;
-  const countOf = (id: NodeId) => reports.find((one) => one.id === id && one.reported.counted !== undefined);
-  const cases = messages.flatMap((euro) => {
+  const countReportOf = (id: NodeId) =>
+    reports.find((each) => each.id === id && each.reported.recordedCash !== undefined);
+  // The euros that crossed the cut, in either direction.
+  const crossings = messages.flatMap((euro) => {
     const { type, from, to, sentAt, arrivesAt } = euro;
     if (type !== 'euro' || arrivesAt === null) return [];
-    const [payer, payee] = [countOf(from), countOf(to)];
+    const [payer, payee] = [countReportOf(from), countReportOf(to)];
     if (!payer || !payee) return [];
-    const isTwice = payer.at < sentAt && arrivesAt < payee.at;
-    const isLate = sentAt < payer.at && payee.at < arrivesAt;
-    // It's easiest to see if little time passes, and the euro travels in the middle of it.
+    const isCountedTwice = payer.at < sentAt && arrivesAt < payee.at;
+    const isMissed = sentAt < payer.at && payee.at < arrivesAt;
+    // The lower this is, the clearer the picture: the two counts are close, and the euro travels midway between them.
     const spreadMs = Math.abs(payer.at - payee.at) + Math.abs(payer.at + payee.at - sentAt - arrivesAt);
-    return isTwice || isLate ? [{ euro, arrivesAt, payer, payee, isTwice, spreadMs }] : [];
+    return isCountedTwice || isMissed ? [{ euro, arrivesAt, payer, payee, isCountedTwice, spreadMs }] : [];
   });
-  const surplus = (reported.total ?? 0) - CASH * group.length;
-  const both = count === 'one by one' && bothWays(all, cases, nameOf);
-  if (both) return both;
-  const isMostlyTwice = cases.some(({ isTwice }) => isTwice) && (surplus > 0 || cases.every(({ isTwice }) => isTwice));
-  const [shown] = cases.filter(({ isTwice }) => isTwice === isMostlyTwice).sort((a, b) => a.spreadMs - b.spreadMs);
-  if (!shown) return 'No euro was on its way while you were counted. Play it again.';
+  const surplus = (reported.total ?? 0) - INITIAL_CASH * group.length;
+  const storyOfBoth = count === 'one by one' && missAndDoubleStory(players, crossings, nameOf);
+  if (storyOfBoth) return storyOfBoth;
+  const showsDoubleCount =
+    crossings.some(({ isCountedTwice }) => isCountedTwice) &&
+    (surplus > 0 || crossings.every(({ isCountedTwice }) => isCountedTwice));
+  const [clearest] = crossings
+    .filter(({ isCountedTwice }) => isCountedTwice === showsDoubleCount)
+    .sort((a, b) => a.spreadMs - b.spreadMs);
+  if (!clearest) return 'No euro was on its way while you were counted. Play it again.';
 
-  const { euro, arrivesAt, payer, payee, isTwice } = shown;
+  const { euro, arrivesAt, payer, payee, isCountedTwice } = clearest;
   const { from, to, sentAt } = euro;
-  const [name, other] = [nameOf(from), nameOf(to)];
+  const [payerName, payeeName] = [nameOf(from), nameOf(to)];
   const hasMarks = count === 'with marks';
   /** Marks are repeated until they're answered. The first one is enough. */
-  const mark = messages.find((one) => one.type === 'mark' && one.from === from && one.to === to);
+  const mark = messages.find((each) => each.type === 'mark' && each.from === from && each.to === to);
 
-  const paid = [from, sentAt, `${name} paid ${other} €1.`] as const;
-  const counted = [to, payee.at, `${other} was counted, with €${payee.reported.counted}.`] as const;
+  const paymentMoment = [from, sentAt, `${payerName} paid ${payeeName} €1.`] as const;
+  const payeeCountedMoment = [to, payee.at, `${payeeName} was counted, with €${payee.reported.recordedCash}.`] as const;
   const moments = (): Story<LabTypes>['moments'] => {
-    if (isTwice)
+    if (isCountedTwice)
       return [
-        [from, payer.at, `${name} was counted, with €${payer.reported.counted}.`],
-        [from, sentAt, `Then ${name} paid ${other} €1.`],
-        [to, payee.at, `Later, ${other} was counted, with that same euro. So it’s in the sum twice.`],
+        [from, payer.at, `${payerName} was counted, with €${payer.reported.recordedCash}.`],
+        [from, sentAt, `Then ${payerName} paid ${payeeName} €1.`],
+        [to, payee.at, `Later, ${payeeName} was counted, with that same euro. So it’s in the sum twice.`],
       ];
     if (hasMarks)
       return [
-        [from, sentAt, `${name} hadn’t been counted yet, and paid ${other} €1.`],
-        counted,
-        [to, arrivesAt, `The euro arrived ahead of ${name}’s mark, so ${other} added it to the sum.`],
+        [from, sentAt, `${payerName} hadn’t been counted yet, and paid ${payeeName} €1.`],
+        payeeCountedMoment,
+        [to, arrivesAt, `The euro arrived ahead of ${payerName}’s mark, so ${payeeName} added it to the sum.`],
       ];
     return payee.at < sentAt
       ? [
-          counted,
-          [from, sentAt, `Then ${name} paid ${other} €1.`],
-          [from, payer.at, `Later, ${name} was counted, without that euro. So it’s in nobody’s sum.`],
+          payeeCountedMoment,
+          [from, sentAt, `Then ${payerName} paid ${payeeName} €1.`],
+          [from, payer.at, `Later, ${payerName} was counted, without that euro. So it’s in nobody’s sum.`],
         ]
       : [
-          paid,
+          paymentMoment,
           [
             to,
             payee.at,
-            `${other} was counted before the euro arrived, and ${name} after paying it. So nobody’s sum has it.`,
+            `${payeeName} was counted before the euro arrived, and ${payerName} after paying it. So nobody’s sum has it.`,
           ],
         ];
   };
@@ -103,61 +120,63 @@ export const story: StoryBuilder<LabTypes> = (all, past, { count }): Story<LabTy
   };
 };
 
+/** A payment that crossed the cut, and the reports in which its payer and its payee were counted. */
 interface Crossing {
   readonly euro: Message<LabTypes>;
   readonly payer: Report<LabTypes>;
   readonly payee: Report<LabTypes>;
-  readonly isTwice: boolean;
+  readonly isCountedTwice: boolean;
 }
 
 /** Two euros that were paid between two counts: one is in the sum twice, and the other not at all. */
-function bothWays(
-  all: Group<LabTypes>,
+function missAndDoubleStory(
+  players: Group<LabTypes>,
   crossings: readonly Crossing[],
   nameOf: (id: NodeId) => string,
 ): Story<LabTypes> | null {
-  const misses = crossings.filter(({ euro, payee, isTwice }) => !isTwice && payee.at < euro.sentAt);
-  const doubles = crossings.filter(({ isTwice }) => isTwice);
-  const wayBack = ({ euro: { from, to } }: Crossing) => misses.find(({ euro }) => euro.from === to && euro.to === from);
+  const misses = crossings.filter(({ euro, payee, isCountedTwice }) => !isCountedTwice && payee.at < euro.sentAt);
+  const doubles = crossings.filter(({ isCountedTwice }) => isCountedTwice);
+  const oppositeMiss = ({ euro: { from, to } }: Crossing) =>
+    misses.find(({ euro }) => euro.from === to && euro.to === from);
   // Two names are easier to follow than four.
-  const twice = doubles.find(wayBack) ?? doubles[0];
-  const missed = twice && (wayBack(twice) ?? misses[0]);
-  if (!twice || !missed) return null;
-  const both = [twice, missed].sort((a, b) => a.euro.sentAt - b.euro.sentAt);
-  const counts = [...new Set(both.flatMap(({ payer, payee }) => [payer, payee]))].sort((a, b) => a.at - b.at);
-  const [from, to] = [counts[0]!.at, counts.at(-1)!.at];
-  const margin = (to - from) / 5;
-  const rows = both.map(({ euro, isTwice }, moment) => {
+  const doubled = doubles.find(oppositeMiss) ?? doubles[0];
+  const missed = doubled && (oppositeMiss(doubled) ?? misses[0]);
+  if (!doubled || !missed) return null;
+  const examples = [doubled, missed].sort((a, b) => a.euro.sentAt - b.euro.sentAt);
+  const countReports = [...new Set(examples.flatMap(({ payer, payee }) => [payer, payee]))].sort((a, b) => a.at - b.at);
+  const [from, to] = [countReports[0]!.at, countReports.at(-1)!.at];
+  const marginMs = (to - from) / 5;
+  const rows = examples.map(({ euro, isCountedTwice }, moment) => {
     const [payer, payee] = [nameOf(euro.from), nameOf(euro.to)];
-    const counted = (name: string) => plain(`${name} is counted ${isTwice ? 'with' : 'without'} it`);
+    const countedCell = (name: string) => plain(`${name} is counted ${isCountedTwice ? 'with' : 'without'} it`);
     const cells = [
-      counted(isTwice ? payer : payee),
+      countedCell(isCountedTwice ? payer : payee),
       marked(`${payer} pays it to ${payee}`),
-      counted(isTwice ? payee : payer),
-      wrong(isTwice ? 'counted twice' : 'missed'),
+      countedCell(isCountedTwice ? payee : payer),
+      wrong(isCountedTwice ? 'counted twice' : 'missed'),
     ];
     return row(moment === 0 ? 'One euro' : 'Another', ...cells.map((cell) => shownAt(moment, cell)));
   });
-  const sum = ` In all, €${moneyOf(all)} − €${missedBy(all)} missed + €${twiceBy(all)} counted twice = €${totalOf(all)}.`;
+  const sumText = ` In all, €${trueTotalOf(players)} − €${eurosMissed(players)} missed + €${eurosCountedTwice(players)} counted twice = €${countedTotalOf(players)}.`;
   return {
-    who: counts.map(({ id }) => (id === all[0].id ? [id, 'the inspector'] : id)),
-    messages: both.map(({ euro }) => euro),
-    wrongMessages: both.map(({ euro }) => euro),
-    cut: { says: CUT_LABEL, at: counts.map(({ id, at }) => [id, at]) },
-    span: { from: from - margin, to: to + margin },
+    who: countReports.map(({ id }) => (id === players[0].id ? [id, 'the inspector'] : id)),
+    messages: examples.map(({ euro }) => euro),
+    wrongMessages: examples.map(({ euro }) => euro),
+    cut: { says: CUT_LABEL, at: countReports.map(({ id, at }) => [id, at]) },
+    span: { from: from - marginMs, to: to + marginMs },
     diagram: holdings({
       title: '',
       columns: ['First', 'Then', 'Later', 'So it’s'],
       rows,
-      verdict: `Money moved while the inspector counted.${isComplete(all) ? sum : ''}`,
+      verdict: `Money moved while the inspector counted.${isComplete(players) ? sumText : ''}`,
     }),
     shows,
-    moments: both.map(({ euro, isTwice }) => {
+    moments: examples.map(({ euro, isCountedTwice }) => {
       const [payer, payee] = [nameOf(euro.from), nameOf(euro.to)];
       return [
         euro.from,
         euro.sentAt,
-        isTwice
+        isCountedTwice
           ? `${payer} was counted, and then paid €1 to ${payee}, who was counted later. That euro is in the sum twice.`
           : `${payee} was counted, and then got €1 from ${payer}, who was counted later. That euro was missed.`,
       ];
@@ -165,18 +184,18 @@ function bothWays(
   };
 }
 
-const READ = {
+const FURTHER_READING = {
   read: 'Chandy and Lamport, Distributed Snapshots, 1985',
   href: 'https://lamport.azurewebsites.net/pubs/chandy.pdf',
 };
 
 export const concept = ({ count }: LabTypes['settings']): Concept =>
   count === 'with marks'
-    ? { name: 'a consistent snapshot', ...READ }
+    ? { name: 'a consistent snapshot', ...FURTHER_READING }
     : {
         name: 'an inconsistent cut',
         more: 'the answers don’t fit together, so their sum describes a state that never existed',
-        ...READ,
+        ...FURTHER_READING,
       };
 
 export const labels: Labels<LabTypes> = { euro: '€1', count: 'how much?', sum: ({ euros }) => `I have €${euros}` };

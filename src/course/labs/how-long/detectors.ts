@@ -1,35 +1,41 @@
 import { exponential, naturalLog } from '../../../node/network/distribution.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 
-/** Twenty seconds of heartbeats: enough to learn what's normal, and few enough to adapt when that changes. */
+/**
+ * Two failure detectors that adapt to the heartbeats they see: a timeout from a percentile of the gaps, and the phi
+ * accrual detector of Hayashibara et al. (2004). Constants that end with `_BEATS` count heartbeat intervals.
+ */
+
+/** Twenty seconds of the lab's heartbeats: enough to learn what's normal, and few enough to adapt when that changes. */
 const MAX_GAPS = 100;
 
 /** Learns from the gaps between heartbeats how long a silence is normal. */
 export abstract class LearningDetector {
   abstract readonly name: string;
-  protected readonly beatMs: Milliseconds;
+  protected readonly intervalMs: Milliseconds;
   /** The latest gaps between heartbeats, oldest first. */
-  protected readonly gaps: Milliseconds[] = [];
-  private beatAt: Milliseconds | null = null;
+  protected readonly gapsMs: Milliseconds[] = [];
+  private lastBeatAt: Milliseconds | null = null;
 
-  /** @param beatMs how much time the other node leaves between heartbeats */
-  constructor(beatMs: Milliseconds) {
-    this.beatMs = beatMs;
+  /** @param intervalMs how much time the other node leaves between heartbeats */
+  constructor(intervalMs: Milliseconds) {
+    this.intervalMs = intervalMs;
   }
 
   /** Whether a silence is so long that the other node has probably crashed. */
   abstract isTooLong(silenceMs: Milliseconds): boolean;
 
+  /** Records a heartbeat that has just arrived. */
   beat(now: Milliseconds): void {
-    const gapMs = now - (this.beatAt ?? now);
+    const gapMs = now - (this.lastBeatAt ?? now);
     // Don't learn from an outage. If it counted as normal, the next one would go unnoticed.
-    if (this.beatAt !== null && !this.isOutage(gapMs)) this.gaps.push(gapMs);
-    if (this.gaps.length > MAX_GAPS) this.gaps.shift();
-    this.beatAt = now;
+    if (this.lastBeatAt !== null && !this.isOutage(gapMs)) this.gapsMs.push(gapMs);
+    if (this.gapsMs.length > MAX_GAPS) this.gapsMs.shift();
+    this.lastBeatAt = now;
   }
 
   suspects(now: Milliseconds): boolean {
-    return this.beatAt !== null && this.isTooLong(now - this.beatAt);
+    return this.lastBeatAt !== null && this.isTooLong(now - this.lastBeatAt);
   }
 
   protected isOutage(gapMs: Milliseconds): boolean {
@@ -53,10 +59,11 @@ export class AdaptiveDetector extends LearningDetector {
   readonly name = 'adaptive';
 
   get limitMs(): Milliseconds {
-    const { gaps, beatMs } = this;
-    const usual = gaps.toSorted((a, b) => a - b)[Math.ceil(NORMAL_PERCENTILE * gaps.length) - 1] ?? beatMs;
-    const atLeast = Math.max(SAFETY_FACTOR * usual, MIN_TIMEOUT_BEATS * beatMs);
-    return Math.min(atLeast, MAX_TIMEOUT_BEATS * beatMs);
+    const { gapsMs, intervalMs } = this;
+    const normalGapMs =
+      gapsMs.toSorted((a, b) => a - b)[Math.ceil(NORMAL_PERCENTILE * gapsMs.length) - 1] ?? intervalMs;
+    const timeoutMs = Math.max(SAFETY_FACTOR * normalGapMs, MIN_TIMEOUT_BEATS * intervalMs);
+    return Math.min(timeoutMs, MAX_TIMEOUT_BEATS * intervalMs);
   }
 
   isTooLong(silenceMs: Milliseconds): boolean {
@@ -64,11 +71,11 @@ export class AdaptiveDetector extends LearningDetector {
   }
 
   protected override isOutage(gapMs: Milliseconds): boolean {
-    return gapMs >= MAX_TIMEOUT_BEATS * this.beatMs;
+    return gapMs >= MAX_TIMEOUT_BEATS * this.intervalMs;
   }
 }
 
-/** Going by what was learnt, a living node is only this silent once in 10⁸ gaps. Akka uses 8, too. */
+/** Going by the gaps so far, a living node is only this silent once in 10⁸ gaps. Akka uses 8, too. */
 export const PHI_THRESHOLD = 8;
 
 /** Three heartbeats in a row may get lost by bad luck, or be late because the other page is busy. */
@@ -85,10 +92,14 @@ export class PhiDetector extends LearningDetector {
   readonly name = 'phi';
 
   phi(silenceMs: Milliseconds): number {
-    const { gaps, beatMs } = this;
-    const mean = gaps.length === 0 ? beatMs : meanOf(gaps);
-    const deviation = Math.sqrt(gaps.length === 0 ? 0 : meanOf(gaps.map((gap) => (gap - mean) ** 2)));
-    return phiOf(silenceMs, mean + ACCEPTABLE_PAUSE_BEATS * beatMs, Math.max(deviation, MIN_DEVIATION_BEATS * beatMs));
+    const { gapsMs, intervalMs } = this;
+    const mean = gapsMs.length === 0 ? intervalMs : meanOf(gapsMs);
+    const deviation = Math.sqrt(gapsMs.length === 0 ? 0 : meanOf(gapsMs.map((gap) => (gap - mean) ** 2)));
+    return phiOf(
+      silenceMs,
+      mean + ACCEPTABLE_PAUSE_BEATS * intervalMs,
+      Math.max(deviation, MIN_DEVIATION_BEATS * intervalMs),
+    );
   }
 
   isTooLong(silenceMs: Milliseconds): boolean {
@@ -105,9 +116,10 @@ const MAX_EXPONENT = 40;
  */
 export function phiOf(silenceMs: Milliseconds, meanMs: Milliseconds, deviationMs: Milliseconds): number {
   const y = (silenceMs - meanMs) / deviationMs;
+  // `y` is the z-score. The coefficients are those of Akka's approximation.
   const x = y * (1.5976 + 0.070566 * y * y);
-  const rest = naturalLog(1 + exponential(-Math.min(Math.abs(x), MAX_EXPONENT)));
-  return (Math.max(x, 0) + rest) / Math.LN10;
+  const remainder = naturalLog(1 + exponential(-Math.min(Math.abs(x), MAX_EXPONENT)));
+  return (Math.max(x, 0) + remainder) / Math.LN10;
 }
 
 function meanOf(values: readonly number[]): number {

@@ -14,110 +14,124 @@ import { AdaptiveDetector, PhiDetector } from './detectors.ts';
 const messages = messagesOf({ ready: [{}, {}], beat: [{}] });
 
 /**
- * The sender reports that its pauses are over (`isSteady`). A watcher reports its timeout or the name of its detector
- * (`rule`), whether it suspects the sender now, and its false alarms.
+ * The sender reports that its pauses are over. A watcher reports its detector (such as '2 s' for a fixed timeout, or
+ * 'phi'), whether it suspects the sender now, and its false alarms.
  */
-const reports = { isSteady: v.boolean(), rule: v.string(), suspects: v.boolean(), alarms: v.number() };
+const reports = {
+  hasFinishedPauses: v.boolean(),
+  detectorName: v.string(),
+  suspects: v.boolean(),
+  falseAlarmCount: v.number(),
+};
 
 export type LabTypes = {
   settings: { link: 'calm' | 'congested' };
   choices: { timeout: Milliseconds };
-  persisted: { isSteady: boolean; timeoutMs: Milliseconds };
+  persisted: { hasFinishedPauses: boolean; timeoutMs: Milliseconds };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-export const BEAT_MS = 200;
+export const HEARTBEAT_MS = 200;
 
 /** The sender pauses for each of these times once, in random order. */
-export const PAUSES: readonly Milliseconds[] = [300, 700, 1_500, 3_000];
+export const PAUSES_MS: readonly Milliseconds[] = [300, 700, 1_500, 3_000];
 
 /** Heartbeats between two pauses, so that everyone hears that the sender is alive again. */
-const BETWEEN = 5;
+const BEATS_BETWEEN_PAUSES = 5;
 
 /** Heartbeats before the first pause, so that detectors can learn what's normal. */
-const FIRST = 15;
+const BEATS_BEFORE_PAUSES = 15;
 
-export const TIMEOUTS: readonly Milliseconds[] = [500, 1_000, 2_000, 5_000];
+export const TIMEOUTS_MS: readonly Milliseconds[] = [500, 1_000, 2_000, 5_000];
 const CHOOSE_WITHIN_MS = 8_000;
 
-const LOOK_EVERY_MS = 40;
+/** How often a watcher checks for how long the sender has been silent. */
+const CHECK_EVERY_MS = 40;
 
 /** How many watchers learn their timeout from the heartbeats. Students choose the timeouts of the others. */
-export const LEARNING = 2;
+export const LEARNING_WATCHER_COUNT = 2;
 
-/** One node sends heartbeats, and everyone else says when they think it has crashed. */
+/**
+ * Failure detection with timeouts. The first node sends heartbeats, pauses a few times, and is crashed by the lab's
+ * script. The others are watchers, and report when they think that it has crashed.
+ */
 export const heartbeats: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
   recovers: true,
-  create: (host) => (host.self === host.group[0] ? beating(host) : watching(host)),
+  create: (host) => (host.self === host.group[0] ? sender(host) : watcher(host)),
 };
 
-function beating(host: LabHost<LabTypes>): Player<LabTypes> {
-  const beat = (gaps: readonly Milliseconds[]): void => {
+function sender(host: LabHost<LabTypes>): Player<LabTypes> {
+  /** Sends a heartbeat, and another after each of these gaps. Then it goes on at the normal rate. */
+  const beat = (gapsMs: readonly Milliseconds[]): void => {
     for (const id of host.others) host.send(id, 'beat', {});
-    if (gaps.length === 0) {
-      host.persist({ isSteady: true });
-      host.report({ isSteady: true });
+    if (gapsMs.length === 0) {
+      host.persist({ hasFinishedPauses: true });
+      host.report({ hasFinishedPauses: true });
     }
-    host.after(gaps[0] ?? BEAT_MS, () => beat(gaps.slice(1)));
+    host.after(gapsMs[0] ?? HEARTBEAT_MS, () => beat(gapsMs.slice(1)));
   };
   return {
     start() {
       // After the pauses, the sender crashes for good. If its page was reloaded before that, it starts again.
-      if (host.persisted.isSteady) return;
-      const steady = (count: number) => Array<Milliseconds>(count).fill(BEAT_MS);
-      const pauses = shuffled(PAUSES, () => host.random());
-      const gaps = [...steady(FIRST), ...pauses.flatMap((pause) => [pause, ...steady(BETWEEN)])];
-      host.callWithRetry(host.others, 'ready', {}, () => beat(gaps));
+      if (host.persisted.hasFinishedPauses) return;
+      const normalGaps = (count: number) => Array<Milliseconds>(count).fill(HEARTBEAT_MS);
+      const pauses = shuffled(PAUSES_MS, () => host.random());
+      const gapsMs = [
+        ...normalGaps(BEATS_BEFORE_PAUSES),
+        ...pauses.flatMap((pause) => [pause, ...normalGaps(BEATS_BETWEEN_PAUSES)]),
+      ];
+      host.callWithRetry(host.others, 'ready', {}, () => beat(gapsMs));
     },
   };
 }
 
-function watching(host: LabHost<LabTypes>): Player<LabTypes> {
+function watcher(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, self } = host;
   const place = group.indexOf(self);
-  let heardAt: Milliseconds | null = null;
+  let lastBeatAt: Milliseconds | null = null;
   let suspects = false;
-  let alarms = 0;
+  let falseAlarmCount = 0;
 
-  const learning = [new AdaptiveDetector(BEAT_MS), new PhiDetector(BEAT_MS)][place - 1];
+  /** The first two watchers learn their timeouts. For the others, this is undefined. */
+  const learningDetector = [new AdaptiveDetector(HEARTBEAT_MS), new PhiDetector(HEARTBEAT_MS)][place - 1];
 
-  const look = (isSilent: (now: Milliseconds) => boolean): void => {
-    if (!suspects && heardAt !== null && isSilent(host.monotonic())) {
+  const keepChecking = (isSilent: (now: Milliseconds) => boolean): void => {
+    if (!suspects && lastBeatAt !== null && isSilent(host.monotonic())) {
       suspects = true;
       host.report({ suspects });
     }
-    host.after(LOOK_EVERY_MS, () => look(isSilent));
+    host.after(CHECK_EVERY_MS, () => keepChecking(isSilent));
   };
 
   let isWatching = false;
   /** Replies to the sender, which may have asked while somebody was still choosing a timeout. */
   let sayReady = (): void => {};
 
-  const watch = (rule: string, isSilent: (now: Milliseconds) => boolean): void => {
-    host.report({ rule });
-    look(isSilent);
+  const watch = (detectorName: string, isSilent: (now: Milliseconds) => boolean): void => {
+    host.report({ detectorName });
+    keepChecking(isSilent);
     isWatching = true;
     sayReady();
   };
 
-  const wait = (timeoutMs: Milliseconds): void => {
+  const watchWithTimeout = (timeoutMs: Milliseconds): void => {
     host.persist({ timeoutMs });
-    watch(`${timeoutMs / 1_000} s`, (now) => now - heardAt! > timeoutMs);
+    watch(`${timeoutMs / 1_000} s`, (now) => now - lastBeatAt! > timeoutMs);
   };
 
   return {
     start() {
       const { timeoutMs } = host.persisted;
-      if (learning) watch(learning.name, (now) => learning.suspects(now));
-      else if (timeoutMs !== undefined) wait(timeoutMs);
+      if (learningDetector) watch(learningDetector.name, (now) => learningDetector.suspects(now));
+      else if (timeoutMs !== undefined) watchWithTimeout(timeoutMs);
       else
-        host.choose('timeout', TIMEOUTS, wait, {
+        host.choose('timeout', TIMEOUTS_MS, watchWithTimeout, {
           withinMs: CHOOSE_WITHIN_MS,
-          otherwise: () => TIMEOUTS[1]!,
+          otherwise: () => TIMEOUTS_MS[1]!,
         });
     },
     ready(_from, _body, answer) {
@@ -125,12 +139,12 @@ function watching(host: LabHost<LabTypes>): Player<LabTypes> {
       if (isWatching) sayReady();
     },
     beat() {
-      heardAt = host.monotonic();
-      learning?.beat(heardAt);
+      lastBeatAt = host.monotonic();
+      learningDetector?.beat(lastBeatAt);
       if (!suspects) return;
       // A false alarm: the sender was alive all the time.
       suspects = false;
-      host.report({ suspects, alarms: ++alarms });
+      host.report({ suspects, falseAlarmCount: ++falseAlarmCount });
     },
   };
 }

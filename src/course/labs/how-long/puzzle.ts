@@ -1,6 +1,11 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './heartbeats.ts';
 
+/**
+ * A puzzle on the adaptive failure detector of `detectors.ts`. The first player sends heartbeats, and the second
+ * watches them. The student plays the network, and tampers with a few messages of a small simulated round. The seed
+ * fixes that round, and `solution` refers to its messages by number.
+ */
 export default {
   goal: 'Spare the watcher both of its false alarms.',
   setup:
@@ -9,11 +14,12 @@ export default {
   explanation:
     'This watcher learns how late heartbeats can be. After late ones, it waits longer before it declares the sender dead.',
   settings: {},
-  nodes: 2,
+  nodeCount: 2,
   seed: 3,
-  isSolved: ([[, watcher]]) => watcher.reported.alarms === undefined,
-  result: ([[, watcher]]) => `False alarms: ${watcher.reported.alarms ?? 0}.`,
-  shows: (_id, { alarms }) => (alarms ? `false alarms: ${alarms}` : null),
+  // A watcher reports no count before its first false alarm.
+  isSolved: ([[, watcher]]) => watcher.reported.falseAlarmCount === undefined,
+  result: ([[, watcher]]) => `False alarms: ${watcher.reported.falseAlarmCount ?? 0}.`,
+  shows: (_id, { falseAlarmCount }) => (falseAlarmCount ? `false alarms: ${falseAlarmCount}` : null),
   solution: [
     { message: 12, do: 'delay' },
     { message: 27, do: 'delay' },

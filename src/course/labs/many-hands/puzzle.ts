@@ -1,6 +1,11 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './count-votes.ts';
 
+/**
+ * A puzzle on the straggler of `count-votes.ts`. The first player is the office, which gives out boxes, and a player's
+ * `secret` says whether it's the slow one. The student plays the network, and tampers with a few messages of a small
+ * simulated round. The seed fixes that round, and `solution` refers to its messages by number.
+ */
 export default {
   goal: 'Make the slow phone count a second box.',
   setup:
@@ -9,12 +14,12 @@ export default {
   explanation:
     'While the fast phone slept, boxes were left over. The slow phone took another one, and everybody had to wait for it.',
   settings: { gives: 'one at a time' },
-  nodes: 3,
+  nodeCount: 3,
   seed: 2,
-  isSolved: ([all]) => all.some(({ secret, reported }) => secret.isSlow && reported.boxes! > 1),
-  result: ([all]) => {
-    const { boxes } = all.find(({ secret }) => secret.isSlow)!.reported;
-    return `The slow phone counted ${boxes} of the ${all[0].reported.boxes} boxes.`;
+  isSolved: ([players]) => players.some(({ secret, reported }) => secret.isSlow && reported.countedBoxes! > 1),
+  result: ([players]) => {
+    const { countedBoxes } = players.find(({ secret }) => secret.isSlow)!.reported;
+    return `The slow phone counted ${countedBoxes} of the ${players[0].reported.countedBoxes} boxes.`;
   },
   solution: [
     { message: 8, do: 'pause', node: 'receiver' },

@@ -1,21 +1,25 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write the election office themselves. `bug` plants one mistake in `count-votes.ts`
+ * by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // The office looks into the wrong list, so the votes of a box that two nodes have counted are added twice.
   bug: {
     file: 'count-votes.ts',
-    was: 'if (counted.has(box)) return;',
-    is: 'if (left.has(box)) return;',
+    was: 'if (finished.has(box)) return;',
+    is: 'if (unassigned.has(box)) return;',
   },
   empty: {
     'count-votes.ts': {
-      give: `
-    // This node has nothing to do. Give it a box from 'left', and put the box into 'out'.
-    // 1. host.callWithRetry([id], 'count', { box }, (answers) => …) lets it count. Then call add(box, votes), and
-    //    give it another box. If answers.get(id) is undefined, it has left: takeBack(id, box).
+      assignBox: `
+    // This node has nothing to do. Give it a box from 'unassigned', and put the box into 'inProgress'.
+    // 1. host.callWithRetry([id], 'count', { box }, (answers) => …) lets it count. Then call addVotes(box, votes),
+    //    and give it another box. If answers.get(id) is undefined, it has left: takeBack(id, box).
     // 2. With equal shares, isFor(id, box) says whether a box is meant for this node.
-    // 3. If there's no box for it, add it to 'idle', and tell it: host.send(id, 'done', {}).
-    // 4. If it 'helps', it can get a copy of a box that is out. Which one?
+    // 3. If there's no box for it, add it to 'idleNodes', and tell it: host.send(id, 'done', {}).
+    // 4. If 'mayDuplicate' is true, it can get a copy of a box that is in progress. Which one?
   `,
     },
   },

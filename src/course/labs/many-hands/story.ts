@@ -1,114 +1,141 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { Concept, Group, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
 import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import { BOXES, SLOWLY_MS, type LabTypes } from './count-votes.ts';
+import { BOXES_PER_NODE, SLOW_BOX_MS, type LabTypes } from './count-votes.ts';
 
-export const boxesFor = (size: number) => BOXES * (size - 1);
-export const boxesOf = ([office]: Group<LabTypes>) => boxesFor(office.group.length);
+/**
+ * Explains on the projector how one slow node held up the counting of votes. The first player is the office, which
+ * gives out boxes. The others report the `box` that they're counting, or null if none is left for them. A story is a
+ * timeline with up to three captioned `moments`. `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at
+ * moment n.
+ */
 
-/** How long it took to count all boxes. The office also reports how long it has taken so far. */
-export const secondsOf = (all: Group<LabTypes>) =>
-  all[0].reported.boxes === boxesOf(all) ? all[0].reported.seconds : undefined;
+export const boxCountFor = (size: number) => BOXES_PER_NODE * (size - 1);
+export const totalBoxesOf = ([office]: Group<LabTypes>) => boxCountFor(office.group.length);
 
-const seconds = (ms: Milliseconds) => {
+/** How long it took to count all boxes. Undefined until then, although the office already reports the time so far. */
+export const totalSecondsOf = (players: Group<LabTypes>) =>
+  players[0].reported.countedBoxes === totalBoxesOf(players) ? players[0].reported.seconds : undefined;
+
+const secondsText = (ms: Milliseconds) => {
   const count = Math.round(ms / 1_000);
   return count === 1 ? 'a second' : `${count} seconds`;
 };
 
-/** How long the others had to wait for the slow node, or who counted its box sooner. */
+/** Shows how long the others had to wait for the slow node, or who counted its box sooner. */
 export const story: StoryBuilder<LabTypes> = (
-  all,
+  players,
   { messages, reports, nameOf },
   { gives },
 ): Story<LabTypes> | string => {
-  const [office] = all;
-  if (secondsOf(all) === undefined) return 'The round ended before all boxes were counted. Play it again.';
-  const slow = all.find(({ secret }) => secret.isSlow);
-  const ofSlow = reports.filter(({ id }) => id === slow?.id);
-  const isOther = ({ id }: PlayerView<LabTypes>) => id !== office.id && id !== slow?.id;
-  const others = reports.filter((report) => all.some((one) => one.id === report.id && isOther(one)));
-  const [began, end] = [ofSlow[0], reports.findLast(({ id }) => id === office.id)];
-  if (!slow || !began || !end) return 'The slow phone left before you could see its effect. Play it again.';
+  const [office] = players;
+  if (totalSecondsOf(players) === undefined) return 'The round ended before all boxes were counted. Play it again.';
+  const slowNode = players.find(({ secret }) => secret.isSlow);
+  const slowNodeReports = reports.filter(({ id }) => id === slowNode?.id);
+  const isFastNode = ({ id }: PlayerView<LabTypes>) => id !== office.id && id !== slowNode?.id;
+  const fastNodeReports = reports.filter((report) => players.some((each) => each.id === report.id && isFastNode(each)));
+  const [slowStart, finalReport] = [slowNodeReports[0], reports.findLast(({ id }) => id === office.id)];
+  if (!slowNode || !slowStart || !finalReport)
+    return 'The slow phone left before you could see its effect. Play it again.';
 
-  const name = nameOf(slow.id);
+  const slowName = nameOf(slowNode.id);
   // The office asks again and again until a box is counted. Only the first time made a node begin.
-  const boxes = reports.flatMap(({ cause }) => (cause?.type === 'count' ? cause : []));
-  const picture = (fast: NodeId) => ({
-    who: [[office.id, 'the election office'] as const, fast, slow.id],
+  const assignments = reports.flatMap(({ cause }) => (cause?.type === 'count' ? cause : []));
+  const timelineWith = (fast: NodeId) => ({
+    who: [[office.id, 'the election office'] as const, fast, slowNode.id],
     messages: messages.filter(
       (message) =>
-        boxes.includes(message) || boxes.some((box) => message.type === 'count-answer' && box === message.cause),
+        assignments.includes(message) ||
+        assignments.some((request) => message.type === 'count-answer' && request === message.cause),
     ),
-    keyMessages: messages.filter(({ from, type }) => from === slow.id && type === 'count-answer'),
+    keyMessages: messages.filter(({ from, type }) => from === slowNode.id && type === 'count-answer'),
     shows: (_id: string, { box }: Partial<LabTypes['reported']>) =>
       box === undefined ? null : box === null ? 'no box left' : 'counting',
   });
 
-  const copy = others.find(
-    ({ reported }) => typeof reported.box === 'number' && ofSlow.some((one) => one.reported.box === reported.box),
+  // The reports in which a fast node took a copy of the slow node's box, and finished it.
+  const backupStart = fastNodeReports.find(
+    ({ reported }) =>
+      typeof reported.box === 'number' && slowNodeReports.some((each) => each.reported.box === reported.box),
   );
-  const copied = others.find(
-    ({ id, at, reported }) => id === copy?.id && (reported.boxes ?? 0) > (copy.reported.boxes ?? 0) && at > copy.at,
+  const backupEnd = fastNodeReports.find(
+    ({ id, at, reported }) =>
+      id === backupStart?.id &&
+      (reported.countedBoxes ?? 0) > (backupStart.reported.countedBoxes ?? 0) &&
+      at > backupStart.at,
   );
-  if (gives === 'the last ones twice' && copy && copied) {
-    const fast = nameOf(copy.id);
+  if (gives === 'the last ones twice' && backupStart && backupEnd) {
+    const fast = nameOf(backupStart.id);
     return {
-      ...picture(copy.id),
+      ...timelineWith(backupStart.id),
       moments: [
-        [copy.id, copy.at, `All boxes were given out. So ${fast} got a copy of the box that ${name} was counting.`],
         [
-          copy.id,
-          copied.at,
-          `${fast} counted it in a second. ${name} would have needed ${seconds(began.at + SLOWLY_MS - copied.at)} more.`,
+          backupStart.id,
+          backupStart.at,
+          `All boxes were given out. So ${fast} got a copy of the box that ${slowName} was counting.`,
+        ],
+        [
+          backupStart.id,
+          backupEnd.at,
+          `${fast} counted it in a second. ${slowName} would have needed ${secondsText(slowStart.at + SLOW_BOX_MS - backupEnd.at)} more.`,
         ],
       ],
     };
   }
 
-  /** People can help after a while. */
-  const endOfWait = copy ?? end;
-  const last = others.findLast(({ reported, at }) => reported.box === null && at < endOfWait.at - 1_000);
-  const first = ofSlow.find(({ reported }) => reported.boxes === 1);
-  if (!last) return 'Nobody had to wait this time. Play it again.';
-  const [quick, total] = [Math.round((last.at - began.at) / 1_000), secondsOf(all)!];
+  /** The wait ends when all boxes are counted, or sooner if a student chose to help with the slow node's box. */
+  const endOfWait = backupStart ?? finalReport;
+  // The last fast node to run out of boxes, if it then waited for more than a second.
+  const lastIdle = fastNodeReports.findLast(({ reported, at }) => reported.box === null && at < endOfWait.at - 1_000);
+  const firstSlowBox = slowNodeReports.find(({ reported }) => reported.countedBoxes === 1);
+  if (!lastIdle) return 'Nobody had to wait this time. Play it again.';
+  const [fastSeconds, totalSeconds] = [Math.round((lastIdle.at - slowStart.at) / 1_000), totalSecondsOf(players)!];
   const diagram = holdings({
     title: '',
-    columns: ['One box', `All ${BOXES} boxes`],
+    columns: ['One box', `All ${BOXES_PER_NODE} boxes`],
     rows: [
-      row('Each of the others', shownAt(0, plain('1 s')), shownAt(0, withBar(marked(`${quick} s`), quick, total))),
-      row(name, shownAt(1, wrong(`${SLOWLY_MS / 1_000} s`)), shownAt(2, withBar(wrong(`${total} s`), total, total))),
+      row(
+        'Each of the others',
+        shownAt(0, plain('1 s')),
+        shownAt(0, withBar(marked(`${fastSeconds} s`), fastSeconds, totalSeconds)),
+      ),
+      row(
+        slowName,
+        shownAt(1, wrong(`${SLOW_BOX_MS / 1_000} s`)),
+        shownAt(2, withBar(wrong(`${totalSeconds} s`), totalSeconds, totalSeconds)),
+      ),
     ],
     verdict:
       'The count is only done when the last box is. With equal shares, the slowest phone decides how long it takes.',
   });
   return {
-    diagram: gives === 'equal shares' && first && !copy ? diagram : undefined,
-    ...picture(copy?.id ?? last.id),
+    diagram: gives === 'equal shares' && firstSlowBox && !backupStart ? diagram : undefined,
+    ...timelineWith(backupStart?.id ?? lastIdle.id),
     moments: [
       [
-        copy?.id ?? last.id,
-        last.at,
-        `${gives === 'equal shares' ? `You got ${BOXES} boxes each. ` : ''}After ${seconds(last.at - began.at)}, all of you were done, except ${name}.`,
+        backupStart?.id ?? lastIdle.id,
+        lastIdle.at,
+        `${gives === 'equal shares' ? `You got ${BOXES_PER_NODE} boxes each. ` : ''}After ${secondsText(lastIdle.at - slowStart.at)}, all of you were done, except ${slowName}.`,
       ],
-      ...(gives === 'equal shares' && first
+      ...(gives === 'equal shares' && firstSlowBox
         ? [
             [
-              slow.id,
-              first.at,
-              `${name}’s phone took ${seconds(SLOWLY_MS)} for its first box, and had two more.`,
+              slowNode.id,
+              firstSlowBox.at,
+              `${slowName}’s phone took ${secondsText(SLOW_BOX_MS)} for its first box, and had two more.`,
             ] as const,
           ]
         : []),
       [
         endOfWait.id,
         endOfWait.at,
-        `You all waited ${seconds(endOfWait.at - last.at)} for ${name}${copy ? `, until ${nameOf(copy.id)} helped` : ''}.`,
+        `You all waited ${secondsText(endOfWait.at - lastIdle.at)} for ${slowName}${backupStart ? `, until ${nameOf(backupStart.id)} helped` : ''}.`,
       ],
     ],
   };
 };
 
-const NAMES: { readonly [gives in LabTypes['settings']['gives']]: Pick<Concept, 'name' | 'more'> } = {
+const CONCEPTS: { readonly [gives in LabTypes['settings']['gives']]: Pick<Concept, 'name' | 'more'> } = {
   'equal shares': { name: 'a straggler', more: 'it’s the one slow worker that everybody else has to wait for' },
   'one at a time': { name: 'dynamic load balancing' },
   'the last ones twice': {
@@ -118,7 +145,7 @@ const NAMES: { readonly [gives in LabTypes['settings']['gives']]: Pick<Concept, 
 };
 
 export const concept = ({ gives }: LabTypes['settings']): Concept => ({
-  ...NAMES[gives],
+  ...CONCEPTS[gives],
   read: `Dean and Ghemawat, MapReduce, section ${gives === 'one at a time' ? '3.5' : '3.6'}, 2004`,
   href: 'https://research.google/pubs/mapreduce-simplified-data-processing-on-large-clusters/',
 });

@@ -5,15 +5,26 @@ import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { mending, pairOf, TYPO, type LabTypes } from './mending.ts';
 import { concept, story, MENDED } from './story.ts';
 
-const TOO_MANY = 'Helllo, or worse';
-const TOGETHER = { always: 'Yes, in every CRDT', depends: 'Only in some CRDTs', never: 'No, in none' };
+/**
+ * Describes the lab ‘Mend the typo’ (`mending.ts`), on what CRDTs don't promise. Cut off from each other, students all
+ * fix the same typo, or each add a pair of words to a list. A pair is torn if the merge interleaves other words.
+ *
+ * The lab is played on the board, the class's replicated document, and `focus` chooses which of the board's ways to
+ * merge (engines) the result compares. A player's `place` is its index in the group, and `reported` has the latest
+ * values that its node has reported.
+ */
 
-const isTypo = ({ task }: LabTypes['settings']) => task === 'mend a typo';
+/** Answers that the class can choose: one for the typo, and three for whether pairs stay together. */
+const TOO_MANY_LS = 'Helllo, or worse';
+const PAIR_ANSWERS = { always: 'Yes, in every CRDT', depends: 'Only in some CRDTs', never: 'No, in none' };
+
+const isTypoTask = ({ task }: LabTypes['settings']) => task === 'mend a typo';
 const countOfLs = (text = '') => text.split('l').length - 1;
 
 /** Theory is about a class in which everybody made this many edits, and no others are on the board. */
-const haveAllMade = (all: Group<LabTypes>, edits: number) =>
-  all.every(({ reported }) => reported.made === edits) && all[0].reported.edits === edits * all.length;
+const haveAllMade = (players: Group<LabTypes>, edits: number) =>
+  players.every(({ reported }) => reported.ownEditCount === edits) &&
+  players[0].reported.editCount === edits * players.length;
 
 export default {
   name: 'mend-the-typo',
@@ -22,7 +33,7 @@ export default {
   uses: { board: true },
   moreEngines: ['automerge'],
   focus: (settings) => ({
-    rows: isTypo(settings)
+    rows: isTypoTask(settings)
       ? [
           {
             engine: 'crdt',
@@ -50,80 +61,91 @@ export default {
   settings: { task: oneOf('What you all do', ['mend a typo', 'add to a list'], 'mend a typo') },
   variants: { 'Everybody adds to the top of a list': { task: 'add to a list' } },
   question: (settings) =>
-    isTypo(settings)
+    isTypoTask(settings)
       ? {
           setup: `The board says ‘${TYPO}’. You’re all cut off from each other, and each of you adds the missing l. Then your boards merge as a CRDT: a data type that keeps every edit.`,
           question: 'What does the board say then?',
-          answers: [TYPO, MENDED, right(TOO_MANY)],
+          answers: [TYPO, MENDED, right(TOO_MANY_LS)],
         }
       : {
           setup:
             'You’re all cut off from each other. Each of you adds two words to the top of a list: first ‘apples’, say, and then ‘red’ above it. Then your lists merge as CRDTs: data types that keep every edit.',
           question: 'Do your two words still stand together?',
-          answers: [TOGETHER.always, right(TOGETHER.depends), TOGETHER.never],
+          answers: [PAIR_ANSWERS.always, right(PAIR_ANSWERS.depends), PAIR_ANSWERS.never],
         },
-  links: (all) => whileWriting(all, ALL_APART),
+  links: (players) => whileWriting(players, ALL_APART),
   choices: {
-    mend: { label: () => 'Add the missing l', classmate: () => true },
-    word: { label: (word) => `Put ‘${word}’ on top`, classmate: anyOf },
+    mend: { label: () => 'Add the missing l', simulatedChoice: () => true },
+    word: { label: (word) => `Put ‘${word}’ on top`, simulatedChoice: anyOf },
   },
   script: (settings) =>
     boardScript(
-      `You can’t hear each other. ${isTypo(settings) ? 'Mend the typo' : 'Add your two words'}`,
+      `You can’t hear each other. ${isTypoTask(settings) ? 'Mend the typo' : 'Add your two words'}`,
       'You’re connected again, and the boards merge',
     ),
-  live: (all) => [totalReported(all, 'made'), 'edits made'],
-  role: ({ place, reported: { kept = TYPO, top = [] } }, settings) =>
-    isTypo(settings)
-      ? { title: 'A proofreader', text: `Your board says ‘${kept}’.` }
-      : { title: 'A shopper', text: `You need ${pairOf(place).join(' ')}.\nThe top of your list:\n${top.join('\n')}` },
+  live: (players) => [totalReported(players, 'ownEditCount'), 'edits made'],
+  role: ({ place, reported: { crdtText = TYPO, listTop = [] } }, settings) =>
+    isTypoTask(settings)
+      ? { title: 'A proofreader', text: `Your board says ‘${crdtText}’.` }
+      : {
+          title: 'A shopper',
+          text: `You need ${pairOf(place).join(' ')}.\nThe top of your list:\n${listTop.join('\n')}`,
+        },
   result: ([[{ reported }]], settings) => {
-    const { edits = 0, kept = TYPO, pairs = 0, torn = 0, tornInFugue = 0 } = reported;
-    if (edits === 0) return 'Nobody changed anything.';
-    if (isTypo(settings)) return `${edits} of you mended ‘${TYPO}’. The merge kept every edit, and wrote ‘${kept}’.`;
-    if (pairs === 0) return 'Nobody added both words.';
-    return `Automerge kept every word, but tore ${torn} of ${countText(pairs, 'pair')} apart. Fugue tore ${tornInFugue || 'none'} apart.`;
+    const { editCount = 0, crdtText = TYPO, pairCount = 0, tornInAutomerge = 0, tornInFugue = 0 } = reported;
+    if (editCount === 0) return 'Nobody changed anything.';
+    if (isTypoTask(settings))
+      return `${editCount} of you mended ‘${TYPO}’. The merge kept every edit, and wrote ‘${crdtText}’.`;
+    if (pairCount === 0) return 'Nobody added both words.';
+    return `Automerge kept every word, but tore ${tornInAutomerge} of ${countText(pairCount, 'pair')} apart. Fugue tore ${tornInFugue || 'none'} apart.`;
   },
   outcome: ([[{ reported }]], settings) => {
-    const { kept = TYPO, torn = 0, tornInFugue = 0 } = reported;
-    if (isTypo(settings)) return kept === TYPO || kept === MENDED ? kept : TOO_MANY;
-    return torn > 0 && tornInFugue > 0 ? TOGETHER.never : torn + tornInFugue > 0 ? TOGETHER.depends : TOGETHER.always;
+    const { crdtText = TYPO, tornInAutomerge = 0, tornInFugue = 0 } = reported;
+    if (isTypoTask(settings)) return crdtText === TYPO || crdtText === MENDED ? crdtText : TOO_MANY_LS;
+    return tornInAutomerge > 0 && tornInFugue > 0
+      ? PAIR_ANSWERS.never
+      : tornInAutomerge + tornInFugue > 0
+        ? PAIR_ANSWERS.depends
+        : PAIR_ANSWERS.always;
   },
   story,
   concept,
-  personalResult: ({ reported: { made, kept } }) =>
-    made && kept !== undefined ? `You wrote ‘${MENDED}’. After the merge, your board said ‘${kept}’.` : null,
+  personalResult: ({ reported: { ownEditCount, crdtText } }) =>
+    ownEditCount && crdtText !== undefined
+      ? `You wrote ‘${MENDED}’. After the merge, your board said ‘${crdtText}’.`
+      : null,
   properties: (settings) =>
-    isTypo(settings)
+    isTypoTask(settings)
       ? [
           eventually(
             'If the last write wins, the word is mended',
-            ([{ reported }]) => !reported.edits || reported.latest === MENDED,
+            ([{ reported }]) => !reported.editCount || reported.lwwText === MENDED,
           ),
         ]
       : [],
   measures: {
     kept: {
       label: 'How many l’s the CRDT has',
-      theory: (settings, size) => (isTypo(settings) ? 1 + size : null),
-      covers: (all) => haveAllMade(all, 1),
-      mean: ([{ reported }], settings) => (isTypo(settings) ? countOfLs(reported.kept) : undefined),
+      // The typo has one l, and each player adds another.
+      theory: (settings, size) => (isTypoTask(settings) ? 1 + size : null),
+      covers: (players) => haveAllMade(players, 1),
+      mean: ([{ reported }], settings) => (isTypoTask(settings) ? countOfLs(reported.crdtText) : undefined),
     },
     right: {
       label: 'Last write wins has the right word',
-      theory: (settings) => (isTypo(settings) ? 1 : null),
-      share: ([{ reported }], settings) => (isTypo(settings) ? reported.latest === MENDED : undefined),
+      theory: (settings) => (isTypoTask(settings) ? 1 : null),
+      share: ([{ reported }], settings) => (isTypoTask(settings) ? reported.lwwText === MENDED : undefined),
     },
     torn: {
       label: 'Pairs that Automerge tore apart',
-      theory: (settings, size) => (isTypo(settings) ? null : size),
-      covers: (all) => haveAllMade(all, 2) && all.every(({ downAt }) => downAt === null),
-      mean: ([{ reported }]) => reported.torn,
+      theory: (settings, size) => (isTypoTask(settings) ? null : size),
+      covers: (players) => haveAllMade(players, 2) && players.every(({ downAt }) => downAt === null),
+      mean: ([{ reported }]) => reported.tornInAutomerge,
     },
     tornInFugue: {
       label: 'Pairs that Fugue tore apart',
-      theory: (settings) => (isTypo(settings) ? null : 0),
-      covers: (all) => all.every(({ downAt }) => downAt === null),
+      theory: (settings) => (isTypoTask(settings) ? null : 0),
+      covers: (players) => players.every(({ downAt }) => downAt === null),
       mean: ([{ reported }]) => reported.tornInFugue,
     },
   },

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { knows, type Edit } from '../../../protocols/merge/edit.ts';
+import { hasSeenEdit, type Edit } from '../../../protocols/merge/edit.ts';
 import {
   boardMessages as messages,
   boardReports,
@@ -12,24 +12,27 @@ import type { WithBoard } from '../../../lesson/lab-kit/services.ts';
 
 const reports = {
   ...boardReports,
-  /** How many edits it has made itself, and how many its board knows. */
-  made: v.number(),
-  edits: v.number(),
-  /** The text in our CRDT, which keeps every edit, and the text where the last write wins. */
-  kept: v.string(),
-  latest: v.string(),
-  /** The top of the list, in our CRDT. */
-  top: v.array(v.string()),
-  /** How many pairs of words the list has, and how many of them are torn apart: in Automerge, and in our CRDT. */
-  pairs: v.number(),
-  torn: v.number(),
+  /** How many edits this node has made itself, and how many its board has. */
+  ownEditCount: v.number(),
+  editCount: v.number(),
+  /** The text in Netsplit's own CRDT (Fugue), which keeps every edit, and the text where the last write wins. */
+  crdtText: v.string(),
+  lwwText: v.string(),
+  /** The first items of the list, in Fugue. */
+  listTop: v.array(v.string()),
+  /**
+   * How many pairs of words the list has, and how many of them have other words in between: in Automerge, and in Fugue.
+   */
+  pairCount: v.number(),
+  tornInAutomerge: v.number(),
   tornInFugue: v.number(),
 };
 
 export type LabTypes = {
   settings: { task: 'mend a typo' | 'add to a list' };
-  /** Null if the student lets it pass. */
+  /** Null if the student doesn't press the button in time. */
   choices: { mend: true | null; word: string | null };
+  /** `opening` is the id of the edit that created this round's text or list. */
   persisted: { opening: string; isDone: boolean };
   services: WithBoard;
   reported: Reported<typeof reports>;
@@ -38,7 +41,7 @@ export type LabTypes = {
 
 export const TYPO = 'Helo';
 
-/** Everybody in a full class has words of their own. */
+/** The words for the list. There are enough for everybody in a full class to have a pair of their own. */
 const PAIRS =
   `red apples, fresh bread, hot tea, blue cheese, dark beer, green beans, sour cream, brown rice, ripe pears,
   black pepper, sweet corn, olive oil, sea salt, wild garlic, dry wine, soft butter, cold soup, oat cakes, plum jam,
@@ -51,93 +54,102 @@ export const pairOf = (place: number) => PAIRS[place % PAIRS.length]!;
 /** Longer than a class can make the word. */
 const MAX_REPORTED_LETTERS = 200;
 
+/**
+ * While they're cut off from each other, students all fix the same typo, or each add a pair of words to a list. They
+ * edit the board, the class's replicated document, which merges the same edits in several ways (engines). This protocol
+ * offers the buttons, and reports what each engine made of the edits.
+ */
 export const mending: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, persisted } = host;
+  /** Reads and edits this round's own text or list on the board. */
   const fields = new RoundFields(host);
-  const isTypo = host.settings.task === 'mend a typo';
+  const isTypoTask = host.settings.task === 'mend a typo';
   const textIn = (engine: 'crdt' | 'lww') =>
     (fields.read(engine, 'text', 'greeting') ?? '').slice(0, MAX_REPORTED_LETTERS);
 
-  /** Somebody who can see that the word is right leaves it alone. */
+  /** Adds the missing l, unless this node's board no longer shows the typo. */
   const mend = (): void => {
     if (textIn('crdt') === TYPO) fields.edit({ do: 'type', key: 'greeting', position: 3, text: 'l' });
   };
 
-  const countPairs = (): void => {
+  const reportPairs = (): void => {
     const list = fields.read('crdt', 'list', 'shopping') ?? [];
-    const pairs = PAIRS.filter((pair) => pair.every((word) => list.includes(word)));
+    const addedPairs = PAIRS.filter((pair) => pair.every((word) => list.includes(word)));
     const tornIn = (items: readonly string[]) =>
-      pairs.filter(([first, second]) => !items.some((item, at) => item === first && items[at + 1] === second)).length;
+      addedPairs.filter(
+        ([first, second]) => !items.some((item, index) => item === first && items[index + 1] === second),
+      ).length;
     const inAutomerge = fields.read('automerge', 'list', 'shopping') ?? newestFirst(fields.allEdits);
-    host.report({ pairs: pairs.length, torn: tornIn(inAutomerge), tornInFugue: tornIn(list), top: list.slice(0, 3) });
+    const [pairCount, listTop] = [addedPairs.length, list.slice(0, 3)];
+    host.report({ pairCount, tornInAutomerge: tornIn(inAutomerge), tornInFugue: tornIn(list), listTop });
   };
 
   /** Reports what the board has now. */
-  const count = (): void => {
-    if (isTypo) host.report({ kept: textIn('crdt'), latest: textIn('lww') });
-    else countPairs();
-    host.report({ made: fields.ownEdits.length, edits: fields.edits.length });
-    host.report({ isDone: persisted.isDone ?? false, has: fields.mark });
+  const reportBoard = (): void => {
+    if (isTypoTask) host.report({ crdtText: textIn('crdt'), lwwText: textIn('lww') });
+    else reportPairs();
+    host.report({ ownEditCount: fields.ownEdits.length, editCount: fields.edits.length });
+    host.report({ isDone: persisted.isDone ?? false, fingerprint: fields.fingerprint });
   };
 
   const finish = (): void => {
     host.persist({ isDone: true });
-    count();
+    reportBoard();
   };
 
-  const until = { withinMs: WRITE_WITHIN_MS, otherwise: () => null };
+  const deadline = { withinMs: WRITE_WITHIN_MS, otherwise: () => null };
 
-  /** The last word comes first, so that the pair reads from the top down. */
+  /** Offers the student each word of the pair. The second is added first, so that the pair reads from the top down. */
   const addWords = (): void => {
     const word = pairOf(group.indexOf(self)).toReversed()[fields.ownEdits.length];
     if (word === undefined) return finish();
-    const chosen = (item: string | null): void => {
+    const onChoice = (item: string | null): void => {
       if (item === null) return finish();
       fields.edit({ do: 'insert', key: 'shopping', position: 0, item });
-      count();
+      reportBoard();
       addWords();
     };
-    host.choose('word', [word], chosen, until);
+    host.choose('word', [word], onChoice, deadline);
   };
 
-  const write = (): void => {
+  const offerEdit = (): void => {
     if (persisted.isDone) return;
-    if (!isTypo) return addWords();
-    const chosen = (wantsTo: true | null): void => {
-      if (wantsTo) mend();
+    if (!isTypoTask) return addWords();
+    const onChoice = (wantsToMend: true | null): void => {
+      if (wantsToMend) mend();
       finish();
     };
-    host.choose('mend', [true], chosen, until);
+    host.choose('mend', [true], onChoice, deadline);
   };
 
   return playOnBoard(host, {
     open: () =>
       fields.open(
-        isTypo
+        isTypoTask
           ? { do: 'type', key: 'greeting', position: 0, text: TYPO }
           : { do: 'insert', key: 'shopping', position: 0, item: 'milk' },
       ),
-    begun: () => host.report({ hasBegun: true }),
-    write,
-    count: fields.ifChanged(count),
+    onBegun: () => host.report({ hasBegun: true }),
+    write: offerEdit,
+    count: fields.ifChanged(reportBoard),
   });
 }
 
 /**
- * For a node without Automerge, as in the simulator: the order that its algorithm, RGA, gives items that were all added to
- * the top. The highest Lamport time comes first, then the highest author.
+ * For a node without Automerge, as in the simulator: the order that Automerge's algorithm, RGA, gives items that were
+ * all added to the top. The highest Lamport time comes first, then the highest author.
  *
  * @param edits in causal order
  */
 export function newestFirst(edits: readonly Edit[]): string[] {
-  const timed: { readonly edit: Edit; readonly time: number }[] = [];
+  const stampedEdits: { readonly edit: Edit; readonly time: number }[] = [];
   for (const edit of edits) {
-    const before = timed.filter((earlier) => knows(edit.seen, earlier.edit));
-    timed.push({ edit, time: 1 + before.reduce((latest, { time }) => Math.max(latest, time), 0) });
+    const predecessors = stampedEdits.filter((earlier) => hasSeenEdit(edit.seen, earlier.edit));
+    stampedEdits.push({ edit, time: 1 + predecessors.reduce((max, { time }) => Math.max(max, time), 0) });
   }
-  return timed
+  return stampedEdits
     .sort((a, b) => b.time - a.time || (a.edit.author.node < b.edit.author.node ? 1 : -1))
     .flatMap(({ edit: { action } }) => (action.do === 'insert' ? action.item : []));
 }

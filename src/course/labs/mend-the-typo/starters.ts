@@ -1,5 +1,9 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write the edit that mends ‘Helo’ themselves. `bug` plants one mistake in
+ * `mending.ts` by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // The missing letter lands behind the word, so not even a single edit mends it.
   bug: { file: 'mending.ts', was: "position: 3, text: 'l'", is: "position: 4, text: 'l'" },

@@ -1,45 +1,58 @@
 import { isComplete, oneOf, right, type Group, type Lab, type PlayerView } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { BARISTAS, queue, type LabTypes } from './queue.ts';
+import { BARISTA_COUNT, queue, type LabTypes } from './queue.ts';
 import { concept, story } from './story.ts';
 
-/** How long a crashed node is down: long enough to lose its place in the queue. */
-const AWAY_MS = 4_500;
+/**
+ * Describes the lab ‘One lock for all’, on ZooKeeper's recipes and the thundering herd (`queue.ts`). The setting
+ * `about` picks a lock, leader election, or service discovery, in which customers watch a list of baristas. The leader
+ * and the baristas have a serving role.
+ *
+ * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. If
+ * there are baristas, they have the first places.
+ */
 
-const notifications = (all: Group<LabTypes>) => all.reduce((sum, { reported }) => sum + (reported.flashes ?? 0), 0);
-const times = (count = 0) => (count === 0 ? 'never' : count === 1 ? 'once' : `${count} times`);
-const isDone = ({ reported }: PlayerView<LabTypes>) => reported.hasHad === true || reported.cameBack === true;
-const holders = (all: Group<LabTypes>) => all.filter(({ reported, isUp }) => reported.holds && isUp);
-const customers = (all: Group<LabTypes>) => all.filter(({ place }) => place >= BARISTAS);
+/** How long a crashed node is down: long enough to lose its place in the queue. */
+const DOWN_MS = 4_500;
+
+const totalNotifications = (players: Group<LabTypes>) =>
+  players.reduce((sum, { reported }) => sum + (reported.notificationCount ?? 0), 0);
+const timesText = (count = 0) => (count === 0 ? 'never' : count === 1 ? 'once' : `${count} times`);
+const isDone = ({ reported }: PlayerView<LabTypes>) => reported.hasHadLock === true || reported.hasRestarted === true;
+const holders = (players: Group<LabTypes>) => players.filter(({ reported, isUp }) => reported.holdsLock && isUp);
+const customers = (players: Group<LabTypes>) => players.filter(({ place }) => place >= BARISTA_COUNT);
 
 /** How many nodes were notified of a crash, and how many there were to notify. */
-const notifiedOf = (all: Group<LabTypes>, { about }: LabTypes['settings']) => {
-  if (about === 'a leader') return [all.filter(({ reported }) => reported.flashes).length, all.length - 1];
-  const some = customers(all);
-  return [some.filter(({ reported }) => reported.knows! < BARISTAS).length, some.length];
+const notifiedCounts = (players: Group<LabTypes>, { about }: LabTypes['settings']) => {
+  if (about === 'a leader')
+    return [players.filter(({ reported }) => reported.notificationCount).length, players.length - 1];
+  const watchers = customers(players);
+  return [watchers.filter(({ reported }) => reported.baristaCount! < BARISTA_COUNT).length, watchers.length];
 };
 
 /** Whether a node that led or made coffee has restarted. */
-const hasRestarted = ({ reported }: PlayerView<LabTypes>) => reported.cameBack === true && reported.serves === true;
+const isRestartedServer = ({ reported }: PlayerView<LabTypes>) =>
+  reported.hasRestarted === true && reported.hasServingRole === true;
 
-/** Undefined unless the scripted crash was all that happened. */
-const holdersAfterCrash = (all: Group<LabTypes>) =>
-  isComplete(all) && all.some(hasRestarted) && all.filter(({ downAt }) => downAt !== null).length === 1
-    ? holders(all).length
+/** How many nodes lead or make coffee in the end. Undefined unless the scripted crash was all that happened. */
+const holdersAfterCrash = (players: Group<LabTypes>) =>
+  isComplete(players) && players.some(isRestartedServer) && players.filter(({ downAt }) => downAt !== null).length === 1
+    ? holders(players).length
     : undefined;
 
 /**
  * The answers to choose from: the number of notifications if only the next in line is told, if everybody is, and two
  * wrong ones.
  */
-const guesses = (size: number) =>
+const answerOptions = (size: number) =>
   [...new Set([size - 1, 2 * size, herdSize(size), size * (size - 1)])].sort((a, b) => a - b);
 /** The notifications of a thundering herd: each release wakes all who still wait. */
 const herdSize = (size: number) => (size * (size - 1)) / 2;
 
 /** If somebody has left or restarted, the number of notifications changes, so theory doesn't apply. */
-const isUndisturbed = (all: Group<LabTypes>) => isComplete(all) && all.every(({ reported }) => !reported.cameBack);
+const isUndisturbed = (players: Group<LabTypes>) =>
+  isComplete(players) && players.every(({ reported }) => !reported.hasRestarted);
 
 export default {
   name: 'one-lock-for-all',
@@ -58,93 +71,104 @@ export default {
   question: ({ about, watches }, size) => {
     const isHerd = watches === 'the lock';
     if (about !== 'one lock') {
-      const isLeader = about === 'a leader';
-      const correct = isLeader && !isHerd ? '1' : 'All';
+      const isElection = about === 'a leader';
+      const rightAnswer = isElection && !isHerd ? '1' : 'All';
       return {
-        setup: isLeader
+        setup: isElection
           ? `You wait in line, and the first one leads. ${isHerd ? 'You all watch the leader' : 'Each of you watches only the one before'}. Then the leader crashes.`
-          : `${BARISTAS} of you make coffee. The others are customers, and watch the list of baristas. Then a barista crashes.`,
-        question: isLeader ? 'How many of you are notified?' : 'How many customers are notified?',
-        answers: ['1', 'Half', 'All'].map((text) => (text === correct ? right(text) : text)),
+          : `${BARISTA_COUNT} of you make coffee. The others are customers, and watch the list of baristas. Then a barista crashes.`,
+        question: isElection ? 'How many of you are notified?' : 'How many customers are notified?',
+        answers: ['1', 'Half', 'All'].map((text) => (text === rightAnswer ? right(text) : text)),
       };
     }
-    const correct = isHerd ? herdSize(size) : size - 1;
+    const rightAnswer = isHerd ? herdSize(size) : size - 1;
     return {
       setup: `${size} of you take turns with one lock. Each time it is released, ${isHerd ? 'everyone still waiting' : 'only the next in line'} is notified.`,
       question: 'How many notifications are sent in total?',
-      answers: guesses(size).map((count) => (count === correct ? right(`${count}`) : `${count}`)),
+      answers: answerOptions(size).map((count) => (count === rightAnswer ? right(`${count}`) : `${count}`)),
     };
   },
   needsEverybody: true,
-  // The script only crashes nodes that serve the others.
-  hasDroppedOut: ({ reported }) => reported.cameBack === true && !reported.serves && !reported.hasHad,
+  // The script only crashes the leader or a barista. Any other node that restarts before its turn has dropped out.
+  hasDroppedOut: ({ reported }) => reported.hasRestarted === true && !reported.hasServingRole && !reported.hasHadLock,
   script: ({ about }) => {
     if (about === 'one lock')
       return [
-        { label: 'One of you gets the lock', until: (all) => all.some(({ reported }) => reported.holds !== undefined) },
-        { label: 'You take turns', until: (all) => all.every(isDone) },
+        {
+          label: 'One of you gets the lock',
+          until: (players) => players.some(({ reported }) => reported.holdsLock !== undefined),
+        },
+        { label: 'You take turns', until: (players) => players.every(isDone) },
       ];
-    const isLeader = about === 'a leader';
+    const isElection = about === 'a leader';
     return [
       {
-        label: isLeader ? 'The first in line leads' : 'Customers find the baristas',
-        until: (all) =>
-          isLeader
-            ? all.some(({ reported }) => reported.cameBack) || holders(all).length > 0
-            : all.some(hasRestarted) ||
-              customers(all).every(({ reported }) => reported.cameBack || reported.knows === BARISTAS),
+        label: isElection ? 'The first in line leads' : 'Customers find the baristas',
+        until: (players) =>
+          isElection
+            ? players.some(({ reported }) => reported.hasRestarted) || holders(players).length > 0
+            : players.some(isRestartedServer) ||
+              customers(players).every(
+                ({ reported }) => reported.hasRestarted || reported.baristaCount === BARISTA_COUNT,
+              ),
       },
       {
-        label: isLeader ? 'The leader crashes' : 'A barista crashes',
-        does: (room, all) => {
+        label: isElection ? 'The leader crashes' : 'A barista crashes',
+        does: (room, players) => {
           // The leader may have just left, and baristas may not have reported yet.
-          const serving = isLeader ? holders(all) : all.filter(({ place }) => place < BARISTAS);
-          room.crash((serving.at(-1) ?? all.at(-1)!).id, AWAY_MS, { keepDisk: true });
+          const serving = isElection ? holders(players) : players.filter(({ place }) => place < BARISTA_COUNT);
+          room.crash((serving.at(-1) ?? players.at(-1)!).id, DOWN_MS, { keepDisk: true });
         },
-        until: (all) => all.some(hasRestarted) || all.length < all[0].group.length,
+        until: (players) => players.some(isRestartedServer) || players.length < players[0].group.length,
       },
       {
-        label: isLeader ? 'The next in line leads' : 'Customers are notified',
-        until: (all) =>
-          isLeader
-            ? holders(all).length > 0
-            : customers(all).every(({ reported }) => reported.cameBack || reported.knows! < BARISTAS),
+        label: isElection ? 'The next in line leads' : 'Customers are notified',
+        until: (players) =>
+          isElection
+            ? holders(players).length > 0
+            : customers(players).every(
+                ({ reported }) => reported.hasRestarted || reported.baristaCount! < BARISTA_COUNT,
+              ),
       },
     ];
   },
-  live: (all) => [totalReported(all, 'flashes'), 'notifications'],
+  live: (players) => [totalReported(players, 'notificationCount'), 'notifications'],
   role: ({ reported, place }, { about }) => ({
-    title: about === 'baristas' ? (place < BARISTAS ? 'A barista' : 'A customer') : 'One of the queue',
-    text: reported.holds
+    title: about === 'baristas' ? (place < BARISTA_COUNT ? 'A barista' : 'A customer') : 'One of the queue',
+    text: reported.holdsLock
       ? { 'one lock': 'You have the lock.', 'a leader': 'You lead.', baristas: 'You make coffee.' }[about]
-      : `You’ve been notified ${times(reported.flashes)}.`,
+      : `You’ve been notified ${timesText(reported.notificationCount)}.`,
   }),
-  badge: ({ holds }) => (holds ? 'lock' : null),
-  result: ([all], settings) => {
-    const count = notifications(all);
+  badge: ({ holdsLock }) => (holdsLock ? 'lock' : null),
+  result: ([players], settings) => {
+    const count = totalNotifications(players);
     if (settings.about === 'one lock')
-      return `It took ${count} ${count === 1 ? 'notification' : 'notifications'} to pass one lock around ${all.length} of you.`;
-    const [some, of] = notifiedOf(all, settings);
-    const isLeader = settings.about === 'a leader';
-    if (of === 0) return 'All customers had left, so there was nobody to notify.';
-    return `${isLeader ? 'The leader' : 'A barista'} crashed. ${some} of ${of} ${isLeader ? 'others' : 'customers'} ${some === 1 ? 'was' : 'were'} notified${isLeader && some === 1 ? ' and took over' : ''}.`;
+      return `It took ${count} ${count === 1 ? 'notification' : 'notifications'} to pass one lock around ${players.length} of you.`;
+    const [notifiedCount, candidateCount] = notifiedCounts(players, settings);
+    const isElection = settings.about === 'a leader';
+    if (candidateCount === 0) return 'All customers had left, so there was nobody to notify.';
+    return `${isElection ? 'The leader' : 'A barista'} crashed. ${notifiedCount} of ${candidateCount} ${isElection ? 'others' : 'customers'} ${notifiedCount === 1 ? 'was' : 'were'} notified${isElection && notifiedCount === 1 ? ' and took over' : ''}.`;
   },
-  outcome: ([all], settings) => {
-    // If the lock is passed on quickly, somebody may miss a notification.
-    const off = (guess: number) => Math.abs(guess - notifications(all));
-    if (settings.about === 'one lock') return `${guesses(all[0].group.length).sort((a, b) => off(a) - off(b))[0]}`;
-    const [some, of] = notifiedOf(all, settings);
-    return some === of ? 'All' : some === 1 ? '1' : 'Half';
+  outcome: ([players], settings) => {
+    // The nearest answer counts, because somebody may miss a notification if the lock is passed on quickly.
+    const distanceTo = (guess: number) => Math.abs(guess - totalNotifications(players));
+    if (settings.about === 'one lock')
+      return `${answerOptions(players[0].group.length).sort((a, b) => distanceTo(a) - distanceTo(b))[0]}`;
+    const [notifiedCount, candidateCount] = notifiedCounts(players, settings);
+    return notifiedCount === candidateCount ? 'All' : notifiedCount === 1 ? '1' : 'Half';
   },
   story,
   concept,
-  personalResult: ({ reported: { flashes, serves, hasHad, cameBack } }) => {
-    if (serves) return cameBack ? 'You crashed, and the others went on without you.' : 'You served the others.';
-    if (!flashes && hasHad) return 'You had the lock first, before anybody was notified.';
-    return `You were notified ${times(flashes)}${hasHad ? ' before you got the lock' : ''}.`;
+  personalResult: ({ reported: { notificationCount, hasServingRole, hasHadLock, hasRestarted } }) => {
+    if (hasServingRole)
+      return hasRestarted ? 'You crashed, and the others went on without you.' : 'You served the others.';
+    if (!notificationCount && hasHadLock) return 'You had the lock first, before anybody was notified.';
+    return `You were notified ${timesText(notificationCount)}${hasHadLock ? ' before you got the lock' : ''}.`;
   },
   properties: ({ about }) =>
-    about === 'a leader' ? [eventually('At most one node leads', (all) => (holdersAfterCrash(all) ?? 0) <= 1)] : [],
+    about === 'a leader'
+      ? [eventually('At most one node leads', (players) => (holdersAfterCrash(players) ?? 0) <= 1)]
+      : [],
   measures: {
     flashes: {
       label: 'Notifications in total',
@@ -153,11 +177,11 @@ export default {
         return watches === 'the lock' ? (size * (size - 1)) / 2 : size - 1;
       },
       covers: isUndisturbed,
-      mean: notifications,
+      mean: totalNotifications,
     },
     holders: {
       label: 'Nodes that serve the others in the end',
-      theory: ({ about }) => ({ 'one lock': null, 'a leader': 1, baristas: BARISTAS - 1 })[about],
+      theory: ({ about }) => ({ 'one lock': null, 'a leader': 1, baristas: BARISTA_COUNT - 1 })[about],
       limits: ({ about }) => (about === 'a leader' ? { mayBeLower: true } : {}),
       mean: holdersAfterCrash,
     },

@@ -11,20 +11,26 @@ import type { WithTree } from '../../../lesson/lab-kit/services.ts';
 const messages = messagesOf({});
 
 const reports = {
-  /** How often it has been notified of a change. */
-  flashes: v.number(),
-  /** Whether it has the lock now, and whether it has had its turn. */
-  holds: v.boolean(),
-  hasHad: v.boolean(),
-  /** Whether it leads or makes coffee, which it does until it crashes. */
-  serves: v.boolean(),
+  /** How often one of this node's watches has fired. */
+  notificationCount: v.number(),
+  /**
+   * Whether this node has the lock now (or leads, or is a barista), and whether it has had the lock and released it.
+   */
+  holdsLock: v.boolean(),
+  hasHadLock: v.boolean(),
+  /** This node has become the leader or a barista, which it is until it crashes. */
+  hasServingRole: v.boolean(),
   /** How many baristas a customer knows of. */
-  knows: v.number(),
-  /** It has crashed and restarted. */
-  cameBack: v.boolean(),
+  baristaCount: v.number(),
+  /** This node has crashed and restarted. */
+  hasRestarted: v.boolean(),
 };
 
 export type LabTypes = {
+  /**
+   * `about` picks the recipe: a lock, leader election, or service discovery, in which customers find baristas.
+   * `watches` says whether waiting nodes all watch the lock, or each its predecessor in a queue.
+   */
   settings: { about: 'one lock' | 'a leader' | 'baristas'; watches: 'the lock' | 'the one before' };
   persisted: { hasBegun: boolean };
   services: WithTree;
@@ -32,25 +38,26 @@ export type LabTypes = {
   messages: Messages<typeof messages>;
 };
 
-/** How long each node keeps the lock. */
-const HOLD_MS = 600;
+/** How long each node keeps the lock, at least. */
+const MIN_HOLD_MS = 600;
 
 /**
- * In a lecture, the shared list answers slowly. A node keeps the lock for this many round trips, so that the others
- * have time to watch it again.
+ * In a very large class, the shared list answers slowly. A node keeps the lock for this many round trips, so that the
+ * others have time to watch it again.
  */
-const HOLD_ANSWERS = 4;
+const HOLD_ROUND_TRIPS = 4;
 const MAX_HOLD_MS = 8_000;
 
 /** How long nodes wait for each other at the start. Anyone who isn't here by then won't come. */
-const GATHERED_MS = 6_000;
+const BARRIER_TIMEOUT_MS = 6_000;
 
 /** How many nodes make coffee. */
-export const BARISTAS = 3;
+export const BARISTA_COUNT = 3;
 
 /**
- * Recipes from the ZooKeeper paper (Hunt et al., 2010, section 2.4). Nodes send each other no messages:
- * they only share a list of names.
+ * Recipes from the ZooKeeper paper (Hunt et al., 2010, section 2.4). Nodes send each other no messages: they only share
+ * `tree`, a list of names like ephemeral znodes. `tree.look` reads all names, and the version of one name, which is 0
+ * if it doesn't exist. The name '' stands for the whole list. `tree.watch` fires once, when a version changes.
  */
 export const queue: LabProtocol<LabTypes> = {
   lane: 'stream',
@@ -60,13 +67,13 @@ export const queue: LabProtocol<LabTypes> = {
   recovers: true,
   create: (host) => ({
     start() {
-      // It has restarted, so its names are gone, and so is its place in the queue.
-      if (host.persisted.hasBegun) return host.report({ cameBack: true, holds: false });
+      // This node has restarted, so its names are gone, and so is its place in the queue.
+      if (host.persisted.hasBegun) return host.report({ hasRestarted: true, holdsLock: false });
       host.persist({ hasBegun: true });
       const { about, watches } = host.settings;
-      if (about === 'baristas') return serve(host);
-      gather(host, () => {
-        if (watches === 'the lock') return stampede(host);
+      if (about === 'baristas') return discoverBaristas(host);
+      barrier(host, () => {
+        if (watches === 'the lock') return contendForLock(host);
         queueUp(host, notificationCounter(host));
       });
     },
@@ -74,49 +81,52 @@ export const queue: LabProtocol<LabTypes> = {
 };
 
 /** A barrier: everyone adds a name to the list, and waits until it's complete. */
-function gather({ tree, self, group, after }: LabHost<LabTypes>, begin: () => void): void {
+function barrier({ tree, self, group, after }: LabHost<LabTypes>, begin: () => void): void {
   let hasBegun = false;
-  const go = () => {
+  const beginOnce = () => {
     if (!hasBegun) begin();
     hasBegun = true;
   };
-  const look = (): void =>
+  const check = (): void =>
     tree.look('', (names, version) => {
-      if (names.length >= group.length) return go();
-      tree.watch('', version, () => hasBegun || look());
+      if (names.length >= group.length) return beginOnce();
+      tree.watch('', version, () => hasBegun || check());
     });
-  tree.create(self, { numbered: false }, look);
+  tree.create(self, { numbered: false }, check);
   // Somebody may already have left, so don't wait for ever.
-  after(GATHERED_MS, go);
+  after(BARRIER_TIMEOUT_MS, beginOnce);
 }
 
+/** Returns a function that counts one notification, and reports the total. */
 const notificationCounter = (host: LabHost<LabTypes>) => {
-  let flashes = 0;
-  return () => host.report({ flashes: ++flashes });
+  let notificationCount = 0;
+  return () => host.report({ notificationCount: ++notificationCount });
 };
 
-function hold({ settings, tree, report, after, monotonic }: LabHost<LabTypes>, name: string): void {
+/** Keeps the lock for a while, and then releases it by removing this name. */
+function holdLock({ settings, tree, report, after, monotonic }: LabHost<LabTypes>, name: string): void {
   // A leader leads until it crashes.
-  if (settings.about === 'a leader') return report({ holds: true, serves: true });
-  report({ holds: true });
-  const since = monotonic();
+  if (settings.about === 'a leader') return report({ holdsLock: true, hasServingRole: true });
+  report({ holdsLock: true });
+  const acquiredAt = monotonic();
+  // This read only measures a round trip.
   tree.look(name, () => {
-    const tookMs = monotonic() - since;
-    const holdMs = Math.max(HOLD_MS, Math.min(MAX_HOLD_MS, HOLD_ANSWERS * tookMs));
-    after(Math.max(0, holdMs - tookMs), () => {
-      report({ holds: false, hasHad: true });
+    const roundTripMs = monotonic() - acquiredAt;
+    const holdMs = Math.max(MIN_HOLD_MS, Math.min(MAX_HOLD_MS, HOLD_ROUND_TRIPS * roundTripMs));
+    after(Math.max(0, holdMs - roundTripMs), () => {
+      report({ holdsLock: false, hasHadLock: true });
       tree.remove(name);
     });
   });
 }
 
 /** Everyone watches the same lock. When it's released, all of them are notified, and try to get it. */
-function stampede(host: LabHost<LabTypes>): void {
+function contendForLock(host: LabHost<LabTypes>): void {
   const { tree } = host;
   const onNotified = notificationCounter(host);
   const attempt = (): void =>
     tree.create('lock', { numbered: false }, (name) => {
-      if (name !== null) return hold(host, name);
+      if (name !== null) return holdLock(host, name);
       tree.look('lock', (_names, version) => {
         if (version === 0) return attempt();
         tree.watch('lock', version, () => {
@@ -131,37 +141,37 @@ function stampede(host: LabHost<LabTypes>): void {
 /** Each node only watches its predecessor in the queue. The lowest number has the lock. */
 function queueUp(host: LabHost<LabTypes>, onNotified: () => void): void {
   const { tree } = host;
-  const look = (name: string): void =>
+  const check = (name: string): void =>
     tree.look('', (names) => {
       const waiting = names.filter((each) => each.startsWith('n-'));
       // This node was silent for too long, and has lost its place.
       if (!waiting.includes(name)) return queueUp(host, onNotified);
-      const before = waiting[waiting.indexOf(name) - 1];
-      if (before === undefined) return hold(host, name);
-      tree.look(before, (_names, version) => {
-        if (version === 0) return look(name);
-        tree.watch(before, version, () => {
+      const predecessor = waiting[waiting.indexOf(name) - 1];
+      if (predecessor === undefined) return holdLock(host, name);
+      tree.look(predecessor, (_names, version) => {
+        if (version === 0) return check(name);
+        tree.watch(predecessor, version, () => {
           onNotified();
-          look(name);
+          check(name);
         });
       });
     });
-  tree.create('n-', { numbered: true }, (name) => look(name!));
+  tree.create('n-', { numbered: true }, (name) => check(name!));
 }
 
 /** Baristas put their names on a list, and customers watch it. */
-function serve(host: LabHost<LabTypes>): void {
+function discoverBaristas(host: LabHost<LabTypes>): void {
   const { tree, group, self } = host;
-  if (group.indexOf(self) < BARISTAS)
-    return tree.create(self, { numbered: false }, () => host.report({ holds: true, serves: true }));
+  if (group.indexOf(self) < BARISTA_COUNT)
+    return tree.create(self, { numbered: false }, () => host.report({ holdsLock: true, hasServingRole: true }));
   const onNotified = notificationCounter(host);
-  const look = (): void =>
+  const check = (): void =>
     tree.look('', (names, version) => {
-      host.report({ knows: names.length });
+      host.report({ baristaCount: names.length });
       tree.watch('', version, () => {
         onNotified();
-        look();
+        check();
       });
     });
-  look();
+  check();
 }

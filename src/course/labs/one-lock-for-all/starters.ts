@@ -1,11 +1,15 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write ZooKeeper's lock without the herd effect themselves. `bug` plants one mistake
+ * in `queue.ts` by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // Everyone watches the first in the queue, not their predecessor, so all are notified each time.
   bug: {
     file: 'queue.ts',
-    was: 'const before = waiting[waiting.indexOf(name) - 1];',
-    is: 'const before = waiting.slice(0, waiting.indexOf(name))[0];',
+    was: 'const predecessor = waiting[waiting.indexOf(name) - 1];',
+    is: 'const predecessor = waiting.slice(0, waiting.indexOf(name))[0];',
   },
   empty: {
     'queue.ts': {
@@ -14,7 +18,7 @@ export default {
   // This puts you in the queue. Your name there is 'n-' and a number, higher than all before it.
   tree.create('n-', { numbered: true }, (name) => {
     // 1. tree.look('', (names) => …) lists all names in order. Only those with 'n-' are in the queue.
-    // 2. If it's your turn, take the lock: hold(host, name!). It also releases the lock later.
+    // 2. If it's your turn, take the lock: holdLock(host, name!). It also releases the lock later.
     // 3. If not, wait until somebody else's name is gone. tree.look(other, (_names, version) => …) tells
     //    you its version, or 0 if it's gone. tree.watch(other, version, () => …) then notifies you once.
     // 4. Call onNotified() each time you're notified. Whose name do you watch, so that few of you wake up?

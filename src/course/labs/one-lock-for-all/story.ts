@@ -7,53 +7,70 @@ import {
   sumOf,
 } from '../../../lesson/lab-kit/lab.ts';
 import { holdings, marked, missing, row, withBar, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import { type Diagram, MAX_HOLDERS } from '../../../room/lesson/diagram.ts';
+import { type Diagram, MAX_PANEL_ROWS } from '../../../room/activity/diagram.ts';
 import type { LabTypes } from './queue.ts';
+
+/**
+ * Explains on the projector who was notified in a round of ZooKeeper's recipes: a lock, leader election, or service
+ * discovery, in which customers watch a list of baristas. A story is a timeline with up to three captioned `moments`.
+ * `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at moment n.
+ */
 
 type Settings = LabTypes['settings'];
 
 const SOMEBODY_LEFT = 'Somebody who was next in line has left the class. Play it again.';
 
 /** Shows which nodes are notified when a lock is released, or when somebody crashes. */
-export const story: StoryBuilder<LabTypes> = (all, past, settings): Story<LabTypes> | string =>
-  settings.about === 'one lock' ? passed(all, past, settings) : crashed(all, past, settings);
+export const story: StoryBuilder<LabTypes> = (players, past, settings): Story<LabTypes> | string =>
+  settings.about === 'one lock' ? handOverStory(players, past, settings) : crashStory(players, past, settings);
 
-/** The lock passes from the first node to the second, while others wait. */
-function passed(all: Group<LabTypes>, past: Past<LabTypes>, { watches }: Settings): Story<LabTypes> | string {
+/** Shows how the lock passes from the first node to the second, while others wait. */
+function handOverStory(
+  players: Group<LabTypes>,
+  past: Past<LabTypes>,
+  { watches }: Settings,
+): Story<LabTypes> | string {
   const { reports, nameOf } = past;
-  const [first, after] = reports.filter(({ reported }) => reported.hasHad);
-  if (!first || !after) return 'The round ended before two of you had had the lock. Play it again.';
-  const next = reports.find(({ id, reported }) => reported.holds && id === after.id);
-  const notified = reports.filter(({ id, at, reported }) => reported.flashes && id !== after.id && at > first.at);
+  const [firstRelease, secondRelease] = reports.filter(({ reported }) => reported.hasHadLock);
+  if (!firstRelease || !secondRelease) return 'The round ended before two of you had had the lock. Play it again.';
+  const secondAcquire = reports.find(({ id, reported }) => reported.holdsLock && id === secondRelease.id);
+  const laterNotifications = reports.filter(
+    ({ id, at, reported }) => reported.notificationCount && id !== secondRelease.id && at > firstRelease.at,
+  );
   const isHerd = watches === 'the lock';
-  const woken = [...new Set(notified.flatMap(({ id, at }) => (at < after.at ? id : [])))];
-  const third = notified.find(({ at }) => isHerd || at > after.at);
-  if (!next || !third) return SOMEBODY_LEFT;
-  const [a, b, c] = [first, next, third].map(({ id }) => nameOf(id));
+  const wokenIds = [...new Set(laterNotifications.flatMap(({ id, at }) => (at < secondRelease.at ? id : [])))];
+  // The first notification of a third node: in a herd at the first release, and in a queue at the second.
+  const thirdNotified = laterNotifications.find(({ at }) => isHerd || at > secondRelease.at);
+  if (!secondAcquire || !thirdNotified) return SOMEBODY_LEFT;
+  const [firstName, secondName, thirdName] = [firstRelease, secondAcquire, thirdNotified].map(({ id }) => nameOf(id));
   return {
-    who: [...new Set([first.id, next.id, third.id, ...woken.slice(0, 3)])],
+    who: [...new Set([firstRelease.id, secondAcquire.id, thirdNotified.id, ...wokenIds.slice(0, 3)])],
     messages: [],
-    diagram: wakeUpsDiagram(all, past, isHerd),
-    shows: (_id, { holds, hasHad, flashes }) =>
-      holds ? 'has the lock' : hasHad ? 'done' : flashes ? 'notified' : null,
+    diagram: wakeUpsDiagram(players, past, isHerd),
+    shows: (_id, { holdsLock, hasHadLock, notificationCount }) =>
+      holdsLock ? 'has the lock' : hasHadLock ? 'done' : notificationCount ? 'notified' : null,
     moments: isHerd
       ? [
           [
-            first.id,
-            first.at,
-            `${all.length} of you take turns. ${a} releases the lock, and all ${woken.length + 1} who are waiting are notified.`,
+            firstRelease.id,
+            firstRelease.at,
+            `${players.length} of you take turns. ${firstName} releases the lock, and all ${wokenIds.length + 1} who are waiting are notified.`,
           ],
-          [next.id, next.at, `Only ${b} gets the lock. The others woke up for nothing.`],
-          [third.id, (next.at + after.at) / 2, 'The same happens at every release, with one fewer waiting each time.'],
+          [secondAcquire.id, secondAcquire.at, `Only ${secondName} gets the lock. The others woke up for nothing.`],
+          [
+            thirdNotified.id,
+            (secondAcquire.at + secondRelease.at) / 2,
+            'The same happens at every release, with one fewer waiting each time.',
+          ],
         ]
       : [
           [
-            first.id,
-            first.at,
-            `${all.length} of you take turns. ${a} releases the lock. Only ${b}, the next in line, is notified.`,
+            firstRelease.id,
+            firstRelease.at,
+            `${players.length} of you take turns. ${firstName} releases the lock. Only ${secondName}, the next in line, is notified.`,
           ],
-          [next.id, next.at, `${b} gets it. Nobody was notified for nothing.`],
-          [third.id, third.at, `${b} has released it, and only ${c} is notified.`],
+          [secondAcquire.id, secondAcquire.at, `${secondName} gets it. Nobody was notified for nothing.`],
+          [thirdNotified.id, thirdNotified.at, `${secondName} has released it, and only ${thirdName} is notified.`],
         ],
   };
 }
@@ -62,30 +79,36 @@ function passed(all: Group<LabTypes>, past: Past<LabTypes>, { watches }: Setting
 const FIRST_RELEASES = 4;
 
 /** For each release of the lock: how many were notified, and how many of them for nothing. */
-function wakeUpsDiagram(all: Group<LabTypes>, { reports }: Past<LabTypes>, isHerd: boolean): Diagram {
+function wakeUpsDiagram(players: Group<LabTypes>, { reports }: Past<LabTypes>, isHerd: boolean): Diagram {
   const releases = reports.filter(
-    (report) => report === reports.find(({ id, reported }) => id === report.id && reported.hasHad),
+    (report) => report === reports.find(({ id, reported }) => id === report.id && reported.hasHadLock),
   );
   const notifiedBefore = (time: number) =>
     sumOf(
-      all.map(({ id }) => reports.findLast((report) => report.id === id && report.at < time)?.reported.flashes ?? 0),
+      players.map(
+        ({ id }) => reports.findLast((report) => report.id === id && report.at < time)?.reported.notificationCount ?? 0,
+      ),
     );
-  const total = sumOf(all.map(({ reported }) => reported.flashes ?? 0));
-  const shown = releases.length - 1 < MAX_HOLDERS ? releases.length - 1 : FIRST_RELEASES;
-  const wasted = (count: number) => (count > 0 ? wrong(`${count}`) : missing('none'));
-  const rows = releases.slice(1, shown + 1).map((taker, nth) => {
-    const count = notifiedBefore(taker.at) - (nth === 0 ? 0 : notifiedBefore(releases[nth]!.at));
+  const total = sumOf(players.map(({ reported }) => reported.notificationCount ?? 0));
+  const ownRowCount = releases.length - 1 < MAX_PANEL_ROWS ? releases.length - 1 : FIRST_RELEASES;
+  const wastedCell = (count: number) => (count > 0 ? wrong(`${count}`) : missing('none'));
+  const rows = releases.slice(1, ownRowCount + 1).map((nextRelease, nth) => {
+    const count = notifiedBefore(nextRelease.at) - (nth === 0 ? 0 : notifiedBefore(releases[nth]!.at));
     return row(
       `Release ${nth + 1}`,
-      shownAt(nth === 0 ? 0 : 2, withBar(marked(`${count}`), count, all.length)),
-      shownAt(nth === 0 ? 1 : 2, wasted(count - 1)),
+      shownAt(nth === 0 ? 0 : 2, withBar(marked(`${count}`), count, players.length)),
+      shownAt(nth === 0 ? 1 : 2, wastedCell(count - 1)),
     );
   });
-  const later = releases.length - 1 - shown;
-  if (later > 0) {
-    const count = total - notifiedBefore(releases[shown]!.at);
+  const laterReleaseCount = releases.length - 1 - ownRowCount;
+  if (laterReleaseCount > 0) {
+    const count = total - notifiedBefore(releases[ownRowCount]!.at);
     rows.push(
-      row(`${later} more releases, together`, shownAt(2, marked(`${count}`)), shownAt(2, wasted(count - later))),
+      row(
+        `${laterReleaseCount} more releases, together`,
+        shownAt(2, marked(`${count}`)),
+        shownAt(2, wastedCell(count - laterReleaseCount)),
+      ),
     );
   }
   return holdings({
@@ -99,40 +122,41 @@ function wakeUpsDiagram(all: Group<LabTypes>, { reports }: Past<LabTypes>, isHer
   });
 }
 
-/** The node that crashes is the leader, or one of several baristas. */
-function crashed(
-  all: Group<LabTypes>,
+/** Shows who is notified when the leader crashes, or one of several baristas. */
+function crashStory(
+  players: Group<LabTypes>,
   { reports, nameOf }: Past<LabTypes>,
   { about }: Settings,
 ): Story<LabTypes> | string {
-  const crashedNode = all.find(({ reported, downAt }) => reported.serves && downAt !== null);
-  const informed = reports.filter(
-    ({ id, at, reported }) => reported.flashes && id !== crashedNode?.id && at > (crashedNode?.downAt ?? Infinity),
+  const crashedNode = players.find(({ reported, downAt }) => reported.hasServingRole && downAt !== null);
+  const notifications = reports.filter(
+    ({ id, at, reported }) =>
+      reported.notificationCount && id !== crashedNode?.id && at > (crashedNode?.downAt ?? Infinity),
   );
-  const [next] = informed;
-  if (!crashedNode || !next) return SOMEBODY_LEFT;
-  const [a, b] = [nameOf(crashedNode.id), nameOf(next.id)];
-  const woken = [...new Set(informed.map(({ id }) => id))];
-  const others = all.flatMap(({ id }) => (id === crashedNode.id || woken.includes(id) ? [] : id));
-  const isLeader = about === 'a leader';
+  const [firstNotified] = notifications;
+  if (!crashedNode || !firstNotified) return SOMEBODY_LEFT;
+  const [crashedName, notifiedName] = [nameOf(crashedNode.id), nameOf(firstNotified.id)];
+  const wokenIds = [...new Set(notifications.map(({ id }) => id))];
+  const unnotifiedIds = players.flatMap(({ id }) => (id === crashedNode.id || wokenIds.includes(id) ? [] : id));
+  const isElection = about === 'a leader';
   return {
     who: [
       crashedNode.id,
-      ...(isLeader ? [] : others.slice(0, 1)),
-      ...woken.slice(0, 3),
-      ...(isLeader ? others.slice(0, 2) : []),
+      ...(isElection ? [] : unnotifiedIds.slice(0, 1)),
+      ...wokenIds.slice(0, 3),
+      ...(isElection ? unnotifiedIds.slice(0, 2) : []),
     ],
     messages: [],
-    shows: (_id, { holds, knows }) =>
-      knows ? `${knows} baristas` : holds ? (isLeader ? 'leads' : 'makes coffee') : null,
+    shows: (_id, { holdsLock, baristaCount }) =>
+      baristaCount ? `${baristaCount} baristas` : holdsLock ? (isElection ? 'leads' : 'makes coffee') : null,
     moments: [
-      [crashedNode.id, crashedNode.downAt!, `${a} ${isLeader ? 'leads' : 'makes coffee'}, then crashes.`],
+      [crashedNode.id, crashedNode.downAt!, `${crashedName} ${isElection ? 'leads' : 'makes coffee'}, then crashes.`],
       [
-        next.id,
-        next.at,
-        isLeader
-          ? `${a} has lost its place in line. Only ${b}, the next one, is notified. Now ${b} leads.`
-          : `${a} is no longer on the list of baristas. All ${woken.length} customers are notified.`,
+        firstNotified.id,
+        firstNotified.at,
+        isElection
+          ? `${crashedName} has lost its place in line. Only ${notifiedName}, the next one, is notified. Now ${notifiedName} leads.`
+          : `${crashedName} is no longer on the list of baristas. All ${wokenIds.length} customers are notified.`,
       ],
     ],
   };

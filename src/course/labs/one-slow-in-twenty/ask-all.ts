@@ -3,10 +3,15 @@ import { messagesOf, type LabProtocol, type Messages, type Reported } from '../.
 
 const messages = messagesOf({ question: [{}, {}] });
 
-/** The asker reports how often it asked, and had to wait; the others how often they were slow. */
-const reports = { asked: v.number(), waited: v.number(), slow: v.number() };
+/**
+ * The asker reports its finished requests, and how many were slow. The others report how many of their replies were.
+ */
+const reports = { requestCount: v.number(), slowRequestCount: v.number(), slowReplyCount: v.number() };
 
 export type LabTypes = {
+  /**
+   * `slow` is the share of replies that are slow. `copies` is how often each node is asked: 2 makes hedged requests.
+   */
   settings: { slow: number; copies: number };
   /** Which of a node's replies are slow, counted from 0. */
   secret: { slowReplies: readonly number[] };
@@ -15,30 +20,31 @@ export type LabTypes = {
 };
 
 /** How often the asker asks: enough to see a percentage. */
-export const TIMES = 10;
+export const TOTAL_REQUESTS = 10;
 
+/** How long a slow reply takes. */
 export const SLOW_MS = 1_000;
 
-/** Longer than a quick reply takes in any classroom, and shorter than a slow one. */
-const LONG_MS = SLOW_MS / 2;
+/** A request that takes longer counts as slow. No quick reply takes this long in any classroom. */
+const SLOW_THRESHOLD_MS = SLOW_MS / 2;
 
-/** One node asks all others, and needs every reply. */
+/** Tail latency: the first node asks all others, and needs every reply, so one slow reply delays the whole request. */
 export const askAll: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
   create: (host) => {
     const { copies } = host.settings;
-    let [waited, replies, slowly] = [0, 0, 0];
+    let [slowRequestCount, replyCount, slowReplyCount] = [0, 0, 0];
 
-    /** Asks each node once for every copy. Only its first reply counts. */
-    const ask = (time: number) => {
-      const began = host.monotonic();
-      const all = Array.from({ length: copies }, () => host.others).flat();
-      host.callWithRetry(all, 'question', {}, () => {
-        if (host.monotonic() - began > LONG_MS) waited += 1;
-        host.report({ asked: time, waited });
-        if (time < TIMES) ask(time + 1);
+    /** Makes one request: asks each node once for every copy. Only a node's first reply counts. */
+    const ask = (requestNumber: number) => {
+      const startedAt = host.monotonic();
+      const recipients = Array.from({ length: copies }, () => host.others).flat();
+      host.callWithRetry(recipients, 'question', {}, () => {
+        if (host.monotonic() - startedAt > SLOW_THRESHOLD_MS) slowRequestCount += 1;
+        host.report({ requestCount: requestNumber, slowRequestCount });
+        if (requestNumber < TOTAL_REQUESTS) ask(requestNumber + 1);
       });
     };
 
@@ -47,8 +53,8 @@ export const askAll: LabProtocol<LabTypes> = {
         if (host.self === host.group[0]) ask(1);
       },
       question(_from, _body, answer) {
-        const isSlow = host.secret.slowReplies.includes(replies++);
-        if (isSlow) host.report({ slow: ++slowly });
+        const isSlow = host.secret.slowReplies.includes(replyCount++);
+        if (isSlow) host.report({ slowReplyCount: ++slowReplyCount });
         host.after(isSlow ? SLOW_MS : 0, () => answer({}));
       },
     };

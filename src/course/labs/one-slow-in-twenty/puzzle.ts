@@ -1,6 +1,11 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './ask-all.ts';
 
+/**
+ * A puzzle on hedged requests (`ask-all.ts`), whose first player is the asker. The student plays the network, and
+ * tampers with a few messages of a small simulated round. The seed fixes that round, and `solution` refers to its
+ * messages by number.
+ */
 export default {
   goal: 'Make the asker wait, although it asks everything twice.',
   setup:
@@ -8,11 +13,13 @@ export default {
   hint: 'Messages on this link can’t overtake each other. What happens to the second copy if the first is late?',
   explanation:
     'Asking twice only helps if one copy can be quick when the other is slow. These two take the same link to the same node.',
+  // The share of replies that are slow by themselves, and how often each request is sent.
   settings: { slow: 0.01, copies: 2 },
-  nodes: 2,
+  nodeCount: 2,
   seed: 1,
-  isSolved: ([[asker]]) => asker.reported.waited! > 0,
-  result: ([[asker]]) => `${asker.reported.waited} of ${asker.reported.asked} requests were slow.`,
+  isSolved: ([[asker]]) => asker.reported.slowRequestCount! > 0,
+  result: ([[asker]]) => `${asker.reported.slowRequestCount} of ${asker.reported.requestCount} requests were slow.`,
+  // The timeline shows no state on the nodes' rows.
   shows: () => null,
   solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,19 +1,24 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write the asker themselves. `bug` plants one mistake in `ask-all.ts` by replacing a
+ * piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // The asker goes on when one reply is still missing.
   bug: {
     file: 'ask-all.ts',
-    was: "host.callWithRetry(all, 'question', {}, () => {",
-    is: "host.callUntil(({ size }) => size >= host.others.length - 1, all, 'question', {}, () => {",
+    was: "host.callWithRetry(recipients, 'question', {}, () => {",
+    is: "host.callUntil(({ size }) => size >= host.others.length - 1, recipients, 'question', {}, () => {",
   },
   empty: {
     'ask-all.ts': {
       ask: `
-      // You need a reply from everyone, TIMES times. The first time, 'time' is 1.
+      // You need a reply from everyone, TOTAL_REQUESTS times. The first time, 'requestNumber' is 1.
       // 1. host.callWithRetry(host.others, 'question', {}, () => …) calls you back when all have replied.
-      // 2. Did it take longer than LONG_MS? Then add 1 to 'waited'. host.monotonic() is the time now.
-      // 3. Tell the class, and ask again: host.report({ asked: time, waited }).
+      // 2. Did it take longer than SLOW_THRESHOLD_MS? Then add 1 to 'slowRequestCount'.
+      //    host.monotonic() is the time now.
+      // 3. Tell the class, and ask again: host.report({ requestCount: requestNumber, slowRequestCount }).
       // 4. In one variant, 'copies' is 2, and you ask everyone twice. Put everyone into the list twice:
       //    then host.callWithRetry uses the faster reply.
     `,

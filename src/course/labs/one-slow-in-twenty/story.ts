@@ -2,105 +2,121 @@ import type { Concept, Story, StoryBuilder, Labels } from '../../../lesson/lab-k
 import { holdings, marked, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
 import { SLOW_MS, type LabTypes } from './ask-all.ts';
 
+/**
+ * Explains tail latency on the projector. The first player, the asker, needs a reply from all others. The setting
+ * `slow` is the share of replies that are slow, and `copies` is how often each node is asked. A story is a timeline
+ * with up to three captioned `moments`. `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at moment n.
+ */
+
 /** Rounds to 5%, except near 0% and 100%: nobody guesses 69 rather than 70. */
-export function percent(share: number): number {
+export function roundedPercent(share: number): number {
   const step = share > 0.1 && share < 0.9 ? 5 : 1;
   return step * Math.round((100 * share) / step);
 }
 
 /** The same rounded share as a fraction in its lowest terms, such as ‘1 in 4’. */
 export function oddsText(share: number): string {
-  const divisor = [100, 50, 25, 20, 10, 5, 4, 2].find((each) => percent(share) % each === 0) ?? 1;
-  return `${percent(share) / divisor} in ${100 / divisor}`;
+  const divisor = [100, 50, 25, 20, 10, 5, 4, 2].find((each) => roundedPercent(share) % each === 0) ?? 1;
+  return `${roundedPercent(share) / divisor} in ${100 / divisor}`;
 }
 
 /** The probability that a request has to wait for a slow reply. */
-export const waits = ({ slow, copies }: LabTypes['settings'], size: number) => 1 - (1 - slow ** copies) ** (size - 1);
+export const waitChance = ({ slow, copies }: LabTypes['settings'], size: number) =>
+  1 - (1 - slow ** copies) ** (size - 1);
 
-/** By then, all quick replies have arrived, and nobody has been asked again. */
-const SOON_MS = 0.4 * SLOW_MS;
+/** This long after a request began, all quick replies have arrived, and nobody has been asked again. */
+const QUICK_WINDOW_MS = 0.4 * SLOW_MS;
 
-/** A slow reply that the asker had to wait for, or else a node that was asked twice and only slow once. */
+/** Shows a slow reply that the asker had to wait for, or else a node that was asked twice and only slow once. */
 export const story: StoryBuilder<LabTypes> = (
-  all,
+  players,
   { messages, reports, nameOf },
   { copies, slow: slowShare },
 ): Story<LabTypes> | string => {
-  const [asker, ...others] = all;
-  const cases = reports.flatMap(({ id, at, cause: question }) => {
+  const [asker, ...others] = players;
+  const slowCases = reports.flatMap(({ id, at, cause: question }) => {
     if (id === asker.id) return [];
-    // When the question arrived, the node reported that it would be slow.
-
-    const end = reports.find((report) => report.id === asker.id && report.at > (question?.sentAt ?? Infinity));
+    // A replier only reports when a question arrives to which it will reply slowly. The asker's next report ends that
+    // request. `reply` is null if the asker didn't have to wait for it.
+    const endReport = reports.find((report) => report.id === asker.id && report.at > (question?.sentAt ?? Infinity));
     const reply = messages.find(({ cause }) => cause === question);
-    return question && end ? [{ id, at, question, end, reply: reply && reply.sentAt < end.at ? reply : null }] : [];
+    return question && endReport
+      ? [{ id, at, question, endReport, reply: reply && reply.sentAt < endReport.at ? reply : null }]
+      : [];
   });
-  const shown = cases.findLast(({ reply }) => reply) ?? cases.at(-1);
-  if (!shown) return 'No reply was slow this time, so nobody had to wait. Play it again.';
+  const shownCase = slowCases.findLast(({ reply }) => reply) ?? slowCases.at(-1);
+  if (!shownCase) return 'No reply was slow this time, so nobody had to wait. Play it again.';
 
   const {
-    id: slow,
+    id: slowId,
     at,
-    question: { sentAt: began },
-    end,
+    question: { sentAt: startedAt },
+    endReport,
     reply,
-  } = shown;
-  const soon = messages.filter(({ sentAt }) => sentAt >= began && sentAt < Math.min(end.at, began + SOON_MS));
-  const quick = others.filter(({ id }) => id !== slow && soon.some(({ from }) => from === id));
-  const [name, other] = [nameOf(asker.id), nameOf(slow)];
-  const alsoSlow = others.length - quick.length - 1;
-  const late = alsoSlow > 0 ? `${other} and ${alsoSlow} more` : other;
-  const odds = `Each reply has a ${percent(slowShare)}% chance of being slow. The more replies you need, the likelier it is that one is.`;
-  const request = {
+  } = shownCase;
+  const earlyMessages = messages.filter(
+    ({ sentAt }) => sentAt >= startedAt && sentAt < Math.min(endReport.at, startedAt + QUICK_WINDOW_MS),
+  );
+  const quickRepliers = others.filter(({ id }) => id !== slowId && earlyMessages.some(({ from }) => from === id));
+  const [askerName, slowName] = [nameOf(asker.id), nameOf(slowId)];
+  const otherSlowCount = others.length - quickRepliers.length - 1;
+  const slowNames = otherSlowCount > 0 ? `${slowName} and ${otherSlowCount} more` : slowName;
+  const oddsCaption = `Each reply has a ${roundedPercent(slowShare)}% chance of being slow. The more replies you need, the likelier it is that one is.`;
+  const requestPanel = {
     title: 'One request',
     columns: ['Time'],
     rows: [
-      row(`${quick.length} of you`, shownAt(0, plain('replied at once'))),
-      row(late, shownAt(1, wrong('took a second'))),
-      row(`${name}, the asker`, shownAt(1, wrong('waited a second'))),
+      row(`${quickRepliers.length} of you`, shownAt(0, plain('replied at once'))),
+      row(slowNames, shownAt(1, wrong('took a second'))),
+      row(`${askerName}, the asker`, shownAt(1, wrong('waited a second'))),
     ],
     verdict: '',
   };
   return {
-    who: [asker.id, ...quick.slice(0, reply ? 3 : 0).map(({ id }) => id), slow],
-    messages: reply ? [...soon, reply] : soon,
-    diagram: reply && copies === 1 ? holdings(request, oddsPanel(slowShare, asker.group.length - 1)) : undefined,
+    who: [asker.id, ...quickRepliers.slice(0, reply ? 3 : 0).map(({ id }) => id), slowId],
+    messages: reply ? [...earlyMessages, reply] : earlyMessages,
+    diagram: reply && copies === 1 ? holdings(requestPanel, oddsPanel(slowShare, asker.group.length - 1)) : undefined,
     keyMessages: reply ? [reply] : [],
     // The asker only counts a request when all replies have arrived.
-    shows: (id, { asked }) => (id === asker.id && asked === (end.reported.asked ?? 0) - 1 ? 'waits for replies' : null),
+    shows: (id, { requestCount }) =>
+      id === asker.id && requestCount === (endReport.reported.requestCount ?? 0) - 1 ? 'waits for replies' : null,
     moments: reply
       ? [
           [
             asker.id,
-            began,
-            `${name} sent a request to all ${others.length} others${copies > 1 ? ', twice' : ''}. ${quick.length} replied at once.`,
+            startedAt,
+            `${askerName} sent a request to all ${others.length} others${copies > 1 ? ', twice' : ''}. ${quickRepliers.length} replied at once.`,
           ],
-          [slow, reply.sentAt, `${late} took a second. ${name} needed every reply, so ${name} had to wait.`],
-          ...(copies > 1 ? [] : [[asker.id, end.at, odds] as const]),
+          [
+            slowId,
+            reply.sentAt,
+            `${slowNames} took a second. ${askerName} needed every reply, so ${askerName} had to wait.`,
+          ],
+          ...(copies > 1 ? [] : [[asker.id, endReport.at, oddsCaption] as const]),
         ]
       : [
-          [slow, at, `${name} asked everyone twice. One of ${other}’s replies was going to take a second.`],
-          [asker.id, end.at, `But ${other}’s other reply came at once, so ${name} didn’t have to wait.`],
+          [slowId, at, `${askerName} asked everyone twice. One of ${slowName}’s replies was going to take a second.`],
+          [asker.id, endReport.at, `But ${slowName}’s other reply came at once, so ${askerName} didn’t have to wait.`],
         ],
   };
 };
 
 /** How the chance of a slow request grows with the number of replies. */
-function oddsPanel(slow: number, replies: number) {
-  const chanceWith = (count: number) => Math.round(100 * waits({ slow, copies: 1 }, count + 1));
-  const [often, quick] = [chanceWith(replies), 100 - percent(slow)];
+function oddsPanel(slowShare: number, replyCount: number) {
+  const chanceWith = (count: number) => Math.round(100 * waitChance({ slow: slowShare, copies: 1 }, count + 1));
+  const [waitPercent, quickPercent] = [chanceWith(replyCount), 100 - roundedPercent(slowShare)];
   return shownAt(2, {
     title: 'The chance of waiting',
     columns: ['On average'],
-    rows: [...new Set([1, Math.ceil(replies / 2), replies])].map((count) => {
-      const look = count === replies ? marked : plain;
+    rows: [...new Set([1, Math.ceil(replyCount / 2), replyCount])].map((count) => {
+      const cellStyle = count === replyCount ? marked : plain;
       const chance = chanceWith(count);
-      return row(count === 1 ? '1 reply' : `${count} replies`, withBar(look(`${chance}%`), chance, often));
+      return row(count === 1 ? '1 reply' : `${count} replies`, withBar(cellStyle(`${chance}%`), chance, waitPercent));
     }),
     verdict:
-      replies === 1
-        ? `With only one reply, a request is slow as often as that reply is: ${oddsText(slow)}.`
-        : `All ${replies} replies are quick in only ${quick}% × ${quick}%${replies > 2 ? ' × …' : ''} ≈ ${100 - often}% of requests. The other ${often}% wait: about ${oddsText(waits({ slow, copies: 1 }, replies + 1))}.`,
+      replyCount === 1
+        ? `With only one reply, a request is slow as often as that reply is: ${oddsText(slowShare)}.`
+        : `All ${replyCount} replies are quick in only ${quickPercent}% × ${quickPercent}%${replyCount > 2 ? ' × …' : ''} ≈ ${100 - waitPercent}% of requests. The other ${waitPercent}% wait: about ${oddsText(waitChance({ slow: slowShare, copies: 1 }, replyCount + 1))}.`,
   });
 }
 

@@ -5,10 +5,19 @@ import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { concept, percentText, shareLost, story, UNIT_NAMES } from './story.ts';
 import { beginningOf, typing, type LabTypes } from './typing.ts';
 
-const ANSWERS = { nothing: 'Nothing', little: 'Up to 10%', much: 'More than 10%' };
-const LITTLE = 0.1;
+/**
+ * Describes the lab ‘One story’ (`typing.ts`), on the granularity of conflicts. Students type in one text at once, and
+ * the lab counts the letters that are lost if a write replaces the whole text, a paragraph, or (in a CRDT) a letter.
+ *
+ * The lab is played on the board, the class's replicated document, and `focus` chooses which of the board's ways to
+ * merge (engines) the result compares. A player's `place` is its index in the group, and `reported` has the latest
+ * values that its node has reported. The first player reports the totals of the whole group.
+ */
 
-const lostInCrdt = (all: Group<LabTypes>) => sumOf(all.map(({ reported }) => reported.ownLostInCrdt ?? 0));
+const ANSWERS = { nothing: 'Nothing', little: 'Up to 10%', much: 'More than 10%' };
+const MAX_LITTLE_SHARE = 0.1;
+
+const lostInCrdt = (players: Group<LabTypes>) => sumOf(players.map(({ reported }) => reported.ownLostInCrdt ?? 0));
 
 export default {
   name: 'one-story',
@@ -17,6 +26,7 @@ export default {
   uses: { board: true },
   moreEngines: [],
   focus: () => ({
+    // The empty texts leave out the usual explanation below each row.
     rows: [
       { engine: 'lww', name: UNIT_NAMES.text, explains: { lost: '', kept: '' } },
       { engine: 'lww-paragraph', name: UNIT_NAMES.paragraph, explains: { lost: '', kept: '' } },
@@ -36,15 +46,15 @@ export default {
     question: 'How much of what you type will vanish?',
     answers: [ANSWERS.nothing, ANSWERS.little, right(ANSWERS.much)],
   }),
-  links: (all, { delayS }) => whileWriting(all, () => ({ latencyMs: 1_000 * delayS })),
-  choices: { words: { label: (words) => `Add ‘${words}’`, classmate: anyOf } },
+  links: (players, { delayS }) => whileWriting(players, () => ({ latencyMs: 1_000 * delayS })),
+  choices: { words: { label: (words) => `Add ‘${words}’`, simulatedChoice: anyOf } },
   script: ({ writeS }) =>
     boardScript<LabTypes>(
       'Write your story',
       'The last words arrive',
       ([{ reported }]) => 1 - (reported.secondsLeft ?? writeS) / writeS,
     ),
-  live: (all) => [totalReported(all, 'ownTyped'), 'letters typed'],
+  live: (players) => [totalReported(players, 'ownLetterCount'), 'letters typed'],
   role: ({ place, reported: { key, secondsLeft } }) => {
     const title = 'An author';
     if (secondsLeft === undefined) return { title, text: 'The story begins in a moment.' };
@@ -55,31 +65,39 @@ export default {
       typesIn: key,
     };
   },
-  hasResult: ([{ reported }]) => (reported.typed ?? 0) > 0,
-  result: ([all]) => {
-    const { typed = 0 } = all[0].reported;
-    if (typed === 0) return 'Nobody typed anything.';
-    const lost = (unit: keyof typeof UNIT_NAMES) => percentText(shareLost(all, unit));
-    return `Saving the whole text lost ${lost('text')} of your letters. Saving paragraphs lost ${lost('paragraph')}, and saving letters ${lost('letter')}.`;
+  hasResult: ([{ reported }]) => (reported.letterCount ?? 0) > 0,
+  result: ([players]) => {
+    const { letterCount = 0 } = players[0].reported;
+    if (letterCount === 0) return 'Nobody typed anything.';
+    const lostText = (unit: keyof typeof UNIT_NAMES) => percentText(shareLost(players, unit));
+    return `Saving the whole text lost ${lostText('text')} of your letters. Saving paragraphs lost ${lostText('paragraph')}, and saving letters ${lostText('letter')}.`;
   },
-  outcome: ([all]) => {
-    const share = shareLost(all, 'text');
-    return share === 0 ? ANSWERS.nothing : share <= LITTLE ? ANSWERS.little : ANSWERS.much;
+  outcome: ([players]) => {
+    const share = shareLost(players, 'text');
+    return share === 0 ? ANSWERS.nothing : share <= MAX_LITTLE_SHARE ? ANSWERS.little : ANSWERS.much;
   },
   story,
   concept,
-  personalResult: ({ reported: { ownTyped = 0, ownLost = 0 } }) =>
-    ownTyped === 0
+  personalResult: ({ reported: { ownLetterCount = 0, ownLostInLww = 0 } }) =>
+    ownLetterCount === 0
       ? null
-      : `With one value for the whole text, ${ownLost === 0 ? 'none' : ownLost} of your ${countText(ownTyped, 'letter')} vanished.`,
-  properties: () => [eventually('With a value for each letter, nothing is lost', (all) => lostInCrdt(all) === 0)],
+      : `With one value for the whole text, ${ownLostInLww === 0 ? 'none' : ownLostInLww} of your ${countText(ownLetterCount, 'letter')} vanished.`,
+  properties: () => [
+    eventually('With a value for each letter, nothing is lost', (players) => lostInCrdt(players) === 0),
+  ],
   measures: {
-    text: { label: 'Per cent lost with one value for the whole text', mean: (all) => 100 * shareLost(all, 'text') },
-    paragraph: { label: 'Per cent lost with one for each paragraph', mean: (all) => 100 * shareLost(all, 'paragraph') },
+    text: {
+      label: 'Per cent lost with one value for the whole text',
+      mean: (players) => 100 * shareLost(players, 'text'),
+    },
+    paragraph: {
+      label: 'Per cent lost with one for each paragraph',
+      mean: (players) => 100 * shareLost(players, 'paragraph'),
+    },
     letter: {
       label: 'Per cent lost with one for each letter',
       theory: () => 0,
-      mean: (all) => (100 * lostInCrdt(all)) / Math.max(1, all[0].reported.typed ?? 0),
+      mean: (players) => (100 * lostInCrdt(players)) / Math.max(1, players[0].reported.letterCount ?? 0),
     },
   },
   chart: { kind: 'bars', label: 'Per cent lost', of: { text: 'whole text', paragraph: 'paragraph', letter: 'letter' } },

@@ -1,33 +1,34 @@
-import { AlignedReplay, lostLetters } from '../../../protocols/merge/comparison/aligned-replay.ts';
+import { AlignedReplay, countLostLetters } from '../../../protocols/merge/comparison/aligned-replay.ts';
 import { CrdtEngine } from '../../../protocols/merge/crdt/crdt-engine.ts';
-import { fieldOf, type Edit } from '../../../protocols/merge/edit.ts';
+import { fieldIdOf, type Edit } from '../../../protocols/merge/edit.ts';
 import { LastWriteWins } from '../../../protocols/merge/last-write-wins.ts';
 import { LastWriteWinsByParagraph } from '../../../protocols/merge/paragraphs.ts';
 import { Replay } from '../../../protocols/merge/comparison/replay.ts';
 import { encodedBytes } from '../../../node/wire/frame.ts';
 
-/** How much of the text one write replaces. */
+/** The granularities that the lab compares: how much of a shared text one write replaces. */
 export const UNITS = ['text', 'paragraph', 'letter'] as const;
-export type Unit = (typeof UNITS)[number];
+export type WriteUnit = (typeof UNITS)[number];
 
-/** What one unit costs: the letters that were lost, and the bytes of a write. */
-export interface Loss {
-  readonly letters: number;
-  /** The mean size of a write. */
-  readonly bytes: number;
+/** What one granularity costs: the letters that were lost, and the bytes of a write. */
+export interface UnitCost {
+  readonly lostLetterCount: number;
+  readonly meanWriteBytes: number;
 }
 
 /**
- * Replays the edits of one text with each unit. It has engines of its own, because a node’s board has none for
- * paragraphs.
+ * Counts the letters that concurrent edits of one text lose with each granularity: last write wins for the whole text,
+ * the same for each paragraph, and a CRDT of letters. It replays the edits in merge engines of its own, because a
+ * node's board (its replica of the class's document) has none for paragraphs.
  */
-export class Losses {
+export class LossCounter {
   private readonly text = new AlignedReplay((world) => new LastWriteWins('lww', world));
   private readonly paragraph = new AlignedReplay((world) => new LastWriteWinsByParagraph(world));
   private readonly letter = new Replay(() => new CrdtEngine());
+  /** The sum of the sizes of all writes. The CRDT's replay counts its own. */
   private readonly bytes = { text: 0, paragraph: 0 };
 
-  get edits(): number {
+  get editCount(): number {
     return this.letter.length;
   }
 
@@ -36,21 +37,32 @@ export class Losses {
     this.letter.add(edit);
     this.text.add(edit);
     const { action } = this.paragraph.add(edit);
-    const textIn = (replay: Replay) => replay.boardOf(edit).read(fieldOf(action), 'text').contents.join('');
-    const paragraphs = textIn(this.paragraph);
-    const nth = paragraphs.slice(0, 'position' in action ? action.position : 0).split('\n').length - 1;
-    // If the last write wins, a write has its whole value, and says who wrote it when.
-    const { author, number, wall } = edit;
-    this.bytes.text += encodedBytes([author, number, wall, action.key, textIn(this.text)]);
-    this.bytes.paragraph += encodedBytes([author, number, wall, action.key, nth, paragraphs.split('\n')[nth] ?? '']);
+    // The text as the edit's author saw it, with this edit applied.
+    const textIn = (replay: Replay) => replay.boardOf(edit).read(fieldIdOf(action), 'text').contents.join('');
+    const wholeText = textIn(this.paragraph);
+    const paragraphIndex = wholeText.slice(0, 'position' in action ? action.position : 0).split('\n').length - 1;
+    // If the last write wins, a write carries its whole value, its author and its timestamp.
+    const { author, number, wallClockMs } = edit;
+    this.bytes.text += encodedBytes([author, number, wallClockMs, action.key, textIn(this.text)]);
+    this.bytes.paragraph += encodedBytes([
+      author,
+      number,
+      wallClockMs,
+      action.key,
+      paragraphIndex,
+      wholeText.split('\n')[paragraphIndex] ?? '',
+    ]);
   }
 
-  read(): Record<Unit, Loss> {
-    const lossOf = (unit: Unit): Loss => {
+  read(): Record<WriteUnit, UnitCost> {
+    const costOf = (unit: WriteUnit): UnitCost => {
       const merged = this[unit].read();
       const bytes = unit === 'letter' ? merged.sentBytes : this.bytes[unit];
-      return { letters: lostLetters(merged), bytes: Math.round(bytes / Math.max(1, this.edits)) };
+      return {
+        lostLetterCount: countLostLetters(merged),
+        meanWriteBytes: Math.round(bytes / Math.max(1, this.editCount)),
+      };
     };
-    return { text: lossOf('text'), paragraph: lossOf('paragraph'), letter: lossOf('letter') };
+    return { text: costOf('text'), paragraph: costOf('paragraph'), letter: costOf('letter') };
   }
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { areConcurrent, knows, type Edit } from '../../../protocols/merge/edit.ts';
+import { areConcurrent, hasSeenEdit, type Edit } from '../../../protocols/merge/edit.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import {
   boardMessages as messages,
@@ -17,32 +17,39 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 import type { WithBoard } from '../../../lesson/lab-kit/services.ts';
-import { Losses } from './losses.ts';
+import { LossCounter } from './losses.ts';
 
-const loss = v.object({ letters: v.number(), bytes: v.number() });
+const unitCostSchema = v.object({ lostLetterCount: v.number(), meanWriteBytes: v.number() });
 
-/** A node, and how many letters it had typed by then. */
-const moment = v.object({ node: v.string(), typed: v.number() });
+/** Identifies an edit in a node's reports: its author, and how many letters that node had typed up to and with it. */
+const editMarkSchema = v.object({ node: v.string(), letterCount: v.number() });
 
 const reports = {
   ...boardReports,
-  /** The text's key on the board. */
+  /** The key under which the board holds this round's text. */
   key: v.string(),
   secondsLeft: v.number(),
-  /** The letters that it has typed, and how many of them are lost: with one value for the text, and in our CRDT. */
-  ownTyped: v.number(),
-  ownLost: v.number(),
+  /**
+   * The letters that this node has typed, and how many of them are lost: if the last write of the whole text wins
+   * (LWW), and in the CRDT.
+   */
+  ownLetterCount: v.number(),
+  ownLostInLww: v.number(),
   ownLostInCrdt: v.number(),
-  /** The first of its edits that is lost with one value for the text, and an edit that was made without having seen it. */
-  firstLoss: v.nullable(v.object({ words: v.string(), own: moment, rival: moment })),
-  /** Only the first node counts for everybody. */
-  typed: v.number(),
-  losses: v.object({ text: loss, paragraph: loss, letter: loss }),
+  /** This node's first edit that LWW has lost, with its words, and a rival: an edit that is concurrent with it. */
+  firstLoss: v.nullable(v.object({ words: v.string(), own: editMarkSchema, rival: editMarkSchema })),
+  /**
+   * Only the first node reports these, for the whole group: all letters typed, and the losses with each granularity.
+   */
+  letterCount: v.number(),
+  losses: v.object({ text: unitCostSchema, paragraph: unitCostSchema, letter: unitCostSchema }),
 };
 
 export type LabTypes = {
+  /** In seconds: the latency of each message, and how long students write. */
   settings: { delayS: number; writeS: number };
   choices: { words: string };
+  /** `opening` is the id of the edit that created this round's text. */
   persisted: { opening: string; secondsLeft: number };
   services: WithBoard;
   reported: Reported<typeof reports>;
@@ -50,7 +57,7 @@ export type LabTypes = {
 };
 
 /** How often a node updates its countdown and its losses, in seconds. */
-const TICK_S = 5;
+const TICK_SECONDS = 5;
 
 /** The first words of each paragraph. Two nodes that are next to each other in the group share a paragraph. */
 const BEGINNINGS = [
@@ -70,30 +77,34 @@ const BEGINNINGS = [
 const paragraphOf = (place: number) => Math.floor(place / 2) % BEGINNINGS.length;
 export const beginningOf = (place: number) => BEGINNINGS[paragraphOf(place)]!;
 
-/** For simulated students, and for people who would rather tap than type. */
-const WHO = ['a fox', 'the king', 'an owl', 'a robot', 'the cook', 'a ghost', 'my aunt', 'a whale'];
-const DID = ['sneezed', 'sang', 'ran off', 'woke up', 'fell over', 'danced', 'hid', 'waved'];
+/** Phrases for simulated students, and for people who would rather tap than type. */
+const SUBJECTS = ['a fox', 'the king', 'an owl', 'a robot', 'the cook', 'a ghost', 'my aunt', 'a whale'];
+const VERBS = ['sneezed', 'sang', 'ran off', 'woke up', 'fell over', 'danced', 'hid', 'waved'];
 
 /** The longest pause before the next words are offered. The shortest is half as long. */
-const PAUSE_MS: Milliseconds = 16_000;
+const MAX_PAUSE_MS: Milliseconds = 16_000;
 
-/** So many edits are replayed in one step, so that a phone stays responsive. */
-const MAX_REPLAYED = 50;
+/** The most edits that are replayed without a break, so that a phone stays responsive. */
+const MAX_EDITS_PER_REPLAY = 50;
 
-/** A story quotes this many letters of an edit. */
-const MAX_QUOTED = 24;
+/** The explanation after the round quotes this many letters of an edit. */
+const MAX_QUOTED_LETTERS = 24;
 
-const lettersOf = (edits: readonly Edit[]) =>
+const letterCountOf = (edits: readonly Edit[]) =>
   sumOf(edits.map(({ action }) => (action.do === 'type' ? action.text.length : 0)));
 
 const wordsOf = ({ action }: Edit) =>
-  action.do === 'type' ? (action.text.slice(0, MAX_QUOTED).match(/[\p{L}\p{N}’']+/gu) ?? []).join(' ') : '';
+  action.do === 'type' ? (action.text.slice(0, MAX_QUOTED_LETTERS).match(/[\p{L}\p{N}’']+/gu) ?? []).join(' ') : '';
 
-/** Students type in the board's text themselves. This protocol keeps the time, and counts. */
+/**
+ * Students write one story together on the board, the class's replicated document, which merges the same edits in
+ * several ways (engines). They type there directly. This protocol keeps the time, and counts the letters that are lost.
+ */
 export const typing: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { board, self, group, persisted } = host;
+  /** Reads and edits this round's own text on the board. */
   const fields = new RoundFields(host);
   const isDone = () => persisted.secondsLeft === 0;
 
@@ -104,50 +115,56 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     return lost.filter(({ author, action }) => author.node === self && action.key === fields.keyOf('story'));
   };
 
-  const momentOf = (edit: Edit) => {
+  const editMarkOf = (edit: Edit) => {
     const { node } = edit.author;
     return {
       node,
-      typed: lettersOf(fields.edits.filter((each) => each.author.node === node && knows(edit.seen, each))),
+      letterCount: letterCountOf(
+        fields.edits.filter((each) => each.author.node === node && hasSeenEdit(edit.seen, each)),
+      ),
     };
   };
 
-  const firstOf = (lost: readonly Edit[]) => {
+  const firstLossOf = (lost: readonly Edit[]) => {
     const own = lost.find((edit) => wordsOf(edit) !== '');
     const rival = own && fields.edits.findLast((other) => areConcurrent(own, other));
-    return rival ? { words: wordsOf(own), own: momentOf(own), rival: momentOf(rival) } : null;
+    return rival ? { words: wordsOf(own), own: editMarkOf(own), rival: editMarkOf(rival) } : null;
   };
 
-  /** Ledgers take a while, so they're only made at each tick, and when the time is up. */
-  const countLost = (): void => {
+  /**
+   * A ledger, an engine's list of what became of each edit, is slow to make. So this only runs at each tick, and when
+   * the time is up.
+   */
+  const reportOwnLosses = (): void => {
     const lost = ownLostIn('lww');
-    host.report({ ownLost: lettersOf(lost), firstLoss: firstOf(lost) });
-    host.report({ ownLostInCrdt: lettersOf(ownLostIn('crdt')) });
+    host.report({ ownLostInLww: letterCountOf(lost), firstLoss: firstLossOf(lost) });
+    host.report({ ownLostInCrdt: letterCountOf(ownLostIn('crdt')) });
   };
 
-  const losses = self === group[0] ? new Losses() : null;
-  let cancelCount = () => {};
-  const count = (): void => {
-    cancelCount();
-    if (losses) {
-      const all = fields.allEdits;
-      for (const edit of all.slice(losses.edits, losses.edits + MAX_REPLAYED)) losses.add(edit);
-      if (losses.edits < all.length) return void (cancelCount = host.after(0, count));
-      host.report({ typed: lettersOf(fields.edits), losses: losses.read() });
+  const lossCounter = self === group[0] ? new LossCounter() : null;
+  let cancelReport = () => {};
+  const reportBoard = (): void => {
+    cancelReport();
+    if (lossCounter) {
+      const allEdits = fields.allEdits;
+      for (const edit of allEdits.slice(lossCounter.editCount, lossCounter.editCount + MAX_EDITS_PER_REPLAY))
+        lossCounter.add(edit);
+      if (lossCounter.editCount < allEdits.length) return void (cancelReport = host.after(0, reportBoard));
+      host.report({ letterCount: letterCountOf(fields.edits), losses: lossCounter.read() });
     }
-    if (isDone()) countLost();
-    host.report({ ownTyped: lettersOf(fields.ownEdits) });
-    host.report({ isDone: isDone(), has: fields.mark });
+    if (isDone()) reportOwnLosses();
+    host.report({ ownLetterCount: letterCountOf(fields.ownEdits) });
+    host.report({ isDone: isDone(), fingerprint: fields.fingerprint });
   };
 
   let cancelOffer = () => {};
   const offerWords = (): void => {
     const random = () => host.random();
-    cancelOffer = host.choose('words', [`${anyOf(WHO, random)} ${anyOf(DID, random)}`], (words) => {
+    cancelOffer = host.choose('words', [`${anyOf(SUBJECTS, random)} ${anyOf(VERBS, random)}`], (words) => {
       const paragraphs = (fields.read('crdt', 'text', 'story') ?? '').split('\n');
       const position = paragraphs.slice(0, paragraphOf(group.indexOf(self)) + 1).join('\n').length;
       fields.edit({ do: 'type', key: 'story', position, text: ` ${words},` });
-      cancelOffer = host.after((PAUSE_MS * (1 + random())) / 2, offerWords);
+      cancelOffer = host.after((MAX_PAUSE_MS * (1 + random())) / 2, offerWords);
     });
   };
 
@@ -156,20 +173,20 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     host.report({ secondsLeft, key: fields.keyOf('story') });
     if (secondsLeft === 0) {
       cancelOffer();
-      return count();
+      return reportBoard();
     }
-    countLost();
-    host.after(1_000 * TICK_S, () => tick(secondsLeft - TICK_S));
+    reportOwnLosses();
+    host.after(1_000 * TICK_SECONDS, () => tick(secondsLeft - TICK_SECONDS));
   };
 
   const text = BEGINNINGS.slice(0, Math.ceil(group.length / 2)).join('\n');
   return playOnBoard(host, {
     open: () => fields.open({ do: 'type', key: 'story', position: 0, text }),
-    begun: () => host.report({ hasBegun: true }),
+    onBegun: () => host.report({ hasBegun: true }),
     write() {
       if (!isDone()) offerWords();
       tick(persisted.secondsLeft ?? host.settings.writeS);
     },
-    count: fields.ifChanged(count),
+    count: fields.ifChanged(reportBoard),
   });
 }

@@ -7,12 +7,21 @@ import {
   isLive,
   isSafe,
   type Assumptions,
-  PROMISES,
+  GUARANTEE_TEXTS,
 } from '../../../lesson/lab-kit/system-models.ts';
 import { concept, story } from './story.ts';
-import { RUNS, trials, type LabTypes } from './trials.ts';
+import { TOTAL_RUNS, trials, type LabTypes } from './trials.ts';
 import { holdings, marked, row, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import type { Diagram } from '../../../room/lesson/diagram.ts';
+import type { Diagram } from '../../../room/activity/diagram.ts';
+
+/**
+ * Describes the lab ‘Pick your model’, on safety and liveness. The settings are an algorithm and a system model, and
+ * the class's devices share many simulated runs of it (`trials.ts`). `isSafe` and `isLive` say what theory guarantees.
+ *
+ * `GUARANTEE_TEXTS` has four texts for each algorithm: [0] is what must never happen, [1] what must happen in the end, and [3]
+ * says that it never did. A player's `place` is its index in the group, and `reported` has the latest values that its
+ * node has reported.
+ */
 
 const DELAY_TEXTS: { readonly [name in Assumptions['delays']]: string } = {
   bounded: 'Messages always arrive in time.',
@@ -38,60 +47,72 @@ const PURPOSES: { readonly [name in Assumptions['algorithm']]: string } = {
 };
 
 /** What must never happen, in a few words. */
-const harmOf = ({ algorithm }: Assumptions) =>
-  algorithm === 'Raft' ? 'two winners of one election' : PROMISES[algorithm][0];
+const violationTextOf = ({ algorithm }: Assumptions) =>
+  algorithm === 'Raft' ? 'two winners of one election' : GUARANTEE_TEXTS[algorithm][0];
 
-/** What became of a run that didn't finish. In the one that is shown, Raft may have had no leader at all. */
+/**
+ * Says that a run didn't finish. Raft has its own words, because in the run that is shown it may have had no leader at
+ * all.
+ */
 const stuckTextOf = ({ algorithm }: Assumptions) =>
-  algorithm === 'Raft' ? 'never settled on a leader' : PROMISES[algorithm][3];
+  algorithm === 'Raft' ? 'never settled on a leader' : GUARANTEE_TEXTS[algorithm][3];
 
-const answersFor = (assumed: Assumptions) => [
-  `Only safety: never ${harmOf(assumed)}`,
-  `Only liveness: in the end, ${PROMISES[assumed.algorithm][1]}`,
+const answersFor = (assumptions: Assumptions) => [
+  `Only safety: never ${violationTextOf(assumptions)}`,
+  `Only liveness: in the end, ${GUARANTEE_TEXTS[assumptions.algorithm][1]}`,
   'Both',
   'Neither',
 ];
-const answerFor = (assumed: Assumptions, safe: boolean, live: boolean) =>
-  answersFor(assumed)[safe ? (live ? 2 : 0) : live ? 1 : 3]!;
+const answerFor = (assumptions: Assumptions, safe: boolean, live: boolean) =>
+  answersFor(assumptions)[safe ? (live ? 2 : 0) : live ? 1 : 3]!;
 
-const sum = (all: Group<LabTypes>, field: 'runs' | 'safe' | 'live') =>
-  all.reduce((total, { reported }) => total + (reported[field] ?? 0), 0);
+const totalOf = (players: Group<LabTypes>, field: 'runCount' | 'safeRunCount' | 'liveRunCount') =>
+  players.reduce((total, { reported }) => total + (reported[field] ?? 0), 0);
 
 /** One value for each run: whether it was safe, or finished. */
-const share = (field: 'safe' | 'live') => (all: Group<LabTypes>) => outOf(sum(all, field), sum(all, 'runs'));
+const shareOf = (field: 'safeRunCount' | 'liveRunCount') => (players: Group<LabTypes>) =>
+  outOf(totalOf(players, field), totalOf(players, 'runCount'));
 
 /** How many of the runs the node at this place plays. */
-const runsOf = (place: number, size: number) => Math.max(0, Math.ceil((RUNS - place) / size));
+const runQuotaOf = (place: number, size: number) => Math.max(0, Math.ceil((TOTAL_RUNS - place) / size));
 
-function runToShow(all: Group<LabTypes>) {
-  const [soonest] = all
+function runToShow(players: Group<LabTypes>) {
+  const [soonest] = players
     .filter(({ reported }) => reported.unsafeRun !== undefined)
-    .sort((a, b) => a.reported.unsafeMs! - b.reported.unsafeMs!);
+    .sort((a, b) => a.reported.unsafeAtMs! - b.reported.unsafeAtMs!);
   if (soonest) return { label: 'Watch the shortest run that went wrong', number: soonest.reported.unsafeRun! };
-  const endless = all.find(({ reported }) => reported.endlessRun !== undefined);
-  return endless ? { label: 'Watch a run that didn’t finish', number: endless.reported.endlessRun! } : null;
+  const unfinished = players.find(({ reported }) => reported.unfinishedRun !== undefined);
+  return unfinished ? { label: 'Watch a run that didn’t finish', number: unfinished.reported.unfinishedRun! } : null;
 }
 
-/** Both promises of the algorithm, and in how many runs it broke each. */
-function summary(all: Group<LabTypes>, assumed: Assumptions): Diagram {
-  const runs = sum(all, 'runs');
-  const brokenIn = (count: number) => withBar((count > 0 ? wrong : marked)(`${count} of ${runs}`), count, runs);
-  const blamesDelays = (sum(all, 'safe') < runs ? isSafe : isLive)({ ...assumed, delays: 'bounded' });
-  const isStuckRaft = assumed.algorithm === 'Raft' && sum(all, 'safe') === runs;
-  const lateness = isStuckRaft
+/** A table of the algorithm's safety and liveness, and in how many runs it broke each. */
+function summary(players: Group<LabTypes>, assumptions: Assumptions): Diagram {
+  const runCount = totalOf(players, 'runCount');
+  const brokenCell = (count: number) =>
+    withBar((count > 0 ? wrong : marked)(`${count} of ${runCount}`), count, runCount);
+  // Delays are to blame if theory guarantees the broken property with bounded delays and the same failures.
+  const blamesDelays = (totalOf(players, 'safeRunCount') < runCount ? isSafe : isLive)({
+    ...assumptions,
+    delays: 'bounded',
+  });
+  const isStuckRaft = assumptions.algorithm === 'Raft' && totalOf(players, 'safeRunCount') === runCount;
+  const delayVerdict = isStuckRaft
     ? 'Two can’t both get a majority. But the simulator made messages slower than nodes wait, so often nobody got one.'
-    : `${DELAY_TEXTS[assumed.delays]} So nobody can tell a slow node from a dead one.`;
+    : `${DELAY_TEXTS[assumptions.delays]} So nobody can tell a slow node from a dead one.`;
   return holdings({
     title: 'All simulated classes',
     columns: [''],
     rows: [
-      row(`Had ${isStuckRaft ? harmOf(assumed) : PROMISES[assumed.algorithm][0]}`, brokenIn(runs - sum(all, 'safe'))),
       row(
-        stuckTextOf(assumed).replace(/^./, (letter) => letter.toUpperCase()),
-        brokenIn(runs - sum(all, 'live')),
+        `Had ${isStuckRaft ? violationTextOf(assumptions) : GUARANTEE_TEXTS[assumptions.algorithm][0]}`,
+        brokenCell(runCount - totalOf(players, 'safeRunCount')),
+      ),
+      row(
+        stuckTextOf(assumptions).replace(/^./, (letter) => letter.toUpperCase()),
+        brokenCell(runCount - totalOf(players, 'liveRunCount')),
       ),
     ],
-    verdict: blamesDelays ? lateness : `${FAILURE_TEXTS[assumed.failures]} It isn’t made for that.`,
+    verdict: blamesDelays ? delayVerdict : `${FAILURE_TEXTS[assumptions.failures]} It isn’t made for that.`,
   });
 }
 
@@ -121,62 +142,73 @@ export default {
       delays: 'bounded',
     },
   },
-  question: (assumed) => {
-    const truth = answerFor(assumed, isSafe(assumed), isLive(assumed));
+  question: (assumptions) => {
+    const rightAnswer = answerFor(assumptions, isSafe(assumptions), isLive(assumptions));
     return {
-      setup: `${assumed.algorithm} is ${PURPOSES[assumed.algorithm]}. ${DELAY_TEXTS[assumed.delays]} ${FAILURE_TEXTS[assumed.failures]} Your devices try it in ${RUNS} simulated classes.`,
+      setup: `${assumptions.algorithm} is ${PURPOSES[assumptions.algorithm]}. ${DELAY_TEXTS[assumptions.delays]} ${FAILURE_TEXTS[assumptions.failures]} Your devices try it in ${TOTAL_RUNS} simulated classes.`,
       question: 'What does the algorithm guarantee?',
-      answers: answersFor(assumed).map((text) => (text === truth ? right(text) : text)),
+      answers: answersFor(assumptions).map((text) => (text === rightAnswer ? right(text) : text)),
     };
   },
   script: () => [
     {
-      label: `Your devices simulate ${RUNS} classes`,
-      howFar: (all) => sum(all, 'runs') / RUNS,
-      until: (all) => all.every(({ reported, place, group }) => (reported.runs ?? 0) >= runsOf(place, group.length)),
+      label: `Your devices simulate ${TOTAL_RUNS} classes`,
+      howFar: (players) => totalOf(players, 'runCount') / TOTAL_RUNS,
+      until: (players) =>
+        players.every(({ reported, place, group }) => (reported.runCount ?? 0) >= runQuotaOf(place, group.length)),
     },
   ],
-  live: (all) => [totalReported(all, 'runs'), 'classes simulated'],
+  live: (players) => [totalReported(players, 'runCount'), 'classes simulated'],
   role: ({ reported, place, group }) => ({
     title: 'A simulator',
-    text: `Your device has simulated ${reported.runs ?? 0} of its ${runsOf(place, group.length)} classes.`,
+    text: `Your device has simulated ${reported.runCount ?? 0} of its ${runQuotaOf(place, group.length)} classes.`,
   }),
-  badge: ({ runs }) => (runs === undefined ? null : String(runs)),
-  hasResult: (all) => sum(all, 'runs') > 0,
-  result: ([all], assumed) => {
-    const [runs, safe, live] = [sum(all, 'runs'), sum(all, 'safe'), sum(all, 'live')];
-    const { algorithm } = assumed;
-    const [bad] = PROMISES[algorithm];
-    const classes = `${runs} simulated classes`;
-    if (safe < runs) return `${algorithm} wasn’t safe: ${runs - safe} of ${classes} ended with ${bad}.`;
-    if (live < runs)
-      return `${algorithm} never had ${harmOf(assumed)}. But ${runs - live} of ${classes} ${stuckTextOf(assumed)}.`;
-    const proof = isSafe(assumed) ? '' : ' That’s no proof: others could go wrong.';
-    return `${algorithm} finished in all ${classes}, and never did anything wrong.${proof}`;
+  badge: ({ runCount }) => (runCount === undefined ? null : String(runCount)),
+  hasResult: (players) => totalOf(players, 'runCount') > 0,
+  result: ([players], assumptions) => {
+    const [runCount, safeRunCount, liveRunCount] = [
+      totalOf(players, 'runCount'),
+      totalOf(players, 'safeRunCount'),
+      totalOf(players, 'liveRunCount'),
+    ];
+    const { algorithm } = assumptions;
+    const [violationText] = GUARANTEE_TEXTS[algorithm];
+    const classesText = `${runCount} simulated classes`;
+    if (safeRunCount < runCount)
+      return `${algorithm} wasn’t safe: ${runCount - safeRunCount} of ${classesText} ended with ${violationText}.`;
+    if (liveRunCount < runCount)
+      return `${algorithm} never had ${violationTextOf(assumptions)}. But ${runCount - liveRunCount} of ${classesText} ${stuckTextOf(assumptions)}.`;
+    const caveat = isSafe(assumptions) ? '' : ' That’s no proof: others could go wrong.';
+    return `${algorithm} finished in all ${classesText}, and never did anything wrong.${caveat}`;
   },
   /** Runs can refute a guarantee, but never prove one. */
-  outcome: ([all], assumed) => {
-    const hold = (field: 'safe' | 'live') => sum(all, field) === sum(all, 'runs');
-    return answerFor(assumed, isSafe(assumed) && hold('safe'), isLive(assumed) && hold('live'));
+  outcome: ([players], assumptions) => {
+    const heldInAllRuns = (field: 'safeRunCount' | 'liveRunCount') =>
+      totalOf(players, field) === totalOf(players, 'runCount');
+    return answerFor(
+      assumptions,
+      isSafe(assumptions) && heldInAllRuns('safeRunCount'),
+      isLive(assumptions) && heldInAllRuns('liveRunCount'),
+    );
   },
   story,
   concept,
-  personalResult: ({ reported: { runs = 0, safe = 0 } }) =>
-    runs === 0
+  personalResult: ({ reported: { runCount = 0, safeRunCount = 0 } }) =>
+    runCount === 0
       ? null
-      : `Your device simulated ${runs} classes. ${safe < runs ? `${runs - safe} of them went wrong` : 'All stayed safe'}.`,
+      : `Your device simulated ${runCount} classes. ${safeRunCount < runCount ? `${runCount - safeRunCount} of them went wrong` : 'All stayed safe'}.`,
   measures: {
     safe: {
       label: 'Runs that stayed safe',
-      theory: (assumed) => (isSafe(assumed) ? 1 : null),
-      limits: (assumed) => (isSafe(assumed) ? { minMean: 1 } : {}),
-      share: share('safe'),
+      theory: (assumptions) => (isSafe(assumptions) ? 1 : null),
+      limits: (assumptions) => (isSafe(assumptions) ? { minMean: 1 } : {}),
+      share: shareOf('safeRunCount'),
     },
     live: {
       label: 'Runs that finished in time',
-      theory: (assumed) => (isLive(assumed) ? 1 : null),
-      limits: (assumed) => (isLive(assumed) ? { minMean: 1 } : {}),
-      share: share('live'),
+      theory: (assumptions) => (isLive(assumptions) ? 1 : null),
+      limits: (assumptions) => (isLive(assumptions) ? { minMean: 1 } : {}),
+      share: shareOf('liveRunCount'),
     },
   },
   chart: { kind: 'table', rows: 'algorithm', columns: ['delays', 'failures'] },

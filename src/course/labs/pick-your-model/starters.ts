@@ -1,20 +1,24 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write the loop over simulated runs themselves. `bug` plants one mistake in
+ * `trials.ts` by replacing a piece of its text. `empty` replaces the bodies of the named functions with stubs.
+ */
 export default {
   // A run that didn't finish isn't counted as safe, although nothing went wrong in it.
   bug: {
     file: 'trials.ts',
-    was: 'if (unsafeAt === null) safe += 1;',
-    is: 'if (unsafeAt === null && doneAt !== null) safe += 1;',
+    was: 'if (unsafeAt === null) safeRunCount += 1;',
+    is: 'if (unsafeAt === null && doneAt !== null) safeRunCount += 1;',
   },
   empty: {
     'trials.ts': {
-      go: `
+      playFrom: `
       // Your device plays a run of the simulator: simulate(settings, run, ({ unsafeAt, doneAt }) => …).
       // 1. unsafeAt is when something went wrong, and doneAt is when all was done. Each is null if it
       //    never happened. Count the runs that were safe, and those that finished (live).
-      // 2. Tell the class after each run: report({ runs, safe, live }).
-      // 3. Then play your next one. There are runs 1 to RUNS, and each is played once, by one of you.
+      // 2. Tell the class after each run: report({ runCount, safeRunCount, liveRunCount }).
+      // 3. Then play your next one. There are runs 1 to TOTAL_RUNS, and each is played once, by one of you.
       //    You begin with your place in the group, and group.length says how many you are.
     `,
     },

@@ -1,30 +1,33 @@
 import * as v from 'valibot';
 import type { LabProtocol, Reported } from '../../../lesson/lab-kit/lab.ts';
 import type { WithSimulator } from '../../../lesson/lab-kit/services.ts';
-import type { Assumptions, Ending } from '../../../lesson/lab-kit/system-models.ts';
+import type { Assumptions, RunEnding } from '../../../lesson/lab-kit/system-models.ts';
 
 const reports = {
-  /** How many runs this node has played, how many of them were safe, and how many finished. */
-  runs: v.number(),
-  safe: v.number(),
-  live: v.number(),
-  /** The run that went wrong soonest, when it did, and the latest run that didn't finish. */
+  /** How many runs this node has played, how many of them kept safety, and how many finished (liveness). */
+  runCount: v.number(),
+  safeRunCount: v.number(),
+  liveRunCount: v.number(),
+  /** The number of the run that violated safety soonest, when it did, and the number of the latest unfinished run. */
   unsafeRun: v.number(),
-  unsafeMs: v.number(),
-  endlessRun: v.number(),
+  unsafeAtMs: v.number(),
+  unfinishedRun: v.number(),
 };
 
 export type LabTypes = {
   settings: Assumptions;
-  services: WithSimulator<Assumptions, Ending>;
+  services: WithSimulator<Assumptions, RunEnding>;
   reported: Reported<typeof reports>;
   messages: Record<never, never>;
 };
 
 /** How many runs there are. They're the same for every class, so there are no surprises. */
-export const RUNS = 200;
+export const TOTAL_RUNS = 200;
 
-/** The class shares the runs of the simulator: each of n devices takes every nth one. */
+/**
+ * Tests an algorithm under a system model, in many simulated runs. The class's devices share the work: each of n
+ * devices takes every nth run.
+ */
 export const trials: LabProtocol<LabTypes> = {
   lane: 'stream',
   recovers: true,
@@ -32,24 +35,24 @@ export const trials: LabProtocol<LabTypes> = {
   messages: {},
   reports,
   create: ({ self, group, settings, simulate, report }) => {
-    let [runs, safe, live, soonestMs] = [0, 0, 0, Infinity];
+    let [runCount, safeRunCount, liveRunCount, soonestUnsafeMs] = [0, 0, 0, Infinity];
 
-    const go = (run: number) => {
-      if (run > RUNS) return;
+    const playFrom = (run: number) => {
+      if (run > TOTAL_RUNS) return;
       simulate(settings, run, ({ unsafeAt, doneAt }) => {
-        runs += 1;
-        if (unsafeAt === null) safe += 1;
-        if (doneAt !== null) live += 1;
-        report({ runs, safe, live });
-        if (doneAt === null) report({ endlessRun: run });
-        if (unsafeAt !== null && unsafeAt < soonestMs) {
-          soonestMs = unsafeAt;
-          report({ unsafeRun: run, unsafeMs: unsafeAt });
+        runCount += 1;
+        if (unsafeAt === null) safeRunCount += 1;
+        if (doneAt !== null) liveRunCount += 1;
+        report({ runCount, safeRunCount, liveRunCount });
+        if (doneAt === null) report({ unfinishedRun: run });
+        if (unsafeAt !== null && unsafeAt < soonestUnsafeMs) {
+          soonestUnsafeMs = unsafeAt;
+          report({ unsafeRun: run, unsafeAtMs: unsafeAt });
         }
-        go(run + group.length);
+        playFrom(run + group.length);
       });
     };
 
-    return { start: () => go(group.indexOf(self) + 1) };
+    return { start: () => playFrom(group.indexOf(self) + 1) };
   },
 };

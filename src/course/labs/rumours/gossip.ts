@@ -11,27 +11,34 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-/** Each call carries the number of its round. */
+/**
+ * The first node waits until all are `ready`, and tells them to `begin` counting rounds. In each round, a node can make
+ * one call: `tell` pushes the rumour, and `ask` pulls it.
+ */
 const messages = messagesOf({
   ready: [{}, {}],
   begin: [{}, {}],
-  tell: [{ rumour: v.string(), number: v.number() }],
-  ask: [{ number: v.number() }],
+  tell: [{ rumour: v.string(), round: v.number() }],
+  ask: [{ round: v.number() }],
 });
 
 const reports = {
   rumour: v.string(),
-  from: nodeIdSchema,
-  /** The round in which it heard the rumour. The first one has known it since round 0. */
-  heardIn: v.nullable(v.number()),
-  /** The current round. */
-  now: v.number(),
-  /** How often it has called somebody, and in which round it last did. */
-  calls: v.number(),
-  calledIn: v.number(),
+  /** The node that told this one the rumour. */
+  heardFrom: nodeIdSchema,
+  /** The round in which this node heard the rumour. The first node has known it since round 0. */
+  heardInRound: v.nullable(v.number()),
+  currentRound: v.number(),
+  /** How often this node has called somebody, and in which round it last did. */
+  callCount: v.number(),
+  lastCallRound: v.number(),
 };
 
 export type LabTypes = {
+  /**
+   * `way` is how the rumour spreads: by push, by push that stops after two calls, by push and pull (anti-entropy), or
+   * along a binomial tree.
+   */
   settings: { loss: number; way: 'tell' | 'tell twice' | 'compare' | 'tree' };
   choices: { rumour: string };
   reported: Reported<typeof reports>;
@@ -44,7 +51,7 @@ const CHOOSE_WITHIN_MS: Milliseconds = 10_000;
 /** Much longer than any message takes, so that everyone is in the same round. */
 const ROUND_MS: Milliseconds = 1_000;
 
-/** By then, everyone is counting rounds, and the lab's message loss has begun. */
+/** The wait before the rounds start, so that everyone has got `begin`, and the lab's message loss has set in. */
 const COUNTDOWN_MS: Milliseconds = 3_000;
 
 /**
@@ -52,7 +59,8 @@ const COUNTDOWN_MS: Milliseconds = 3_000;
  * whether everyone knows. After 20 calls each, nobody is left out, even if half of them get lost. A
  * tree of 6 rounds reaches 64 nodes.
  */
-export const CALLS = { tell: 20, 'tell twice': 2, compare: 20, tree: 6 };
+export const SPREAD_ROUNDS = { tell: 20, 'tell twice': 2, compare: 20, tree: 6 };
+/** Nodes stop counting rounds after this one, so that no timer runs for ever. */
 const LAST_ROUND = 60;
 
 /**
@@ -63,53 +71,53 @@ export const gossip: LabProtocol<LabTypes> = { lane: 'stream', messages, reports
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, others, settings } = host;
-  const anybody = () => anyOf(others, () => host.random());
+  const randomPeer = () => anyOf(others, () => host.random());
   let rumour = '';
-  let heardIn: number | null = null;
-  let calls = 0;
-  let calledIn = 0;
+  let heardInRound: number | null = null;
+  let callCount = 0;
+  let lastCallRound = 0;
 
-  /** A node that hears the rumour can pass it on from the next round. */
-  const knowsBy = (number: number) => heardIn !== null && heardIn < number;
+  /** Whether this node can pass the rumour on in this round: it must have heard it in an earlier one. */
+  const knowsBefore = (round: number) => heardInRound !== null && heardInRound < round;
 
-  const whomToTell = (number: number): NodeId | undefined => {
-    if (number > heardIn! + CALLS[settings.way]) return undefined;
+  const whomToTell = (round: number): NodeId | undefined => {
+    if (round > heardInRound! + SPREAD_ROUNDS[settings.way]) return undefined;
     // The first 1, 2, 4, 8 … nodes of the group know it, and each tells one of those after them.
-    if (settings.way === 'tree') return group[group.indexOf(self) + 2 ** (number - 1)];
-    return anybody();
+    if (settings.way === 'tree') return group[group.indexOf(self) + 2 ** (round - 1)];
+    return randomPeer();
   };
 
-  const call = (number: number): void => {
-    const knows = knowsBy(number);
-    const to = knows ? whomToTell(number) : settings.way === 'compare' ? anybody() : undefined;
+  const call = (round: number): void => {
+    const knowsRumour = knowsBefore(round);
+    const to = knowsRumour ? whomToTell(round) : settings.way === 'compare' ? randomPeer() : undefined;
     if (to === undefined) return;
-    calls += 1;
-    calledIn = number;
-    if (knows) host.send(to, 'tell', { rumour, number });
-    else host.send(to, 'ask', { number });
+    callCount += 1;
+    lastCallRound = round;
+    if (knowsRumour) host.send(to, 'tell', { rumour, round });
+    else host.send(to, 'ask', { round });
   };
 
   /** Starts counting rounds, and makes a call in each. */
-  const count = (): void => {
+  const startRounds = (): void => {
     const beganAt = host.monotonic() + COUNTDOWN_MS;
-    const next = (number: number): void => {
-      if (number > LAST_ROUND) return;
+    const scheduleRound = (round: number): void => {
+      if (round > LAST_ROUND) return;
       // A node that was paused catches up.
-      host.after(Math.max(0, beganAt + number * ROUND_MS - host.monotonic()), () => {
-        call(number);
-        host.report({ now: number, heardIn, calls, calledIn });
-        next(number + 1);
+      host.after(Math.max(0, beganAt + round * ROUND_MS - host.monotonic()), () => {
+        call(round);
+        host.report({ currentRound: round, heardInRound, callCount, lastCallRound });
+        scheduleRound(round + 1);
       });
     };
-    next(1);
+    scheduleRound(1);
   };
 
-  const start = (chosen: string): void => {
+  const startRumour = (chosen: string): void => {
     rumour = chosen;
-    heardIn = 0;
+    heardInRound = 0;
     host.callWithRetry(others, 'ready', {}, () => {
-      host.callWithRetry(others, 'begin', {}, () => host.report({ rumour, heardIn }));
-      count();
+      host.callWithRetry(others, 'begin', {}, () => host.report({ rumour, heardInRound }));
+      startRounds();
     });
   };
 
@@ -117,21 +125,21 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     start() {
       if (self !== group[0]) return;
       const otherwise = () => anyOf(RUMOURS, () => host.random());
-      host.choose('rumour', RUMOURS, start, { withinMs: CHOOSE_WITHIN_MS, otherwise });
+      host.choose('rumour', RUMOURS, startRumour, { withinMs: CHOOSE_WITHIN_MS, otherwise });
     },
     ready: (_from, _body, answer) => answer({}),
     begin(_from, _body, answer) {
-      count();
+      startRounds();
       answer({});
     },
-    tell(from, heard) {
-      if (heardIn !== null) return;
-      rumour = heard.rumour;
-      heardIn = heard.number;
-      host.report({ rumour, heardIn, from });
+    tell(from, body) {
+      if (heardInRound !== null) return;
+      rumour = body.rumour;
+      heardInRound = body.round;
+      host.report({ rumour, heardInRound, heardFrom: from });
     },
-    ask(from, { number }) {
-      if (knowsBy(number)) host.send(from, 'tell', { rumour, number });
+    ask(from, { round }) {
+      if (knowsBefore(round)) host.send(from, 'tell', { rumour, round });
     },
   };
 }

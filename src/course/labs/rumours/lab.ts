@@ -11,54 +11,82 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import { haveReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { CALLS, gossip, type LabTypes } from './gossip.ts';
-import { callsOf, concept, hasDiedOut, heardIn, knownBy, lastHeard, story, labels } from './story.ts';
+import { SPREAD_ROUNDS, gossip, type LabTypes } from './gossip.ts';
+import {
+  callsUntilLastHeard,
+  concept,
+  hasDiedOut,
+  heardInRound,
+  informedCountBy,
+  lastNewRound,
+  story,
+  labels,
+} from './story.ts';
+
+/**
+ * Describes the lab ‘Rumours’, on gossip (`gossip.ts`), and works out what theory predicts. The setting `way` says how
+ * the rumour spreads: by push (‘tell’), by push that stops after two calls, by push and pull (‘compare’), or along a
+ * binomial tree.
+ *
+ * A player's `place` is its index in the group, and `reported` has the latest values that its node has reported. Place
+ * 0 starts the rumour.
+ */
 
 type Settings = LabTypes['settings'];
 
-const unaware = (all: Group<LabTypes>) => all.length - knownBy(all, lastHeard(all));
+const uninformedCount = (players: Group<LabTypes>) => players.length - informedCountBy(players, lastNewRound(players));
 
 /** If somebody has left or crashed, some calls reached nobody, so theory doesn't apply. */
-const isUndisturbed = (all: Group<LabTypes>) => isComplete(all) && all.every(({ downAt }) => downAt === null);
+const isUndisturbed = (players: Group<LabTypes>) =>
+  isComplete(players) && players.every(({ downAt }) => downAt === null);
 
-/** Rounds until everyone knows it, if nobody is told twice: their number doubles each time. */
+/** Rounds until everyone knows the rumour, if the number who know it doubles each time: log2(size), rounded up. */
 const doublings = (size: number) => (size - 1).toString(2).length;
 
 /**
- * For each number of nodes, the probability that exactly that number knows the rumour after these calls.
- * `isNew` is the probability that a call reaches somebody new.
+ * For each number of nodes, the probability that exactly that number is informed (knows the rumour) after these calls.
+ * `newNodeChance` is the probability that a call informs one more node.
  */
 function chancesAfter(
   calls: number,
-  [known, size]: readonly [number, number],
-  isNew: (know: number, call: number) => number,
+  [informedAtStart, size]: readonly [number, number],
+  newNodeChance: (informed: number, call: number) => number,
 ): readonly number[] {
-  let chances = Array.from({ length: size + 1 }, (_, know) => Number(know === known));
+  let chances = Array.from({ length: size + 1 }, (_, informed) => Number(informed === informedAtStart));
   for (let call = 0; call < calls; call++) {
-    const grow = chances.map((chance, know) => chance * isNew(know, call));
-    chances = chances.map((chance, know) => chance - grow[know]! + (grow[know - 1] ?? 0));
+    const growthChances = chances.map((chance, informed) => chance * newNodeChance(informed, call));
+    chances = chances.map((chance, informed) => chance - growthChances[informed]! + (growthChances[informed - 1] ?? 0));
   }
   return chances;
 }
 
-/** The expected cost until everyone knows it, if one round costs `takes(known)`. */
-function untilAllKnow({ way, loss }: Settings, size: number, takes: (known: number) => number) {
+/**
+ * The expected cost until everyone knows the rumour. It solves a Markov chain over the number of informed nodes,
+ * backwards from the state in which all are informed.
+ */
+function expectedCost({ way, loss }: Settings, size: number, roundCost: (informedAtStart: number) => number) {
   const remainingCost = Array<number>(size + 1).fill(0);
-  for (let known = size - 1; known > 0; known--) {
-    const asking = way === 'compare' ? size - known : 0;
-    const asked = ((1 - loss) ** 2 * known) / (size - 1);
-    const told = (know: number) => ((1 - loss) * (size - know)) / (size - 1);
-    const chances = chancesAfter(asking + known, [known, size], (know, call) => (call < asking ? asked : told(know)));
-    const later = chances.reduce((sum, chance, know) => sum + chance * remainingCost[know]!, 0);
-    remainingCost[known] = (takes(known) + later) / (1 - chances[known]!);
+  for (let informedAtStart = size - 1; informedAtStart > 0; informedAtStart--) {
+    const pullCount = way === 'compare' ? size - informedAtStart : 0;
+    const pullChance = ((1 - loss) ** 2 * informedAtStart) / (size - 1);
+    const pushChance = (informed: number) => ((1 - loss) * (size - informed)) / (size - 1);
+    const chances = chancesAfter(pullCount + informedAtStart, [informedAtStart, size], (informed, call) =>
+      call < pullCount ? pullChance : pushChance(informed),
+    );
+    const laterCost = chances.reduce((sum, chance, informed) => sum + chance * remainingCost[informed]!, 0);
+    // A round may inform nobody, and is then repeated: hence the division.
+    remainingCost[informedAtStart] = (roundCost(informedAtStart) + laterCost) / (1 - chances[informedAtStart]!);
   }
   return remainingCost[1]!;
 }
 
-/** For each number of nodes, the probability that exactly that number knows it in the end, if calls go to anybody. */
+/**
+ * For each number of nodes, the probability that exactly that number is informed in the end, if calls go to random
+ * nodes.
+ */
 const finalChances = ({ way, loss }: Settings, size: number) =>
-  chancesAfter(CALLS[way] * size, [1, size], (know, call) =>
-    call < CALLS[way] * know ? ((1 - loss) * (size - know)) / (size - 1) : 0,
+  chancesAfter(SPREAD_ROUNDS[way] * size, [1, size], (informed, call) =>
+    call < SPREAD_ROUNDS[way] * informed ? ((1 - loss) * (size - informed)) / (size - 1) : 0,
   );
 
 /** Whether the rumour reaches everyone in more than half of all classes. */
@@ -69,14 +97,14 @@ function reachesAll(settings: Settings, size: number): boolean {
 }
 
 /** How many nodes never hear the rumour, on average. */
-function leftOut(settings: Settings, size: number): number {
+function expectedLeftOut(settings: Settings, size: number): number {
   const { way, loss } = settings;
   if (way === 'compare') return 0;
   const chances = finalChances(settings, size);
-  if (way !== 'tree') return chances.reduce((sum, chance, know) => sum + chance * (size - know), 0);
+  if (way !== 'tree') return chances.reduce((sum, chance, informed) => sum + chance * (size - informed), 0);
   // In binary, a node's place in the group has as many ones as there are calls between it and the first node.
-  const ways = Array.from({ length: size }, (_, place) => place.toString(2).split('1').length - 1);
-  return ways.reduce((sum, calls) => sum + 1 - (1 - loss) ** calls, 0);
+  const pathLengths = Array.from({ length: size }, (_, place) => place.toString(2).split('1').length - 1);
+  return pathLengths.reduce((sum, calls) => sum + 1 - (1 - loss) ** calls, 0);
 }
 
 const SETUPS: { readonly [way in Settings['way']]: string } = {
@@ -89,15 +117,18 @@ const SETUPS: { readonly [way in Settings['way']]: string } = {
 function question(settings: Settings, size: number): Question {
   const { way, loss } = settings;
   const setup = `One of you knows a rumour. ${SETUPS[way]}${loss > 0 ? ` ${100 * loss}% of messages get lost.` : ''}`;
-  const mark = (texts: readonly string[], correct: number) =>
-    texts.map((text, i) => (i === correct ? right(text) : text));
+  const withRightAnswer = (texts: readonly string[], rightIndex: number) =>
+    texts.map((text, i) => (i === rightIndex ? right(text) : text));
   if (loss > 0 || way === 'tell twice') {
-    const answers = mark(['Yes', 'No'], reachesAll(settings, size) ? 0 : 1);
+    const answers = withRightAnswer(['Yes', 'No'], reachesAll(settings, size) ? 0 : 1);
     return { setup, question: `Will all ${size} of you hear the rumour?`, answers };
   }
   const { quick, slow } = boundsOf(settings, size);
-  const most = slow < size - 2 ? [`${slow}–${size - 2}`, `${size - 1} or more`] : [`${slow} or more`];
-  const answers = mark([`At most ${quick}`, `${quick + 1}–${slow - 1}`, ...most], way === 'tell' ? 1 : 0);
+  const slowAnswers = slow < size - 2 ? [`${slow}–${size - 2}`, `${size - 1} or more`] : [`${slow} or more`];
+  const answers = withRightAnswer(
+    [`At most ${quick}`, `${quick + 1}–${slow - 1}`, ...slowAnswers],
+    way === 'tell' ? 1 : 0,
+  );
   return { setup, question: `How many rounds until all ${size} of you know the rumour?`, answers };
 }
 
@@ -107,7 +138,7 @@ function question(settings: Settings, size: number): Question {
  */
 const boundsOf = ({ way, loss }: Settings, size: number) => ({
   quick: doublings(size) + (way === 'compare' ? 1 : 0),
-  slow: Math.floor(untilAllKnow({ way: 'tell', loss }, size, () => 1)) + 3,
+  slow: Math.floor(expectedCost({ way: 'tell', loss }, size, () => 1)) + 3,
 });
 
 export default {
@@ -126,59 +157,66 @@ export default {
     'A plan, but half of the messages get lost': { way: 'tree', loss: 0.5 },
   },
   question,
-  links: (all, { loss }) =>
-    loss === 0 || all[0].reported.rumour === undefined
+  links: (players, { loss }) =>
+    loss === 0 || players[0].reported.rumour === undefined
       ? []
-      : all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => between(a.id, b.id, { loss }))),
-  choices: { rumour: { label: (rumour) => rumour, classmate: anyOf } },
+      : players.flatMap((a, i) => players.slice(i + 1).flatMap((b) => between(a.id, b.id, { loss }))),
+  choices: { rumour: { label: (rumour) => rumour, simulatedChoice: anyOf } },
   script: ({ way }) => [
     { label: 'One of you knows a rumour', until: ([first]) => first.reported.rumour !== undefined },
     {
       label: 'The rumour spreads',
-      until: (all) => unaware(all) === 0 || hasDiedOut(all, way),
-      howFar: (all) => 1 - unaware(all) / all.length,
+      until: (players) => uninformedCount(players) === 0 || hasDiedOut(players, way),
+      howFar: (players) => 1 - uninformedCount(players) / players.length,
     },
   ],
-  live: (all) => [haveReported(all, 'heardIn'), 'know the rumour'],
-  role: ({ place, reported: { rumour, heardIn, from } }, _settings, nameOf) => {
+  live: (players) => [haveReported(players, 'heardInRound'), 'know the rumour'],
+  role: ({ place, reported: { rumour, heardInRound, heardFrom } }, _settings, nameOf) => {
     const title = place === 0 ? 'The first to know' : rumour ? 'In the know' : 'Not in the know';
     if (rumour === undefined)
       return { title, text: place === 0 ? 'Which rumour do you spread?' : 'Nobody has told you the rumour yet.' };
-    const how = from ? `${nameOf(from)} told you in round ${heardIn}` : 'You tell the others';
-    return { title, text: `${how}: ‘${rumour}’.` };
+    const sourceText = heardFrom ? `${nameOf(heardFrom)} told you in round ${heardInRound}` : 'You tell the others';
+    return { title, text: `${sourceText}: ‘${rumour}’.` };
   },
-  badge: ({ heardIn }) => (typeof heardIn === 'number' ? `${heardIn}` : null),
-  hasResult: (all) => knownBy(all, lastHeard(all)) > 1,
-  result: ([all], { way }) => {
-    if (unaware(all) === 0)
-      return `All ${all.length} of you knew the rumour after ${lastHeard(all)} rounds and ${callsOf(all)} calls.`;
-    return hasDiedOut(all, way)
-      ? `${unaware(all)} of you never heard the rumour.`
-      : `${all.length - unaware(all)} of you knew the rumour, and ${unaware(all)} hadn’t heard it yet.`;
+  badge: ({ heardInRound }) => (typeof heardInRound === 'number' ? `${heardInRound}` : null),
+  hasResult: (players) => informedCountBy(players, lastNewRound(players)) > 1,
+  result: ([players], { way }) => {
+    if (uninformedCount(players) === 0)
+      return `All ${players.length} of you knew the rumour after ${lastNewRound(players)} rounds and ${callsUntilLastHeard(players)} calls.`;
+    return hasDiedOut(players, way)
+      ? `${uninformedCount(players)} of you never heard the rumour.`
+      : `${players.length - uninformedCount(players)} of you knew the rumour, and ${uninformedCount(players)} hadn’t heard it yet.`;
   },
-  outcome: ([all], settings) => {
-    const size = all[0].group.length;
-    const [low, middle, high, most] = question(settings, size).answers.map(textOf);
-    if (high === undefined) return unaware(all) === 0 ? low! : middle!;
+  outcome: ([players], settings) => {
+    const size = players[0].group.length;
+    const [firstAnswer, secondAnswer, thirdAnswer, fourthAnswer] = question(settings, size).answers.map(textOf);
+    // A question with only two answers is ‘Yes’ or ‘No’.
+    if (thirdAnswer === undefined) return uninformedCount(players) === 0 ? firstAnswer! : secondAnswer!;
     const { quick, slow } = boundsOf(settings, size);
-    const last = unaware(all) === 0 ? lastHeard(all) : Infinity;
-    return last <= quick ? low! : last < slow ? middle! : most === undefined || last <= size - 2 ? high : most;
+    const roundsNeeded = uninformedCount(players) === 0 ? lastNewRound(players) : Infinity;
+    return roundsNeeded <= quick
+      ? firstAnswer!
+      : roundsNeeded < slow
+        ? secondAnswer!
+        : fourthAnswer === undefined || roundsNeeded <= size - 2
+          ? thirdAnswer
+          : fourthAnswer;
   },
   story,
-  leavesOut: ([all], shown, { way }) => {
-    if (way === 'tell' && unaware(all) === 0)
-      return shown.length < all.length ? `The numbers count all ${all.length} of you.` : null;
-    return `The picture shows ${shown.length} of the ${all.length} of you, and those of the ${callsOf(all)} calls that went between them.`;
+  leavesOut: ([players], shown, { way }) => {
+    if (way === 'tell' && uninformedCount(players) === 0)
+      return shown.length < players.length ? `The numbers count all ${players.length} of you.` : null;
+    return `The picture shows ${shown.length} of the ${players.length} of you, and those of the ${callsUntilLastHeard(players)} calls that went between them.`;
   },
   labels,
   concept,
-  personalResult: (self, all) => {
+  personalResult: (self, players) => {
     if (self.place === 0) return 'You started the rumour.';
-    if (heardIn(self) === Infinity) return 'The rumour didn’t reach you.';
-    return `You heard the rumour in round ${heardIn(self)}. ${knownBy(all, heardIn(self) - 1)} of you knew it before you.`;
+    if (heardInRound(self) === Infinity) return 'The rumour didn’t reach you.';
+    return `You heard the rumour in round ${heardInRound(self)}. ${informedCountBy(players, heardInRound(self) - 1)} of you knew it before you.`;
   },
   properties: ({ way, loss }) => [
-    eventually('Everybody hears the rumour', (all) => !isUndisturbed(all) || unaware(all) === 0, {
+    eventually('Everybody hears the rumour', (players) => !isUndisturbed(players) || uninformedCount(players) === 0, {
       isRequired: loss === 0 && way !== 'tell twice',
     }),
   ],
@@ -187,18 +225,19 @@ export default {
       label: 'Rounds until everyone knew',
       theory: (settings, size) => {
         if (settings.way === 'tell twice') return null;
-        if (settings.way !== 'tree') return untilAllKnow(settings, size, () => 1);
+        if (settings.way !== 'tree') return expectedCost(settings, size, () => 1);
         return settings.loss > 0 ? null : doublings(size);
       },
       covers: isUndisturbed,
-      mean: (all) => (unaware(all) === 0 ? lastHeard(all) : undefined),
+      mean: (players) => (uninformedCount(players) === 0 ? lastNewRound(players) : undefined),
     },
     leftOut: {
       label: 'Students who never heard it',
-      theory: leftOut,
+      theory: expectedLeftOut,
+      // With empty limits, a student's own protocol needn't match theory here.
       limits: () => ({}),
       covers: isUndisturbed,
-      mean: unaware,
+      mean: uninformedCount,
     },
     calls: {
       label: 'Calls per person who was told',
@@ -206,21 +245,22 @@ export default {
         const { way, loss } = settings;
         if (way === 'tree' && loss === 0) return 1;
         if (way === 'tree' || way === 'tell twice') return null;
-        const takes = (known: number) => (way === 'compare' ? size : known);
-        return untilAllKnow(settings, size, takes) / (size - 1);
+        const roundCost = (informedAtStart: number) => (way === 'compare' ? size : informedAtStart);
+        return expectedCost(settings, size, roundCost) / (size - 1);
       },
       covers: isUndisturbed,
-      mean: (all) => (unaware(all) === 0 ? callsOf(all) / (all.length - 1) : undefined),
+      mean: (players) =>
+        uninformedCount(players) === 0 ? callsUntilLastHeard(players) / (players.length - 1) : undefined,
     },
   },
   chart: {
     kind: 'dots',
     x: 'the round in which a node heard it',
     y: 'nodes that didn’t know yet',
-    of: (self, all) =>
-      heardIn(self) === Infinity
+    of: (self, players) =>
+      heardInRound(self) === Infinity
         ? null
-        : { x: heardIn(self), y: all.length - knownBy(all, heardIn(self)), says: 'a node' },
+        : { x: heardInRound(self), y: players.length - informedCountBy(players, heardInRound(self)), says: 'a node' },
   },
   explanation:
     'At first, the number who know doubles each round. Later, most calls reach people who already know. These spare calls make up for lost ones; a fixed plan has none.',

@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './gossip.ts';
 
+/**
+ * A puzzle on a rumour that spreads along a fixed tree (`gossip.ts`). The student plays the network, and tampers with a
+ * few messages of a small simulated round. The seed fixes that round, and `solution` refers to its messages by number.
+ */
 export default {
   goal: 'Let Ada hear the rumour after Ben, and still let everybody hear it.',
   setup:
@@ -9,14 +13,19 @@ export default {
   explanation:
     'Ada also got ‘begin’ late, so all of its rounds were late, and by its own count the rumour came in time. A second fault has hidden the first. Nodes share no clock: ‘too late’ only ever means too late by one node’s own timer.',
   settings: { way: 'tree' },
-  nodes: 4,
+  nodeCount: 4,
   seed: 1,
-  only: ['delay'],
-  isSolved: ([all]) => all.every(({ reported }) => reported.rumour) && all[1].at.rumour! > all[2]!.at.rumour!,
+  // The only move allowed.
+  allowedMoves: ['delay'],
+  // The players are Cleo, Ada, Ben and Dan, in this order. `at.rumour` is when a player reported the rumour.
+  isSolved: ([players]) =>
+    players.every(({ reported }) => reported.rumour) && players[1].at.rumour! > players[2]!.at.rumour!,
   result: ([[, ...others]], nameOf) => {
-    const told = others.filter(({ reported }) => reported.rumour).sort((a, b) => a.at.rumour! - b.at.rumour!);
-    const missed = others.filter((one) => !told.includes(one)).map(({ id }) => ` ${nameOf(id)} never heard it.`);
-    return `The rumour reached ${told.map(({ id }) => nameOf(id)).join(', then ')}.${missed.join('')}`;
+    const informed = others.filter(({ reported }) => reported.rumour).sort((a, b) => a.at.rumour! - b.at.rumour!);
+    const missedTexts = others
+      .filter((player) => !informed.includes(player))
+      .map(({ id }) => ` ${nameOf(id)} never heard it.`);
+    return `The rumour reached ${informed.map(({ id }) => nameOf(id)).join(', then ')}.${missedTexts.join('')}`;
   },
   solution: [
     { message: 6, do: 'delay' },

@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './gossip.ts';
 
+/**
+ * A puzzle on a rumour that spreads along a fixed tree (`gossip.ts`). The student plays the network, and tampers with a
+ * few messages of a small simulated round. The seed fixes that round, and `solution` refers to its messages by number.
+ */
 export default {
   goal: 'Make sure that one of them never hears the rumour.',
   setup:
@@ -9,8 +13,9 @@ export default {
   explanation:
     'The plan has only one caller for each node. If that one hears the rumour too late, nobody else makes the call.',
   settings: { way: 'tree' },
-  nodes: 4,
+  nodeCount: 4,
   seed: 1,
+  // The goal is to violate the property of this name in `lab.ts`.
   breaks: 'Everybody hears the rumour',
   solution: [{ message: 12, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

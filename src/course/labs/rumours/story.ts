@@ -8,68 +8,87 @@ import {
   sumOf,
 } from '../../../lesson/lab-kit/lab.ts';
 import { holdings, marked, missing, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import { MAX_HOLDERS } from '../../../room/lesson/diagram.ts';
-import { CALLS, type LabTypes } from './gossip.ts';
+import { MAX_PANEL_ROWS } from '../../../room/activity/diagram.ts';
+import { SPREAD_ROUNDS, type LabTypes } from './gossip.ts';
 
-export const heardIn = ({ reported }: PlayerView<LabTypes>) => reported.heardIn ?? Infinity;
-export const knownBy = (all: Group<LabTypes>, round: number) => all.filter((self) => heardIn(self) <= round).length;
-export const lastHeard = (all: Group<LabTypes>) => Math.max(...all.map(({ reported }) => reported.heardIn ?? 0));
+/**
+ * Explains on the projector how a rumour spread by gossip, in rounds. A call is a message that tells the rumour or asks
+ * for it, and the setting `way` says whom nodes call. A story is a timeline with up to three captioned `moments`.
+ * `holdings` makes a table, in which `shownAt(n, …)` reveals a cell at moment n.
+ */
+
+/** Infinity if the player hasn't heard the rumour. */
+export const heardInRound = ({ reported }: PlayerView<LabTypes>) => reported.heardInRound ?? Infinity;
+/** How many players knew the rumour at the end of this round. */
+export const informedCountBy = (players: Group<LabTypes>, round: number) =>
+  players.filter((self) => heardInRound(self) <= round).length;
+/** The last round in which anybody new heard the rumour. */
+export const lastNewRound = (players: Group<LabTypes>) =>
+  Math.max(...players.map(({ reported }) => reported.heardInRound ?? 0));
 
 /** Whether everyone who knows the rumour has stopped passing it on. */
-export const hasDiedOut = (all: Group<LabTypes>, way: LabTypes['settings']['way']) =>
-  all.every(({ reported }) => (reported.now ?? 0) > lastHeard(all) + CALLS[way]);
+export const hasDiedOut = (players: Group<LabTypes>, way: LabTypes['settings']['way']) =>
+  players.every(({ reported }) => (reported.currentRound ?? 0) > lastNewRound(players) + SPREAD_ROUNDS[way]);
 
-/** Calls go on after everyone knows the rumour. Those don’t count. */
-export const callsOf = (all: Group<LabTypes>) =>
-  all
-    .map(({ reported: { calls = 0, calledIn = 0 } }) => calls - Math.max(0, calledIn - lastHeard(all)))
+/**
+ * The calls of all players. Nodes go on calling after the last one has heard the rumour, and those calls don't count.
+ */
+export const callsUntilLastHeard = (players: Group<LabTypes>) =>
+  players
+    .map(
+      ({ reported: { callCount = 0, lastCallRound = 0 } }) =>
+        callCount - Math.max(0, lastCallRound - lastNewRound(players)),
+    )
     .reduce((sum, calls) => sum + calls);
 
-const HOW: { readonly [way in LabTypes['settings']['way']]: string } = {
+const WAY_TEXTS: { readonly [way in LabTypes['settings']['way']]: string } = {
   tell: 'In each round, everyone who knows it tells somebody at random.',
   'tell twice': 'Everyone who hears it tells two others at random.',
   compare: 'In each round, everyone calls somebody at random.',
   tree: 'A plan says whom each of you tells.',
 };
 
-/** How the rumour reached the last node, or why it never reached somebody. */
+/** Shows how the rumour reached the last node, or why it never reached somebody. */
 export const story: StoryBuilder<LabTypes> = (
-  all,
+  players,
   { messages, reports, nameOf },
   { way, loss },
 ): Story<LabTypes> | string => {
-  const inOrder = all.toSorted((a, b) => heardIn(a) - heardIn(b));
-  const [first, second, last] = [inOrder[0]!, inOrder[1]!, inOrder.at(-1)!];
+  const inHearingOrder = players.toSorted((a, b) => heardInRound(a) - heardInRound(b));
+  const [first, second, last] = [inHearingOrder[0]!, inHearingOrder[1]!, inHearingOrder.at(-1)!];
   const firstReportOf = ({ id }: PlayerView<LabTypes>) =>
-    reports.find((report) => report.id === id && typeof report.reported.heardIn === 'number');
-  const heardAt = (one: PlayerView<LabTypes>) => firstReportOf(one)?.at;
+    reports.find((report) => report.id === id && typeof report.reported.heardInRound === 'number');
+  const heardAt = (player: PlayerView<LabTypes>) => firstReportOf(player)?.at;
   const calls = messages.filter(({ type }) => type === 'tell' || type === 'ask');
-  const unaware = all.length - knownBy(all, lastHeard(all));
-  if (unaware > 0 && !hasDiedOut(all, way)) return 'The rumour was still spreading. Play it again to see how it ends.';
+  const uninformedCount = players.length - informedCountBy(players, lastNewRound(players));
+  if (uninformedCount > 0 && !hasDiedOut(players, way))
+    return 'The rumour was still spreading. Play it again to see how it ends.';
   const lastCall = calls.at(-1);
   if (!lastCall) return 'No call was recorded, so nobody knows how the rumour spread. Play it again.';
-  const half = inOrder.find(
-    (one) =>
-      heardIn(one) > heardIn(second) &&
-      heardIn(one) < Math.min(heardIn(last), MAX_HOLDERS) &&
-      2 * knownBy(all, heardIn(one)) >= all.length,
+  // The middle moment's node: the first one by whose round half of the class knew, if that round has a row in the
+  // table. A picture has at most MAX_PANEL_ROWS rows.
+  const halfway = inHearingOrder.find(
+    (player) =>
+      heardInRound(player) > heardInRound(second) &&
+      heardInRound(player) < Math.min(heardInRound(last), MAX_PANEL_ROWS) &&
+      2 * informedCountBy(players, heardInRound(player)) >= players.length,
   );
 
-  const shows = (_id: string, { heardIn: round, now }: Partial<LabTypes['reported']>) =>
-    typeof round === 'number' ? 'knows it' : now ? 'no idea' : null;
+  const shows = (_id: string, { heardInRound: round, currentRound }: Partial<LabTypes['reported']>) =>
+    typeof round === 'number' ? 'knows it' : currentRound ? 'no idea' : null;
 
-  const lost = calls.find(({ arrivesAt }) => arrivesAt === null);
-  if (way === 'tree' && unaware > 0 && lost) {
-    const [from, to] = [nameOf(lost.from), nameOf(lost.to)];
-    const others = inOrder.filter(({ id }) => id !== lost.from && id !== lost.to).slice(-2);
+  const lostCall = calls.find(({ arrivesAt }) => arrivesAt === null);
+  if (way === 'tree' && uninformedCount > 0 && lostCall) {
+    const [from, to] = [nameOf(lostCall.from), nameOf(lostCall.to)];
+    const others = inHearingOrder.filter(({ id }) => id !== lostCall.from && id !== lostCall.to).slice(-2);
     return {
-      who: [lost.from, lost.to, ...others.map(({ id }) => id)],
+      who: [lostCall.from, lostCall.to, ...others.map(({ id }) => id)],
       messages: calls,
       shows,
       moments: [
-        [lost.from, lost.sentAt, `${from} knew the rumour and called ${to}, but the call got lost.`],
+        [lostCall.from, lostCall.sentAt, `${from} knew the rumour and called ${to}, but the call got lost.`],
         [
-          lost.to,
+          lostCall.to,
           lastCall.sentAt + 1_000,
           `The plan has only one call for each of you. So ${to} never heard the rumour, and couldn’t pass it on.`,
         ],
@@ -77,89 +96,105 @@ export const story: StoryBuilder<LabTypes> = (
     };
   }
 
-  const end = heardAt(last) ?? lastCall.sentAt;
+  const endAt = heardAt(last) ?? lastCall.sentAt;
   /** The last node, the one that told it, and so on back to the first. */
   const chain = [last];
-  for (let { from } = last.reported; from && chain.length < all.length; from = chain.at(-1)!.reported.from)
-    chain.push(all.find(({ id }) => id === from) ?? first);
-  const shown = [...new Set([last, first, second, half ?? last, ...chain, ...inOrder])].slice(0, MAX_HOLDERS);
-  const name = nameOf(last.id);
-  const wasted = callsOf(all) - (all.length - 1);
-  const says = {
-    tell: `${wasted <= 0 ? 'No call was wasted' : `${wasted === 1 ? 'One call was' : `${wasted} calls were`} ${loss > 0 ? 'lost, or ' : ''}wasted on somebody who already knew`}. ${name}, the last, heard it in round ${heardIn(last)}.`,
-    'tell twice': `${name} was the last to hear it, in round ${heardIn(last)}.`,
-    compare: `Those who didn’t know it called and asked, too. So ${name}, the last, heard it in round ${heardIn(last)}.`,
-    tree: `Nobody was told twice. ${name} was the last to hear it, in round ${heardIn(last)}.`,
+  for (
+    let teller = last.reported.heardFrom;
+    teller && chain.length < players.length;
+    teller = chain.at(-1)!.reported.heardFrom
+  )
+    chain.push(players.find(({ id }) => id === teller) ?? first);
+  const shownPlayers = [...new Set([last, first, second, halfway ?? last, ...chain, ...inHearingOrder])].slice(
+    0,
+    MAX_PANEL_ROWS,
+  );
+  const lastName = nameOf(last.id);
+  const wastedCalls = callsUntilLastHeard(players) - (players.length - 1);
+  const lastCaption = {
+    tell: `${wastedCalls <= 0 ? 'No call was wasted' : `${wastedCalls === 1 ? 'One call was' : `${wastedCalls} calls were`} ${loss > 0 ? 'lost, or ' : ''}wasted on somebody who already knew`}. ${lastName}, the last, heard it in round ${heardInRound(last)}.`,
+    'tell twice': `${lastName} was the last to hear it, in round ${heardInRound(last)}.`,
+    compare: `Those who didn’t know it called and asked, too. So ${lastName}, the last, heard it in round ${heardInRound(last)}.`,
+    tree: `Nobody was told twice. ${lastName} was the last to hear it, in round ${heardInRound(last)}.`,
   }[way];
-  const hasSecond = second !== last && heardIn(second) !== Infinity;
-  const told = [...(hasSecond ? [second] : []), ...(half ? [half] : []), last].map(heardIn);
+  const hasSecond = second !== last && heardInRound(second) !== Infinity;
+  const momentRounds = [...(hasSecond ? [second] : []), ...(halfway ? [halfway] : []), last].map(heardInRound);
   return {
-    diagram: way === 'tell' && unaware === 0 ? roundsDiagram(all, told) : undefined,
-    who: inOrder.filter((one) => shown.includes(one)).map(({ id }) => id),
-    messages: calls.filter(({ sentAt }) => sentAt <= end),
-    keyMessages: all.flatMap((one) => firstReportOf(one)?.cause ?? []),
+    diagram: way === 'tell' && uninformedCount === 0 ? roundsDiagram(players, momentRounds) : undefined,
+    who: inHearingOrder.filter((player) => shownPlayers.includes(player)).map(({ id }) => id),
+    messages: calls.filter(({ sentAt }) => sentAt <= endAt),
+    keyMessages: players.flatMap((player) => firstReportOf(player)?.cause ?? []),
     shows,
     moments: [
       ...(!hasSecond
         ? []
-        : [[second.id, heardAt(second) ?? end, `${nameOf(first.id)} told ${nameOf(second.id)}. ${HOW[way]}`] as const]),
-      ...(half
+        : [
+            [
+              second.id,
+              heardAt(second) ?? endAt,
+              `${nameOf(first.id)} told ${nameOf(second.id)}. ${WAY_TEXTS[way]}`,
+            ] as const,
+          ]),
+      ...(halfway
         ? [
             [
-              half.id,
-              heardAt(half) ?? end,
-              `After ${heardIn(half)} rounds, ${knownBy(all, heardIn(half))} of you knew it.`,
+              halfway.id,
+              heardAt(halfway) ?? endAt,
+              `After ${heardInRound(halfway)} rounds, ${informedCountBy(players, heardInRound(halfway))} of you knew it.`,
             ] as const,
           ]
         : []),
       [
         last.id,
-        end,
-        unaware === 0
-          ? says
-          : `Everyone who knew it had ${way === 'tell twice' ? 'told it twice, and stopped' : 'stopped calling'}. Nobody had reached ${name}.`,
+        endAt,
+        uninformedCount === 0
+          ? lastCaption
+          : `Everyone who knew it had ${way === 'tell twice' ? 'told it twice, and stopped' : 'stopped calling'}. Nobody had reached ${lastName}.`,
       ],
     ],
   };
 };
 
 /**
- * Each round's calls, if everyone who knows the rumour makes one. The last row sums up the rounds that don't fit.
- *
- * @param told the round that each moment of the story is about
+ * A table of each round's calls, if everyone who knows the rumour makes one. The last row sums up the rounds that don't
+ * fit. `momentRounds` has the round that each moment of the story is about.
  */
-function roundsDiagram(all: Group<LabTypes>, told: readonly number[]) {
-  const last = lastHeard(all);
-  const length = Math.max(1, Math.min(MAX_HOLDERS, Math.floor(last)));
-  const rows = Array.from({ length }, (_, before) => {
-    const round = before + 1 === length ? last : before + 1;
-    const calls = sumOf(all.map((one) => Math.max(0, round - Math.max(before, heardIn(one)))));
-    const known = knownBy(all, round);
-    const wasted = calls - (known - knownBy(all, before));
+function roundsDiagram(players: Group<LabTypes>, momentRounds: readonly number[]) {
+  const lastRound = lastNewRound(players);
+  const rowCount = Math.max(1, Math.min(MAX_PANEL_ROWS, Math.floor(lastRound)));
+  const rows = Array.from({ length: rowCount }, (_, previousRound) => {
+    const round = previousRound + 1 === rowCount ? lastRound : previousRound + 1;
+    const calls = sumOf(players.map((player) => Math.max(0, round - Math.max(previousRound, heardInRound(player)))));
+    const informedCount = informedCountBy(players, round);
+    const wastedCalls = calls - (informedCount - informedCountBy(players, previousRound));
     const moment =
-      round === last
-        ? told.length - 1
+      round === lastRound
+        ? momentRounds.length - 1
         : Math.max(
             0,
-            told.findIndex((each) => each >= round),
+            momentRounds.findIndex((each) => each >= round),
           );
     return row(
-      round > before + 1 ? `Rounds ${before + 1}–${round}` : `Round ${round}`,
+      round > previousRound + 1 ? `Rounds ${previousRound + 1}–${round}` : `Round ${round}`,
       shownAt(moment, plain(`${calls}`)),
-      shownAt(moment, wasted > 0 ? wrong(`${wasted}`) : missing('0')),
-      shownAt(moment, withBar(marked(`${known}`), known, all.length)),
+      shownAt(moment, wastedCalls > 0 ? wrong(`${wastedCalls}`) : missing('0')),
+      shownAt(moment, withBar(marked(`${informedCount}`), informedCount, players.length)),
     );
   });
   return holdings({
     title: '',
     columns: ['Calls', 'Of these, wasted', 'Know the rumour'],
     rows,
-    totals: [`${callsOf(all)} in all`, `${Math.max(0, callsOf(all) - (all.length - 1))} in all`, `all ${all.length}`],
+    totals: [
+      `${callsUntilLastHeard(players)} in all`,
+      `${Math.max(0, callsUntilLastHeard(players) - (players.length - 1))} in all`,
+      `all ${players.length}`,
+    ],
     verdict: 'The number who know can double in each round. But the more of you know, the likelier a call is wasted.',
   });
 }
 
-const NAMES: { readonly [way in LabTypes['settings']['way']]: Pick<Concept, 'name' | 'more'> } = {
+const CONCEPTS: { readonly [way in LabTypes['settings']['way']]: Pick<Concept, 'name' | 'more'> } = {
   tell: { name: 'gossip', more: 'news reaches everyone through random calls, without any plan' },
   'tell twice': { name: 'rumour mongering', more: 'it’s cheap, but may miss somebody' },
   compare: { name: 'anti-entropy', more: 'nodes keep comparing what they know, and fill each other’s gaps' },
@@ -167,7 +202,7 @@ const NAMES: { readonly [way in LabTypes['settings']['way']]: Pick<Concept, 'nam
 };
 
 export const concept = ({ way }: LabTypes['settings']): Concept => ({
-  ...NAMES[way],
+  ...CONCEPTS[way],
   read: 'Gossip protocol',
   href: 'https://en.wikipedia.org/wiki/Gossip_protocol',
   source: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987',

@@ -11,24 +11,34 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import type { WithTree } from '../../../lesson/lab-kit/services.ts';
 
+/**
+ * The protocol of the lab ‘Asleep with the lock’. The group's first node is a storage server. The others take turns to
+ * hold a lock and write to the storage. The lock is ZooKeeper's recipe, on `host.tree`: a list of names that all nodes
+ * share, from which a name vanishes if its node is silent for too long.
+ */
+
 const messages = messagesOf({ write: [{ token: v.number() }, {}] });
 
 const reports = {
+  /** Reported by a worker: the fencing token of its lock. */
   token: v.number(),
-  holds: v.boolean(),
+  holdsLock: v.boolean(),
   hasWritten: v.boolean(),
-  /** It has crashed and restarted. */
-  cameBack: v.boolean(),
-  /** Reported by the storage, for each file: who wrote last, and how many stale writes were saved. */
-  unchecked: nodeIdSchema,
-  checked: nodeIdSchema,
-  uncheckedLate: v.number(),
-  checkedLate: v.number(),
+  /** The worker has crashed and restarted. */
+  hasRestarted: v.boolean(),
+  /**
+   * Reported by the storage, for the file that doesn't check tokens and for the one that does: who wrote last, and how
+   * many stale writes were saved.
+   */
+  uncheckedAuthor: nodeIdSchema,
+  checkedAuthor: nodeIdSchema,
+  uncheckedStaleCount: v.number(),
+  checkedStaleCount: v.number(),
 };
 
 export type LabTypes = {
   settings: { sleepS: number };
-  persisted: { hasBegun: boolean; files: readonly [File, File] };
+  persisted: { hasQueued: boolean; files: readonly [StoredFile, StoredFile] };
   services: WithTree;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
@@ -36,41 +46,41 @@ export type LabTypes = {
 type Host = LabHost<LabTypes>;
 
 /** The token and the author of the last write, and how many writes with an outdated token were saved. */
-interface File {
+interface StoredFile {
   readonly token: number;
-  readonly by: NodeId | null;
-  readonly late: number;
+  readonly author: NodeId | null;
+  readonly staleCount: number;
 }
 
 /** How long a node works before it writes and releases the lock, if it isn't paused. */
-const WORKS_MS: Milliseconds = 4_000;
+const WORK_MS: Milliseconds = 4_000;
 
-/** Fencing tokens (Kleppmann, 'How to do distributed locking', 2016): here, they're numbers in a queue. */
+/** Fencing tokens (Kleppmann, 'How to do distributed locking', 2016). A token is a worker's number in the queue. */
 export const fencing: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
   reports,
 
   recovers: true,
-  create: (host) => (host.self === host.group[0] ? keeper(host) : worker(host)),
+  create: (host) => (host.self === host.group[0] ? storage(host) : worker(host)),
 };
 
-/** The storage. It keeps the same file twice: only one of them checks the token of a write. */
-function keeper(host: Host): Player<LabTypes> {
-  const empty: File = { token: 0, by: null, late: 0 };
+/** The storage keeps the same file twice. Only one of the two copies rejects a write with an outdated token. */
+function storage(host: Host): Player<LabTypes> {
+  const empty: StoredFile = { token: 0, author: null, staleCount: 0 };
   let [unchecked, checked] = host.persisted.files ?? [empty, empty];
-  const put = ({ token: before, late }: File, token: number, by: NodeId): File => ({
+  const withWrite = ({ token: lastToken, staleCount }: StoredFile, token: number, author: NodeId): StoredFile => ({
     token,
-    by,
-    late: late + (token < before ? 1 : 0),
+    author,
+    staleCount: staleCount + (token < lastToken ? 1 : 0),
   });
   return {
     write(from, { token }, answer) {
-      unchecked = put(unchecked, token, from);
-      if (token >= checked.token) checked = put(checked, token, from);
+      unchecked = withWrite(unchecked, token, from);
+      if (token >= checked.token) checked = withWrite(checked, token, from);
       host.persist({ files: [unchecked, checked] });
-      host.report({ unchecked: unchecked.by!, uncheckedLate: unchecked.late });
-      host.report({ checked: checked.by!, checkedLate: checked.late });
+      host.report({ uncheckedAuthor: unchecked.author!, uncheckedStaleCount: unchecked.staleCount });
+      host.report({ checkedAuthor: checked.author!, checkedStaleCount: checked.staleCount });
       answer({});
     },
   };
@@ -79,30 +89,33 @@ function keeper(host: Host): Player<LabTypes> {
 function worker(host: Host): Player<LabTypes> {
   const { tree, group } = host;
 
-  const queue = (): void => tree.create('n-', { numbered: true }, (name) => (name === null ? queue() : wait(name)));
+  const joinQueue = (): void =>
+    tree.create('n-', { numbered: true }, (name) => (name === null ? joinQueue() : waitForLock(name)));
 
   /** The node with the lowest number has the lock. Each of the others watches its predecessor. */
-  const wait = (name: string): void =>
+  const waitForLock = (name: string): void =>
     tree.look('', (names) => {
-      // This node was silent for too long, and has lost its place.
-      if (!names.includes(name)) return queue();
-      const before = names[names.indexOf(name) - 1];
-      if (before === undefined) return work(name);
-      tree.look(before, (_names, version) => {
-        if (version === 0) wait(name);
-        else tree.watch(before, version, () => wait(name));
+      // This node was silent for too long, and has lost its place in the queue.
+      if (!names.includes(name)) return joinQueue();
+      const predecessor = names[names.indexOf(name) - 1];
+      if (predecessor === undefined) return work(name);
+      tree.look(predecessor, (_names, version) => {
+        // Version 0 means that the predecessor's name is already gone.
+        if (version === 0) waitForLock(name);
+        else tree.watch(predecessor, version, () => waitForLock(name));
       });
     });
 
   const work = (name: string) => {
     const token = 1 + Number(name.slice('n-'.length));
-    host.report({ token, holds: true });
-    // The first holder works until it would wake up anyway. That gives all teams of a lecture time to get their locks.
-    const worksMs = token === 1 ? Math.max(WORKS_MS, 1_000 * host.settings.sleepS) : WORKS_MS;
+    host.report({ token, holdsLock: true });
+    // The first holder is the one that gets paused, and it works for at least as long as that pause. A large class
+    // plays in teams, which are all paused together, so the other teams need that time to get their locks.
+    const workMs = token === 1 ? Math.max(WORK_MS, 1_000 * host.settings.sleepS) : WORK_MS;
     // If the node is paused while it works, it goes on here, and can't know whether it still has the lock.
-    host.after(worksMs, () =>
+    host.after(workMs, () =>
       host.callWithRetry([group[0]!], 'write', { token }, () => {
-        host.report({ holds: false, hasWritten: true });
+        host.report({ holdsLock: false, hasWritten: true });
         tree.remove(name);
       }),
     );
@@ -110,10 +123,10 @@ function worker(host: Host): Player<LabTypes> {
 
   return {
     start() {
-      // It has restarted, so it has lost its place in the queue.
-      if (host.persisted.hasBegun) return host.report({ cameBack: true, holds: false });
-      host.persist({ hasBegun: true });
-      queue();
+      // This node has restarted, so it has lost its place in the queue.
+      if (host.persisted.hasQueued) return host.report({ hasRestarted: true, holdsLock: false });
+      host.persist({ hasQueued: true });
+      joinQueue();
     },
   };
 }

@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './fencing.ts';
 
+/**
+ * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
+ * moves name messages by the order in which they leave. A group's first player is the storage.
+ */
 export default {
   goal: 'Let the stale write overwrite the newer one, and then bring the newer one back.',
   setup:
@@ -9,19 +13,20 @@ export default {
   explanation:
     'The storage saved write 2, but its writer never heard ‘done’. The restart wiped the storage’s memory of that request, so it took a late repeat for a new write. Here that repaired the file, but it could as well have destroyed newer data. Deduplication only survives a crash if it’s saved with the data.',
   settings: { sleepS: 14 },
-  nodes: 3,
+  nodeCount: 3,
   seed: 7,
   playsOn: true,
   // The file that checks lock numbers always ends with the newer write.
-  isSolved: ([[{ reported }]]) => reported.uncheckedLate! > 0 && reported.unchecked === reported.checked,
+  isSolved: ([[{ reported }]]) =>
+    reported.uncheckedStaleCount! > 0 && reported.uncheckedAuthor === reported.checkedAuthor,
   result: ([[{ reported }]]) => {
-    if (!reported.uncheckedLate) return 'No write overwrote a newer one.';
-    const isBack = reported.unchecked === reported.checked;
-    return `Write 1 overwrote write 2, ${isBack ? 'and then write 2 came back' : 'and stayed in the file'}.`;
+    if (!reported.uncheckedStaleCount) return 'No write overwrote a newer one.';
+    const isNewerWriteBack = reported.uncheckedAuthor === reported.checkedAuthor;
+    return `Write 1 overwrote write 2, ${isNewerWriteBack ? 'and then write 2 came back' : 'and stayed in the file'}.`;
   },
-  shows: (_id, { holds, unchecked, checked }) => {
-    if (unchecked) return unchecked === checked ? 'newest write' : 'overwritten';
-    return holds ? 'thinks it has the lock' : null;
+  shows: (_id, { holdsLock, uncheckedAuthor, checkedAuthor }) => {
+    if (uncheckedAuthor) return uncheckedAuthor === checkedAuthor ? 'newest write' : 'overwritten';
+    return holdsLock ? 'thinks it has the lock' : null;
   },
   solution: [
     { message: 1, do: 'delay' },

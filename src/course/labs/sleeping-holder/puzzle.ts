@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './fencing.ts';
 
+/**
+ * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
+ * moves name messages by the order in which they leave.
+ */
 export default {
   goal: 'Let the sleeper write in time, although somebody else already has the lock.',
   setup:
@@ -8,9 +12,10 @@ export default {
   hint: 'The storage knows nothing about locks. It only knows the writes that have reached it.',
   explanation: 'The storage only rejects a lock number if it has already seen a higher one.',
   settings: { sleepS: 12 },
-  nodes: 3,
+  nodeCount: 3,
   seed: 7,
   isSolved: ([[storage, ...workers]]) =>
-    storage.reported.uncheckedLate === 0 && workers.some(({ reported }) => reported.token === 1 && reported.hasWritten),
+    storage.reported.uncheckedStaleCount === 0 &&
+    workers.some(({ reported }) => reported.token === 1 && reported.hasWritten),
   solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

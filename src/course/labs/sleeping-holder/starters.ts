@@ -1,5 +1,9 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
+ * `empty` has unfinished bodies for the functions that it names.
+ */
 export default {
   // The storage compares a write with the wrong file, so late writes get through.
   bug: {
@@ -9,23 +13,23 @@ export default {
   },
   empty: {
     'fencing.ts': {
-      keeper: `
-  let unchecked: File = { token: 0, by: null, late: 0 };
+      storage: `
+  let unchecked: StoredFile = { token: 0, author: null, staleCount: 0 };
   let checked = unchecked;
   // Saves a write in a file, and counts the late ones.
-  const put = (file: File, token: number, by: NodeId): File =>
-    ({ token, by, late: file.late + (token < file.token ? 1 : 0) });
+  const withWrite = (file: StoredFile, token: number, author: NodeId): StoredFile =>
+    ({ token, author, staleCount: file.staleCount + (token < file.token ? 1 : 0) });
   return {
     write(from, { token }, answer) {
       // You're the storage, and a node that got the lock sends you a write. Its token is the number
       // of that lock. Each new holder gets a higher one.
-      // 1. The first file saves every write. That's done.
-      unchecked = put(unchecked, token, from);
+      // 1. The first file saves every write. This part already works.
+      unchecked = withWrite(unchecked, token, from);
       // 2. The second file must not save a write that's late. For now, it does.
-      checked = put(checked, token, from);
+      checked = withWrite(checked, token, from);
       // 3. You may crash. host.persist({ files: … }) saves both files. They come back in host.persisted.
-      host.report({ unchecked: unchecked.by!, uncheckedLate: unchecked.late });
-      host.report({ checked: checked.by!, checkedLate: checked.late });
+      host.report({ uncheckedAuthor: unchecked.author!, uncheckedStaleCount: unchecked.staleCount });
+      host.report({ checkedAuthor: checked.author!, checkedStaleCount: checked.staleCount });
       answer({});
     },
   };

@@ -3,6 +3,12 @@ import { naturalLog } from '../../../node/network/distribution.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import { type LabHost, type Messages, type Reported, messagesOf } from '../../../lesson/lab-kit/lab.ts';
 
+/**
+ * The messages, reports and constants of the lab ‘The slow server’, in which many callers load one server. `queues.ts`
+ * has the protocol.
+ */
+
+/** Each caller numbers its own calls. A reply or a refusal repeats the number. */
 const call = { number: v.number() };
 
 export const messages = messagesOf({
@@ -13,60 +19,66 @@ export const messages = messagesOf({
 });
 
 export const reports = {
-  /** Reported by the server every second: how many calls it has. */
-  second: v.number(),
-  waiting: v.number(),
-  /** Reported by the server at the end. `took` is how many seconds a call took, for each worker. */
-  served: v.number(),
-  refused: v.number(),
-  took: v.array(v.number()),
-  /** Replies in the last seconds, and how many of them came too late. */
-  last: v.number(),
-  inVain: v.number(),
-  /** Reported by a caller. `newestMs` is null if it gave up on its latest call. */
-  calls: v.number(),
-  answers: v.number(),
-  newestMs: v.nullable(v.number()),
+  /** Reported by the server every second: the time since the round began, and how many calls are in its queues. */
+  elapsedS: v.number(),
+  pendingCount: v.number(),
+  /** Reported by the server at the end. `replySeconds` estimates, for each worker, how long a reply took on average. */
+  servedCount: v.number(),
+  refusedCount: v.number(),
+  replySeconds: v.array(v.number()),
+  /** How many replies the server sent in the round's last seconds, and how many of those came after the timeout. */
+  finalReplyCount: v.number(),
+  lateReplyCount: v.number(),
+  /**
+   * Reported by a caller. `lastReplyMs` is how long its latest reply took: 0 before the first, null if it timed out or
+   * was refused.
+   */
+  callCount: v.number(),
+  replyCount: v.number(),
+  lastReplyMs: v.nullable(v.number()),
 };
 
 export type LabTypes = {
-  settings: { load: number; callers: keyof typeof HABITS; refuses: boolean };
+  /** `load` is the server's utilisation, from 0 to 1. With `refuses`, it sheds calls when a queue is full. */
+  settings: { load: number; callers: keyof typeof RETRY_POLICIES; refuses: boolean };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
 /** How much work a call is, on average. Some take no time at all, and others ten times as long. */
-export const WORK_MS = 200;
+export const MEAN_WORK_MS = 200;
 
 /** Each worker has its own queue. One queue can be short or long for minutes, but ten show what's normal. */
 export const WORKERS = 10;
 
 /** How many calls fit into each queue, if the server refuses calls. */
-export const PLACES = 10;
+export const QUEUE_CAPACITY = 10;
 
 /** How long callers wait for a reply, if they don't wait for ever. */
 export const TIMEOUT_MS = 2_000;
 
 /**
- * What callers do after a timeout: their attempts in total, the first pause before a retry, and the retry budget
- * (`allows`), which is how many retries they earn with each new call.
+ * What callers do after a timeout. `backoffMs` is the longest pause before the first retry. `retriesPerCall` is the
+ * retry budget: how many retries a caller earns with each new call.
  */
-export const HABITS = {
-  wait: { attempts: 1, pauseMs: 0, allows: 0 },
-  'ask again at once': { attempts: 4, pauseMs: 0, allows: 3 },
-  'ask again later': { attempts: 4, pauseMs: 1_000, allows: 3 },
-  'seldom ask again': { attempts: 4, pauseMs: 1_000, allows: 0.1 },
+export const RETRY_POLICIES = {
+  wait: { maxAttempts: 1, backoffMs: 0, retriesPerCall: 0 },
+  'ask again at once': { maxAttempts: 4, backoffMs: 0, retriesPerCall: 3 },
+  'ask again later': { maxAttempts: 4, backoffMs: 1_000, retriesPerCall: 3 },
+  'seldom ask again': { maxAttempts: 4, backoffMs: 1_000, retriesPerCall: 0.1 },
 } as const;
 
 /** How long a round lasts. */
-export const SECONDS = 30;
+export const ROUND_SECONDS = 30;
 
-/** A load spike, unless callers wait for ever: `times` as many calls, from second `from` to second `to`. */
-export const RUSH = { times: 4, from: 3, to: 7 };
+/** A load spike: calls come `factor` times as often. Rounds in which callers wait for ever have none. */
+export const SPIKE = { factor: 4, startS: 3, endS: 7 };
 
-/** Exponentially distributed: however long it has already taken, the rest takes the same time on average. */
-export const randomTime = ({ random }: LabHost<LabTypes>, meanMs: Milliseconds): Milliseconds =>
+/**
+ * A random duration with an exponential distribution, as the M/M/1 model assumes for work and for gaps between calls.
+ */
+export const exponentialMs = ({ random }: LabHost<LabTypes>, meanMs: Milliseconds): Milliseconds =>
   -meanMs * naturalLog(1 - random());
 
-/** The average time between two calls, counting all callers together. */
-export const gapMs = (load: number): Milliseconds => WORK_MS / WORKERS / load;
+/** The average time between two calls, counting all callers together, that keeps the server this busy. */
+export const meanGapMs = (load: number): Milliseconds => MEAN_WORK_MS / WORKERS / load;

@@ -9,78 +9,96 @@ import {
   type Lab,
   type Question,
 } from '../../../lesson/lab-kit/lab.ts';
-import { HABITS, TIMEOUT_MS, PLACES, RUSH, SECONDS, WORK_MS, WORKERS, type LabTypes } from './calls.ts';
-import { LAST_SECONDS, queues } from './queues.ts';
-import { concept, story, timesOf, labels, LOADS, secondsAt } from './story.ts';
+import {
+  RETRY_POLICIES,
+  TIMEOUT_MS,
+  QUEUE_CAPACITY,
+  SPIKE,
+  ROUND_SECONDS,
+  MEAN_WORK_MS,
+  WORKERS,
+  type LabTypes,
+} from './calls.ts';
+import { FINAL_SECONDS, queues } from './queues.ts';
+import { concept, story, replySecondsOf, labels, LOADS, unlimitedQueueSeconds } from './story.ts';
+
+/**
+ * The lab ‘The slow server’: how waiting grows with load, and how retries keep a server overloaded after a load spike.
+ * A group's first player is the server, and the others are callers. `queues.ts` has the protocol.
+ */
 
 type Settings = LabTypes['settings'];
 
-const WORK_S = WORK_MS / 1_000;
+const MEAN_WORK_S = MEAN_WORK_MS / 1_000;
 
-const SOON = 'After some seconds';
+const RECOVERS_SOON = 'After some seconds';
 
-const inSeconds = (seconds: number) => `${Number(seconds.toFixed(1))} s`;
+const secondsText = (seconds: number) => `${Number(seconds.toFixed(1))} s`;
 const percent = (share: number) => `${Math.round(100 * share)}%`;
 
-const averageOf = ([server]: Group<LabTypes>) => sumOf(timesOf(server)) / WORKERS;
+const meanReplySeconds = ([server]: Group<LabTypes>) => sumOf(replySecondsOf(server)) / WORKERS;
 const refusedShareOf = ([{ reported }]: Group<LabTypes>) =>
-  reported.refused ? reported.refused / (reported.refused + reported.served!) : 0;
-const lateShareOf = ([{ reported }]: Group<LabTypes>) => (reported.last ? reported.inVain! / reported.last : 0);
+  reported.refusedCount ? reported.refusedCount / (reported.refusedCount + reported.servedCount!) : 0;
+const lateShareOf = ([{ reported }]: Group<LabTypes>) =>
+  reported.finalReplyCount ? reported.lateReplyCount! / reported.finalReplyCount : 0;
 /** How likely a call is to find 0, 1, 2 … others in its queue, compared with finding none. */
-const queueLengthWeights = (load: number, most: number) =>
-  Array.from({ length: most + 1 }, (_, before) => load ** before);
+const queueLengthWeights = (load: number, maxLength: number) =>
+  Array.from({ length: maxLength + 1 }, (_, callsAhead) => load ** callsAhead);
 
 /** How long a reply takes in theory: an M/M/1 queue, or M/M/1/K if calls are refused. */
-const secondsFor = ({ load, refuses }: Settings) => {
-  const usual = queueLengthWeights(load, PLACES - 1);
-  const callsToWaitFor = sumOf(usual.map((share, before) => share * (before + 1))) / sumOf(usual);
-  return refuses ? WORK_S * callsToWaitFor : secondsAt(load);
+const expectedReplySeconds = ({ load, refuses }: Settings) => {
+  const weights = queueLengthWeights(load, QUEUE_CAPACITY - 1);
+  const callsToWaitFor = sumOf(weights.map((weight, callsAhead) => weight * (callsAhead + 1))) / sumOf(weights);
+  return refuses ? MEAN_WORK_S * callsToWaitFor : unlimitedQueueSeconds(load);
 };
-const refusedAt = (load: number) => load ** PLACES / sumOf(queueLengthWeights(load, PLACES));
+/** The share of calls that find their queue full, in theory. */
+const expectedRefusedShare = (load: number) => load ** QUEUE_CAPACITY / sumOf(queueLengthWeights(load, QUEUE_CAPACITY));
 
 /** Whether retries alone are enough to keep the server too busy, so that every reply comes too late. */
-const staysBusy = ({ load, callers, refuses }: Settings) => !refuses && (1 + HABITS[callers].allows) * load > 1;
+const staysBusy = ({ load, callers, refuses }: Settings) =>
+  !refuses && (1 + RETRY_POLICIES[callers].retriesPerCall) * load > 1;
 
-const retries = (callers: Settings['callers']) => `up to ${HABITS[callers].attempts - 1} times`;
+const retriesText = (callers: Settings['callers']) => `up to ${RETRY_POLICIES[callers].maxAttempts - 1} times`;
 
-const HABIT_TEXTS: { readonly [habit in Settings['callers']]: string } = {
+const RETRY_TEXTS: { readonly [retryRule in Settings['callers']]: string } = {
   wait: 'go on waiting',
-  'ask again at once': `call again at once, ${retries('ask again at once')}`,
-  'ask again later': `call again ${retries('ask again later')}, and wait longer each time`,
-  'seldom ask again': `may call again, but only for ${percent(HABITS['seldom ask again'].allows)} of your calls`,
+  'ask again at once': `call again at once, ${retriesText('ask again at once')}`,
+  'ask again later': `call again ${retriesText('ask again later')}, and wait longer each time`,
+  'seldom ask again': `may call again, but only for ${percent(RETRY_POLICIES['seldom ask again'].retriesPerCall)} of your calls`,
 };
 
 const question = (settings: Settings): Question => {
   const { load, callers, refuses } = settings;
-  const refusal = `The server refuses a call if ${PLACES} others are already in its queue.`;
-  const choose = (correct: string, ...answers: readonly string[]) =>
+  const refusal = `The server refuses a call if ${QUEUE_CAPACITY} others are already in its queue.`;
+  const markRight = (correct: string, ...answers: readonly string[]) =>
     answers.map((text) => (text === correct ? right(text) : text));
   if (callers !== 'wait') {
-    const spike = `For ${RUSH.to - RUSH.from} seconds, you all call ${RUSH.times} times as often, and then as before.`;
-    const habit = `If you get no reply within ${TIMEOUT_MS / 1_000} seconds, you ${HABIT_TEXTS[callers]}.`;
+    const spike = `For ${SPIKE.endS - SPIKE.startS} seconds, you all call ${SPIKE.factor} times as often, and then as before.`;
+    const retryRule = `If you get no reply within ${TIMEOUT_MS / 1_000} seconds, you ${RETRY_TEXTS[callers]}.`;
     return {
-      setup: [`The server is ${percent(load)} busy.`, spike, habit, ...(refuses ? [refusal] : [])].join(' '),
+      setup: [`The server is ${percent(load)} busy.`, spike, retryRule, ...(refuses ? [refusal] : [])].join(' '),
       question: 'When are replies quick again?',
-      answers: choose(staysBusy(settings) ? 'Never' : SOON, 'At once', SOON, 'Never'),
+      answers: markRight(staysBusy(settings) ? 'Never' : RECOVERS_SOON, 'At once', RECOVERS_SOON, 'Never'),
     };
   }
   if (refuses)
     return {
       setup: `You all call one server, which is ${percent(load)} busy. To keep waiting short, it has a limit now. ${refusal}`,
       question: 'How many calls does it refuse?',
-      answers: [right(percent(refusedAt(load))), '25%', '50%', '75%'],
+      answers: [right(percent(expectedRefusedShare(load))), '25%', '50%', '75%'],
     };
   return {
-    setup: `You all call one server. ${load === 0.5 ? `Each call is ${WORK_S} seconds of work.` : `When it is 50% busy, a reply takes ${2 * WORK_S} seconds on average.`}`,
+    setup: `You all call one server. ${load === 0.5 ? `Each call is ${MEAN_WORK_S} seconds of work.` : `When it is 50% busy, a reply takes ${2 * MEAN_WORK_S} seconds on average.`}`,
     question: `About how long does a reply take when the server is ${percent(load)} busy?`,
-    answers: choose(inSeconds(secondsFor(settings)), '0.4 s', '0.5 s', '1 s', '4 s'),
+    answers: markRight(secondsText(expectedReplySeconds(settings)), '0.4 s', '0.5 s', '1 s', '4 s'),
   };
 };
 
-const isAt =
+/** Makes a test of whether the server has reached this second of the round. */
+const hasReachedSecond =
   (second: number) =>
   ([server]: Group<LabTypes>) =>
-    (server.reported.second ?? 0) >= second;
+    (server.reported.elapsedS ?? 0) >= second;
 
 export default {
   name: 'slow-server',
@@ -112,40 +130,43 @@ export default {
     ...(callers === 'wait'
       ? []
       : [
-          { label: 'The server has time to spare', until: isAt(RUSH.from) },
-          { label: `Everyone calls ${RUSH.times} times as often`, until: isAt(RUSH.to) },
+          { label: 'The server has time to spare', until: hasReachedSecond(SPIKE.startS) },
+          { label: `Everyone calls ${SPIKE.factor} times as often`, until: hasReachedSecond(SPIKE.endS) },
         ]),
     {
       label: callers === 'wait' ? 'Everyone calls the server' : 'Everyone calls as often as before',
-      until: ([server]) => server.reported.served !== undefined,
-      howFar: ([server]) => (server.reported.second ?? 0) / SECONDS,
+      until: ([server]) => server.reported.servedCount !== undefined,
+      howFar: ([server]) => (server.reported.elapsedS ?? 0) / ROUND_SECONDS,
     },
   ],
-  live: ([server]) => [server.reported.waiting ?? 0, 'calls at the server'],
+  live: ([server]) => [server.reported.pendingCount ?? 0, 'calls at the server'],
   role: ({ place, reported }) => {
-    const { waiting = 0, newestMs = 0 } = reported;
-    if (place === 0) return { title: 'The server', text: `Your ${WORKERS} workers have ${waiting} calls to do.` };
-    const newest =
-      newestMs === null ? 'Your last call got no reply in time' : `Your last reply took ${inSeconds(newestMs / 1_000)}`;
-    return { title: 'A caller', text: newestMs === 0 ? 'You keep calling the server.' : `${newest}.` };
+    const { pendingCount = 0, lastReplyMs = 0 } = reported;
+    if (place === 0) return { title: 'The server', text: `Your ${WORKERS} workers have ${pendingCount} calls to do.` };
+    const lastReplyText =
+      lastReplyMs === null
+        ? 'Your last call got no reply in time'
+        : `Your last reply took ${secondsText(lastReplyMs / 1_000)}`;
+    return { title: 'A caller', text: lastReplyMs === 0 ? 'You keep calling the server.' : `${lastReplyText}.` };
   },
-  badge: ({ waiting, newestMs }) => {
-    if (newestMs === undefined) return waiting === undefined ? null : `${waiting}`;
-    if (newestMs === 0) return null;
-    return newestMs === null ? 'red' : inSeconds(newestMs / 1_000);
+  badge: ({ pendingCount, lastReplyMs }) => {
+    if (lastReplyMs === undefined) return pendingCount === undefined ? null : `${pendingCount}`;
+    if (lastReplyMs === 0) return null;
+    return lastReplyMs === null ? 'red' : secondsText(lastReplyMs / 1_000);
   },
-  result: ([all], { load, refuses }) => {
-    if (all[0].reported.last)
-      return `${SECONDS - LAST_SECONDS - RUSH.to} seconds after the load spike, ${lateShareOf(all) > 0.5 ? `${percent(lateShareOf(all))} of the replies still came too late` : `${percent(1 - lateShareOf(all))} of the replies came in time again`}.`;
-    if (timesOf(all[0]).length === 0) return 'The server was still busy.';
-    const refusals = refusedShareOf(all) > 0 ? ` The server refused ${percent(refusedShareOf(all))} of the calls.` : '';
-    const theory = refuses ? '' : ` Theory says ${Number(secondsAt(load).toFixed(1))}.`;
-    return `In this round, a reply took ${averageOf(all).toFixed(1)} seconds on average.${theory}${refusals}`;
+  result: ([players], { load, refuses }) => {
+    if (players[0].reported.finalReplyCount)
+      return `${ROUND_SECONDS - FINAL_SECONDS - SPIKE.endS} seconds after the load spike, ${lateShareOf(players) > 0.5 ? `${percent(lateShareOf(players))} of the replies still came too late` : `${percent(1 - lateShareOf(players))} of the replies came in time again`}.`;
+    if (replySecondsOf(players[0]).length === 0) return 'The server was still busy.';
+    const refusals =
+      refusedShareOf(players) > 0 ? ` The server refused ${percent(refusedShareOf(players))} of the calls.` : '';
+    const theory = refuses ? '' : ` Theory says ${Number(unlimitedQueueSeconds(load).toFixed(1))}.`;
+    return `In this round, a reply took ${meanReplySeconds(players).toFixed(1)} seconds on average.${theory}${refusals}`;
   },
-  outcome: ([all], settings) => {
-    if (settings.callers !== 'wait') return lateShareOf(all) > 0.5 ? 'Never' : SOON;
-    const seen = settings.refuses ? 100 * refusedShareOf(all) : averageOf(all);
-    const distance = (text: string) => Math.abs(parseFloat(text) - seen);
+  outcome: ([players], settings) => {
+    if (settings.callers !== 'wait') return lateShareOf(players) > 0.5 ? 'Never' : RECOVERS_SOON;
+    const measured = settings.refuses ? 100 * refusedShareOf(players) : meanReplySeconds(players);
+    const distance = (text: string) => Math.abs(parseFloat(text) - measured);
     return question(settings)
       .answers.map(textOf)
       .sort((a, b) => distance(a) - distance(b))[0]!;
@@ -153,28 +174,28 @@ export default {
   story,
   labels,
   concept,
-  personalResult: ({ place, reported: { calls = 0, answers = 0, served = 0, refused = 0 } }) =>
+  personalResult: ({ place, reported: { callCount = 0, replyCount = 0, servedCount = 0, refusedCount = 0 } }) =>
     place === 0
-      ? `You accepted ${served} calls${refused > 0 ? `, and refused ${refused}` : ''}.`
-      : `You called ${calls} times, and got ${answers} replies.`,
+      ? `You accepted ${servedCount} calls${refusedCount > 0 ? `, and refused ${refusedCount}` : ''}.`
+      : `You called ${callCount} times, and got ${replyCount} replies.`,
   measures: {
     took: {
       label: 'Seconds until a reply',
-      theory: (settings) => (settings.callers === 'wait' ? secondsFor(settings) : null),
+      theory: (settings) => (settings.callers === 'wait' ? expectedReplySeconds(settings) : null),
       // If somebody has left, there are fewer calls.
       covers: isComplete,
-      mean: ([server]) => timesOf(server),
+      mean: ([server]) => replySecondsOf(server),
     },
     refused: {
       label: 'Refused calls',
       share: ([{ reported }]) =>
-        reported.refused ? outOf(reported.refused, reported.refused + reported.served!) : undefined,
+        reported.refusedCount ? outOf(reported.refusedCount, reported.refusedCount + reported.servedCount!) : undefined,
     },
     inVain: {
       label: 'Replies that came too late, at the end',
       theory: (settings) => (staysBusy(settings) ? 1 : null),
       covers: isComplete,
-      share: ([{ reported }]) => outOf(reported.inVain ?? 0, reported.last ?? 0),
+      share: ([{ reported }]) => outOf(reported.lateReplyCount ?? 0, reported.finalReplyCount ?? 0),
     },
   },
   explanation:

@@ -2,24 +2,27 @@ import { naturalLog } from '../../../node/network/distribution.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import type { LabHost, LabProtocol, Player } from '../../../lesson/lab-kit/lab.ts';
 import {
-  gapMs,
-  HABITS,
+  meanGapMs,
+  RETRY_POLICIES,
   messages,
   reports,
   TIMEOUT_MS,
-  PLACES,
-  randomTime,
-  RUSH,
-  SECONDS,
+  QUEUE_CAPACITY,
+  exponentialMs,
+  SPIKE,
+  ROUND_SECONDS,
   type LabTypes,
-  WORK_MS,
+  MEAN_WORK_MS,
   WORKERS,
 } from './calls.ts';
 
-/** The end of the round, in which the server counts the replies that come too late. */
-export const LAST_SECONDS = 5;
+/** In this many seconds at the end of the round, the server counts the replies that come too late. */
+export const FINAL_SECONDS = 5;
 
-/** Calls come at random moments and take a random time, so each worker has an M/M/1 queue. */
+/**
+ * The protocol of the lab ‘The slow server’. The group's first node is the server, and all others call it. Calls come
+ * at random moments and take a random time, so each of the server's workers has an M/M/1 queue.
+ */
 export const queues: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
@@ -32,64 +35,66 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
   /** For each worker, when each of its calls will be done. */
   const queues = Array.from({ length: WORKERS }, (): Milliseconds[] => []);
   /** For each worker, the total time that its calls have taken. */
-  const sums = queues.map(() => 0);
-  let [second, served, refused, last, inVain] = [0, 0, 0, 0, 0];
+  const totalMs = queues.map(() => 0);
+  let [elapsedS, servedCount, refusedCount, finalReplyCount, lateReplyCount] = [0, 0, 0, 0, 0];
 
-  /** @returns when the new call will be done */
-  const join = (queue: Milliseconds[], at: Milliseconds): Milliseconds => {
-    const done = (queue.at(-1) ?? at) + randomTime(host, WORK_MS);
-    queue.push(done);
-    return done;
+  /** Adds a call to a worker's queue, and returns when it will be done. */
+  const enqueue = (queue: Milliseconds[], arrivedAt: Milliseconds): Milliseconds => {
+    const doneAt = (queue.at(-1) ?? arrivedAt) + exponentialMs(host, MEAN_WORK_MS);
+    queue.push(doneAt);
+    return doneAt;
   };
 
   /**
-   * Fills a queue as if the server had been busy for hours: one is as short as the shortest tenth usually is,
-   * the next a bit longer, and so on.
+   * Fills a queue as if the server had been running for hours, because a round is too short to reach the steady state.
+   * Lengths follow the steady state's geometric distribution, and each worker draws from its own tenth of it.
    */
-  const fill = (queue: Milliseconds[], tenth: number): void => {
-    const shorter = (tenth + host.random()) / WORKERS;
-    const possible = refuses ? 1 - load ** (PLACES + 1) : 1;
-    const length = Math.floor(naturalLog(1 - shorter * possible) / naturalLog(load));
+  const prefill = (queue: Milliseconds[], decile: number): void => {
+    const quantile = (decile + host.random()) / WORKERS;
+    // A queue with a limit cuts off the distribution's tail.
+    const probabilityWithinLimit = refuses ? 1 - load ** (QUEUE_CAPACITY + 1) : 1;
+    const length = Math.floor(naturalLog(1 - quantile * probabilityWithinLimit) / naturalLog(load));
     queue.length = 0;
-    while (queue.length < length) join(queue, host.monotonic());
+    while (queue.length < length) enqueue(queue, host.monotonic());
   };
 
-  const look = (): void => {
+  const reportEachSecond = (): void => {
     const now = host.monotonic();
-    const waiting = queues.flat().filter((done) => done > now).length;
-    host.report({ second, waiting });
-    if (second < SECONDS) return void host.after(1_000, () => (second++, look()));
-    const took = served === 0 ? [] : sums.map((ms) => Math.round((ms * WORKERS) / served) / 1_000);
-    host.report({ served, refused, took, last, inVain });
+    const pendingCount = queues.flat().filter((doneAt) => doneAt > now).length;
+    host.report({ elapsedS, pendingCount });
+    if (elapsedS < ROUND_SECONDS) return void host.after(1_000, () => (elapsedS++, reportEachSecond()));
+    const replySeconds = servedCount === 0 ? [] : totalMs.map((ms) => Math.round((ms * WORKERS) / servedCount) / 1_000);
+    host.report({ servedCount, refusedCount, replySeconds, finalReplyCount, lateReplyCount });
   };
 
   return {
     start() {
       host.callWithRetry(host.others, 'begin', {}, () => {
         // Everyone is calling by now. Earlier calls don't count.
-        queues.forEach(fill);
-        sums.fill(0);
-        served = refused = 0;
-        look();
+        queues.forEach(prefill);
+        totalMs.fill(0);
+        servedCount = refusedCount = 0;
+        reportEachSecond();
       });
     },
     call(from, call) {
-      const at = host.monotonic();
+      const arrivedAt = host.monotonic();
       const worker = Math.floor(WORKERS * host.random());
       const queue = queues[worker]!;
-      while (queue[0]! <= at) queue.shift();
-      if (refuses && queue.length === PLACES) {
-        refused += 1;
+      // Drop the calls that are done by now.
+      while (queue[0]! <= arrivedAt) queue.shift();
+      if (refuses && queue.length === QUEUE_CAPACITY) {
+        refusedCount += 1;
         return host.send(from, 'refusal', call);
       }
-      const done = join(queue, at);
-      served += 1;
-      sums[worker]! += done - at;
-      host.after(done - at, () => {
+      const doneAt = enqueue(queue, arrivedAt);
+      servedCount += 1;
+      totalMs[worker]! += doneAt - arrivedAt;
+      host.after(doneAt - arrivedAt, () => {
         host.send(from, 'answer', call);
-        if (callers === 'wait' || second < SECONDS - LAST_SECONDS) return;
-        last += 1;
-        if (done - at > TIMEOUT_MS) inVain += 1;
+        if (callers === 'wait' || elapsedS < ROUND_SECONDS - FINAL_SECONDS) return;
+        finalReplyCount += 1;
+        if (doneAt - arrivedAt > TIMEOUT_MS) lateReplyCount += 1;
       });
     },
   };
@@ -97,63 +102,66 @@ function server(host: LabHost<LabTypes>): Player<LabTypes> {
 
 function caller(host: LabHost<LabTypes>): Player<LabTypes> {
   const { load, callers } = host.settings;
-  const { attempts, pauseMs, allows } = HABITS[callers];
+  const { maxAttempts, backoffMs, retriesPerCall } = RETRY_POLICIES[callers];
   /** Calls without a reply. */
-  const open = new Map<number, { readonly at: Milliseconds; readonly attempt: number }>();
-  let [sent, calls, answers, allowed] = [0, 0, 0, 0];
-  let newestMs: Milliseconds | null = 0;
-  let stop = () => {};
+  const unanswered = new Map<number, { readonly sentAt: Milliseconds; readonly attempt: number }>();
+  let [sentCount, callCount, replyCount, retryBudget] = [0, 0, 0, 0];
+  let lastReplyMs: Milliseconds | null = 0;
+  let stopCalling = () => {};
 
-  const ask = (attempt: number): void => {
-    const number = ++sent;
-    open.set(number, { at: host.monotonic(), attempt });
+  const sendCall = (attempt: number): void => {
+    const number = ++sentCount;
+    unanswered.set(number, { sentAt: host.monotonic(), attempt });
     host.send(host.group[0]!, 'call', { number });
     if (callers !== 'wait') host.after(TIMEOUT_MS, () => giveUp(number));
   };
 
   const giveUp = (number: number): void => {
-    const call = open.get(number);
-    if (!open.delete(number)) return;
-    newestMs = null;
-    if (call!.attempt === attempts || allowed < 1) return;
-    allowed -= 1;
+    const call = unanswered.get(number);
+    if (!unanswered.delete(number)) return;
+    lastReplyMs = null;
+    if (call!.attempt === maxAttempts || retryBudget < 1) return;
+    retryBudget -= 1;
     // Exponential backoff with jitter: wait longer each time, and at random, so that
     // callers don't all come back together.
-    host.after(pauseMs * 2 ** (call!.attempt - 1) * host.random(), () => ask(call!.attempt + 1));
+    host.after(backoffMs * 2 ** (call!.attempt - 1) * host.random(), () => sendCall(call!.attempt + 1));
   };
 
-  /** Timers can be late. To keep the rate, each gap begins when the last one should have ended. */
-  const callAt = (load: number, since = host.monotonic()): void => {
-    stop();
-    const at = since + randomTime(host, gapMs(load) * host.others.length);
-    stop = host.after(Math.max(0, at - host.monotonic()), () => {
-      calls += 1;
-      allowed += allows;
-      ask(1);
-      callAt(load, at);
+  /**
+   * Keeps calling, at this node's share of the rate for this load. Timers can be late, so each gap begins when the last
+   * one should have ended.
+   */
+  const keepCalling = (load: number, since = host.monotonic()): void => {
+    stopCalling();
+    const nextCallAt = since + exponentialMs(host, meanGapMs(load) * host.others.length);
+    stopCalling = host.after(Math.max(0, nextCallAt - host.monotonic()), () => {
+      callCount += 1;
+      retryBudget += retriesPerCall;
+      sendCall(1);
+      keepCalling(load, nextCallAt);
     });
   };
 
-  const look = (second: number): void => {
-    host.report({ calls, answers, newestMs });
-    if (second < SECONDS) host.after(1_000, () => look(second + 1));
+  const reportEachSecond = (elapsedS: number): void => {
+    host.report({ callCount, replyCount, lastReplyMs });
+    if (elapsedS < ROUND_SECONDS) host.after(1_000, () => reportEachSecond(elapsedS + 1));
   };
 
   return {
     begin(_from, _body, answer) {
       answer({});
-      look(0);
-      callAt(load);
-      host.after(1_000 * SECONDS, () => stop());
+      reportEachSecond(0);
+      keepCalling(load);
+      host.after(1_000 * ROUND_SECONDS, () => stopCalling());
       if (callers === 'wait') return;
-      host.after(1_000 * RUSH.from, () => callAt(load * RUSH.times));
-      host.after(1_000 * RUSH.to, () => callAt(load));
+      host.after(1_000 * SPIKE.startS, () => keepCalling(load * SPIKE.factor));
+      host.after(1_000 * SPIKE.endS, () => keepCalling(load));
     },
     answer(_from, { number }) {
-      const call = open.get(number);
-      if (!open.delete(number)) return;
-      answers += 1;
-      newestMs = Math.round(host.monotonic() - call!.at);
+      const call = unanswered.get(number);
+      if (!unanswered.delete(number)) return;
+      replyCount += 1;
+      lastReplyMs = Math.round(host.monotonic() - call!.sentAt);
     },
     refusal: (_from, { number }) => giveUp(number),
   };

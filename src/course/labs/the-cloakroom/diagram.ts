@@ -1,40 +1,50 @@
-import { type Diagram, MAX_RING_POINTS } from '../../../room/lesson/diagram.ts';
+import { type Diagram, MAX_RING_POINTS } from '../../../room/activity/diagram.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { holdings, marked, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
 import type { Group, PlayerView } from '../../../lesson/lab-kit/lab.ts';
-import { type LabTypes, TICKETS } from './hashing.ts';
+import { type LabTypes, RING_SIZE } from './hashing.ts';
 
-type Player = PlayerView<LabTypes>;
+/**
+ * The pictures of the lab ‘The cloakroom’, in which coats are keys and tickets are their hashes: a table for hashing
+ * modulo the number of nodes, and a ring for consistent hashing. The leaver is the node that went home.
+ */
+
+type Attendant = PlayerView<LabTypes>;
 
 const SAMPLE_COATS = 4;
 
-const ticketsOf = (all: Group<LabTypes>) =>
-  all
+const ticketsOf = (players: Group<LabTypes>) =>
+  players
     .flatMap(({ reported }) => reported.tickets ?? [])
-    .filter((ticket) => Number.isInteger(ticket) && isOnClock(ticket));
+    .filter((ticket) => Number.isInteger(ticket) && isOnRing(ticket));
 
-const isOnClock = (at: number) => at >= 0 && at <= TICKETS;
+const isOnRing = (position: number) => position >= 0 && position <= RING_SIZE;
 
-/** The rule, with numbers that are easy to check by hand. Most real coats have four digits. */
-export function remaindersDiagram(leaver: Player, nameOf: (id: NodeId) => string): Diagram | undefined {
+/**
+ * A table of coats and their keepers before and after the leaver went. Its numbers are made up to be easy to check by
+ * hand, because most real tickets have four digits. The number in `shownAt` is the moment at which a cell appears.
+ */
+export function remaindersDiagram(leaver: Attendant, nameOf: (id: NodeId) => string): Diagram | undefined {
   const before = leaver.group;
   const after = before.filter((id) => id !== leaver.id);
   if (after.length === 0) return undefined;
-  // One of the leaver's coats, and then some that move needlessly, each to another person.
+  // The first example is one of the leaver's coats. The others move needlessly, each between other people.
   const tickets = [before.length + before.indexOf(leaver.id)];
   for (let ticket = before.length; ticket < before.length ** 2 && tickets.length < SAMPLE_COATS; ticket++) {
-    const [was, is] = [ticket % before.length, ticket % after.length];
-    const isNew = tickets.every((other) => other % before.length !== was && other % after.length !== is);
-    if (isNew && was !== is && before[was] !== after[is]) tickets.push(ticket);
+    const [oldIndex, newIndex] = [ticket % before.length, ticket % after.length];
+    const isNewExample = tickets.every(
+      (other) => other % before.length !== oldIndex && other % after.length !== newIndex,
+    );
+    if (isNewExample && oldIndex !== newIndex && before[oldIndex] !== after[newIndex]) tickets.push(ticket);
   }
   const rows = tickets.map((ticket) => {
-    const [was, is] = [before[ticket % before.length]!, after[ticket % after.length]!];
-    const fate = was === leaver.id ? marked('had to move') : wrong('moved needlessly');
+    const [oldKeeper, newKeeper] = [before[ticket % before.length]!, after[ticket % after.length]!];
+    const verdictCell = oldKeeper === leaver.id ? marked('had to move') : wrong('moved needlessly');
     return row(
       `Coat ${ticket}`,
-      shownAt(0, plain(`${ticket % before.length}: ${nameOf(was)}`)),
-      shownAt(1, plain(`${ticket % after.length}: ${nameOf(is)}`)),
-      shownAt(2, fate),
+      shownAt(0, plain(`${ticket % before.length}: ${nameOf(oldKeeper)}`)),
+      shownAt(1, plain(`${ticket % after.length}: ${nameOf(newKeeper)}`)),
+      shownAt(2, verdictCell),
     );
   });
   return holdings({
@@ -45,27 +55,35 @@ export function remaindersDiagram(leaver: Player, nameOf: (id: NodeId) => string
   });
 }
 
-export function ringDiagram(all: Group<LabTypes>, leaver: Player, nameOf: (id: NodeId) => string): Diagram | undefined {
-  const places = all
+/** The hash ring, with every node's positions and every coat. Undefined if there are none, or too many to draw. */
+export function ringDiagram(
+  players: Group<LabTypes>,
+  leaver: Attendant,
+  nameOf: (id: NodeId) => string,
+): Diagram | undefined {
+  const positions = players
     .flatMap(({ reported }, owner) =>
-      (reported.at ?? []).filter(isOnClock).map((at): [number, number] => [at / TICKETS, owner]),
+      (reported.positions ?? []).filter(isOnRing).map((position): [number, number] => [position / RING_SIZE, owner]),
     )
     .sort(([a], [b]) => a - b);
-  const keys = ticketsOf(all).map((ticket) => ticket / TICKETS);
-  if (places.length === 0 || keys.length === 0 || Math.max(places.length, keys.length) > MAX_RING_POINTS)
+  const keys = ticketsOf(players).map((ticket) => ticket / RING_SIZE);
+  if (positions.length === 0 || keys.length === 0 || Math.max(positions.length, keys.length) > MAX_RING_POINTS)
     return undefined;
   const name = nameOf(leaver.id);
   return {
     kind: 'ring',
     before: `Before: ${name}’s coats are orange`,
     after: `After ${name} went home`,
-    names: all.map(({ id }) => nameOf(id)),
-    leaver: all.indexOf(leaver),
-    places: places.map(([at, owner]) => [rounded(at), owner]),
+    names: players.map(({ id }) => nameOf(id)),
+    leaver: players.indexOf(leaver),
+    places: positions.map(([position, owner]) => [rounded(position), owner]),
     keys: keys.map(rounded),
     verdict: `Each coat, a small dot, belongs to the next person clockwise. So only ${name}’s coats got a new keeper.`,
   };
 }
 
-/** Enough digits to keep coats and places in their order, and few enough for the room's state. */
+/**
+ * Keeps enough digits for coats and positions to stay in order, and few enough for the room state, which is sent to
+ * all.
+ */
 const rounded = (share: number) => Number(share.toFixed(6));

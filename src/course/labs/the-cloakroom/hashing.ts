@@ -13,49 +13,63 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const place = v.object({ id: nodeIdSchema, at: v.number() });
-type Place = v.InferOutput<typeof place>;
+/**
+ * The protocol of the lab ‘The cloakroom’. Coats are keys, and a coat's ticket is its hash. The ‘clock’ is a hash ring,
+ * on which each node stands in one or more positions. The group's first node hands out the coats, and then lets one
+ * node go home.
+ */
+
+/** A node and its position on the ring. With the rule 'remainder', the position is its index in the group. */
+const ringPoint = v.object({ id: nodeIdSchema, position: v.number() });
+type RingPoint = v.InferOutput<typeof ringPoint>;
 
 const messages = messagesOf({
-  stand: [{}, { at: v.array(v.number()) }],
-  open: [{ places: v.array(place), tickets: v.array(v.number()) }, {}],
+  /** The first node asks where a node stands. */
+  stand: [{}, { positions: v.array(v.number()) }],
+  /** The first node tells everybody the whole ring, in order, and all tickets. */
+  open: [{ ring: v.array(ringPoint), tickets: v.array(v.number()) }, {}],
+  /** A node asks the first node whether it may go home. */
   leave: [{}],
-  gone: [{ who: nodeIdSchema }, {}],
+  /** The first node announces who goes home. */
+  gone: [{ leaver: nodeIdSchema }, {}],
+  /** Hands one coat to its new keeper. */
   take: [{ ticket: v.number() }, {}],
 });
 
 const reports = {
-  /** Its places on the clock, or its number if a remainder decides. */
-  at: v.array(v.number()),
+  /** This node's positions on the ring, or its index in the group if a remainder decides. */
+  positions: v.array(v.number()),
   /** The numbers of the coats that it had at first. */
   tickets: v.array(v.number()),
-  /** How many coats it has had since the beginning, and how many it has now. */
-  had: v.number(),
-  coats: v.number(),
-  /** When somebody goes home: how many coats it gives away, and how many of them haven't arrived yet. */
-  moved: v.number(),
-  onTheWay: v.number(),
-  isHome: v.boolean(),
+  /** How many coats it had at first, and how many it has now. */
+  initialCount: v.number(),
+  coatCount: v.number(),
+  /** Once somebody has gone home: how many coats this node gives away, and how many of those haven't arrived yet. */
+  movedCount: v.number(),
+  inFlightCount: v.number(),
+  hasLeft: v.boolean(),
 };
 
 export type LabTypes = {
   settings: { rule: 'remainder' | 'clock' | 'clock, 20 places each' };
+  /** A student chooses the hour of the clock face to stand at, and when to go home. */
   choices: { hour: number; home: 'now' };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
 export const COATS_EACH = 10;
+/** How many virtual nodes each node has with the rule 'clock, 20 places each'. */
 export const PLACES_EACH = 20;
 
 /** Tickets have numbers from 0 up to this one. On the clock, there are a thousand for each hour. */
-export const TICKETS = 12_000;
+export const RING_SIZE = 12_000;
 const HOURS = [12, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
 
 const CHOOSE_WITHIN_MS: Milliseconds = 15_000;
 
-/** Long enough to see who has how many coats. */
-const LOOK_MS: Milliseconds = 3_000;
+/** Students may only go home after this, so that they can first see who has how many coats. */
+const LEAVE_AFTER_MS: Milliseconds = 3_000;
 
 /**
  * Two ways to divide data among nodes: by a remainder, and by consistent hashing (Karger et al., 1997). Left
@@ -65,32 +79,29 @@ export const cloakroom: LabProtocol<LabTypes> = { lane: 'stream', messages, repo
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, others, settings } = host;
-  const first = group[0]!;
+  const coordinator = group[0]!;
   const random = () => host.random();
   const coats = new Set<number>();
-  let places: readonly Place[] = [];
+  let ring: readonly RingPoint[] = [];
   let hasSomebodyLeft = false;
-  let stopAsking: Cancel = () => {};
+  let cancelChoice: Cancel = () => {};
 
-  /**
-   * Who keeps the coat with this ticket. The list of places is only empty if a node has lied, and then the coat stays
-   * here.
-   */
+  /** Who keeps the coat with this ticket. The ring is only empty if a node has lied, and then the coat stays here. */
   const keeperOf = (ticket: number): NodeId => {
-    if (settings.rule === 'remainder') return places[ticket % places.length]?.id ?? self;
-    // After the last place, the clock begins again.
-    const next = places.find(({ at }) => at >= ticket) ?? places[0];
+    if (settings.rule === 'remainder') return ring[ticket % ring.length]?.id ?? self;
+    // After the last position, the ring wraps around.
+    const next = ring.find(({ position }) => position >= ticket) ?? ring[0];
     return next?.id ?? self;
   };
 
-  const open = (all: readonly Place[], tickets: readonly number[]): void => {
-    places = all;
+  const takeCoats = (sortedPoints: readonly RingPoint[], tickets: readonly number[]): void => {
+    ring = sortedPoints;
     for (const ticket of tickets) if (keeperOf(ticket) === self) coats.add(ticket);
-    const at = places.flatMap((one) => (one.id === self ? one.at : []));
-    host.report({ at, tickets: [...coats], had: coats.size, coats: coats.size });
-    stopAsking = host.after(LOOK_MS, () => {
-      const goHome = () => (self === first ? letGo(self) : host.send(first, 'leave', {}));
-      stopAsking = host.choose('home', ['now'], goHome, {
+    const positions = ring.flatMap((point) => (point.id === self ? point.position : []));
+    host.report({ positions, tickets: [...coats], initialCount: coats.size, coatCount: coats.size });
+    cancelChoice = host.after(LEAVE_AFTER_MS, () => {
+      const goHome = () => (self === coordinator ? allowLeaving(self) : host.send(coordinator, 'leave', {}));
+      cancelChoice = host.choose('home', ['now'], goHome, {
         withinMs: CHOOSE_WITHIN_MS,
         otherwise: () => 'now',
       });
@@ -98,63 +109,65 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   };
 
   /** The first node hears from everyone who wants to go home, and lets only one of them go. */
-  const letGo = (who: NodeId): void => {
+  const allowLeaving = (leaver: NodeId): void => {
     // Somebody has to stay.
-    if (hasSomebodyLeft || places.every(({ id }) => id === who)) return;
+    if (hasSomebodyLeft || ring.every(({ id }) => id === leaver)) return;
     hasSomebodyLeft = true;
-    host.callWithRetry(others, 'gone', { who }, () => {});
-    moveCoats(who);
+    host.callWithRetry(others, 'gone', { leaver }, () => {});
+    moveCoats(leaver);
   };
 
-  const moveCoats = (who: NodeId): void => {
-    stopAsking();
-    places = places.filter(({ id }) => id !== who);
+  const moveCoats = (leaver: NodeId): void => {
+    cancelChoice();
+    ring = ring.filter(({ id }) => id !== leaver);
     const moving = [...coats].filter((ticket) => keeperOf(ticket) !== self);
-    let onTheWay = moving.length;
+    let inFlightCount = moving.length;
     for (const ticket of moving) {
       coats.delete(ticket);
-      host.callWithRetry([keeperOf(ticket)], 'take', { ticket }, () => host.report({ onTheWay: --onTheWay }));
+      host.callWithRetry([keeperOf(ticket)], 'take', { ticket }, () => host.report({ inFlightCount: --inFlightCount }));
     }
-    host.report({ isHome: who === self, moved: moving.length, onTheWay, coats: coats.size });
+    host.report({ hasLeft: leaver === self, movedCount: moving.length, inFlightCount, coatCount: coats.size });
   };
 
-  /** Where this node stands. With a remainder, only the order of all nodes matters. */
-  const stand = (): number[] => {
+  /** Draws this node's positions on the ring. With a remainder, only the order of all nodes matters. */
+  const drawPositions = (): number[] => {
     if (settings.rule === 'remainder') return [group.indexOf(self)];
     const count = settings.rule === 'clock' ? 1 : PLACES_EACH;
-    return Array.from({ length: count }, () => TICKETS * random());
+    return Array.from({ length: count }, () => RING_SIZE * random());
   };
 
   return {
     start() {
-      if (self !== first) return;
+      if (self !== coordinator) return;
       host.callWithRetry(others, 'stand', {}, (answers) => {
-        const all = [...answers, [self, { at: stand() }] as const];
-        const inOrder = all.flatMap(([id, { at }]) => at.map((one) => ({ id, at: one }))).sort((a, b) => a.at - b.at);
-        const numbers = Array.from({ length: TICKETS }, (_, number) => number);
-        const tickets = shuffled(numbers, random).slice(0, COATS_EACH * all.length);
-        host.callWithRetry(others, 'open', { places: inOrder, tickets }, () => {});
-        open(inOrder, tickets);
+        const everyone = [...answers, [self, { positions: drawPositions() }] as const];
+        const sortedPoints = everyone
+          .flatMap(([id, { positions }]) => positions.map((position) => ({ id, position })))
+          .sort((a, b) => a.position - b.position);
+        const numbers = Array.from({ length: RING_SIZE }, (_, number) => number);
+        const tickets = shuffled(numbers, random).slice(0, COATS_EACH * everyone.length);
+        host.callWithRetry(others, 'open', { ring: sortedPoints, tickets }, () => {});
+        takeCoats(sortedPoints, tickets);
       });
     },
     stand(_from, _body, answer) {
-      if (settings.rule !== 'clock') return answer({ at: stand() });
-      const choose = (hour: number) => answer({ at: [1_000 * ((hour % 12) + random())] });
+      if (settings.rule !== 'clock') return answer({ positions: drawPositions() });
+      const choose = (hour: number) => answer({ positions: [1_000 * ((hour % 12) + random())] });
       const otherwise = () => anyOf(HOURS, random);
       host.choose('hour', HOURS, choose, { withinMs: CHOOSE_WITHIN_MS, otherwise });
     },
-    open(_from, { places: all, tickets }, answer) {
-      open(all, tickets);
+    open(_from, { ring: sortedPoints, tickets }, answer) {
+      takeCoats(sortedPoints, tickets);
       answer({});
     },
-    leave: (from) => letGo(from),
-    gone(_from, { who }, answer) {
-      moveCoats(who);
+    leave: (from) => allowLeaving(from),
+    gone(_from, { leaver }, answer) {
+      moveCoats(leaver);
       answer({});
     },
     take(_from, { ticket }, answer) {
       coats.add(ticket);
-      host.report({ coats: coats.size });
+      host.report({ coatCount: coats.size });
       answer({});
     },
   };

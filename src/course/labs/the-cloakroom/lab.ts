@@ -11,45 +11,52 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { cloakroom, COATS_EACH, PLACES_EACH, TICKETS, type LabTypes } from './hashing.ts';
-import { coats as inWords, concept, story, labels } from './story.ts';
+import { cloakroom, COATS_EACH, PLACES_EACH, RING_SIZE, type LabTypes } from './hashing.ts';
+import { coatsText, concept, story, labels } from './story.ts';
+
+/**
+ * The lab ‘The cloakroom’: how many keys move when a node leaves, with hashing modulo the number of nodes, and with
+ * consistent hashing. Coats are the keys, and the ‘clock’ is the hash ring. `hashing.ts` has the protocol.
+ */
 
 type Settings = LabTypes['settings'];
 
-const hadBy = (all: Group<LabTypes>) => all.map(({ reported }) => reported.had ?? 0);
-const movedBy = (all: Group<LabTypes>) => sumOf(all.map(({ reported }) => reported.moved ?? 0));
+const initialCoatCounts = (players: Group<LabTypes>) => players.map(({ reported }) => reported.initialCount ?? 0);
+const totalMoved = (players: Group<LabTypes>) => sumOf(players.map(({ reported }) => reported.movedCount ?? 0));
 
 /** How many coats the person who went home had. Only these had to move. */
-const hadToMove = (all: Group<LabTypes>) => all.find(({ reported }) => reported.isHome)?.reported.had;
+const leaverCoatCount = (players: Group<LabTypes>) =>
+  players.find(({ reported }) => reported.hasLeft)?.reported.initialCount;
 
-/** Everyone's part of the clock, compared with an equal one. */
-function partsOf(all: Group<LabTypes>): readonly number[] {
-  const places = all
-    .flatMap(({ id, reported }) => (reported.at ?? []).map((at) => ({ id, at })))
-    .sort((a, b) => a.at - b.at);
-  const parts = new Map(all.map(({ id }) => [id, 0]));
-  places.forEach(({ id, at }, i) => {
-    const before = places[i - 1]?.at ?? places.at(-1)!.at - TICKETS;
-    parts.set(id, parts.get(id)! + (all.length * (at - before)) / TICKETS);
+/** The length of the ring that each node owns, where 1 is an equal share. */
+function ringSharesOf(players: Group<LabTypes>): readonly number[] {
+  const ring = players
+    .flatMap(({ id, reported }) => (reported.positions ?? []).map((position) => ({ id, position })))
+    .sort((a, b) => a.position - b.position);
+  const shares = new Map(players.map(({ id }) => [id, 0]));
+  ring.forEach(({ id, position }, i) => {
+    const previous = ring[i - 1]?.position ?? ring.at(-1)!.position - RING_SIZE;
+    shares.set(id, shares.get(id)! + (players.length * (position - previous)) / RING_SIZE);
   });
-  return [...parts.values()];
+  return [...shares.values()];
 }
 
 /**
- * The largest of these parts, on average. A part is like the time until a certain number of random events have
- * happened, so this adds up how likely it is, at each time, that somebody is still waiting.
+ * The expected largest share of the ring, where 1 is an equal share. A node's share is a sum of `placesEach`
+ * exponential gaps, like the wait for that many events of a Poisson process. So this integrates, over time, the
+ * probability that at least one node is still waiting.
  */
-function largestPart(size: number, placesEach: number): number {
+function expectedLargestShare(size: number, placesEach: number): number {
   const step = 0.5;
   let mean = 0;
   // After this time, the chance that somebody is still waiting is negligible.
   for (let time = step / 2; time < 60; time += step) {
-    let [chance, isWaiting] = [Math.E ** -time, 0];
+    let [chance, waitingChance] = [Math.E ** -time, 0];
     for (let events = 1; events <= placesEach; events++) {
-      isWaiting += chance;
+      waitingChance += chance;
       chance *= time / events;
     }
-    mean += (step / placesEach) * (1 - (1 - isWaiting) ** size);
+    mean += (step / placesEach) * (1 - (1 - waitingChance) ** size);
   }
   return mean;
 }
@@ -57,7 +64,7 @@ function largestPart(size: number, placesEach: number): number {
 /** With 20 places each, hardly anybody has more coats than this, even in a class of 60. */
 const MAX_FAIR_COATS = 25;
 
-const ONLY_THE_LEAVERS = 'Only that person’s';
+const ONLY_LEAVERS_COATS = 'Only that person’s';
 
 function question({ rule }: Settings, size: number): Question {
   const coats = COATS_EACH * size;
@@ -68,14 +75,18 @@ function question({ rule }: Settings, size: number): Question {
       question: `If an equal share is ${COATS_EACH} coats, how many does the person with the most have?`,
       answers: [`${COATS_EACH}`, right(`${COATS_EACH + 1}–${MAX_FAIR_COATS}`), `More than ${MAX_FAIR_COATS}`],
     };
-  const most = `About ${coats - COATS_EACH}`;
+  const nearlyAll = `About ${coats - COATS_EACH}`;
   const isClock = rule === 'clock';
   return {
     setup: isClock
       ? `${clock} Then one of you goes home.`
       : `You look after ${coats} coats with random numbers. Divide a coat’s number by ${size}: the remainder says which of you has it. Then one of you goes home, so you divide by ${size - 1}.`,
     question: `How many of the ${coats} coats change hands?`,
-    answers: [isClock ? right(ONLY_THE_LEAVERS) : ONLY_THE_LEAVERS, `About ${coats / 2}`, isClock ? most : right(most)],
+    answers: [
+      isClock ? right(ONLY_LEAVERS_COATS) : ONLY_LEAVERS_COATS,
+      `About ${coats / 2}`,
+      isClock ? nearlyAll : right(nearlyAll),
+    ],
   };
 }
 
@@ -92,30 +103,30 @@ export default {
   },
   question,
   choices: {
-    hour: { label: (hour) => `${hour} o’clock`, classmate: anyOf },
-    home: { label: () => 'I’m going home', classmate: anyOf },
+    hour: { label: (hour) => `${hour} o’clock`, simulatedChoice: anyOf },
+    home: { label: () => 'I’m going home', simulatedChoice: anyOf },
   },
   script: ({ rule }) => [
     {
       label: rule === 'clock' ? 'Where do you stand?' : 'You get your coats',
-      until: (all) => all.every(({ reported }) => reported.had !== undefined),
+      until: (players) => players.every(({ reported }) => reported.initialCount !== undefined),
     },
     {
       label: 'One of you goes home',
-      until: (all) => all.every(({ reported }) => reported.moved !== undefined),
+      until: (players) => players.every(({ reported }) => reported.movedCount !== undefined),
     },
     {
       label: 'Coats change hands',
-      until: (all) => all.every(({ reported }) => reported.onTheWay === 0),
+      until: (players) => players.every(({ reported }) => reported.inFlightCount === 0),
     },
   ],
-  live: (all) => [totalReported(all, 'moved'), 'coats handed on'],
-  role: ({ place, group, reported: { had, coats = 0, moved, isHome } }, { rule }) => {
-    const title = isHome ? 'Gone home' : 'An attendant';
-    if (isHome) return { title, text: 'You’ve gone home. The others have your coats now.' };
-    if (moved !== undefined)
-      return { title, text: `You gave away ${inWords(moved)}, and have ${coats || 'none'} now.` };
-    if (had === undefined)
+  live: (players) => [totalReported(players, 'movedCount'), 'coats handed on'],
+  role: ({ place, group, reported: { initialCount, coatCount = 0, movedCount, hasLeft } }, { rule }) => {
+    const title = hasLeft ? 'Gone home' : 'An attendant';
+    if (hasLeft) return { title, text: 'You’ve gone home. The others have your coats now.' };
+    if (movedCount !== undefined)
+      return { title, text: `You gave away ${coatsText(movedCount)}, and have ${coatCount || 'none'} now.` };
+    if (initialCount === undefined)
       return {
         title,
         text:
@@ -123,93 +134,96 @@ export default {
             ? 'You take a place at the clock. You’ll have the coats just before it.'
             : 'You’re waiting for your coats.',
       };
-    const why = rule === 'remainder' ? `: all whose numbers leave ${place} when divided by ${group.length}` : '';
-    return { title, text: `You have ${inWords(had)}${why}. Do you want to go home?` };
+    const reason = rule === 'remainder' ? `: all whose numbers leave ${place} when divided by ${group.length}` : '';
+    return { title, text: `You have ${coatsText(initialCount)}${reason}. Do you want to go home?` };
   },
-  badge: ({ coats, isHome }) => (coats === undefined || isHome ? null : `${coats}`),
-  result: ([all], { rule }) => {
-    const had = hadBy(all);
-    const [least, most] = [Math.min(...had), Math.max(...had)];
-    const moved = `${movedBy(all)} of ${sumOf(had)} coats changed hands`;
-    const left = hadToMove(all);
+  badge: ({ coatCount, hasLeft }) => (coatCount === undefined || hasLeft ? null : `${coatCount}`),
+  result: ([players], { rule }) => {
+    const initialCounts = initialCoatCounts(players);
+    const [minCount, maxCount] = [Math.min(...initialCounts), Math.max(...initialCounts)];
+    const movedText = `${totalMoved(players)} of ${sumOf(initialCounts)} coats changed hands`;
+    const leaverCount = leaverCoatCount(players);
     if (rule === 'remainder')
-      return left === undefined || left >= movedBy(all)
-        ? `One of you went home, and ${moved}.`
-        : `The person who went home had ${left === 0 ? '' : 'only '}${inWords(left)}, but ${moved}.`;
+      return leaverCount === undefined || leaverCount >= totalMoved(players)
+        ? `One of you went home, and ${movedText}.`
+        : `The person who went home had ${leaverCount === 0 ? '' : 'only '}${coatsText(leaverCount)}, but ${movedText}.`;
     return rule === 'clock'
-      ? `One of you went home, and only ${moved}. But somebody had ${most} coats, and somebody else ${least || 'none'}.`
-      : `Nobody had more than ${most} coats. One of you went home, and only ${moved}.`;
+      ? `One of you went home, and only ${movedText}. But somebody had ${maxCount} coats, and somebody else ${minCount || 'none'}.`
+      : `Nobody had more than ${maxCount} coats. One of you went home, and only ${movedText}.`;
   },
-  outcome: ([all], settings) => {
-    const [a, b, c] = question(settings, all[0].group.length).answers.map(textOf);
+  outcome: ([players], settings) => {
+    const [lowAnswer, middleAnswer, highAnswer] = question(settings, players[0].group.length).answers.map(textOf);
     if (settings.rule === 'clock, 20 places each') {
-      const most = Math.max(...hadBy(all));
-      return most <= COATS_EACH ? a! : most <= MAX_FAIR_COATS ? b! : c!;
+      const maxCount = Math.max(...initialCoatCounts(players));
+      return maxCount <= COATS_EACH ? lowAnswer! : maxCount <= MAX_FAIR_COATS ? middleAnswer! : highAnswer!;
     }
-    const [moved, coats] = [movedBy(all), sumOf(hadBy(all))];
-    if (moved === hadToMove(all)) return a!;
-    return moved - coats / 2 < coats - COATS_EACH - moved ? b! : c!;
+    const [movedCount, coats] = [totalMoved(players), sumOf(initialCoatCounts(players))];
+    if (movedCount === leaverCoatCount(players)) return lowAnswer!;
+    return movedCount - coats / 2 < coats - COATS_EACH - movedCount ? middleAnswer! : highAnswer!;
   },
   story,
-  leavesOut: ([all], _shown, { rule }) =>
+  leavesOut: ([players], _shown, { rule }) =>
     rule === 'remainder'
-      ? `These are examples with small numbers. Of your ${sumOf(hadBy(all))} real coats, ${movedBy(all)} moved.`
+      ? `These are examples with small numbers. Of your ${sumOf(initialCoatCounts(players))} real coats, ${totalMoved(players)} moved.`
       : null,
   labels,
   concept,
-  personalResult: ({ reported: { had = 0, coats = 0, moved = 0, isHome } }) => {
-    if (isHome) return `You went home, and left ${inWords(had)} to the others.`;
-    const got = coats - had + moved;
-    if (had === 0) return `You had no coats, and got ${got || 'none'}.`;
-    return `You ${moved === 0 ? `kept your ${inWords(had)}` : `gave away ${moved} of your ${inWords(had)}`}, and got ${got || 'no'} other${got === 1 ? '' : 's'}.`;
+  personalResult: ({ reported: { initialCount = 0, coatCount = 0, movedCount = 0, hasLeft } }) => {
+    if (hasLeft) return `You went home, and left ${coatsText(initialCount)} to the others.`;
+    const receivedCount = coatCount - initialCount + movedCount;
+    if (initialCount === 0) return `You had no coats, and got ${receivedCount || 'none'}.`;
+    return `You ${movedCount === 0 ? `kept your ${coatsText(initialCount)}` : `gave away ${movedCount} of your ${coatsText(initialCount)}`}, and got ${receivedCount || 'no'} other${receivedCount === 1 ? '' : 's'}.`;
   },
   properties: ({ rule }) => [
     always(
       'Only the coats of the person who leaves change hands',
-      (all) => !isComplete(all) || movedBy(all) <= (hadToMove(all) ?? 0),
+      (players) => !isComplete(players) || totalMoved(players) <= (leaverCoatCount(players) ?? 0),
       { isRequired: rule !== 'remainder' },
     ),
   ],
   measures: {
     moved: {
       label: 'Coats that changed hands',
-      // On a clock, it depends on who goes home, and that isn't chance.
+      // On a ring, it depends on who goes home. Students decide that, so theory can't predict it.
       theory: ({ rule }, size) => (rule === 'remainder' ? COATS_EACH * (size - 1) : null),
       limits: () => ({}),
-      // If somebody has left the class, so have some coats.
+      // A student who has closed the page has taken some coats along.
       covers: isComplete,
-      mean: movedBy,
+      mean: totalMoved,
     },
     needless: {
       label: 'Coats that changed hands, although their attendant stayed',
       theory: ({ rule }, size) => (rule === 'remainder' ? COATS_EACH * (size - 2) : 0),
       limits: () => ({}),
       covers: isComplete,
-      mean: (all) => movedBy(all) - (hadToMove(all) ?? 0),
+      mean: (players) => totalMoved(players) - (leaverCoatCount(players) ?? 0),
     },
     found: {
       label: 'Coats that are still there',
       theory: () => 1,
       limits: () => ({ minMean: 1 }),
-      share: (all) => {
-        const found = sumOf(all.map(({ reported }) => (reported.isHome ? 0 : (reported.coats ?? 0))));
-        return isComplete(all) ? Array.from({ length: COATS_EACH * all.length }, (_, i) => i < found) : undefined;
+      share: (players) => {
+        const remainingCount = sumOf(players.map(({ reported }) => (reported.hasLeft ? 0 : (reported.coatCount ?? 0))));
+        return isComplete(players)
+          ? Array.from({ length: COATS_EACH * players.length }, (_, i) => i < remainingCount)
+          : undefined;
       },
     },
     most: {
       label: 'Largest share, in coats',
       limits: ({ rule }) => (rule === 'clock' ? {} : { maxMean: MAX_FAIR_COATS }),
       covers: isComplete,
-      mean: (all) => Math.max(...hadBy(all)),
+      mean: (players) => Math.max(...initialCoatCounts(players)),
     },
     part: {
       label: 'Largest part of the clock, compared with an equal one',
-      theory: ({ rule }, size) => (rule === 'remainder' ? null : largestPart(size, rule === 'clock' ? 1 : PLACES_EACH)),
+      theory: ({ rule }, size) =>
+        rule === 'remainder' ? null : expectedLargestShare(size, rule === 'clock' ? 1 : PLACES_EACH),
       limits: () => ({}),
-      mean: (all) => {
-        // With a remainder, 'at' is only the number of its place in the group.
-        const isClock = all.some(({ reported, place }) => reported.at?.[0] !== place);
-        return isComplete(all) && isClock ? Math.max(...partsOf(all)) : undefined;
+      mean: (players) => {
+        // With a remainder, a node's only position is its index in the group, and there is no ring.
+        const isClock = players.some(({ reported, place }) => reported.positions?.[0] !== place);
+        return isComplete(players) && isClock ? Math.max(...ringSharesOf(players)) : undefined;
       },
     },
   },

@@ -2,6 +2,10 @@ import { sumOf } from '../../../lesson/lab-kit/lab.ts';
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './hashing.ts';
 
+/**
+ * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
+ * moves name messages by the order in which they leave.
+ */
 export default {
   goal: 'Let somebody go home without a single coat changing hands.',
   setup:
@@ -9,13 +13,13 @@ export default {
   hint: 'Look at who has how many coats, and hold things up so that another node is the first to ask.',
   explanation: 'On the clock, only the coats of the person who leaves have to move. This one had none.',
   settings: { rule: 'clock' },
-  nodes: 3,
+  nodeCount: 3,
   seed: 28,
-  isSolved: ([all]) => all.every(({ reported }) => reported.moved === 0),
-  result: ([all]) => `Coats that changed hands: ${sumOf(all.map(({ reported }) => reported.moved ?? 0))}.`,
-  shows: (_id, { coats, isHome }) => {
-    if (isHome) return 'went home';
-    return coats === undefined ? null : `${coats || 'no'} ${coats === 1 ? 'coat' : 'coats'}`;
+  isSolved: ([players]) => players.every(({ reported }) => reported.movedCount === 0),
+  result: ([players]) => `Coats that changed hands: ${sumOf(players.map(({ reported }) => reported.movedCount ?? 0))}.`,
+  shows: (_id, { coatCount, hasLeft }) => {
+    if (hasLeft) return 'went home';
+    return coatCount === undefined ? null : `${coatCount || 'no'} ${coatCount === 1 ? 'coat' : 'coats'}`;
   },
   solution: [{ message: 8, do: 'pause', node: 'receiver' }],
 } satisfies Puzzle<LabTypes>;

@@ -1,21 +1,25 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
+ * `empty` has unfinished bodies for the functions that it names.
+ */
 export default {
   // The person who goes home takes the coats along.
   bug: {
     file: 'hashing.ts',
     was: '[...coats].filter((ticket) => keeperOf(ticket) !== self)',
-    is: 'who === self ? [] : [...coats].filter((ticket) => keeperOf(ticket) !== self)',
+    is: 'leaver === self ? [] : [...coats].filter((ticket) => keeperOf(ticket) !== self)',
   },
   empty: {
     'hashing.ts': {
       keeperOf: `
     // Who keeps the coat with this ticket? All of you must come to the same answer. For now, it's
     // always the first in the list.
-    // 1. If settings.rule is 'remainder', divide the ticket by the number of places.
-    // 2. If not, you stand around a clock. 'places' are in order, and 'at' says where each is.
+    // 1. If settings.rule is 'remainder', divide the ticket by the number of nodes, ring.length.
+    // 2. If not, you stand around a clock. 'ring' lists the places in order, each with its 'position'.
     //    Find the next one after the ticket. What if there's none before 12 o'clock?
-    return places[0]!.id;
+    return ring[0]!.id;
   `,
     },
   },

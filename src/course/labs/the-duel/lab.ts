@@ -5,18 +5,26 @@ import { always, sometimes } from '../../../lesson/lab-kit/property.ts';
 import { paxos, PROPOSERS, type LabTypes } from './paxos.ts';
 import { concept, story, labels } from './story.ts';
 
+/**
+ * The lab ‘The duel’: single-decree Paxos with two proposers that want different colours. In a group, the proposers
+ * come first, then the saboteurs, who delay messages, and then the acceptors. `paxos.ts` has the protocol.
+ */
+
 /** Slow enough for a class to follow, and for two ballots to get in each other's way. */
 const SLOW_LINK = { latencyMs: 400, jitterMs: 400 };
 
-const DELAYED_MS = 3_000;
+/** The latency on the links of a node that a saboteur delays. */
+const SABOTAGED_LATENCY_MS = 3_000;
 
 /** How long an acceptor is down. */
-const CRASHED_MS = 2_000;
+const DOWNTIME_MS = 2_000;
 
-const chosen = (all: Group<LabTypes>) => new Set(all.flatMap(({ reported }) => reported.colour ?? []));
+const chosenColours = (players: Group<LabTypes>) =>
+  new Set(players.flatMap(({ reported }) => reported.chosenColour ?? []));
 /** How many ballots have failed, of both proposers together. */
-const burned = (all: Group<LabTypes>) => all.reduce((sum, { reported }) => sum + (reported.burned ?? 0), 0);
-const ballots = (count: number) => `${count || 'No'} ${count === 1 ? 'ballot' : 'ballots'}`;
+const totalFailedBallots = (players: Group<LabTypes>) =>
+  players.reduce((sum, { reported }) => sum + (reported.failedBallots ?? 0), 0);
+const ballotsText = (count: number) => `${count || 'No'} ${count === 1 ? 'ballot' : 'ballots'}`;
 
 export default {
   name: 'the-duel',
@@ -36,44 +44,45 @@ export default {
     const setup =
       'Two of you want different colours. A colour is chosen once a majority accepts it. Before you propose, you must ask a majority what they have accepted. If you hear of a colour, you must propose that one. Once a node has answered you, it refuses earlier askers.';
     if (retry === 'at once') return { setup, question: 'Can two colours be chosen?', answers: ['Yes', right('No')] };
-    const also = [
+    const conditions = [
       'A refused proposer waits for a random time before it tries again.',
       ...(loss > 0 ? [`${100 * loss}% of messages get lost.`] : []),
       ...(saboteurs > 0 ? [`${saboteurs} of you delay any node they like.`] : []),
     ];
-    const truth = size > PROPOSERS + saboteurs ? '1' : '0';
+    const rightAnswer = size > PROPOSERS + saboteurs ? '1' : '0';
     return {
-      setup: [setup, ...also].join(' '),
+      setup: [setup, ...conditions].join(' '),
       question: 'How many colours are chosen in the end?',
-      answers: ['0', '1', '2'].map((answer) => (answer === truth ? right(answer) : answer)),
+      answers: ['0', '1', '2'].map((answer) => (answer === rightAnswer ? right(answer) : answer)),
     };
   },
   reservedRoles: PROPOSERS,
-  links: (all, { loss, saboteurs }) => {
-    const delayed = all.flatMap(({ reported }) => reported.delays ?? []);
+  links: (players, { loss, saboteurs }) => {
+    const delayed = players.flatMap(({ reported }) => reported.delayedNode ?? []);
     const linksBetween = (a: NodeId, b: NodeId) => {
       const isDelayed = delayed.includes(a) || delayed.includes(b);
-      return between(a, b, { ...SLOW_LINK, loss, ...(isDelayed && { latencyMs: DELAYED_MS }) });
+      return between(a, b, { ...SLOW_LINK, loss, ...(isDelayed && { latencyMs: SABOTAGED_LATENCY_MS }) });
     };
-    const proposers = all.filter(({ place }) => place < PROPOSERS);
-    const acceptors = all.filter(({ place }) => place >= PROPOSERS + saboteurs);
-    return proposers.flatMap((one) => acceptors.flatMap(({ id }) => linksBetween(one.id, id)));
+    const proposers = players.filter(({ place }) => place < PROPOSERS);
+    const acceptors = players.filter(({ place }) => place >= PROPOSERS + saboteurs);
+    return proposers.flatMap((proposer) => acceptors.flatMap(({ id }) => linksBetween(proposer.id, id)));
   },
   choices: {
-    colour: { label: (colour) => `Propose ${colour}`, classmate: anyOf },
-    delay: { label: (id, nameOf) => `Delay ${nameOf(id)}`, classmate: anyOf },
+    colour: { label: (colour) => `Propose ${colour}`, simulatedChoice: anyOf },
+    delay: { label: (id, nameOf) => `Delay ${nameOf(id)}`, simulatedChoice: anyOf },
   },
   script: ({ saboteurs }) => [
     {
       label: 'Two propose a colour. Acceptors crash and restart with their disks',
-      does: (room, all) => {
-        for (const { id, place } of all)
-          if (place >= PROPOSERS + saboteurs) room.crash(id, CRASHED_MS, { keepDisk: true, onceAnswered: 'accept' });
+      does: (room, players) => {
+        for (const { id, place } of players)
+          if (place >= PROPOSERS + saboteurs) room.crash(id, DOWNTIME_MS, { keepDisk: true, onceAnswered: 'accept' });
       },
-      until: (all) => all.every(({ place, reported }) => place >= PROPOSERS || reported.colour || reported.gaveUp),
+      until: (players) =>
+        players.every(({ place, reported }) => place >= PROPOSERS || reported.chosenColour || reported.gaveUp),
     },
   ],
-  live: (all) => [totalReported(all, 'burned'), 'failed ballots'],
+  live: (players) => [totalReported(players, 'failedBallots'), 'failed ballots'],
   role: ({ place, reported }, { saboteurs }, nameOf) => {
     if (place >= PROPOSERS + saboteurs)
       return {
@@ -83,41 +92,45 @@ export default {
     if (place >= PROPOSERS)
       return {
         title: 'A saboteur',
-        text: `Keep them from agreeing. ${reported.delays === undefined ? 'Which node do you delay?' : `You are delaying ${nameOf(reported.delays)}.`}`,
+        text: `Keep them from agreeing. ${reported.delayedNode === undefined ? 'Which node do you delay?' : `You are delaying ${nameOf(reported.delayedNode)}.`}`,
       };
     return {
       title: 'A proposer',
       text:
-        reported.colour === undefined
-          ? `You want your colour to be chosen. ${ballots(reported.burned ?? 0)} failed.`
-          : `You agreed on ${reported.colour}.`,
+        reported.chosenColour === undefined
+          ? `You want your colour to be chosen. ${ballotsText(reported.failedBallots ?? 0)} failed.`
+          : `You agreed on ${reported.chosenColour}.`,
     };
   },
-  badge: ({ colour }) => colour ?? null,
-  hasResult: (all) => chosen(all).size > 0,
-  result: ([all]) => {
-    const colours = [...chosen(all)];
+  badge: ({ chosenColour }) => chosenColour ?? null,
+  hasResult: (players) => chosenColours(players).size > 0,
+  result: ([players]) => {
+    const colours = [...chosenColours(players)];
     if (colours.length === 0)
-      return burned(all) > 1
-        ? `Two of you proposed a colour, and outbid each other ${burned(all)} times. None was chosen.`
+      return totalFailedBallots(players) > 1
+        ? `Two of you proposed a colour, and outbid each other ${totalFailedBallots(players)} times. None was chosen.`
         : 'No colour was chosen in time.';
     return `Two of you proposed a colour, and ${colours.length === 1 ? 'only one was' : 'both were'} chosen: ${colours.join(' and ')}.`;
   },
-  outcome: ([all], { retry }) => (retry === 'at once' ? (chosen(all).size > 1 ? 'Yes' : 'No') : `${chosen(all).size}`),
+  outcome: ([players], { retry }) =>
+    retry === 'at once' ? (chosenColours(players).size > 1 ? 'Yes' : 'No') : `${chosenColours(players).size}`,
   story,
-  leavesOut: ([all]) =>
-    chosen(all).size === 0 ? `The picture shows 3 of the ${burned(all)} times that one outbid the other.` : null,
+  leavesOut: ([players]) =>
+    chosenColours(players).size === 0
+      ? `The picture shows 3 of the ${totalFailedBallots(players)} times that one outbid the other.`
+      : null,
   labels,
   concept,
   personalResult: ({ place, reported, downAt }) => {
     if (place < PROPOSERS)
-      return `${ballots(reported.burned ?? 0)} of yours failed. ${reported.colour ? `Then you agreed on ${reported.colour}` : reported.gaveUp ? 'You ran out of time' : 'You were still trying when the round ended'}.`;
-    if (reported.delays) return 'You delayed messages. That can prevent agreement, but it can’t cause two colours.';
+      return `${ballotsText(reported.failedBallots ?? 0)} of yours failed. ${reported.chosenColour ? `Then you agreed on ${reported.chosenColour}` : reported.gaveUp ? 'You ran out of time' : 'You were still trying when the round ended'}.`;
+    if (reported.delayedNode)
+      return 'You delayed messages. That can prevent agreement, but it can’t cause two colours.';
     return downAt === null ? null : 'You crashed, but your disk kept what you had promised and accepted.';
   },
   properties: ({ retry, loss, saboteurs }) => [
-    always('At most one colour is chosen', (all) => chosen(all).size <= 1),
-    sometimes('A colour is chosen', (all) => chosen(all).size > 0, {
+    always('At most one colour is chosen', (players) => chosenColours(players).size <= 1),
+    sometimes('A colour is chosen', (players) => chosenColours(players).size > 0, {
       isRequired: retry === 'after a while' && loss === 0 && saboteurs === 0,
     }),
   ],
@@ -126,10 +139,10 @@ export default {
       label: 'Classes that chose two colours',
       theory: () => 0,
 
-      share: (all) => chosen(all).size > 1,
+      share: (players) => chosenColours(players).size > 1,
     },
-    none: { label: 'Classes that chose none', share: (all) => chosen(all).size === 0 },
-    burned: { label: 'Failed ballots', mean: burned },
+    none: { label: 'Classes that chose none', share: (players) => chosenColours(players).size === 0 },
+    burned: { label: 'Failed ballots', mean: totalFailedBallots },
   },
   explanation:
     'A later proposer must adopt any colour that may already be chosen, so there are never two. But they can outbid each other for ever, and choose none.',

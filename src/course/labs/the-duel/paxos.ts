@@ -13,36 +13,41 @@ import {
 
 const accepted = v.nullable(v.object({ ballot: v.number(), colour: v.string() }));
 
-/** To say yes, an acceptor repeats the ballot that it was asked about. To say no, it names a higher one. */
-const state = { promised: v.number(), accepted };
+/**
+ * An acceptor answers every request with its state. It has said yes if `promised` is the ballot that it was asked
+ * about, and no if `promised` is higher.
+ */
+const acceptorState = { promised: v.number(), accepted };
 
 const messages = messagesOf({
-  prepare: [{ ballot: v.number() }, state],
-  accept: [{ ballot: v.number(), colour: v.string() }, state],
+  prepare: [{ ballot: v.number() }, acceptorState],
+  accept: [{ ballot: v.number(), colour: v.string() }, acceptorState],
 });
 
-/** An acceptor tells which colour it has accepted, a proposer which one was chosen. */
 const reports = {
-  has: v.string(),
+  /** The colour that an acceptor has accepted last. */
+  acceptedColour: v.string(),
   /** The colour that a proposer's student wanted. */
-  wants: v.string(),
-  colour: v.string(),
-  /** How many of its ballots have failed. */
-  burned: v.number(),
+  wantedColour: v.string(),
+  /** The colour that a proposer knows to be chosen. */
+  chosenColour: v.string(),
+  /** How many of a proposer's ballots have failed. */
+  failedBallots: v.number(),
   gaveUp: v.literal(true),
   /** The node whose messages a saboteur delays. */
-  delays: nodeIdSchema,
+  delayedNode: nodeIdSchema,
 };
 
 export type LabTypes = {
   settings: { retry: 'at once' | 'after a while'; loss: number; saboteurs: number };
   choices: { colour: string; delay: NodeId };
-  persisted: { colour: string; ballot: number } & v.InferOutput<v.ObjectSchema<typeof state, undefined>>;
+  /** A proposer saves its own colour and its latest ballot, and an acceptor saves its state. */
+  persisted: { colour: string; ballot: number } & v.InferOutput<v.ObjectSchema<typeof acceptorState, undefined>>;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 type Host = LabHost<LabTypes>;
-type States = Answers<LabTypes, 'prepare'>;
+type AcceptorStates = Answers<LabTypes, 'prepare'>;
 
 /** The first two nodes are proposers, then come the saboteurs, and all others are acceptors. */
 export const PROPOSERS = 2;
@@ -53,16 +58,18 @@ const COLOURS = [
   ['blue', 'pink'],
 ];
 
-/** Paxos may go on for ever, but a lesson can't. */
-const END_MS: Milliseconds = 20_000;
+/** Proposers give up after this: Paxos may go on for ever, but a lesson can't. */
+const GIVE_UP_AFTER_MS: Milliseconds = 20_000;
 
 /** After this, a node chooses for its student, so that there's time left for a duel. */
 const CHOOSE_WITHIN_MS: Milliseconds = 8_000;
 
 /** The longest random wait before a refused proposer tries again. */
-const WHILE_MS: Milliseconds = 5_000;
+const MAX_BACKOFF_MS: Milliseconds = 5_000;
 
-/** Paxos for a single value. */
+/**
+ * Single-decree Paxos (Lamport, 'Paxos Made Simple', 2001), the protocol of the lab ‘The duel’. The value is a colour.
+ */
 export const paxos: LabProtocol<LabTypes> = {
   lane: 'datagram',
   recovers: true,
@@ -78,48 +85,48 @@ export const paxos: LabProtocol<LabTypes> = {
 function proposer(host: Host): Player<LabTypes> {
   const { self, group, persisted, settings } = host;
   const acceptors = group.slice(PROPOSERS + settings.saboteurs);
-  let burned = 0;
+  let failedBallots = 0;
   /** Cancels what this proposer is waiting for. */
-  let stop = () => {};
+  let cancelWait = () => {};
 
-  const propose = (colour: string, above: number) => {
+  const propose = (colour: string, ballotToBeat: number) => {
     // No ballot is used twice, not even after a restart: each is higher than the last, and one proposer has
     // the even numbers, the other the odd ones.
-    const ballot = PROPOSERS * Math.floor(above / PROPOSERS + 1) + group.indexOf(self);
-    const isRefused = (states: States) => [...states.values()].some(({ promised }) => promised > ballot);
-    const enough = (states: States) => states.size > acceptors.length / 2 || isRefused(states);
+    const ballot = PROPOSERS * Math.floor(ballotToBeat / PROPOSERS + 1) + group.indexOf(self);
+    const isRefused = (states: AcceptorStates) => [...states.values()].some(({ promised }) => promised > ballot);
+    const hasEnoughReplies = (states: AcceptorStates) => states.size > acceptors.length / 2 || isRefused(states);
 
     host.persist({ colour, ballot });
-    stop = host.callUntil(enough, acceptors, 'prepare', { ballot }, (promises) => {
-      if (isRefused(promises)) return again(colour, promises);
-      const before = [...promises.values()].flatMap(({ accepted }) => accepted ?? []);
-      const [newest] = before.sort((a, b) => b.ballot - a.ballot);
+    cancelWait = host.callUntil(hasEnoughReplies, acceptors, 'prepare', { ballot }, (promises) => {
+      if (isRefused(promises)) return retry(colour, promises);
+      const acceptedBefore = [...promises.values()].flatMap(({ accepted }) => accepted ?? []);
+      const [newest] = acceptedBefore.sort((a, b) => b.ballot - a.ballot);
       // The newest colour that was accepted may already be chosen, so the proposer has to adopt it.
       const value = newest?.colour ?? colour;
-      stop = host.callUntil(enough, acceptors, 'accept', { ballot, colour: value }, (states) => {
-        if (isRefused(states)) again(colour, states);
-        else host.report({ colour: value });
+      cancelWait = host.callUntil(hasEnoughReplies, acceptors, 'accept', { ballot, colour: value }, (states) => {
+        if (isRefused(states)) retry(colour, states);
+        else host.report({ chosenColour: value });
       });
     });
   };
 
-  const again = (colour: string, states: States) => {
-    host.report({ burned: ++burned });
+  const retry = (colour: string, states: AcceptorStates) => {
+    host.report({ failedBallots: ++failedBallots });
     const highest = Math.max(...[...states.values()].map(({ promised }) => promised));
-    const waitMs = settings.retry === 'at once' ? 0 : WHILE_MS * host.random();
-    stop = host.after(waitMs, () => propose(colour, highest));
+    const waitMs = settings.retry === 'at once' ? 0 : MAX_BACKOFF_MS * host.random();
+    cancelWait = host.after(waitMs, () => propose(colour, highest));
   };
 
   const colours = COLOURS[group.indexOf(self)]!;
   const begin = (colour: string) => {
-    host.report({ wants: colour });
+    host.report({ wantedColour: colour });
     propose(colour, 0);
   };
 
   return {
     start() {
-      host.after(END_MS, () => {
-        stop();
+      host.after(GIVE_UP_AFTER_MS, () => {
+        cancelWait();
         host.report({ gaveUp: true });
       });
       if (persisted.colour !== undefined) propose(persisted.colour, persisted.ballot!);
@@ -138,19 +145,22 @@ function acceptor({ persisted, persist, report }: Host): Player<LabTypes> {
     accept(_from, { ballot, colour }, answer) {
       if (ballot >= state().promised) {
         persist({ promised: ballot, accepted: { ballot, colour } });
-        report({ has: colour });
+        report({ acceptedColour: colour });
       }
       answer(state());
     },
   };
 }
 
-/** Plays an asynchronous network, where a message may take any time. */
+/**
+ * A saboteur's student picks the node whose messages are slow, as an asynchronous network may. `lab.ts` reads the
+ * report, and sets the latency of that node's links.
+ */
 function saboteur(host: Host): Player<LabTypes> {
-  const delay = () =>
+  const chooseVictim = () =>
     host.choose('delay', host.others, (id) => {
-      host.report({ delays: id });
-      delay();
+      host.report({ delayedNode: id });
+      chooseVictim();
     });
-  return { start: () => void delay() };
+  return { start: () => void chooseVictim() };
 }

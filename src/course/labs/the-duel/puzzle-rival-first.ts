@@ -2,6 +2,11 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './paxos.ts';
 import { showsColour, whatWasChosen } from './puzzle-texts.ts';
 
+/**
+ * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
+ * moves name messages by the order in which they leave. With this seed, the first proposer wants green, and the second
+ * blue.
+ */
 export default {
   goal: 'Make green win, and let Ada, who wants blue, be the first proposer to know.',
   setup:
@@ -10,10 +15,12 @@ export default {
   explanation:
     'The acceptor had accepted green before Cleo heard of it. Ada’s ‘prepare’ found green there, so Ada had to drop blue and finish its rival’s work. In Paxos, a value can be chosen before any proposer knows it. That’s why a proposer must adopt the value that it finds.',
   settings: { retry: 'after a while' },
-  nodes: 3,
+  nodeCount: 3,
   seed: 10,
-  only: ['lose', 'delay'],
-  isSolved: ([[green, blue]]) => blue.reported.colour === 'green' && blue.at.colour! < (green.at.colour ?? Infinity),
+  allowedMoves: ['lose', 'delay'],
+  isSolved: ([[greenProposer, blueProposer]]) =>
+    blueProposer.reported.chosenColour === 'green' &&
+    blueProposer.at.chosenColour! < (greenProposer.at.chosenColour ?? Infinity),
   result: whatWasChosen,
   shows: showsColour,
   solution: [

@@ -1,15 +1,22 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './paxos.ts';
 
-/** How this lab's puzzles describe a round. */
+/** The texts that both puzzles of the Paxos lab use to describe a round. */
 
-export const whatWasChosen: Required<Puzzle<LabTypes>>['result'] = ([all], nameOf) => {
-  const [first] = all.filter(({ reported }) => reported.colour).sort((a, b) => a.at.colour! - b.at.colour!);
+/** The round's result. `at` holds the time at which a player reported each field. */
+export const whatWasChosen: Required<Puzzle<LabTypes>>['result'] = ([players], nameOf) => {
+  const [first] = players
+    .filter(({ reported }) => reported.chosenColour)
+    .sort((a, b) => a.at.chosenColour! - b.at.chosenColour!);
   if (first === undefined) return 'No colour was chosen in time.';
-  return `The chosen colour is ${first.reported.colour}, and ${nameOf(first.id)} was the first proposer to know.`;
+  return `The chosen colour is ${first.reported.chosenColour}, and ${nameOf(first.id)} was the first proposer to know.`;
 };
 
-export const showsColour: Required<Puzzle<LabTypes>>['shows'] = (_id, { wants, colour, has }) => {
-  if (colour) return `agreed on ${colour}`;
-  return has ? `accepted ${has}` : wants ? `wants ${wants}` : null;
+/** What is written on a node's row of the timeline. */
+export const showsColour: Required<Puzzle<LabTypes>>['shows'] = (
+  _id,
+  { wantedColour, chosenColour, acceptedColour },
+) => {
+  if (chosenColour) return `agreed on ${chosenColour}`;
+  return acceptedColour ? `accepted ${acceptedColour}` : wantedColour ? `wants ${wantedColour}` : null;
 };

@@ -2,6 +2,10 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './paxos.ts';
 import { showsColour, whatWasChosen } from './puzzle-texts.ts';
 
+/**
+ * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
+ * moves name messages by the order in which they leave.
+ */
 export default {
   goal: 'Make green win instead of blue.',
   setup:
@@ -10,9 +14,9 @@ export default {
   explanation:
     'Paxos guarantees that only one colour is chosen, but not which one. That depends on whose messages arrive first.',
   settings: { retry: 'after a while' },
-  nodes: 3,
+  nodeCount: 3,
   seed: 10,
-  isSolved: ([[proposer]]) => proposer.reported.colour === 'green',
+  isSolved: ([[proposer]]) => proposer.reported.chosenColour === 'green',
   result: whatWasChosen,
   shows: showsColour,
   solution: [{ message: 2, do: 'lose' }],

@@ -1,5 +1,9 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
+ * `empty` has unfinished bodies for the functions that it names.
+ */
 export default {
   // An acceptor accepts a colour even if it has promised somebody a higher ballot.
   bug: {

@@ -10,31 +10,36 @@ import {
 import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../../lesson/lab-kit/lab.ts';
 import type { WithBoard, WithTree } from '../../../lesson/lab-kit/services.ts';
 
+/**
+ * The protocol of the lab ‘The last seat’. While the class is split, everybody books one seat in two ways: on the
+ * board, which is a CRDT of which each node has a copy, and through `host.tree`, a list of names that Raft replicates.
+ */
+
 const reports = {
   ...boardReports,
-  /** What its board says: the seats that are left, and the bookings that it knows. */
+  /** What this node's board says: the seats that are left, and how many bookings it knows. */
   seatsLeft: v.number(),
-  sold: v.number(),
-  /** Whether its board gave it the seat. It's only reported once it has asked. */
-  gotFromBoard: v.boolean(),
+  bookingCount: v.number(),
+  /** Whether this node's board gave it the seat. It's only reported once the node has tried to book. */
+  gotSeatFromBoard: v.boolean(),
   /** The node that has the seat according to Raft, and how long that answer took. */
   owner: v.string(),
-  waitedMs: v.number(),
+  raftWaitMs: v.number(),
 };
 
 export type LabTypes = {
   settings: { apart: 'a third of you' | 'everybody' };
   choices: { book: true };
-  persisted: { opening: string; hasAsked: boolean; hasAnswer: boolean; isDone: boolean };
+  /** `opening` is the id of the edit that opened the round. `isDone` means that this node won't edit any more. */
+  persisted: { opening: string; hasTriedBooking: boolean; hasRaftAnswer: boolean; isDone: boolean };
   services: WithBoard & WithTree;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
 /** The split goes on for this long after the last tap: time for a majority to elect a leader, and to answer. */
-export const STAY_APART_MS: Milliseconds = 4_000;
+export const SPLIT_LINGERS_MS: Milliseconds = 4_000;
 
-/** Each tap books twice: on the node's own board, and through the class's Raft. */
 export const booking: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
@@ -45,7 +50,7 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   /** Takes the seat on this node's own board, unless that board already says that it's gone. */
   const bookOnBoard = (): void => {
     if (seatsLeft() > 0) fields.edit({ do: 'increment', key: 'seats left', by: -1 });
-    host.report({ gotFromBoard: fields.ownEdits.length > 0 });
+    host.report({ gotSeatFromBoard: fields.ownEdits.length > 0 });
   };
 
   /** Raft numbers all requests in one order, and the lowest number has the seat. So asking again does no harm. */
@@ -53,9 +58,9 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     tree.create(`${self}-`, { numbered: true, lasting: true }, () =>
       tree.look('', (names) => {
         const requests = names.map((name) => name.split('-') as [node: string, number: string]);
-        const [first] = requests.sort(([, a], [, b]) => Number(a) - Number(b));
-        // Without any request, not even its own was stored.
-        if (first) onOwner(first[0]);
+        const [earliest] = requests.sort(([, a], [, b]) => Number(a) - Number(b));
+        // If the list is empty, even this node's own request wasn't stored, so it tries again.
+        if (earliest) onOwner(earliest[0]);
         else bookThroughRaft(onOwner);
       }),
     );
@@ -64,44 +69,45 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const askRaft = (): void => {
     const askedAt = host.monotonic();
     bookThroughRaft((owner) => {
-      host.persist({ hasAnswer: true });
-      host.report({ owner, waitedMs: host.monotonic() - askedAt });
+      host.persist({ hasRaftAnswer: true });
+      host.report({ owner, raftWaitMs: host.monotonic() - askedAt });
     });
   };
 
   /** Reports what the board has now. */
-  const count = (): void => {
-    host.report({ seatsLeft: seatsLeft(), sold: fields.edits.length });
-    host.report({ isDone: persisted.isDone ?? false, has: fields.mark });
+  const reportBoard = (): void => {
+    host.report({ seatsLeft: seatsLeft(), bookingCount: fields.edits.length });
+    host.report({ isDone: persisted.isDone ?? false, fingerprint: fields.fingerprint });
   };
 
   const finish = (): void => {
     host.persist({ isDone: true });
-    count();
+    reportBoard();
   };
 
   const waitForRaft = (): void => {
-    if (!persisted.hasAnswer) askRaft();
-    host.after(STAY_APART_MS, finish);
+    if (!persisted.hasRaftAnswer) askRaft();
+    host.after(SPLIT_LINGERS_MS, finish);
   };
 
+  /** Lets the student book. After a restart, it goes on from where the node was. */
   const write = (): void => {
-    if (persisted.hasAsked) return waitForRaft();
+    if (persisted.hasTriedBooking) return waitForRaft();
 
     const book = (): void => {
-      host.persist({ hasAsked: true });
+      host.persist({ hasTriedBooking: true });
       bookOnBoard();
-      count();
+      reportBoard();
       waitForRaft();
     };
-    // Everybody wants the seat, so a node also books for a student who doesn't tap. Then both sides of a split do.
+    // A node also books for a student who doesn't tap, so that both sides of a split always book.
     host.choose('book', [true], book, { withinMs: WRITE_WITHIN_MS, otherwise: () => true });
   };
 
   return playOnBoard(host, {
     open: () => fields.open({ do: 'increment', key: 'seats left', by: 1 }),
-    begun: () => host.report({ hasBegun: true }),
+    onBegun: () => host.report({ hasBegun: true }),
     write,
-    count: fields.ifChanged(count),
+    count: fields.ifChanged(reportBoard),
   });
 }

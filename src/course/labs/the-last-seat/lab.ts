@@ -12,14 +12,19 @@ import { always, eventually } from '../../../lesson/lab-kit/property.ts';
 import { booking, type LabTypes } from './booking.ts';
 import { concept, isCutOff, ownersOf, secondsText, story } from './story.ts';
 
+/**
+ * The lab ‘The last seat’: a CRDT converges, but can't keep an invariant such as ‘at most one booking’. The board is
+ * the class's shared CRDT, of which each node has a copy. `booking.ts` has the protocol.
+ */
+
 const ANSWERS = { nobody: 'Nobody', one: 'One of you', several: 'Two or more of you' };
 
-const A_THIRD_APART: Faults = (from, to, size) =>
+const A_THIRD_CUT_OFF: Faults = (from, to, size) =>
   isCutOff(from, size) === isCutOff(to, size) ? null : { blackhole: true };
 
-const soldOf = ([{ reported }]: Group<LabTypes>) => reported.sold ?? 0;
-const haveAnswers = (all: Group<LabTypes>) =>
-  all.every(({ reported }) => reported.gotFromBoard === undefined || reported.owner !== undefined);
+const bookingCountOf = ([{ reported }]: Group<LabTypes>) => reported.bookingCount ?? 0;
+const haveRaftAnswers = (players: Group<LabTypes>) =>
+  players.every(({ reported }) => reported.gotSeatFromBoard === undefined || reported.owner !== undefined);
 
 export default {
   name: 'the-last-seat',
@@ -27,6 +32,7 @@ export default {
   protocol: booking,
   uses: { board: true, tree: true },
   moreEngines: [],
+  /** The result compares two ways to merge the board: our CRDT, and last write wins. Each gets this lab's own words. */
   focus: () => ({
     rows: [
       {
@@ -50,44 +56,46 @@ export default {
     question: 'How many of you have booked the seat?',
     answers: [ANSWERS.nobody, ANSWERS.one, right(ANSWERS.several)],
   }),
-  links: (all, { apart }) => whileWriting(all, apart === 'everybody' ? ALL_APART : A_THIRD_APART),
-  choices: { book: { label: () => 'Book the seat', classmate: () => true } },
-  // Often only two get the seat. If one of them leaves, there's no second booking to show.
+  links: (players, { apart }) => whileWriting(players, apart === 'everybody' ? ALL_APART : A_THIRD_CUT_OFF),
+  choices: { book: { label: () => 'Book the seat', simulatedChoice: () => true } },
+  // Often only two nodes get the seat. If one of them leaves, there's no second booking to show.
   needsEverybody: true,
 
   script: () => [
     ...boardScript<LabTypes>('The class is split. Book the seat', 'You’re connected again, and the boards merge'),
-    { label: 'Raft, which asks a majority first, answers those who had to wait', until: haveAnswers },
+    { label: 'Raft, which asks a majority first, answers those who had to wait', until: haveRaftAnswers },
   ],
-  live: (all) => [haveReported(all, 'gotFromBoard'), 'have booked the seat'],
-  role: ({ id, reported: { seatsLeft = 1, gotFromBoard, owner } }) => {
-    const answer = (isYours: boolean) => (isYours ? 'The seat is yours.' : 'Sold out.');
+  live: (players) => [haveReported(players, 'gotSeatFromBoard'), 'have booked the seat'],
+  role: ({ id, reported: { seatsLeft = 1, gotSeatFromBoard, owner } }) => {
+    const answerText = (isYours: boolean) => (isYours ? 'The seat is yours.' : 'Sold out.');
     return {
       title: 'A passenger',
       text:
-        gotFromBoard === undefined
+        gotSeatFromBoard === undefined
           ? `Seats left on your board: ${seatsLeft}\nOne tap books in two ways: on your board, and through Raft, which asks a majority first.`
-          : `Your board: ${answer(gotFromBoard)}\nRaft: ${owner === undefined ? 'No answer yet.' : answer(owner === id)}`,
+          : `Your board: ${answerText(gotSeatFromBoard)}\nRaft: ${owner === undefined ? 'No answer yet.' : answerText(owner === id)}`,
     };
   },
-  result: ([all]) => {
-    const sold = soldOf(all);
-    if (sold === 0) return 'Nobody booked the seat.';
-    return `All ${all.length} boards agree, ${sold > 1 ? 'but' : 'and'} they sold the last seat ${timesText(sold)}.`;
+  result: ([players]) => {
+    const bookingCount = bookingCountOf(players);
+    if (bookingCount === 0) return 'Nobody booked the seat.';
+    return `All ${players.length} boards agree, ${bookingCount > 1 ? 'but' : 'and'} they sold the last seat ${timesText(bookingCount)}.`;
   },
-  outcome: ([all]) => (soldOf(all) === 0 ? ANSWERS.nobody : soldOf(all) === 1 ? ANSWERS.one : ANSWERS.several),
+  outcome: ([players]) =>
+    bookingCountOf(players) === 0 ? ANSWERS.nobody : bookingCountOf(players) === 1 ? ANSWERS.one : ANSWERS.several,
   story,
   concept,
-  personalResult: ({ id, reported: { gotFromBoard, owner, waitedMs = 0 } }) =>
+  personalResult: ({ id, reported: { gotSeatFromBoard, owner, raftWaitMs = 0 } }) =>
     owner === undefined
       ? null
-      : `Your board ${gotFromBoard ? 'gave you the seat' : 'said ‘sold out’'} at once. Raft ${owner === id ? 'gave you the seat' : 'said ‘sold out’'} after ${secondsText(waitedMs)} seconds.`,
+      : `Your board ${gotSeatFromBoard ? 'gave you the seat' : 'said ‘sold out’'} at once. Raft ${owner === id ? 'gave you the seat' : 'said ‘sold out’'} after ${secondsText(raftWaitMs)} seconds.`,
   properties: () => [
-    always('The boards sell the seat at most once', (all) => soldOf(all) <= 1, { isRequired: false }),
-    always('Raft sells the seat at most once', (all) => ownersOf(all).length <= 1),
+    always('The boards sell the seat at most once', (players) => bookingCountOf(players) <= 1, { isRequired: false }),
+    always('Raft sells the seat at most once', (players) => ownersOf(players).length <= 1),
     eventually(
       'All boards agree',
-      (all) => !haveMerged(all) || all.every(({ reported }) => reported.seatsLeft === all[0].reported.seatsLeft),
+      (players) =>
+        !haveMerged(players) || players.every(({ reported }) => reported.seatsLeft === players[0].reported.seatsLeft),
     ),
   ],
   measures: {
@@ -95,10 +103,10 @@ export default {
       label: 'How often the boards sold the seat',
       // In a split, each side sells it once, or more often if two tap within the time that a message takes.
       theory: ({ apart }, size) => (apart === 'everybody' ? size : null),
-      covers: (all) => soldOf(all) <= all.length && all.every(({ downAt }) => downAt === null),
-      mean: soldOf,
+      covers: (players) => bookingCountOf(players) <= players.length && players.every(({ downAt }) => downAt === null),
+      mean: bookingCountOf,
     },
-    raft: { label: 'How often Raft sold it', theory: () => 1, mean: (all) => ownersOf(all).length },
+    raft: { label: 'How often Raft sold it', theory: () => 1, mean: (players) => ownersOf(players).length },
   },
   chart: { kind: 'bars', label: 'How often the seat was sold', of: { board: 'the boards', raft: 'Raft' } },
   explanation:

@@ -1,40 +1,49 @@
-import type { HoldingsItem, HoldingsPanel } from '../../../room/lesson/diagram.ts';
+import type { HoldingsItem, HoldingsPanel } from '../../../room/activity/diagram.ts';
 import { marked, row, withBar, shownAt } from '../../../lesson/lab-kit/holdings.ts';
 import { shortened } from '../../../lesson/lab-kit/label.ts';
 import { bodyOf, type Message } from '../../../lesson/lab-kit/lab.ts';
 import { dishesOf, type LabTypes } from './messages.ts';
 
-type Messages = readonly Message<LabTypes>[];
-type Phases = readonly [proposed: Messages, prepared: Messages, committed: Messages];
+/**
+ * The tables of the PBFT lab, for a group of four: what an order of food costs in each of the three phases, and what
+ * happened in them when the leader lied. The number in `shownAt` is the moment of the story at which a cell appears.
+ */
 
+type MessageList = readonly Message<LabTypes>[];
+type MessagesByPhase = readonly [proposed: MessageList, prepared: MessageList, committed: MessageList];
+
+/** The dish of an order, short enough to be drawn. An order that can't be read is called nonsense. */
 export const dishOf = (order: string) => shortened(dishesOf([order])[0]?.dish || 'nonsense');
 
 /** The messages for the first order, which is agreed while everybody is still honest. */
-export function phasesOf(messages: Messages): Phases {
+export function phasesOf(messages: MessageList): MessagesByPhase {
   const order = bodyOf(
     messages.find(({ type }) => type === 'propose'),
     'propose',
   )?.order;
-  const ofFirstOrder = (phase: 'propose' | 'prepare' | 'commit') => {
+  const firstOrderMessages = (phase: 'propose' | 'prepare' | 'commit') => {
     // Later, a liar may send nonsense with the same view and number, or repeat these messages.
-    const all = messages.filter((message) => {
+    const matching = messages.filter((message) => {
       const body = bodyOf(message, phase);
       return body?.view === 0 && body.number === 1 && body.order === order;
     });
-    return all.filter((message) => message === all.find(({ from, to }) => from === message.from && to === message.to));
+    return matching.filter(
+      (message) => message === matching.find(({ from, to }) => from === message.from && to === message.to),
+    );
   };
-  return [ofFirstOrder('propose'), ofFirstOrder('prepare'), ofFirstOrder('commit')];
+  return [firstOrderMessages('propose'), firstOrderMessages('prepare'), firstOrderMessages('commit')];
 }
 
 /** In each phase, this many nodes send a message to the three others. */
-const SENDERS = [1, 3, 4];
+const SENDERS_PER_PHASE = [1, 3, 4];
 
-const countsOf = (phases: Phases) =>
+/** The number of messages in each phase, as a product such as ‘3 × 3 = 9’ if none is missing. */
+const countTextsOf = (phases: MessagesByPhase) =>
   phases.map(({ length }, phase) =>
-    phase > 0 && length === 3 * SENDERS[phase]! ? `${SENDERS[phase]} × 3 = ${length}` : `${length}`,
+    phase > 0 && length === 3 * SENDERS_PER_PHASE[phase]! ? `${SENDERS_PER_PHASE[phase]} × 3 = ${length}` : `${length}`,
   );
 
-const sumTextOf = (phases: Phases) =>
+const sumTextOf = (phases: MessagesByPhase) =>
   `${phases.map(({ length }) => length).join(' + ')} = ${phases.flat().length} messages`;
 
 const phaseNames = (leader: string) => [
@@ -43,29 +52,31 @@ const phaseNames = (leader: string) => [
   'All 4 confirm to each other',
 ];
 
-export function costPanel(phases: Phases): HoldingsPanel {
+export function costPanel(phases: MessagesByPhase): HoldingsPanel {
   const largest = Math.max(...phases.map(({ length }) => length));
   return {
     title: 'What one order costs',
     columns: ['Messages'],
-    rows: countsOf(phases).map((count, phase) =>
+    rows: countTextsOf(phases).map((count, phase) =>
       row(phaseNames('The leader')[phase]!, shownAt(phase, withBar(marked(count), phases[phase]!.length, largest))),
     ),
     verdict: `${sumTextOf(phases)}, because nobody takes the leader’s word for it.`,
   };
 }
 
-/** How each honest node fared in each phase once the leader lied, above what the phases normally cost. */
+/**
+ * A row for each honest node, with what it saw in each phase once the leader lied. Below are the phases' normal costs.
+ */
 export function liePanel(
   leader: string,
-  phases: Phases,
-  nodes: readonly (readonly [string, ...HoldingsItem[]])[],
+  phases: MessagesByPhase,
+  honestRows: readonly (readonly [string, ...HoldingsItem[]])[],
 ): HoldingsPanel {
   return {
     title: '',
     columns: phaseNames(leader),
-    rows: nodes.map(([name, ...items]) => row(name, ...items.map((item, phase) => shownAt(phase, item)))),
-    totals: countsOf(phases).map((count, phase) => (phase === 0 ? `Normally ${count} messages` : `and ${count}`)),
+    rows: honestRows.map(([name, ...items]) => row(name, ...items.map((item, phase) => shownAt(phase, item)))),
+    totals: countTextsOf(phases).map((count, phase) => (phase === 0 ? `Normally ${count} messages` : `and ${count}`)),
     verdict: `Every order is checked in these three steps, even if nobody lies. That costs ${sumTextOf(phases)}.`,
   };
 }

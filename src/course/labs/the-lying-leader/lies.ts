@@ -1,20 +1,27 @@
 import type { Json, Milliseconds } from '../../../node/vocabulary.ts';
 import { anyOf, type LabHost } from '../../../lesson/lab-kit/lab.ts';
-import { LIES, orderOf, prepareText, type Lie, type Place, type LabTypes } from './messages.ts';
+import { LIES, signedOrder, prepareText, type Lie, type Proposal, type LabTypes } from './messages.ts';
+
+/** Makes a PBFT replica Byzantine without changing its code: it gets a host whose `send` tampers with its messages. */
 
 /** How long the lie 'all too late' holds each message back. */
-const LATE_MS: Milliseconds = 4_000;
+const HOLD_BACK_MS: Milliseconds = 4_000;
 
-/** Longer than the others' patience. Until its student chooses a lie, the leader says nothing. */
+/**
+ * Longer than the others wait before they suspect the leader. Until its student chooses a lie, the leader is silent.
+ */
 const CHOOSE_WITHIN_MS = 15_000;
 
-/** A leader that's honest until the first order is served. Then it tells two stories, or cheats as its student chooses. */
-export function lying(host: LabHost<LabTypes>): LabHost<LabTypes> {
+/**
+ * The host for a leader that's honest until the first order is served. Then it equivocates (‘two stories’), or cheats
+ * as its student chooses.
+ */
+export function lyingHost(host: LabHost<LabTypes>): LabHost<LabTypes> {
   let lie: Lie | null = null;
   /** Functions that each send one of its earlier messages again. */
-  const old: (() => void)[] = [];
+  const replays: (() => void)[] = [];
 
-  const begin = (): void => {
+  const beginLying = (): void => {
     if (host.settings.leader === 'tells two stories') return host.report({ lie: (lie = 'two stories') });
     lie = 'nothing';
     host.choose('lie', LIES, (choice) => host.report({ lie: (lie = choice) }), {
@@ -24,43 +31,45 @@ export function lying(host: LabHost<LabTypes>): LabHost<LabTypes> {
   };
 
   const send: typeof host.send = (to, type, body) => {
-    const truth = () => host.send(to, type, body);
-    old.push(truth);
+    const sendTruth = () => host.send(to, type, body);
+    replays.push(sendTruth);
     switch (lie) {
       case null:
-        return truth();
+        return sendTruth();
       case 'nothing':
         return;
       case 'two stories':
-        return host.group.indexOf(to) % 2 === 0 ? truth() : host.send(to, type, another(body));
+        return host.group.indexOf(to) % 2 === 0 ? sendTruth() : host.send(to, type, withOtherOrder(body));
       case 'old news':
-        truth();
-        return anyOf(old, () => host.random())();
+        sendTruth();
+        return anyOf(replays, () => host.random())();
       case 'all too late':
-        return void host.after(LATE_MS, truth);
+        return void host.after(HOLD_BACK_MS, sendTruth);
       case 'nonsense':
-        return host.send(to, type, nonsense(body as Json) as typeof body);
+        return host.send(to, type, garbled(body as Json) as typeof body);
     }
   };
 
-  /** Replaces the true order with one of its own, with valid signatures. */
-  const another = <Body extends object>(body: Body): Body => {
+  /** Replaces the true order in a message with the leader's own order for cake, with valid signatures. */
+  const withOtherOrder = <Body extends object>(body: Body): Body => {
     if (!('order' in body && 'number' in body)) return body;
-    const place = { ...(body as unknown as Place), order: orderOf(host, 'cake') };
-    const signature = host.sign(prepareText(place));
-    return { ...body, order: place.order, ...('signature' in body && { signature }) };
+    const proposal = { ...(body as unknown as Proposal), order: signedOrder(host, 'cake') };
+    const signature = host.sign(prepareText(proposal));
+    return { ...body, order: proposal.order, ...('signature' in body && { signature }) };
   };
 
-  const nonsense = (value: Json): Json => {
+  /** A value of the same shape, with random numbers and meaningless strings. */
+  const garbled = (value: Json): Json => {
     if (typeof value === 'number') return Math.floor(10 * host.random());
     if (typeof value === 'string') return 'nonsense';
-    if (Array.isArray(value)) return value.map(nonsense);
-    return Object.fromEntries(Object.entries(value ?? {}).map(([key, one]) => [key, nonsense(one)]));
+    if (Array.isArray(value)) return value.map(garbled);
+    return Object.fromEntries(Object.entries(value ?? {}).map(([key, field]) => [key, garbled(field)]));
   };
 
-  const report: typeof host.report = (some) => {
-    host.report(some);
-    if (lie === null && some.list !== undefined) begin();
+  /** A replica first reports its list when it has served an order. That's when the lying begins. */
+  const report: typeof host.report = (fields) => {
+    host.report(fields);
+    if (lie === null && fields.list !== undefined) beginLying();
   };
   return { ...host, send, report };
 }

@@ -2,46 +2,54 @@ import * as v from 'valibot';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { messagesOf, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
+/**
+ * The messages and reports of the PBFT lab, and the texts that replicas sign. An order is a client's request for a
+ * dish, and the list is the log of orders. `pbft.ts` has the protocol.
+ */
+
 /** How a Byzantine leader can cheat. */
 export const LIES = ['nothing', 'two stories', 'old news', 'all too late', 'nonsense'] as const;
 export type Lie = (typeof LIES)[number];
 
-/** In this view, this order has this number on the list. */
-const place = { view: v.number(), number: v.number(), order: v.string() };
-export type Place = { readonly view: number; readonly number: number; readonly order: string };
+/** A proposal: in this view, this order gets this sequence number on the list. */
+const proposal = { view: v.number(), number: v.number(), order: v.string() };
+export type Proposal = { readonly view: number; readonly number: number; readonly order: string };
 
 /** The signatures of one text, by who signed it. */
 const signatures = v.record(v.string(), v.string());
 
-/** A request for a new leader. It has a list that a quorum has signed, and what was prepared after it. */
-const change = v.object({
+/**
+ * A view change asks for a new leader. `list` is its sender's stable checkpoint, which a quorum has signed with
+ * `signatures`, and `prepared` has the certificates of what was prepared after it.
+ */
+const viewChange = v.object({
   view: v.number(),
   list: v.array(v.string()),
   signatures,
-  prepared: v.array(v.object({ ...place, signatures })),
+  prepared: v.array(v.object({ ...proposal, signatures })),
 });
-export type Change = v.InferOutput<typeof change>;
-const signed = { change, signature: v.string() };
-export type SignedChange = { readonly change: Change; readonly signature: string };
+export type ViewChange = v.InferOutput<typeof viewChange>;
+const signedViewChange = { change: viewChange, signature: v.string() };
+export type SignedViewChange = { readonly change: ViewChange; readonly signature: string };
 
 /** The paper calls them request, pre-prepare, prepare, commit, checkpoint, view-change and new-view. */
 export const messages = messagesOf({
   request: [{ order: v.string() }],
-  propose: [{ ...place, signature: v.string() }],
-  prepare: [{ ...place, signature: v.string() }],
-  commit: [place],
+  propose: [{ ...proposal, signature: v.string() }],
+  prepare: [{ ...proposal, signature: v.string() }],
+  commit: [proposal],
   checkpoint: [{ list: v.array(v.string()), signature: v.string() }],
-  change: [signed],
-  lead: [{ changes: v.array(v.object({ from: v.string(), ...signed })) }],
+  change: [signedViewChange],
+  lead: [{ changes: v.array(v.object({ from: v.string(), ...signedViewChange })) }],
 });
 
 export const reports = {
-  /** The orders that were served, in order: who gets which dish. */
-  list: v.array(v.object({ by: v.string(), dish: v.string() })),
-  /** Whether it had to take back an order that it had already served. */
-  tookBack: v.boolean(),
+  /** The orders that were served, earliest first: who gets which dish. */
+  list: v.array(v.object({ customer: v.string(), dish: v.string() })),
+  /** Whether this replica had to take back an order that it had already served. */
+  hasRolledBack: v.boolean(),
   /** How many messages it has sent for the first order. */
-  sent: v.number(),
+  firstOrderMessages: v.number(),
   view: v.number(),
   lie: v.picklist(LIES),
 };
@@ -53,26 +61,32 @@ export type LabTypes = {
   messages: Messages<typeof messages>;
 };
 
-export const prepareText = ({ view, number, order }: Place) => `prepare ${view} ${number} ${order}`;
-export const commitText = ({ view, number, order }: Place) => `commit ${view} ${number} ${order}`;
+/** These four functions make the texts that replicas sign, and by which they count matching messages. */
+export const prepareText = ({ view, number, order }: Proposal) => `prepare ${view} ${number} ${order}`;
+export const commitText = ({ view, number, order }: Proposal) => `commit ${view} ${number} ${order}`;
 export const listText = (list: readonly string[]) => `list ${list.join()}`;
-export const changeText = (some: Change) => `change ${JSON.stringify(some)}`;
+export const changeText = (change: ViewChange) => `change ${JSON.stringify(change)}`;
 
 /**
- * Each node signs its own order, so no leader can invent one. The order is a single text, as a digest is in the paper:
- * replicas only compare it, and sign it again.
+ * Makes this node's order for a dish. Each node signs its own, so no leader can invent one. An order is a single
+ * string, as a digest is in the paper: replicas only compare it, and sign it again.
  */
-export const orderOf = ({ self, sign }: LabHost<LabTypes>, dish: string) => `${self} ${dish} ${sign(`order ${dish}`)}`;
-export function isOrder({ group, hasSigned }: LabHost<LabTypes>, order: string): boolean {
-  const [by, dish, signature = ''] = order.split(' ');
-  return group.includes(by as NodeId) && hasSigned(by as NodeId, `order ${dish}`, signature);
+export const signedOrder = ({ self, sign }: LabHost<LabTypes>, dish: string) =>
+  `${self} ${dish} ${sign(`order ${dish}`)}`;
+/** Whether a member of the group has really signed this order. */
+export function isValidOrder({ group, hasSigned }: LabHost<LabTypes>, order: string): boolean {
+  const [customer, dish, signature = ''] = order.split(' ');
+  return group.includes(customer as NodeId) && hasSigned(customer as NodeId, `order ${dish}`, signature);
 }
 
-/** Leaves out repeated orders, and numbers that no order got. */
+/**
+ * The customers and dishes of a list. It leaves out repeated orders, and the empty strings that fill gaps in the
+ * numbers.
+ */
 export const dishesOf = (list: readonly string[]): LabTypes['reported']['list'] =>
   [...new Set(list)]
     .filter((order) => order !== '')
     .map((order) => {
-      const [by = '', dish = ''] = order.split(' ');
-      return { by, dish };
+      const [customer = '', dish = ''] = order.split(' ');
+      return { customer, dish };
     });

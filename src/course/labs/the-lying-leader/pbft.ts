@@ -1,186 +1,203 @@
 import type { Cancel } from '../../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { LabHost, LabProtocol, Player } from '../../../lesson/lab-kit/lab.ts';
-import { lying } from './lies.ts';
+import { lyingHost } from './lies.ts';
 import * as m from './messages.ts';
-import { faulty, inherited, isSound, quorum } from './new-leader.ts';
+import { maxFaulty, inheritedState, isValidViewChange, quorum } from './new-leader.ts';
 import { Phases } from './phases.ts';
 
 /** If an order takes longer than this, the leader may be faulty. Each new leader gets twice as long. */
 const TIMEOUT_MS: Milliseconds = 3_000;
 
-/** After this many orders, nodes sign the list. Then they can forget the messages that led to it. */
+/** After this many orders, replicas sign the list as a checkpoint. Then they can forget the messages that led to it. */
 const CHECKPOINT_EVERY = 2;
 
 export const DISHES = ['pizza', 'soup', 'salad'] as const;
+/** After this, a node orders for a student who hasn't chosen a dish. */
 const ORDER_WITHIN_MS = 15_000;
 
 /**
- * Practical Byzantine fault tolerance (Castro and Liskov, 1999), with signatures. Left out: digests instead
- * of orders, authenticators instead of signatures, an upper limit for numbers, and replicas that recover.
+ * Practical Byzantine fault tolerance (Castro and Liskov, 1999), with signatures. Each replica is also a client, whose
+ * request is an order for a dish. The list is the log, and to serve an order is to execute it. Left out: digests
+ * instead of orders, authenticators instead of signatures, an upper limit for sequence numbers, and replicas that
+ * recover.
  */
 export const pbft: LabProtocol<m.LabTypes> = {
   lane: 'stream',
   messages: m.messages,
   reports: m.reports,
 
-  create: (host) => replica(host.self === host.group[0] && host.settings.leader !== 'is honest' ? lying(host) : host),
+  create: (host) =>
+    replica(host.self === host.group[0] && host.settings.leader !== 'is honest' ? lyingHost(host) : host),
 };
 
 function replica(host: LabHost<m.LabTypes>): Player<m.LabTypes> {
   const { group, self, others } = host;
   /** Orders that haven't been served yet. */
-  const waiting = new Set<string>();
-  /** For each node that wants a new leader: its latest request. */
-  const changes = new Map<NodeId, m.SignedChange>();
-  /** For each list: who has signed it, with the signatures. */
-  const signed = new Map<string, Map<NodeId, string>>();
+  const pendingOrders = new Set<string>();
+  /** For each node that wants a new leader: its latest view change. */
+  const viewChanges = new Map<NodeId, m.SignedViewChange>();
+  /** For the text of each list that was sent as a checkpoint: who has signed it, with the signatures. */
+  const checkpointSignatures = new Map<string, Map<NodeId, string>>();
   let list: readonly string[] = [];
-  /** The longest list that a quorum has signed, and the orders after it that the leader took over. */
-  let stable = inherited([{ view: 0, list: [], signatures: {}, prepared: [] }]);
-  let stopWaiting: Cancel = () => {};
+  /**
+   * The stable checkpoint, which is the longest list that a quorum has signed, and the orders that this view inherited.
+   */
+  let stable = inheritedState([{ view: 0, list: [], signatures: {}, prepared: [] }]);
+  let cancelTimer: Cancel = () => {};
 
   const phases = new Phases(host, () => {
-    for (let next; (next = phases.committed.get(list.length + 1)) !== undefined;) {
-      serve([...list, next]);
-      if (list.length % CHECKPOINT_EVERY === 0) others.forEach(sendList);
+    for (let nextOrder; (nextOrder = phases.committed.get(list.length + 1)) !== undefined;) {
+      serve([...list, nextOrder]);
+      if (list.length % CHECKPOINT_EVERY === 0) others.forEach(sendCheckpoint);
     }
   });
 
-  const serve = (longer: readonly string[]): void => {
-    const isFirst = list.length === 0;
+  /** Adopts a longer list, which serves the orders that are new in it. */
+  const serve = (longerList: readonly string[]): void => {
+    const isFirstOrder = list.length === 0;
     // With large enough quorums, this never happens.
-    if (list.some((each, place) => each !== longer[place])) host.report({ tookBack: true });
-    list = longer;
-    for (const order of list) waiting.delete(order);
+    if (list.some((order, index) => order !== longerList[index])) host.report({ hasRolledBack: true });
+    list = longerList;
+    for (const order of list) pendingOrders.delete(order);
     host.report({ list: m.dishesOf(list) });
-    if (isFirst && group.indexOf(self) > 1) order();
-    wait();
+    // Node 1 places the first order, and the nodes after it order once that is served. Node 0, the first leader, never
+    // does.
+    if (isFirstOrder && group.indexOf(self) > 1) placeOrder();
+    restartTimer();
   };
 
-  const order = (): void => {
+  const placeOrder = (): void => {
     const request = (dish: string): void => {
-      const mine = m.orderOf(host, dish);
-      for (const id of others) host.send(id, 'request', { order: mine });
-      expect(mine);
+      const ownOrder = m.signedOrder(host, dish);
+      for (const id of others) host.send(id, 'request', { order: ownOrder });
+      addPending(ownOrder);
     };
     const otherwise = () => DISHES[0];
     host.choose('order', DISHES, request, { withinMs: ORDER_WITHIN_MS, otherwise });
   };
 
   /** Notes an order that the leader must serve in time. */
-  const expect = (order: string): void => {
-    if (waiting.has(order) || list.includes(order) || !m.isOrder(host, order)) return;
-    waiting.add(order);
-    if (waiting.size === 1) wait();
-    lead();
+  const addPending = (order: string): void => {
+    if (pendingOrders.has(order) || list.includes(order) || !m.isValidOrder(host, order)) return;
+    pendingOrders.add(order);
+    if (pendingOrders.size === 1) restartTimer();
+    proposePending();
   };
 
-  const lead = (): void => {
-    if (phases.isPaused || self !== phases.leader) return;
-    for (const order of waiting)
-      if (!phases.has(order))
-        phases.accept({ view: phases.view, number: Math.max(list.length, phases.last) + 1, order });
+  /** The leader gives each pending order the next sequence number. */
+  const proposePending = (): void => {
+    if (phases.isChangingView || self !== phases.leader) return;
+    for (const order of pendingOrders)
+      if (!phases.hasAccepted(order))
+        phases.accept({ view: phases.view, number: Math.max(list.length, phases.lastNumber) + 1, order });
   };
 
   /** Restarts the timer after which this node gives up on the leader, if an order is waiting. */
-  const wait = (): void => {
-    stopWaiting();
-    const patience = TIMEOUT_MS * 2 ** phases.view;
-    if (waiting.size > 0) stopWaiting = host.after(patience, () => leave(phases.view + 1));
+  const restartTimer = (): void => {
+    cancelTimer();
+    const timeoutMs = TIMEOUT_MS * 2 ** phases.view;
+    if (pendingOrders.size > 0) cancelTimer = host.after(timeoutMs, () => startViewChange(phases.view + 1));
   };
 
-  /** Gives up on the leader, and asks for the next one. */
-  const leave = (view: number): void => {
-    phases.begin(view, true);
+  /** Gives up on the leader, and asks everybody to move to this view. */
+  const startViewChange = (view: number): void => {
+    phases.setView(view, true);
     const { list, signatures } = stable;
     const change = { view, list, signatures, prepared: [...phases.prepared.values()] };
-    const mine = { change, signature: host.sign(m.changeText(change)) };
-    for (const id of others) host.send(id, 'change', mine);
-    hearChange(self, mine);
-    wait();
+    const ownChange = { change, signature: host.sign(m.changeText(change)) };
+    for (const id of others) host.send(id, 'change', ownChange);
+    onViewChange(self, ownChange);
+    restartTimer();
   };
 
-  const hearChange = (from: NodeId, one: m.SignedChange): void => {
-    if (!isSound(host, from, one)) return;
-    changes.set(from, one);
-    // If nobody else has doubts, the node may just have missed something, so send it the list.
-    if (from !== self) sendList(from);
-    const views = [...changes.values()].map(({ change }) => change.view);
-    const ahead = views.filter((view) => view > phases.view).sort((a, b) => a - b);
-    if (ahead.length > faulty(host)) return leave(ahead[0]!);
-    const same = [...changes].filter(([, { change }]) => change.view === phases.view);
-    if (!phases.isPaused || self !== phases.leader || same.length < quorum(host)) return;
-    const all = same.map(([by, each]) => ({ from: by, ...each }));
-    for (const id of others) host.send(id, 'lead', { changes: all });
-    begin(all.map(({ change }) => change));
+  const onViewChange = (from: NodeId, signedChange: m.SignedViewChange): void => {
+    if (!isValidViewChange(host, from, signedChange)) return;
+    viewChanges.set(from, signedChange);
+    // The sender may only suspect the leader because it has missed something, so send it the list.
+    if (from !== self) sendCheckpoint(from);
+    const views = [...viewChanges.values()].map(({ change }) => change.view);
+    const laterViews = views.filter((view) => view > phases.view).sort((a, b) => a - b);
+    // If more nodes want a later view than can lie, an honest one does, so join them.
+    if (laterViews.length > maxFaulty(host)) return startViewChange(laterViews[0]!);
+    const currentChanges = [...viewChanges].filter(([, { change }]) => change.view === phases.view);
+    if (!phases.isChangingView || self !== phases.leader || currentChanges.length < quorum(host)) return;
+    const quorumChanges = currentChanges.map(([sender, entry]) => ({ from: sender, ...entry }));
+    for (const id of others) host.send(id, 'lead', { changes: quorumChanges });
+    enterView(quorumChanges.map(({ change }) => change));
   };
 
-  /** Starts with a new leader, which continues with what was prepared. */
-  const begin = (all: readonly m.Change[]): void => {
-    const { view } = all[0]!;
-    phases.begin(view, false);
+  /** Enters the view that these view changes ask for. Its leader proposes again what was prepared. */
+  const enterView = (quorumChanges: readonly m.ViewChange[]): void => {
+    const { view } = quorumChanges[0]!;
+    phases.setView(view, false);
     host.report({ view });
-    stable = inherited(all);
+    stable = inheritedState(quorumChanges);
     if (stable.list.length > list.length) serve(stable.list);
     if (self === phases.leader) for (const [number, order] of stable.orders) phases.accept({ view, number, order });
-    lead();
-    wait();
+    proposePending();
+    restartTimer();
   };
 
-  const sendList = (to: NodeId): void => {
+  const sendCheckpoint = (to: NodeId): void => {
     const signature = host.sign(m.listText(list));
-    hearList(self, list, signature);
+    onCheckpoint(self, list, signature);
     host.send(to, 'checkpoint', { list: [...list], signature });
   };
 
-  /** If more nodes have signed a list than can lie, it's true. If a quorum has, that's proof for everyone. */
-  const hearList = (from: NodeId, some: readonly string[], signature: string): void => {
-    const by = (signed.get(m.listText(some)) ?? new Map<NodeId, string>()).set(from, signature);
-    signed.set(m.listText(some), by);
-    if (by.size > faulty(host) && some.length > list.length) serve(some);
-    if (by.size < quorum(host) || some.length <= stable.list.length) return;
-    stable = { ...stable, list: [...some], signatures: Object.fromEntries(by) };
-    phases.forget(some.length);
-    signed.clear();
+  /** If more nodes have signed a list than can lie, it's true. If a quorum has, it's a stable checkpoint. */
+  const onCheckpoint = (from: NodeId, checkpoint: readonly string[], signature: string): void => {
+    const signers = (checkpointSignatures.get(m.listText(checkpoint)) ?? new Map<NodeId, string>()).set(
+      from,
+      signature,
+    );
+    checkpointSignatures.set(m.listText(checkpoint), signers);
+    if (signers.size > maxFaulty(host) && checkpoint.length > list.length) serve(checkpoint);
+    if (signers.size < quorum(host) || checkpoint.length <= stable.list.length) return;
+    stable = { ...stable, list: [...checkpoint], signatures: Object.fromEntries(signers) };
+    phases.forgetUpTo(checkpoint.length);
+    checkpointSignatures.clear();
   };
 
   /**
    * Whether this node may accept a proposal: the order that was inherited for that number, or else a new one with a
    * valid signature.
    */
-  const mayBe = ({ number, order }: m.Place): boolean => {
-    const left = stable.orders.get(number);
-    if (left !== undefined) return left === order;
-    return number > list.length && !list.includes(order) && !phases.has(order) && m.isOrder(host, order);
+  const isAcceptable = ({ number, order }: m.Proposal): boolean => {
+    const inheritedOrder = stable.orders.get(number);
+    if (inheritedOrder !== undefined) return inheritedOrder === order;
+    return number > list.length && !list.includes(order) && !phases.hasAccepted(order) && m.isValidOrder(host, order);
   };
 
   return {
-    start: () => void (group.indexOf(self) === 1 && order()),
-    request: (_from, { order }) => expect(order),
-    propose(from, { signature, ...place }) {
-      if (from !== phases.leader || !phases.isFree(place) || !mayBe(place)) return;
-      if (!host.hasSigned(from, m.prepareText(place), signature)) return;
-      phases.hear(place, m.prepareText(place), from, signature);
-      expect(place.order);
-      phases.accept(place);
+    start: () => void (group.indexOf(self) === 1 && placeOrder()),
+    request: (_from, { order }) => addPending(order),
+    propose(from, { signature, ...proposal }) {
+      if (from !== phases.leader || !phases.isFree(proposal) || !isAcceptable(proposal)) return;
+      if (!host.hasSigned(from, m.prepareText(proposal), signature)) return;
+      phases.addVote(proposal, m.prepareText(proposal), from, signature);
+      addPending(proposal.order);
+      phases.accept(proposal);
     },
-    prepare(from, { signature, ...place }) {
-      if (host.hasSigned(from, m.prepareText(place), signature))
-        phases.hear(place, m.prepareText(place), from, signature);
+    prepare(from, { signature, ...proposal }) {
+      if (host.hasSigned(from, m.prepareText(proposal), signature))
+        phases.addVote(proposal, m.prepareText(proposal), from, signature);
     },
-    commit: (from, place) => phases.hear(place, m.commitText(place), from),
+    commit: (from, proposal) => phases.addVote(proposal, m.commitText(proposal), from),
     checkpoint(from, { list, signature }) {
-      if (host.hasSigned(from, m.listText(list), signature)) hearList(from, list, signature);
+      if (host.hasSigned(from, m.listText(list), signature)) onCheckpoint(from, list, signature);
     },
-    change: hearChange,
-    lead(from, { changes: all }) {
-      const view = all[0]?.change.view ?? 0;
-      const isNew = view > phases.view || (view === phases.view && phases.isPaused);
-      const by = new Set(all.map((each) => each.from));
-      const areSound = all.every((each) => each.change.view === view && isSound(host, each.from as NodeId, each));
-      if (isNew && areSound && by.size >= quorum(host) && from === phases.leaderOf(view))
-        begin(all.map(({ change }) => change));
+    change: onViewChange,
+    /** The paper's new-view message: the new leader shows the view changes of a quorum. */
+    lead(from, { changes: quorumChanges }) {
+      const view = quorumChanges[0]?.change.view ?? 0;
+      const isNew = view > phases.view || (view === phases.view && phases.isChangingView);
+      const senders = new Set(quorumChanges.map((entry) => entry.from));
+      const areValid = quorumChanges.every(
+        (entry) => entry.change.view === view && isValidViewChange(host, entry.from as NodeId, entry),
+      );
+      if (isNew && areValid && senders.size >= quorum(host) && from === phases.leaderOf(view))
+        enterView(quorumChanges.map(({ change }) => change));
     },
   };
 }

@@ -2,19 +2,25 @@ import { ALL_APART, boardScript, timesText, TWO_SIDES, whileWriting } from '../.
 import { anyOf, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
 import { haveReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
-import { FOLDERS, moves, otherThan, ROOT, SONG, SONGS, type LabTypes } from './moves.ts';
-import { concept, isCycle, PLACES, story } from './story.ts';
+import { FOLDERS, moves, otherFolder, ROOT, MOVED_SONG, SONGS, type LabTypes } from './moves.ts';
+import { concept, isCycle, ORDINALS, story } from './story.ts';
+
+/**
+ * The lab ‘The playlist’: what a CRDT without a move operation does with concurrent moves. A song is duplicated, or two
+ * folders end up inside each other. The board is the class's shared document, which several engines merge side by side.
+ * `moves.ts` has the protocol.
+ */
 
 const SONG_ANSWERS = { never: 'Not at all', once: 'Once', often: 'Once for each of you' };
 const FOLDER_ANSWERS = {
-  home: `Both are in ${ROOT}`,
+  bothInRoot: `Both are in ${ROOT}`,
   nested: 'One is inside the other',
-  gone: `Neither can be reached from ${ROOT}`,
+  outOfReach: `Neither can be reached from ${ROOT}`,
 };
 
-const isSong = ({ moved }: LabTypes['settings']) => moved === 'a song';
-const haveAllMoved = (all: Group<LabTypes>) =>
-  all.every(({ reported }) => reported.hasMoved) && all[0].reported.edits === all.length;
+const movesSong = ({ moved }: LabTypes['settings']) => moved === 'a song';
+const haveAllMoved = (players: Group<LabTypes>) =>
+  players.every(({ reported }) => reported.hasMoved) && players[0].reported.editCount === players.length;
 const movedFolder = ([{ reported }]: Group<LabTypes>) =>
   FOLDERS.find((folder) => (reported.parents?.[folder] ?? ROOT) !== ROOT);
 
@@ -24,8 +30,9 @@ export default {
   protocol: moves,
   uses: { board: true },
   moreEngines: ['yjs'],
+  /** The engines whose merges the result compares, with this lab's own words for their verdicts. */
   focus: (settings) =>
-    isSong(settings)
+    movesSong(settings)
       ? {
           rows: [
             {
@@ -54,83 +61,87 @@ export default {
   settings: { moved: oneOf('What you move', ['a song', 'folders'], 'a song') },
   variants: { 'Two folders are moved into each other': { moved: 'folders' } },
   question: (settings) =>
-    isSong(settings)
+    movesSong(settings)
       ? {
-          setup: `${SONG} is the last song of your playlist. You’re all cut off from each other, and each of you moves it up. Then Yjs, a popular library for shared editing, merges your lists.`,
-          question: `How often will ${SONG} play?`,
+          setup: `${MOVED_SONG} is the last song of your playlist. You’re all cut off from each other, and each of you moves it up. Then Yjs, a popular library for shared editing, merges your lists.`,
+          question: `How often will ${MOVED_SONG} play?`,
           answers: [SONG_ANSWERS.never, SONG_ANSWERS.once, right(SONG_ANSWERS.often)],
         }
       : {
           setup: `${ROOT} has two folders, Photos and Trips. The class is split. One side moves Photos into Trips, and the other moves Trips into Photos. Then Yjs, a popular library for shared editing, merges both moves.`,
           question: 'Where are the two folders then?',
-          answers: [FOLDER_ANSWERS.home, FOLDER_ANSWERS.nested, right(FOLDER_ANSWERS.gone)],
+          answers: [FOLDER_ANSWERS.bothInRoot, FOLDER_ANSWERS.nested, right(FOLDER_ANSWERS.outOfReach)],
         },
-  links: (all, settings) => whileWriting(all, isSong(settings) ? ALL_APART : TWO_SIDES),
+  links: (players, settings) => whileWriting(players, movesSong(settings) ? ALL_APART : TWO_SIDES),
   choices: {
-    position: { label: (to) => `Play it ${PLACES[to ?? 0]}`, classmate: anyOf },
-    folder: { label: (folder) => `Move ${folder} into ${otherThan(folder ?? 'Photos')}`, classmate: anyOf },
+    position: { label: (position) => `Play it ${ORDINALS[position ?? 0]}`, simulatedChoice: anyOf },
+    folder: { label: (folder) => `Move ${folder} into ${otherFolder(folder ?? 'Photos')}`, simulatedChoice: anyOf },
   },
   script: (settings) =>
     boardScript(
-      isSong(settings) ? `You can’t hear each other. Move ${SONG} up` : 'The class is split. Move your folder',
+      movesSong(settings) ? `You can’t hear each other. Move ${MOVED_SONG} up` : 'The class is split. Move your folder',
       'You’re connected again, and the boards merge',
     ),
-  live: (all) => [haveReported(all, 'hasMoved'), 'have made a move'],
+  live: (players) => [haveReported(players, 'hasMoved'), 'have made a move'],
   role: ({ reported: { playlist = SONGS, parents } }, settings) =>
-    isSong(settings)
+    movesSong(settings)
       ? {
           title: 'A DJ',
-          text: `You want to hear ${SONG} sooner. Your list:\n${playlist.map((song, nth) => `${nth + 1}. ${song}`).join('\n')}`,
+          text: `You want to hear ${MOVED_SONG} sooner. Your list:\n${playlist.map((song, index) => `${index + 1}. ${song}`).join('\n')}`,
         }
       : {
           title: 'A photographer',
           text: `On your board:\n${FOLDERS.map((folder) => `${folder} is in ${parents?.[folder] ?? ROOT}.`).join('\n')}`,
         },
-  result: ([all], settings) => {
-    const { edits = 0, inYjs = 0, inMovable = 0 } = all[0].reported;
-    if (edits === 0) return 'Nobody moved anything.';
-    if (isSong(settings))
-      return `After the merge, the song ${SONG} plays ${timesText(inYjs)}. In a list with real moves, it plays ${timesText(inMovable)}.`;
-    if (isCycle(all)) return `Yjs kept both moves. Each folder is now inside the other, and ${ROOT} is empty.`;
-    const folder = movedFolder(all);
+  result: ([players], settings) => {
+    const { editCount = 0, yjsCopies = 0, movableCopies = 0 } = players[0].reported;
+    if (editCount === 0) return 'Nobody moved anything.';
+    if (movesSong(settings))
+      return `After the merge, the song ${MOVED_SONG} plays ${timesText(yjsCopies)}. In a list with real moves, it plays ${timesText(movableCopies)}.`;
+    if (isCycle(players)) return `Yjs kept both moves. Each folder is now inside the other, and ${ROOT} is empty.`;
+    const folder = movedFolder(players);
     return folder
-      ? `Only one folder was moved, so ${folder} is in ${otherThan(folder)}.`
+      ? `Only one folder was moved, so ${folder} is in ${otherFolder(folder)}.`
       : `Both folders are in ${ROOT}.`;
   },
-  outcome: ([all], settings) => {
-    const { inYjs = 0 } = all[0].reported;
-    if (isSong(settings))
-      return inYjs === 0 ? SONG_ANSWERS.never : inYjs === 1 ? SONG_ANSWERS.once : SONG_ANSWERS.often;
-    return isCycle(all) ? FOLDER_ANSWERS.gone : movedFolder(all) ? FOLDER_ANSWERS.nested : FOLDER_ANSWERS.home;
+  outcome: ([players], settings) => {
+    const { yjsCopies = 0 } = players[0].reported;
+    if (movesSong(settings))
+      return yjsCopies === 0 ? SONG_ANSWERS.never : yjsCopies === 1 ? SONG_ANSWERS.once : SONG_ANSWERS.often;
+    return isCycle(players)
+      ? FOLDER_ANSWERS.outOfReach
+      : movedFolder(players)
+        ? FOLDER_ANSWERS.nested
+        : FOLDER_ANSWERS.bothInRoot;
   },
   story,
   concept,
-  personalResult: ({ reported: { hasMoved, to, inYjs = 0 } }) =>
-    hasMoved && to !== undefined
-      ? `You wanted to hear ${SONG} once. Your list in Yjs plays it ${timesText(inYjs)}.`
+  personalResult: ({ reported: { hasMoved, targetPosition, yjsCopies = 0 } }) =>
+    hasMoved && targetPosition !== undefined
+      ? `You wanted to hear ${MOVED_SONG} once. Your list in Yjs plays it ${timesText(yjsCopies)}.`
       : null,
   properties: (settings) => [
-    isSong(settings)
-      ? eventually('A list that can move items has the song once', ([{ reported }]) => reported.inMovable === 1)
-      : eventually(`Every folder can be reached from ${ROOT}`, (all) => !isCycle(all), { isRequired: false }),
+    movesSong(settings)
+      ? eventually('A list that can move items has the song once', ([{ reported }]) => reported.movableCopies === 1)
+      : eventually(`Every folder can be reached from ${ROOT}`, (players) => !isCycle(players), { isRequired: false }),
   ],
   measures: {
     yjs: {
       label: 'How often the song plays in Yjs',
-      theory: (settings, size) => (isSong(settings) ? size : null),
+      theory: (settings, size) => (movesSong(settings) ? size : null),
       covers: haveAllMoved,
-      mean: ([{ reported }]) => reported.inYjs,
+      mean: ([{ reported }]) => reported.yjsCopies,
     },
     movable: {
       label: 'How often it plays in a list that can move items',
-      theory: (settings) => (isSong(settings) ? 1 : null),
-      mean: ([{ reported }]) => reported.inMovable,
+      theory: (settings) => (movesSong(settings) ? 1 : null),
+      mean: ([{ reported }]) => reported.movableCopies,
     },
     unreachable: {
       label: `Folders that can’t be reached from ${ROOT}`,
-      theory: (settings) => (isSong(settings) ? null : FOLDERS.length),
-      covers: (all) => all.every(({ downAt }) => downAt === null),
-      mean: (all, settings) => (isSong(settings) ? undefined : isCycle(all) ? FOLDERS.length : 0),
+      theory: (settings) => (movesSong(settings) ? null : FOLDERS.length),
+      covers: (players) => players.every(({ downAt }) => downAt === null),
+      mean: (players, settings) => (movesSong(settings) ? undefined : isCycle(players) ? FOLDERS.length : 0),
     },
   },
   chart: { kind: 'bars', label: 'How often the song plays', of: { yjs: 'Yjs', movable: 'with moves' } },

@@ -10,38 +10,45 @@ import {
 import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../../lesson/lab-kit/lab.ts';
 import type { WithBoard } from '../../../lesson/lab-kit/services.ts';
 
+/**
+ * The protocol of the lab ‘The playlist’. Nodes that are cut off from each other move the same song, or move two
+ * folders into each other. They edit the board, a shared document that Yjs and our own CRDT ('crdt') each merge in
+ * their way.
+ */
+
 export const SONGS = ['Jolene', 'Imagine', 'Hey Jude', 'Waterloo'];
-export const SONG = SONGS.at(-1)!;
+/** The song that everybody moves up. */
+export const MOVED_SONG = SONGS.at(-1)!;
 
 export const FOLDERS = ['Photos', 'Trips'] as const;
 export type Folder = (typeof FOLDERS)[number];
 export const ROOT = 'Home';
-export const otherThan = (folder: Folder): Folder => (folder === 'Photos' ? 'Trips' : 'Photos');
+export const otherFolder = (folder: Folder): Folder => (folder === 'Photos' ? 'Trips' : 'Photos');
 
-/** Each side moves another folder. */
-export const folderOf = (place: number, size: number) => FOLDERS[sideOf(place, size)];
+/** The folder that the node with this index moves. Each side of the split moves a different one. */
+export const folderToMove = (place: number, size: number) => FOLDERS[sideOf(place, size)];
 
 const parent = v.picklist([ROOT, ...FOLDERS]);
 
 const reports = {
   ...boardReports,
-  /** Whether it has moved something, and how many edits its board knows. */
+  /** Whether this node has moved something, and how many of the round's edits its board has. */
   hasMoved: v.boolean(),
-  edits: v.number(),
+  editCount: v.number(),
   /** The position to which it moved the song. */
-  to: v.number(),
+  targetPosition: v.number(),
   /** The beginning of the list in Yjs. */
   playlist: v.array(v.string()),
   /** How often the song is in the list: in Yjs, and in our CRDT, which can move an item as Loro does. */
-  inYjs: v.number(),
-  inMovable: v.number(),
+  yjsCopies: v.number(),
+  movableCopies: v.number(),
   /** The folder that each folder is in, in Yjs. */
   parents: v.object({ Photos: parent, Trips: parent }),
 };
 
 export type LabTypes = {
   settings: { moved: 'a song' | 'folders' };
-  /** Null if the student lets it pass. */
+  /** A choice is null if the student makes none in time. */
   choices: { position: number | null; folder: Folder | null };
   persisted: { opening: string; isDone: boolean };
   services: WithBoard;
@@ -49,7 +56,7 @@ export type LabTypes = {
   messages: Messages<typeof messages>;
 };
 
-/** As many as a phone shows. */
+/** A report has no more songs than a phone can show. */
 const MAX_REPORTED_SONGS = 8;
 
 export const moves: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
@@ -57,12 +64,12 @@ export const moves: LabProtocol<LabTypes> = { lane: 'stream', messages, reports,
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, persisted } = host;
   const fields = new RoundFields(host);
-  const isSong = host.settings.moved === 'a song';
+  const movesSong = host.settings.moved === 'a song';
   const listIn = (engine: 'yjs' | 'crdt') => fields.read(engine, 'list', 'playlist') ?? [];
 
-  /** Somebody who can see that the song has moved up leaves it there. */
+  /** Moves the song up, unless this node's board shows that somebody else already has. */
   const moveSong = (to: number): void => {
-    const from = listIn('crdt').indexOf(SONG);
+    const from = listIn('crdt').indexOf(MOVED_SONG);
     if (from === SONGS.length - 1) fields.edit({ do: 'move', key: 'playlist', from, to });
   };
 
@@ -72,46 +79,47 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
     return FOLDERS.find((each) => each === value) ?? ROOT;
   };
 
-  /** Like any file manager, it refuses to move a folder into one that is inside it. */
+  /** Like any file manager, this refuses to move a folder into one that is inside it. */
   const moveFolder = (folder: Folder): void => {
     if (FOLDERS.every((each) => parentOf(each) === ROOT))
-      fields.edit({ do: 'set', key: `${folder} is in`, value: otherThan(folder) });
+      fields.edit({ do: 'set', key: `${folder} is in`, value: otherFolder(folder) });
   };
 
   /** Reports what the board has now. */
-  const count = (): void => {
-    const timesIn = (engine: 'yjs' | 'crdt') => listIn(engine).filter((song) => song === SONG).length;
+  const reportBoard = (): void => {
+    const copiesIn = (engine: 'yjs' | 'crdt') => listIn(engine).filter((song) => song === MOVED_SONG).length;
     const playlist = listIn('yjs')
       .filter((song) => SONGS.includes(song))
       .slice(0, MAX_REPORTED_SONGS);
-    if (isSong) host.report({ playlist, inYjs: timesIn('yjs'), inMovable: timesIn('crdt') });
+    if (movesSong) host.report({ playlist, yjsCopies: copiesIn('yjs'), movableCopies: copiesIn('crdt') });
     else host.report({ parents: { Photos: parentOf('Photos'), Trips: parentOf('Trips') } });
-    host.report({ hasMoved: fields.ownEdits.length > 0, edits: fields.edits.length });
-    host.report({ isDone: persisted.isDone ?? false, has: fields.mark });
+    host.report({ hasMoved: fields.ownEdits.length > 0, editCount: fields.edits.length });
+    host.report({ isDone: persisted.isDone ?? false, fingerprint: fields.fingerprint });
   };
 
+  /** Lets the student make one move. */
   const write = (): void => {
     if (persisted.isDone) return;
-    const until = { withinMs: WRITE_WITHIN_MS, otherwise: () => null };
-    const chosen = (choice: number | Folder | null): void => {
+    const deadline = { withinMs: WRITE_WITHIN_MS, otherwise: () => null };
+    const onChoice = (choice: number | Folder | null): void => {
       if (typeof choice === 'number') {
         moveSong(choice);
-        host.report({ to: choice });
+        host.report({ targetPosition: choice });
       } else if (choice !== null) moveFolder(choice);
       host.persist({ isDone: true });
-      count();
+      reportBoard();
     };
-    if (isSong) host.choose('position', [0, 1, 2], chosen, until);
-    else host.choose('folder', [folderOf(group.indexOf(self), group.length)], chosen, until);
+    if (movesSong) host.choose('position', [0, 1, 2], onChoice, deadline);
+    else host.choose('folder', [folderToMove(group.indexOf(self), group.length)], onChoice, deadline);
   };
 
   return playOnBoard(host, {
     open: () =>
-      isSong
+      movesSong
         ? fields.open(...SONGS.map((item, position) => ({ do: 'insert', key: 'playlist', position, item }) as const))
         : fields.open(...FOLDERS.map((folder) => ({ do: 'set', key: `${folder} is in`, value: ROOT }) as const)),
-    begun: () => host.report({ hasBegun: true }),
+    onBegun: () => host.report({ hasBegun: true }),
     write,
-    count: fields.ifChanged(count),
+    count: fields.ifChanged(reportBoard),
   });
 }

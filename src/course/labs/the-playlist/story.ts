@@ -1,50 +1,58 @@
 import { collisionStory, timesText } from '../../../lesson/lab-kit/board-lab.ts';
 import { holdings, missing, plain, row, wrong, marked, shownAt } from '../../../lesson/lab-kit/holdings.ts';
 import type { Concept, Group, Past, PlayerView, Report, Story, StoryBuilder } from '../../../lesson/lab-kit/lab.ts';
-import { WITH_VERDICT } from '../../../room/lesson/diagram.ts';
-import { folderOf, FOLDERS, otherThan, ROOT, SONG, type Folder, type LabTypes } from './moves.ts';
+import { WITH_VERDICT } from '../../../room/activity/diagram.ts';
+import { folderToMove, FOLDERS, otherFolder, ROOT, MOVED_SONG, type Folder, type LabTypes } from './moves.ts';
 
-export const PLACES = ['first', 'second', 'third'];
+/**
+ * Explains a finished round of ‘The playlist’ on the projector, with a story of two concurrent moves and their merge.
+ * The first argument of `shownAt` is the moment of the story at which a cell of the table appears.
+ */
 
+export const ORDINALS = ['first', 'second', 'third'];
+
+/** Whether each folder is inside the other, on the first player's board. */
 export const isCycle = ([{ reported }]: Group<LabTypes>): boolean =>
-  FOLDERS.every((folder) => reported.parents?.[folder] === otherThan(folder));
+  FOLDERS.every((folder) => reported.parents?.[folder] === otherFolder(folder));
 
 const hasWritten = ({ reported }: Report<LabTypes>) => reported.hasMoved === true;
 
-export const story: StoryBuilder<LabTypes> = (all, past, { moved }): Story<LabTypes> | string =>
-  moved === 'a song' ? doubled(all, past) : cycle(all, past);
+export const story: StoryBuilder<LabTypes> = (players, past, { moved }): Story<LabTypes> | string =>
+  moved === 'a song' ? duplicatedSongStory(players, past) : folderCycleStory(players, past);
 
-/** Two who moved the song, if possible to different places. */
-function doubled(all: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes> | string {
-  const [one, ...others] = all.filter(({ reported }) => reported.hasMoved);
-  const other = others.find(({ reported }) => reported.to !== one?.reported.to) ?? others[0];
-  if (!one || !other) return 'It takes two who move the song while they’re cut off. Play it again.';
-  const { edits = 0, inYjs = 0, inMovable = 0 } = all[0].reported;
+/** Shows two players who moved the song, if possible to different positions. */
+function duplicatedSongStory(players: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes> | string {
+  const [mover, ...others] = players.filter(({ reported }) => reported.hasMoved);
+  const otherMover =
+    others.find(({ reported }) => reported.targetPosition !== mover?.reported.targetPosition) ?? others[0];
+  if (!mover || !otherMover) return 'It takes two who move the song while they’re cut off. Play it again.';
+  const { editCount = 0, yjsCopies = 0, movableCopies = 0 } = players[0].reported;
   return collisionStory(past, {
-    writers: [one, other],
+    writers: [mover, otherMover],
     hasWritten,
-    shows: (_id, reported) => (reported.inYjs === undefined ? null : `${reported.inYjs} × ${SONG}`),
-    says: (first, second) => [
-      `${first} moved the song ${SONG} up. The app can’t move: it deleted the original, and inserted a copy.`,
-      `${second} was cut off, and did the same.${edits > 2 ? ` So did ${edits - 2} more.` : ''}`,
-      `The lists merged. You had all deleted the same original, but all ${inYjs} copies stayed.`,
+    shows: (_id, reported) => (reported.yjsCopies === undefined ? null : `${reported.yjsCopies} × ${MOVED_SONG}`),
+    sentences: (first, second) => [
+      `${first} moved the song ${MOVED_SONG} up. The app can’t move: it deleted the original, and inserted a copy.`,
+      `${second} was cut off, and did the same.${editCount > 2 ? ` So did ${editCount - 2} more.` : ''}`,
+      `The lists merged. You had all deleted the same original, but all ${yjsCopies} copies stayed.`,
     ],
-    draws: (first, second) => {
-      const moveOf = (name: string, moment: number, inserted: string) =>
+    diagramOf: (first, second) => {
+      const moveRow = (name: string, moment: number, inserted: string) =>
         row(name, shownAt(moment, plain('the original')), shownAt(moment, marked(inserted)));
-      const copyOf = ({ reported }: typeof first) => `a copy, to play ${PLACES[reported.to ?? 0] ?? 'sooner'}`;
+      const copyText = ({ reported }: typeof first) =>
+        `a copy, to play ${ORDINALS[reported.targetPosition ?? 0] ?? 'sooner'}`;
       return holdings({
-        title: `Moving ${SONG} up`,
+        title: `Moving ${MOVED_SONG} up`,
         columns: ['Deleted', 'Inserted'],
         rows: [
-          moveOf(past.nameOf(first.id), 0, copyOf(first)),
-          moveOf(past.nameOf(second.id), 1, copyOf(second)),
-          ...(edits > 2 ? [moveOf(`${edits - 2} more`, 1, 'a copy each')] : []),
-          row('Merged', shownAt(2, plain('1 original')), shownAt(2, wrong(`${inYjs} copies`))),
+          moveRow(past.nameOf(first.id), 0, copyText(first)),
+          moveRow(past.nameOf(second.id), 1, copyText(second)),
+          ...(editCount > 2 ? [moveRow(`${editCount - 2} more`, 1, 'a copy each')] : []),
+          row('Merged', shownAt(2, plain('1 original')), shownAt(2, wrong(`${yjsCopies} copies`))),
           row(
             'With real moves',
             shownAt(WITH_VERDICT, missing('nothing')),
-            shownAt(WITH_VERDICT, missing(`nothing: it plays ${timesText(inMovable)}`)),
+            shownAt(WITH_VERDICT, missing(`nothing: it plays ${timesText(movableCopies)}`)),
           ),
         ],
         verdict: 'A song can only be deleted once, but every copy is new. So the merge keeps one for each move.',
@@ -53,37 +61,39 @@ function doubled(all: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes> | 
   });
 }
 
-/** One who moved a folder on each side. */
-function cycle(all: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes> | string {
-  const movedBy = ({ place, group }: PlayerView<LabTypes>) => folderOf(place, group.length);
-  const [one, other] = FOLDERS.map((folder) => all.find((each) => each.reported.hasMoved && movedBy(each) === folder));
-  if (!one || !other || !isCycle(all)) return 'It takes a move on each side of the split. Play it again.';
-  const move = (name: string) => {
-    const folder = movedBy(name === past.nameOf(one.id) ? one : other);
-    return `${name} moved ${folder} into ${otherThan(folder)}`;
+/** Shows one player from each side of the split who moved a folder. */
+function folderCycleStory(players: Group<LabTypes>, past: Past<LabTypes>): Story<LabTypes> | string {
+  const folderMovedBy = ({ place, group }: PlayerView<LabTypes>) => folderToMove(place, group.length);
+  const [mover, otherMover] = FOLDERS.map((folder) =>
+    players.find((player) => player.reported.hasMoved && folderMovedBy(player) === folder),
+  );
+  if (!mover || !otherMover || !isCycle(players)) return 'It takes a move on each side of the split. Play it again.';
+  const moveText = (name: string) => {
+    const folder = folderMovedBy(name === past.nameOf(mover.id) ? mover : otherMover);
+    return `${name} moved ${folder} into ${otherFolder(folder)}`;
   };
-  const pathTo = (folder: Folder) => plain(`${ROOT} › ${otherThan(folder)} › ${folder}`);
+  const pathTo = (folder: Folder) => plain(`${ROOT} › ${otherFolder(folder)} › ${folder}`);
   return collisionStory(past, {
-    writers: [one, other],
+    writers: [mover, otherMover],
     hasWritten,
     shows: (_id, { parents }) => {
-      const moved = FOLDERS.filter((folder) => parents?.[folder] === otherThan(folder));
+      const moved = FOLDERS.filter((folder) => parents?.[folder] === otherFolder(folder));
       return moved.length === 0 ? null : `moved: ${moved.join(' and ')}`;
     },
-    says: (first, second) => [
-      `The class was split. ${move(first)}.`,
-      `On the other side, ${move(second)}.`,
+    sentences: (first, second) => [
+      `The class was split. ${moveText(first)}.`,
+      `On the other side, ${moveText(second)}.`,
       'Each move was fine alone, and Yjs saw no conflict. Together, they make a cycle.',
     ],
-    draws: (...movers) =>
+    diagramOf: (...movers) =>
       holdings({
         title: '',
         columns: [`Reached from ${ROOT}`, 'Out of reach'],
         rows: [
-          ...movers.map((mover, moment) =>
+          ...movers.map((player, moment) =>
             row(
-              `${past.nameOf(mover.id)}’s side`,
-              shownAt(moment, pathTo(movedBy(mover))),
+              `${past.nameOf(player.id)}’s side`,
+              shownAt(moment, pathTo(folderMovedBy(player))),
               shownAt(moment, missing('nothing')),
             ),
           ),

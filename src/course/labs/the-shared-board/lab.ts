@@ -5,23 +5,32 @@ import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { eventually } from '../../../lesson/lab-kit/property.ts';
 import { sharing, type LabTypes } from './sharing.ts';
 import { concept, story } from './story.ts';
-import { lossWords } from './words.ts';
+import { lossText } from './words.ts';
+
+/**
+ * The lab ‘The shared board’: the class edits one document, the board, while it's split. Several engines merge the same
+ * edits side by side, and the lab counts how many each one loses. `sharing.ts` has the protocol.
+ */
 
 /** Each student names a captain, adds a snack, and counts a goal. */
 const EDITS_EACH = 3;
 
-const haveWritten = (all: Group<LabTypes>) => all.every(({ reported }) => reported.written === EDITS_EACH);
-const haveMerged = (all: Group<LabTypes>) =>
-  all.every(
+const haveAllChosen = (players: Group<LabTypes>) =>
+  players.every(({ reported }) => reported.choiceCount === EDITS_EACH);
+const haveMerged = (players: Group<LabTypes>) =>
+  players.every(
     ({ reported }) =>
-      JSON.stringify(reported.shows) === JSON.stringify(all[0].reported.shows) &&
-      reported.edits === all[0].reported.edits,
+      JSON.stringify(reported.fingerprints) === JSON.stringify(players[0].reported.fingerprints) &&
+      reported.editCount === players[0].reported.editCount,
   );
 
-/** Last write wins with hybrid clocks is left out: it only differs if a clock is wrong. */
-const COMPARED = ['lww', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
+/**
+ * The engines that are compared. Last write wins with hybrid clocks is left out: it only differs if a clock is wrong.
+ */
+const COMPARED_ENGINES = ['lww', 'siblings', 'crdt', 'yjs', 'automerge'] as const;
 
-const lostBy = (name: (typeof COMPARED)[number], theory?: 0) => ({
+/** The measure of the edits that one engine has lost. `theory` is 0 for the engines that should lose none. */
+const lossMeasure = (name: (typeof COMPARED_ENGINES)[number], theory?: 0) => ({
   label: `Edits lost by ${ENGINE_WORDS[name].name}`,
   ...(theory === undefined ? {} : { theory: () => theory }),
   covers: haveMerged,
@@ -45,50 +54,53 @@ export default {
     question: 'Which way of merging loses some of your edits?',
     answers: [right(CORRECT_ANSWER), 'Keeping both versions', 'Merging every edit', 'None of them'],
   }),
-  links: (all, { apart }) =>
-    hasBegun(all) && !haveWritten(all) ? linksWith(all, apart === 'everybody' ? ALL_APART : TWO_SIDES) : [],
+  links: (players, { apart }) =>
+    hasBegun(players) && !haveAllChosen(players)
+      ? linksWith(players, apart === 'everybody' ? ALL_APART : TWO_SIDES)
+      : [],
   choices: {
-    captain: { label: (name) => `${name} is captain`, classmate: anyOf },
-    snack: { label: (item) => `We need ${item}`, classmate: anyOf },
-    goal: { label: () => 'We scored: +1', classmate: () => true },
+    captain: { label: (name) => `${name} is captain`, simulatedChoice: anyOf },
+    snack: { label: (item) => `We need ${item}`, simulatedChoice: anyOf },
+    goal: { label: () => 'We scored: +1', simulatedChoice: () => true },
   },
   script: () => [
     { label: 'You all open the board', until: hasBegun },
     {
       label: 'You can’t hear each other. Keep writing!',
-      until: haveWritten,
-      howFar: (all) => all.reduce((sum, { reported }) => sum + (reported.written ?? 0), 0) / (EDITS_EACH * all.length),
+      until: haveAllChosen,
+      howFar: (players) =>
+        players.reduce((sum, { reported }) => sum + (reported.choiceCount ?? 0), 0) / (EDITS_EACH * players.length),
     },
     { label: 'You’re connected again, and the boards merge', until: haveMerged },
   ],
-  live: (all) => [totalReported(all, 'made'), 'edits made'],
-  role: ({ reported: { written = 0 } }) => ({
+  live: (players) => [totalReported(players, 'ownEditCount'), 'edits made'],
+  role: ({ reported: { choiceCount = 0 } }) => ({
     title: 'A writer',
     text:
-      written < EDITS_EACH
+      choiceCount < EDITS_EACH
         ? 'Name a captain, add a snack and count a goal. Or write on the board yourself.'
         : 'Done. You can keep writing on the board.',
   }),
-  result: ([all]) => {
-    const { reported } = all[0];
-    const lost = COMPARED.flatMap((name) => {
+  result: ([players]) => {
+    const { reported } = players[0];
+    const lossCounts = COMPARED_ENGINES.flatMap((name) => {
       const count = reported[name] ?? null;
       return count === null ? [] : [[name, count] as const];
     });
-    return lossWords(lost, reported.edits ?? 0);
+    return lossText(lossCounts, reported.editCount ?? 0);
   },
   outcome: ([{ 0: first }]) => (first.reported.lww ? CORRECT_ANSWER : 'None of them'),
   story,
-  leavesOut: ([all]) => {
-    const { lww, edits = 0 } = all[0].reported;
-    return `The picture shows one example. In all, ${lww ?? 0} of your ${edits} edits were lost like this.`;
+  leavesOut: ([players]) => {
+    const { lww, editCount = 0 } = players[0].reported;
+    return `The picture shows one example. In all, ${lww ?? 0} of your ${editCount} edits were lost like this.`;
   },
   concept,
-  personalResult: ({ reported: { ownLost } }) => {
-    if (ownLost === undefined) return null;
-    return ownLost === 0
+  personalResult: ({ reported: { ownLostCount } }) => {
+    if (ownLostCount === undefined) return null;
+    return ownLostCount === 0
       ? 'Last write wins kept everything you wrote.'
-      : `Last write wins lost ${ownLost} of your edits.`;
+      : `Last write wins lost ${ownLostCount} of your edits.`;
   },
   chart: {
     kind: 'bars',
@@ -96,22 +108,26 @@ export default {
     of: { lww: 'last write wins', siblings: 'siblings', crdt: 'our CRDTs', yjs: 'Yjs', automerge: 'Automerge' },
   },
   properties: () =>
-    COMPARED.map((name) =>
-      eventually(`${ENGINE_WORDS[name].name}: no edit is lost`, (all) => !haveMerged(all) || !all[0].reported[name], {
-        isRequired: name !== 'lww',
-      }),
+    COMPARED_ENGINES.map((name) =>
+      eventually(
+        `${ENGINE_WORDS[name].name}: no edit is lost`,
+        (players) => !haveMerged(players) || !players[0].reported[name],
+        {
+          isRequired: name !== 'lww',
+        },
+      ),
     ),
   measures: {
-    lww: lostBy('lww'),
-    siblings: lostBy('siblings', 0),
-    crdt: lostBy('crdt', 0),
-    yjs: lostBy('yjs', 0),
-    automerge: lostBy('automerge', 0),
+    lww: lossMeasure('lww'),
+    siblings: lossMeasure('siblings', 0),
+    crdt: lossMeasure('crdt', 0),
+    yjs: lossMeasure('yjs', 0),
+    automerge: lossMeasure('automerge', 0),
     written: {
       label: 'Edits that the lab asked for',
       theory: (_settings, size) => EDITS_EACH * size,
-      mean: (all) =>
-        isComplete(all) ? all.reduce((sum, { reported }) => sum + (reported.written ?? 0), 0) : undefined,
+      mean: (players) =>
+        isComplete(players) ? players.reduce((sum, { reported }) => sum + (reported.choiceCount ?? 0), 0) : undefined,
     },
   },
   explanation:

@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './sharing.ts';
 
+/**
+ * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
+ * moves name messages by the order in which they leave.
+ */
 export default {
   goal: 'Make ‘the last write wins’ lose nothing.',
   setup:
@@ -9,8 +13,9 @@ export default {
   explanation:
     'Edits only collide if their authors hadn’t seen each other’s. Here, two of them wrote before the split.',
   settings: { apart: 'everybody' },
-  nodes: 3,
+  nodeCount: 3,
   seed: 2,
+  // The report `lww` counts the edits that last write wins has lost.
   isSolved: ([[first]]) => first.reported.lww === 0,
   shows: () => null,
   solution: [

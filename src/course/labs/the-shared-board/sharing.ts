@@ -1,48 +1,58 @@
 import * as v from 'valibot';
 import { boardMessages as messages, playOnBoard, WRITE_WITHIN_MS } from '../../../lesson/lab-kit/board-round.ts';
 import type { LabHost, LabProtocol, Messages, Player, Reported } from '../../../lesson/lab-kit/lab.ts';
-import { type BoardAction, type EditId, knowsId, MAX_POSITION } from '../../../protocols/merge/edit.ts';
-import { stateMark } from '../../../protocols/board/tally.ts';
+import { type BoardAction, type EditId, hasSeenId, MAX_POSITION } from '../../../protocols/merge/edit.ts';
+import { boardFingerprint } from '../../../protocols/board/fingerprint.ts';
 import type { WithBoard } from '../../../lesson/lab-kit/services.ts';
 
+/**
+ * The protocol of the lab ‘The shared board’. The board is a shared document that spreads edits by itself, and merges
+ * them with several engines side by side. Its ledger says, for each engine, what became of each edit. This protocol
+ * only says when to write, and counts the edits that were lost.
+ */
+
 /** How many edits one engine has lost. Null if this board doesn’t have the engine. */
-const lost = v.nullable(v.number());
-const lostBy = { lww: lost, siblings: lost, crdt: lost, yjs: lost, automerge: lost };
-type LostBy = Reported<typeof lostBy>;
+const lossCount = v.nullable(v.number());
+const lossesByEngine = { lww: lossCount, siblings: lossCount, crdt: lossCount, yjs: lossCount, automerge: lossCount };
+type LossesByEngine = Reported<typeof lossesByEngine>;
 
 const SNACKS = ['apples', 'bread', 'cake', 'dates', 'grapes', 'nuts'];
 
 const reports = {
   hasBegun: v.boolean(),
-  /** Of the three edits that it was asked for: how many it has made or let pass, and how many it has made. */
-  written: v.number(),
-  made: v.number(),
-  /** The edits of this round that its board knows, and a fingerprint of what each engine shows. */
-  edits: v.number(),
-  shows: v.array(v.string()),
+  /**
+   * The student is asked for three edits. These count the questions that are settled, and the edits that came of them.
+   */
+  choiceCount: v.number(),
+  ownEditCount: v.number(),
+  /** How many edits of this round its board has, and a fingerprint of each engine's state. */
+  editCount: v.number(),
+  fingerprints: v.array(v.string()),
   /** How many of its own edits are lost if the last write wins. */
-  ownLost: v.number(),
-  /** The snack that it added, if any, and whether that is one of them. */
+  ownLostCount: v.number(),
+  /** The snack that it added, if any, and whether last write wins has lost that edit. */
   snack: v.nullable(v.picklist(SNACKS)),
   isSnackLost: v.boolean(),
-  ...lostBy,
+  ...lossesByEngine,
 };
 
 export type LabTypes = {
   settings: { apart: 'two sides' | 'everybody' };
-  /** Null if the student lets it pass. */
+  /** A choice is null if the student makes none in time. */
   choices: { captain: string | null; snack: string | null; goal: true | null };
-  persisted: { opening: string; wrote: readonly string[]; made: number };
+  /** `opening` is the id of the edit that opened the round. */
+  persisted: { opening: string; settledQuestions: readonly string[]; ownEditCount: number };
   services: WithBoard;
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-/** Each student gets two options, which fit on a phone. Neighbours get different ones, so they disagree. */
 const CAPTAINS = ['Ada', 'Ben', 'Leo', 'Mia', 'Noor', 'Tom'];
-const offered = (all: readonly string[], place: number) => [0, 1].map((i) => all[(2 * place + i) % all.length]!);
 
-/** Everyone edits one board, which spreads edits by itself. This protocol says when to write, and counts. */
+/** Each student gets two options, which fit on a phone. Neighbours get different ones, so they disagree. */
+const optionsFor = (options: readonly string[], place: number) =>
+  [0, 1].map((i) => options[(2 * place + i) % options.length]!);
+
 export const sharing: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
@@ -54,62 +64,64 @@ export const sharing: LabProtocol<LabTypes> = {
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { board, self, group, persisted } = host;
-  const [captains, snacks] = [CAPTAINS, SNACKS].map((all) => offered(all, group.indexOf(self)));
+  const [captains, snacks] = [CAPTAINS, SNACKS].map((options) => optionsFor(options, group.indexOf(self)));
 
   /** Asks for each of the three edits once, even if the page is reloaded in between. */
   const write = (): void => {
     const choose = <Q extends keyof LabTypes['choices']>(
       question: Q,
-      from: readonly LabTypes['choices'][Q][],
+      options: readonly LabTypes['choices'][Q][],
       edit: (choice: NonNullable<LabTypes['choices'][Q]>) => BoardAction,
     ): void => {
-      if (persisted.wrote?.includes(question)) return;
-      const done = (choice: LabTypes['choices'][Q]): void => {
+      if (persisted.settledQuestions?.includes(question)) return;
+      const onChoice = (choice: LabTypes['choices'][Q]): void => {
         if (choice !== null) board.edit(edit(choice));
-        const made = (persisted.made ?? 0) + (choice === null ? 0 : 1);
-        const wrote = [...(persisted.wrote ?? []), question];
-        host.persist({ wrote, made });
-        host.report({ written: wrote.length, made });
+        const ownEditCount = (persisted.ownEditCount ?? 0) + (choice === null ? 0 : 1);
+        const settledQuestions = [...(persisted.settledQuestions ?? []), question];
+        host.persist({ settledQuestions, ownEditCount });
+        host.report({ choiceCount: settledQuestions.length, ownEditCount });
       };
-      host.choose(question, from, done, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
+      host.choose(question, options, onChoice, { withinMs: WRITE_WITHIN_MS, otherwise: () => null });
     };
     choose('captain', captains!, (value) => ({ do: 'set', key: 'captain', value }));
     choose('snack', snacks!, (item) => ({ do: 'insert', key: 'snacks', position: MAX_POSITION, item }));
     choose('goal', [true], () => ({ do: 'increment', key: 'goals', by: 1 }));
   };
 
-  const count = (): void => {
+  /** Reports how many of this round's edits each engine has lost. */
+  const countLosses = (): void => {
     const opening = persisted.opening as EditId;
-    const lost: LostBy = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
-    let [edits, ownLost] = [0, 0];
+    const losses: LossesByEngine = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
+    let [editCount, ownLostCount] = [0, 0];
     let snack: string | null = null;
     let isSnackLost = false;
     for (const [engine, { entries }] of board.ledger()) {
-      const ofRound = entries.filter(({ edit }) => knowsId(edit.seen, opening));
+      // An edit belongs to this round if its author had seen the opening edit.
+      const roundEntries = entries.filter(({ edit }) => hasSeenId(edit.seen, opening));
       // Of two captains, a register has to choose one. That isn't counted as a loss.
-      const gone = ofRound.filter(({ fate, edit }) => fate === 'lost' && edit.action.do !== 'set');
-      if (engine in lost) lost[engine as keyof LostBy] = gone.length;
-      edits = ofRound.length;
+      const lostEntries = roundEntries.filter(({ fate, edit }) => fate === 'lost' && edit.action.do !== 'set');
+      if (engine in losses) losses[engine as keyof LossesByEngine] = lostEntries.length;
+      editCount = roundEntries.length;
       if (engine !== 'lww') continue;
-      ownLost = gone.filter(({ edit }) => edit.author.node === self).length;
-      for (const { edit, fate } of ofRound) {
+      ownLostCount = lostEntries.filter(({ edit }) => edit.author.node === self).length;
+      for (const { edit, fate } of roundEntries) {
         const { author, action } = edit;
         if (author.node !== self || action.do !== 'insert' || action.key !== 'snacks') continue;
         const name = SNACKS.find((each) => each === action.item);
         if (name) [snack, isSnackLost] = [name, fate === 'lost'];
       }
     }
-    const shows = board.engineNames.map((name) => stateMark(board.engine(name)!.engine.value()));
-    const { lww, siblings, crdt, yjs, automerge } = lost;
-    host.report({ edits, ownLost, snack, isSnackLost, shows });
+    const fingerprints = board.engineNames.map((name) => boardFingerprint(board.engine(name)!.engine.value()));
+    const { lww, siblings, crdt, yjs, automerge } = losses;
+    host.report({ editCount, ownLostCount, snack, isSnackLost, fingerprints });
     host.report({ lww, siblings, crdt, yjs, automerge });
   };
 
   return playOnBoard(host, {
-    // Later edits only count if their authors had seen this one.
+    // This edit opens the round. Later edits only count if their authors had seen it.
     open: () => board.edit({ do: 'set', key: 'captain', value: 'nobody yet' }).edit,
-    begun: () => host.report({ hasBegun: true }),
+    onBegun: () => host.report({ hasBegun: true }),
     write,
-    count,
+    count: countLosses,
   });
 }

@@ -1,27 +1,31 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
+ * `empty` has unfinished bodies for the functions that it names.
+ */
 export default {
-  // A captain counts as lost, although the register has only chosen another.
+  // An overwritten captain counts as lost, although a register has to choose one of its values.
   bug: { file: 'sharing.ts', was: "fate === 'lost' && edit.action.do !== 'set'", is: "fate === 'lost'" },
   empty: {
     'sharing.ts': {
-      count: `
+      countLosses: `
     const opening = persisted.opening as EditId;
-    const lost: LostBy = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
-    let [edits, ownLost] = [0, 0];
+    const losses: LossesByEngine = { lww: null, siblings: null, crdt: null, yjs: null, automerge: null };
+    let [editCount, ownLostCount] = [0, 0];
     // The board merges in several ways at once. For each way, the ledger has a list of all edits.
     for (const [engine, { entries }] of board.ledger()) {
       // 1. Count the edits that are gone: their fate is 'lost'. For now, you count all of them.
-      //    Leave out captains, where edit.action.do is 'set': a register that keeps one has only chosen.
-      // 2. Leave out edits from before this round: there, knowsId(edit.seen, opening) is false.
-      if (engine in lost) lost[engine as keyof LostBy] = entries.length;
-      edits = entries.length;
-      // 3. For 'lww', where the last write wins, also count your own lost edits in ownLost. An edit
+      //    Leave out captains, where edit.action.do is 'set': to choose one of several isn't a loss.
+      // 2. Leave out edits from before this round: there, hasSeenId(edit.seen, opening) is false.
+      if (engine in losses) losses[engine as keyof LossesByEngine] = entries.length;
+      editCount = entries.length;
+      // 3. For 'lww', where the last write wins, also count your own lost edits in ownLostCount. An edit
       //    is yours if edit.author.node === self.
     }
-    const shows = board.engineNames.map((name) => stateMark(board.engine(name)!.engine.value()));
-    host.report({ edits, ownLost, shows });
-    host.report(lost);
+    const fingerprints = board.engineNames.map((name) => boardFingerprint(board.engine(name)!.engine.value()));
+    host.report({ editCount, ownLostCount, fingerprints });
+    host.report(losses);
   `,
     },
   },

@@ -1,84 +1,101 @@
 import { type Concept, type PlayerView, type Story, type StoryBuilder } from '../../../lesson/lab-kit/lab.ts';
 import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
 import { holdings, marked, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import { type Diagram, WITH_VERDICT } from '../../../room/lesson/diagram.ts';
+import { type Diagram, WITH_VERDICT } from '../../../room/activity/diagram.ts';
 import type { LabTypes } from './sharing.ts';
 
-const lostBy = ({ reported }: PlayerView<LabTypes>) => reported.ownLost ?? 0;
-const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
+/**
+ * Explains a finished round of ‘The shared board’ on the projector: two students added a snack to a shared list while
+ * they were cut off from each other, and last write wins lost one of the two edits.
+ */
 
-/** Somebody whose edits are lost if the last write wins, and somebody who wrote on the other side. */
-export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { apart }): Story<LabTypes> | string => {
+const ownLossesOf = ({ reported }: PlayerView<LabTypes>) => reported.ownLostCount ?? 0;
+const sideOfPlayer = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
+
+/**
+ * Shows somebody whose edits are lost if the last write wins, and somebody who wrote on the other side of the split.
+ */
+export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { apart }): Story<LabTypes> | string => {
   const areApart = (a: PlayerView<LabTypes>, b: PlayerView<LabTypes>) =>
-    apart === 'everybody' ? a !== b : side(a) !== side(b);
-  const withSnack = all.filter(({ reported }) => reported.snack);
-  const examples = withSnack.flatMap((lost) =>
+    apart === 'everybody' ? a !== b : sideOfPlayer(a) !== sideOfPlayer(b);
+  const withSnack = players.filter(({ reported }) => reported.snack);
+  const examples = withSnack.flatMap((losing) =>
     withSnack
-      .filter((kept) => lost.reported.isSnackLost && !kept.reported.isSnackLost)
-      .filter((kept) => areApart(lost, kept) && lost.reported.snack !== kept.reported.snack)
-      .map((kept) => ({ lost, kept })),
+      .filter((winning) => losing.reported.isSnackLost && !winning.reported.isSnackLost)
+      .filter((winning) => areApart(losing, winning) && losing.reported.snack !== winning.reported.snack)
+      .map((winning) => ({ losing, winning })),
   );
   // It's easiest to follow if the snack that was kept was also added later.
-  const laterBy = ({ lost, kept }: (typeof examples)[number]) => (kept.at.made ?? 0) - (lost.at.made ?? 0);
-  const [example] = examples.sort((a, b) => laterBy(b) - laterBy(a));
-  const loser = example?.lost ?? [...all].reduce((a, b) => (lostBy(b) > lostBy(a) ? b : a));
-  const { ownLost, written, edits } = loser.reported;
-  if (!ownLost) return 'Nobody wrote in the same place at the same time, so nothing was lost. Play it again.';
-  const doneBy = (id: string) => reports.find((one) => one.id === id && one.reported.written === written);
-  const mine = doneBy(loser.id);
-  const [other] = (example ? [example.kept] : all)
-    .filter(({ reported }) => (reported.made ?? reported.written ?? 0) > 0)
-    .filter((one) => areApart(one, loser))
-    .flatMap(({ id }) => doneBy(id) ?? [])
+  const winnerLaterByMs = ({ losing, winning }: (typeof examples)[number]) =>
+    (winning.at.ownEditCount ?? 0) - (losing.at.ownEditCount ?? 0);
+  const [example] = examples.sort((a, b) => winnerLaterByMs(b) - winnerLaterByMs(a));
+  const loser = example?.losing ?? [...players].reduce((a, b) => (ownLossesOf(b) > ownLossesOf(a) ? b : a));
+  const { ownLostCount, choiceCount, editCount } = loser.reported;
+  if (!ownLostCount) return 'Nobody wrote in the same place at the same time, so nothing was lost. Play it again.';
+  /** The first report in which a node had settled as many of its three questions as the loser. */
+  const finishedReportOf = (id: string) =>
+    reports.find((report) => report.id === id && report.reported.choiceCount === choiceCount);
+  const loserReport = finishedReportOf(loser.id);
+  const [otherReport] = (example ? [example.winning] : players)
+    .filter(({ reported }) => (reported.ownEditCount ?? reported.choiceCount ?? 0) > 0)
+    .filter((player) => areApart(player, loser))
+    .flatMap(({ id }) => finishedReportOf(id) ?? [])
     .sort((a, b) => b.at - a.at);
-  const merged = reports.find(
-    ({ id, reported }) => id === loser.id && reported.ownLost === ownLost && reported.edits === edits,
+  const mergedReport = reports.find(
+    ({ id, reported }) => id === loser.id && reported.ownLostCount === ownLostCount && reported.editCount === editCount,
   );
-  if (!mine || !other || !merged) return 'Somebody left before the boards merged. Play it again.';
-  const writerOf = ({ id }: typeof mine): Writer => ({
+  if (!loserReport || !otherReport || !mergedReport) return 'Somebody left before the boards merged. Play it again.';
+  const writerOf = ({ id }: typeof loserReport): SnackWriter => ({
     name: nameOf(id),
-    snack: all.find((one) => one.id === id)?.reported.snack ?? '',
+    snack: players.find((player) => player.id === id)?.reported.snack ?? '',
     isLost: id === loser.id,
   });
-  const [a, b] = [writerOf(mine), writerOf(other)];
-  const writes = ({ name, snack }: Writer) =>
+  const [losingWriter, otherWriter] = [writerOf(loserReport), writerOf(otherReport)];
+  const writeText = ({ name, snack }: SnackWriter) =>
     `${name} ${example ? `adds ${snack} to the list of snacks` : 'writes on the board'}`;
   return {
-    diagram: example && snacksDiagram([a, b]),
-    who: [mine.id, other.id],
+    diagram: example && snacksDiagram([losingWriter, otherWriter]),
+    who: [loserReport.id, otherReport.id],
     messages: [],
     shows: (_id, reported) =>
       // Before the boards merge, a side may already have overwritten edits of its own.
-      reported.ownLost && reported.edits === edits
-        ? `${reported.ownLost} lost`
-        : (reported.made ?? reported.written)
-          ? `${reported.made ?? reported.written} written`
+      reported.ownLostCount && reported.editCount === editCount
+        ? `${reported.ownLostCount} lost`
+        : (reported.ownEditCount ?? reported.choiceCount)
+          ? `${reported.ownEditCount ?? reported.choiceCount} written`
           : null,
     moments: [
       [
-        mine.id,
-        Math.min(mine.at, other.at),
-        `${apart === 'everybody' ? 'You’re all cut off' : 'The class is split in two'}. ${writes(a)}.`,
+        loserReport.id,
+        Math.min(loserReport.at, otherReport.at),
+        `${apart === 'everybody' ? 'You’re all cut off' : 'The class is split in two'}. ${writeText(losingWriter)}.`,
       ],
-      [other.id, Math.max(mine.at, other.at), `Meanwhile, ${writes(b)}, and can’t see what ${a.name} wrote.`],
       [
-        merged.id,
-        merged.at,
+        otherReport.id,
+        Math.max(loserReport.at, otherReport.at),
+        `Meanwhile, ${writeText(otherWriter)}, and can’t see what ${losingWriter.name} wrote.`,
+      ],
+      [
+        mergedReport.id,
+        mergedReport.at,
         `The copies are merged. ‘The last write wins’ only keeps the newest ${example ? 'list' : 'list and score'}.`,
       ],
     ],
   };
 };
 
-interface Writer {
+interface SnackWriter {
   readonly name: string;
   readonly snack: string;
   readonly isLost: boolean;
 }
 
-/** Two snacks that were added apart, and what each way of merging makes of them. */
-function snacksDiagram(writers: readonly [Writer, Writer]): Diagram {
-  const kept = (says: string) => writers.map(() => shownAt(WITH_VERDICT, marked(says)));
+/**
+ * A table of two snacks that were added concurrently, and what each way of merging makes of them. The first argument of
+ * `shownAt` is the moment of the story at which a cell appears.
+ */
+function snacksDiagram(writers: readonly [SnackWriter, SnackWriter]): Diagram {
+  const keptCells = (says: string) => writers.map(() => shownAt(WITH_VERDICT, marked(says)));
   const loser = writers.find(({ isLost }) => isLost)!;
   return holdings({
     title: '',
@@ -89,8 +106,8 @@ function snacksDiagram(writers: readonly [Writer, Writer]): Diagram {
         'The last write wins',
         ...writers.map(({ snack, isLost }) => shownAt(2, isLost ? wrong(`${snack}: lost`) : marked(`${snack}: kept`))),
       ),
-      row('Keeping both versions', ...kept('kept, in its own list')),
-      row('Merging every edit', ...kept('kept, in one list')),
+      row('Keeping both versions', ...keptCells('kept, in its own list')),
+      row('Merging every edit', ...keptCells('kept, in one list')),
     ],
     verdict: `The newest list never had ${loser.name}’s ${loser.snack}, and it replaced the list that did.`,
   });

@@ -1,20 +1,20 @@
 import type { EngineName } from '../../../protocols/merge/engine.ts';
 import { ENGINE_WORDS } from '../../../protocols/merge/words.ts';
 
-/** Sentences about what the ways of merging have lost. */
-
 /**
- * For example: ‘The last write wins’ lost 31 of 212 writes. Siblings and CRDTs lost none.
- * @param lost how many writes each way of merging has lost
+ * The result of the lab ‘The shared board’, such as ‘Last write wins lost 31 of 212 edits. The other ways of merging
+ * lost none.’
+ *
+ * @param lossCounts how many edits each merge engine has lost
  */
-export function lossWords(lost: readonly (readonly [EngineName, number])[], writes: number): string {
-  if (writes === 0) return 'Nothing on the board yet.';
-  const all = `${writes} ${writes === 1 ? 'edit' : 'edits'}`;
-  const losers = lost.filter(([, count]) => count > 0);
-  if (losers.length === 0) return `You made ${all}, and no way of merging lost any.`;
-  const reported = losers.map(([name, count], nth) => {
-    return `${ENGINE_WORDS[name].subject} lost ${count}${nth === 0 ? ` of ${all}` : ''}.`;
+export function lossText(lossCounts: readonly (readonly [EngineName, number])[], editCount: number): string {
+  if (editCount === 0) return 'Nothing on the board yet.';
+  const totalText = `${editCount} ${editCount === 1 ? 'edit' : 'edits'}`;
+  const losers = lossCounts.filter(([, count]) => count > 0);
+  if (losers.length === 0) return `You made ${totalText}, and no way of merging lost any.`;
+  const sentences = losers.map(([name, count], index) => {
+    return `${ENGINE_WORDS[name].subject} lost ${count}${index === 0 ? ` of ${totalText}` : ''}.`;
   });
-  if (losers.every(([name]) => name === 'lww')) reported.push('The other ways of merging lost none.');
-  return reported.join(' ');
+  if (losers.every(([name]) => name === 'lww')) sentences.push('The other ways of merging lost none.');
+  return sentences.join(' ');
 }

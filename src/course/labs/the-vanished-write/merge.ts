@@ -1,35 +1,43 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 
-/** A version vector: how often each node has written, as far as somebody knows. */
-type Versions = { readonly [id: string]: number };
+/**
+ * How two copies of a notebook merge. A notebook is a map from the name of a line to its text. Each copy has a version
+ * vector, and a rule decides which of two writes to the same line survives.
+ */
+
+/** For each node's id: how often that node has written, as far as somebody knows. */
+type VersionVector = { readonly [id: string]: number };
 
 /** Text that somebody has written into a line of the notebook. It replaces what they saw there. */
-export interface Write {
+export interface NotebookWrite {
   readonly line: string;
   readonly text: string;
-  readonly by: NodeId;
+  readonly author: NodeId;
   /** The time of day, by the writer's clock. */
-  readonly at: Milliseconds;
-  /** Every write that the writer knew about, including this one. */
-  readonly seen: Versions;
+  readonly timestamp: Milliseconds;
+  /** The version vector of every write that the writer knew about, including this one. */
+  readonly seen: VersionVector;
 }
 
-export interface Copy {
-  readonly writes: readonly Write[];
-  /** Counts writes that have been replaced, too. */
-  readonly seen: Versions;
+export interface NotebookCopy {
+  readonly writes: readonly NotebookWrite[];
+  /** Every write that this copy has ever had, even if it has been replaced since. */
+  readonly seen: VersionVector;
 }
 
-const knows = (seen: Versions, { by, seen: its }: Write) => (seen[by] ?? 0) >= its[by]!;
+/** Whether a version vector includes this write. */
+const includesWrite = (seen: VersionVector, { author, seen: writeVector }: NotebookWrite) =>
+  (seen[author] ?? 0) >= writeVector[author]!;
 
 /** Whether the first of two writes replaces the second. Both are in the same line. */
-type Rule = (one: Write, other: Write) => boolean;
+type ReplaceRule = (write: NotebookWrite, other: NotebookWrite) => boolean;
 
 /** The later timestamp wins. If they're equal, the higher id does. */
-const lastWriteWins: Rule = (one, other) => one.at > other.at || (one.at === other.at && one.by > other.by);
+const lastWriteWins: ReplaceRule = (write, other) =>
+  write.timestamp > other.timestamp || (write.timestamp === other.timestamp && write.author > other.author);
 
 /** Keeps both as siblings, unless one writer had seen the other's write. */
-const keepBoth: Rule = (one, other) => one !== other && knows(one.seen, other);
+const keepBoth: ReplaceRule = (write, other) => write !== other && includesWrite(write.seen, other);
 
 /**
  * Each name on the list has its own line, and so has each payment, so writes rarely collide. The list
@@ -37,33 +45,36 @@ const keepBoth: Rule = (one, other) => one !== other && knows(one.seen, other);
  * and concurrent ones stay. The money is a counter: it adds up its lines. But there can only be one
  * captain, so there the last write wins.
  */
-const crdt: Rule = (one, other) => (one.line === 'captain' ? lastWriteWins : keepBoth)(one, other);
+const crdt: ReplaceRule = (write, other) => (write.line === 'captain' ? lastWriteWins : keepBoth)(write, other);
 
-export const RULES = {
+export const REPLACE_RULES = {
   'the last write wins': lastWriteWins,
   'keep both': keepBoth,
   'a CRDT': crdt,
 } as const;
 
 /** You can merge copies in any order, and as often as you like: in the end, all are equal. */
-export function merge(mine: Copy, theirs: Copy, replaces: Rule): Copy {
-  const all = [...mine.writes, ...newTo(mine.seen, theirs)];
-  const isReplaced = (write: Write) => all.some((other) => other.line === write.line && replaces(other, write));
+export function merge(mine: NotebookCopy, theirs: NotebookCopy, replaces: ReplaceRule): NotebookCopy {
+  const allWrites = [...mine.writes, ...missingWrites(mine.seen, theirs)];
+  const isReplaced = (write: NotebookWrite) =>
+    allWrites.some((other) => other.line === write.line && replaces(other, write));
   const seen = { ...theirs.seen };
   for (const [id, count] of Object.entries(mine.seen)) seen[id] = Math.max(seen[id] ?? 0, count);
-  return { writes: all.filter((write) => !isReplaced(write)), seen };
+  return { writes: allWrites.filter((write) => !isReplaced(write)), seen };
 }
 
-export const hasMore = (seen: Versions, than: Versions): boolean =>
-  Object.entries(seen).some(([id, count]) => count > (than[id] ?? 0));
+/** Whether the first version vector includes a write that the second doesn't. */
+export const hasNewerWrites = (seen: VersionVector, otherSeen: VersionVector): boolean =>
+  Object.entries(seen).some(([id, count]) => count > (otherSeen[id] ?? 0));
 
 /** The writes that somebody with this version vector doesn't have yet. */
-export const newTo = (seen: Versions, { writes }: Copy): Write[] => writes.filter((write) => !knows(seen, write));
+export const missingWrites = (seen: VersionVector, { writes }: NotebookCopy): NotebookWrite[] =>
+  writes.filter((write) => !includesWrite(seen, write));
 
-/** Whether a write is gone although nobody who had seen it has replaced it. */
-export const isLost = (write: Write, { writes }: Copy): boolean =>
-  !writes.some((other) => other.line === write.line && knows(other.seen, write));
+/** Whether a write has vanished: the copy has neither the write itself, nor one by somebody who had seen it. */
+export const isLost = (write: NotebookWrite, { writes }: NotebookCopy): boolean =>
+  !writes.some((other) => other.line === write.line && includesWrite(other.seen, write));
 
-/** The texts of all lines of this kind, such as 'paid'. */
-export const textsOf = ({ writes }: Copy, kind: string): readonly string[] =>
+/** The texts of all lines whose name begins with `kind`, such as 'paid'. */
+export const textsOf = ({ writes }: NotebookCopy, kind: string): readonly string[] =>
   writes.filter(({ line }) => line.startsWith(kind)).map(({ text }) => text);

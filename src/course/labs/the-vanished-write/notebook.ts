@@ -11,135 +11,157 @@ import {
   type Player,
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
-import { hasMore, isLost, merge, newTo, RULES, textsOf, type Copy, type Write } from './merge.ts';
+import {
+  hasNewerWrites,
+  isLost,
+  merge,
+  missingWrites,
+  REPLACE_RULES,
+  textsOf,
+  type NotebookCopy,
+  type NotebookWrite,
+} from './merge.ts';
 
+/** A version vector: for each node's id, how often that node has written. */
 const seen = v.record(v.string(), v.number());
-const write = { line: v.string(), text: v.string(), by: nodeIdSchema, at: v.number(), seen };
+const writeFields = { line: v.string(), text: v.string(), author: nodeIdSchema, timestamp: v.number(), seen };
 
 const messages = messagesOf({
+  /** The first node asks everybody to pick a captain, and then to begin writing. */
   choose: [{}, {}],
   begin: [{}, {}],
+  /** Anti-entropy: a node sends its version vector, and gets the writes that it lacks in return. */
   compare: [{ seen }],
-  lacks: [{ writes: v.array(v.object(write)), seen }],
+  lacks: [{ writes: v.array(v.object(writeFields)), seen }],
 });
 
 const reports = {
   hasBegun: v.boolean(),
   /** The timestamp of its latest write. */
   stampedAt: v.number(),
-  /** Its copy: all who are named as captain, whether this node has paid, and how many euros there are. */
-  captain: v.array(v.string()),
+  /** What its copy says: all who are named as captain, whether this node has paid, and how many euros there are. */
+  captains: v.array(v.string()),
   hasPaid: v.boolean(),
   money: v.number(),
-  /** How many of its own writes are lost, and how often each node has written, as far as it knows. */
-  lost: v.number(),
-  knows: v.array(v.number()),
+  /** How many of its own writes are lost, and its version vector, in the order of the group. */
+  lostCount: v.number(),
+  versionVector: v.array(v.number()),
 };
 
 export type LabTypes = {
-  settings: { merge: keyof typeof RULES };
-  secret: { isAhead: boolean };
+  settings: { merge: keyof typeof REPLACE_RULES };
+  secret: { hasFastClock: boolean };
   choices: { captain: string };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-/** Each side can choose between different captains. */
+/** The captains that students can choose from, on each side of the split. */
 const CAPTAINS = [
   ['Zoe', 'Max'],
   ['Lily', 'Tom'],
 ];
 
-/** How fast one clock is: by more than the time between any two writes. */
-export const AHEAD_MS: Milliseconds = 5_000;
+/** How far the one fast clock is ahead: by more than the time between any two writes. */
+export const CLOCK_AHEAD_MS: Milliseconds = 5_000;
+
+/** Once the class is split, every node writes within this time. */
 const WRITE_WITHIN_MS: Milliseconds = 3_000;
 
-/** Longer than ‘begin’ takes to reach everybody. */
+/**
+ * The node with the fast clock writes this much before any other. That's longer than ‘begin’ takes to reach everybody.
+ */
 const HEAD_START_MS: Milliseconds = 1_000;
 
-/** By then, the two sides can't hear each other any more. */
-const SPLIT_MS: Milliseconds = 2_000;
+/** Nodes wait this long after ‘begin’, so that the split is in place before anybody writes. */
+const WAIT_FOR_SPLIT_MS: Milliseconds = 2_000;
 
-const COMPARE_EVERY_MS: Milliseconds = 400;
+const SYNC_EVERY_MS: Milliseconds = 400;
 const CHOOSE_WITHIN_MS: Milliseconds = 10_000;
 
-/** Everyone has their own copy, and copies sync in pairs: anti-entropy (Demers, 1987). Left out: a disk. */
+/**
+ * The protocol of the lab ‘The write that vanished’. Every node has its own copy of a notebook, and copies sync in
+ * pairs: anti-entropy (Demers et al., 1987). `merge.ts` has the rules for conflicts. Left out: a disk.
+ */
 export const notebook: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, others, secret, settings } = host;
   const random = () => host.random();
-  const own: Write[] = [];
-  let copy: Copy = { writes: [], seen: {} };
+  const ownWrites: NotebookWrite[] = [];
+  let copy: NotebookCopy = { writes: [], seen: {} };
   let captain = '';
-  let stopAsking = () => {};
+  let cancelChoice = () => {};
 
-  const choose = (names: readonly string[], onChoice: () => void): void => {
+  const chooseCaptain = (names: readonly string[], onChoice: () => void): void => {
     const decide = (name: string): void => {
       captain = name;
       onChoice();
     };
     const otherwise = () => anyOf(names, random);
-    stopAsking = host.choose('captain', names, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise });
+    cancelChoice = host.choose('captain', names, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise });
   };
-  const chooseOwn = (onChoice: () => void) => choose(CAPTAINS[sideOf(group.indexOf(self), group.length)]!, onChoice);
+  const chooseSideCaptain = (onChoice: () => void) =>
+    chooseCaptain(CAPTAINS[sideOf(group.indexOf(self), group.length)]!, onChoice);
 
   /** Nodes only sync after they've written, so no writer has seen what another one wrote. */
   const begin = (): void => {
     host.report({ hasBegun: true });
     // The fast clock writes first. Otherwise it might win because it really was the last.
-    const turnMs = secret.isAhead ? 0 : HEAD_START_MS + (WRITE_WITHIN_MS - HEAD_START_MS) * host.random();
-    host.after(SPLIT_MS + turnMs, () => {
-      const mine = settings.merge === 'a CRDT' ? ` of ${self}` : '';
-      write({ captain, [`paid${mine}`]: self, [`money${mine}`]: '1' });
-      compare();
+    const writeDelayMs = secret.hasFastClock ? 0 : HEAD_START_MS + (WRITE_WITHIN_MS - HEAD_START_MS) * host.random();
+    host.after(WAIT_FOR_SPLIT_MS + writeDelayMs, () => {
+      // As a CRDT, the notebook has separate lines for each node's payment, so they never conflict.
+      const lineSuffix = settings.merge === 'a CRDT' ? ` of ${self}` : '';
+      write({ captain, [`paid${lineSuffix}`]: self, [`money${lineSuffix}`]: '1' });
+      keepSyncing();
     });
   };
 
   const write = (lines: { readonly [line: string]: string }): void => {
     const seen = { ...copy.seen, [self]: (copy.seen[self] ?? 0) + 1 };
-    const stamp = { by: self, at: host.wallClock() + (secret.isAhead ? AHEAD_MS : 0), seen };
+    const stamp = { author: self, timestamp: host.wallClock() + (secret.hasFastClock ? CLOCK_AHEAD_MS : 0), seen };
     const writes = Object.entries(lines).map(([line, text]) => ({ line, text, ...stamp }));
-    own.push(...writes);
-    host.report({ stampedAt: stamp.at });
-    take({ writes, seen });
+    ownWrites.push(...writes);
+    host.report({ stampedAt: stamp.timestamp });
+    mergeIn({ writes, seen });
   };
 
-  const take = (theirs: Copy): void => {
-    copy = merge(copy, theirs, RULES[settings.merge]);
+  const mergeIn = (theirs: NotebookCopy): void => {
+    copy = merge(copy, theirs, REPLACE_RULES[settings.merge]);
     const captains = [...new Set(textsOf(copy, 'captain'))].sort();
     const hasPaid = textsOf(copy, 'paid').includes(self);
     const money = textsOf(copy, 'money').reduce((sum, text) => sum + Number(text), 0);
-    const lost = own.filter((one) => isLost(one, copy)).length;
-    const knows = group.map((id) => copy.seen[id] ?? 0);
-    host.report({ captain: captains, hasPaid, money, lost, knows });
-    stopAsking();
+    const lostCount = ownWrites.filter((ownWrite) => isLost(ownWrite, copy)).length;
+    const versionVector = group.map((id) => copy.seen[id] ?? 0);
+    host.report({ captains, hasPaid, money, lostCount, versionVector });
+    cancelChoice();
     // Only one node chooses. If two did, their writes would be concurrent again.
-    if (self === group[0] && captains.length > 1) choose(captains, () => write({ captain }));
+    if (self === group[0] && captains.length > 1) chooseCaptain(captains, () => write({ captain }));
   };
 
-  const compare = (): void => {
+  const keepSyncing = (): void => {
     host.send(anyOf(others, random), 'compare', { seen: copy.seen });
-    host.after(COMPARE_EVERY_MS, compare);
+    host.after(SYNC_EVERY_MS, keepSyncing);
   };
 
   return {
     start() {
       if (self !== group[0]) return;
-      let open = 2;
-      const goOn = () => void (--open === 0 && host.callWithRetry(others, 'begin', {}, begin));
-      host.callWithRetry(others, 'choose', {}, goOn);
-      chooseOwn(goOn);
+      // The writing begins when both this node's student and all the others have chosen a captain.
+      let pendingChoices = 2;
+      const onChosen = () => void (--pendingChoices === 0 && host.callWithRetry(others, 'begin', {}, begin));
+      host.callWithRetry(others, 'choose', {}, onChosen);
+      chooseSideCaptain(onChosen);
     },
-    choose: (_from, _body, answer) => chooseOwn(() => answer({})),
+    choose: (_from, _body, answer) => chooseSideCaptain(() => answer({})),
     begin(_from, _body, answer) {
       answer({});
       begin();
     },
     compare(from, { seen }) {
-      const lacks = { writes: newTo(seen, copy), seen: copy.seen };
-      if (hasMore(copy.seen, seen)) host.send(from, 'lacks', lacks);
+      const missing = { writes: missingWrites(seen, copy), seen: copy.seen };
+      if (hasNewerWrites(copy.seen, seen)) host.send(from, 'lacks', missing);
     },
-    lacks: (_from, theirs) => take(theirs),
+    lacks: (_from, theirs) => mergeIn(theirs),
   };
 }

@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './notebook.ts';
 
+/**
+ * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
+ * moves name messages by the order in which they leave.
+ */
 export default {
   goal: 'Make the right clock win against the fast one.',
   setup:
@@ -9,9 +13,9 @@ export default {
   explanation:
     '‘Last’ means the latest timestamp. The fast clock only loses if the other node writes more than five seconds later.',
   settings: {},
-  nodes: 2,
+  nodeCount: 2,
   seed: 3,
-  isSolved: ([all]) => all.some(({ secret, reported }) => !secret.isAhead && reported.lost === 0),
+  isSolved: ([players]) => players.some(({ secret, reported }) => !secret.hasFastClock && reported.lostCount === 0),
   solution: [
     { message: 3, do: 'pause', node: 'receiver' },
     { message: 9, do: 'pause', node: 'sender' },

@@ -1,5 +1,9 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
+ * `empty` has unfinished bodies for the functions that it names.
+ */
 export default {
   // A write also takes the place of writes in other lines of the notebook.
   bug: {
@@ -12,7 +16,7 @@ export default {
       merge: `
   // 'mine' is your copy of the notebook, and 'theirs' comes from somebody else. A copy has a list
   // of writes, and 'seen': for each node, how often it has written, as far as this copy knows.
-  // 1. newTo(mine.seen, theirs) is a list of the writes that you don't have yet. Put them together
+  // 1. missingWrites(mine.seen, theirs) is a list of the writes that you don't have yet. Put them together
   //    with yours. For now, you throw yours away.
   const writes = theirs.writes;
   // 2. If two writes are in the same line of the notebook (one.line === other.line), one may have

@@ -1,57 +1,72 @@
 import type { Concept, Report, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
 import { sideOf } from '../../../lesson/lab-kit/board-lab.ts';
-import { AHEAD_MS, type LabTypes } from './notebook.ts';
-import type { Diagram } from '../../../room/lesson/diagram.ts';
+import { CLOCK_AHEAD_MS, type LabTypes } from './notebook.ts';
+import type { Diagram } from '../../../room/activity/diagram.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { shortened } from '../../../lesson/lab-kit/label.ts';
 
-const side = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
-const namesIn = (captains: readonly string[] = []) => captains.length;
-const captainIn = ({ reported }: Report<LabTypes>) => reported.captain?.join(' or ');
-const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} seconds`;
+/**
+ * Explains a finished round of ‘The write that vanished’ on the projector. Both sides of a split named a captain in
+ * their copies of a notebook, one node's clock was fast, and then the copies merged.
+ */
 
-/** Two nodes that wrote on different sides, and what became of their writes when the copies merged. */
-export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { merge }): Story<LabTypes> | string => {
-  const one = merge === 'the last write wins' ? all.find(({ secret }) => secret.isAhead) : all[0];
-  const others = all.filter((each) => one && side(each) !== side(one)).map(({ id }) => id);
-  const writes = all
-    .flatMap(({ id }) => reports.find((each) => each.id === id && each.reported.captain) ?? [])
+const sideOfPlayer = ({ place, group }: PlayerView<LabTypes>) => sideOf(place, group.length);
+const captainCount = (captains: readonly string[] = []) => captains.length;
+const captainsText = ({ reported }: Report<LabTypes>) => reported.captains?.join(' or ');
+const secondsText = (ms: number) => `${(ms / 1_000).toFixed(1)} seconds`;
+
+/** Shows two nodes that wrote on different sides, and what became of their writes when the copies merged. */
+export const story: StoryBuilder<LabTypes> = (players, { reports, nameOf }, { merge }): Story<LabTypes> | string => {
+  const mainWriter = merge === 'the last write wins' ? players.find(({ secret }) => secret.hasFastClock) : players[0];
+  const otherSideIds = players
+    .filter((player) => mainWriter && sideOfPlayer(player) !== sideOfPlayer(mainWriter))
+    .map(({ id }) => id);
+  const writes = players
+    .flatMap(({ id }) => reports.find((report) => report.id === id && report.reported.captains) ?? [])
     .sort((a, b) => a.at - b.at);
-  const mine = writes.find(({ id }) => id === one?.id);
-  const lastOpposite = writes.findLast(({ id }) => others.includes(id));
-  // Nobody had seen another's write, so a later one on the same side shows the point as well.
-  const isTooEarly = merge === 'the last write wins' && mine && lastOpposite && lastOpposite.at < mine.at;
-  const yours = isTooEarly && writes.at(-1) !== mine ? writes.at(-1) : lastOpposite;
-  const [myReports, yourReports] = [mine, yours].map((write) => reports.filter(({ id }) => id === write?.id));
+  const mainWrite = writes.find(({ id }) => id === mainWriter?.id);
+  const lastOtherSideWrite = writes.findLast(({ id }) => otherSideIds.includes(id));
+  // The story needs a write that was really later than the fast clock's. If the other side has none, one on the same
+  // side shows the point as well, because nobody had seen another's write.
+  const isTooEarly =
+    merge === 'the last write wins' && mainWrite && lastOtherSideWrite && lastOtherSideWrite.at < mainWrite.at;
+  const rivalWrite = isTooEarly && writes.at(-1) !== mainWrite ? writes.at(-1) : lastOtherSideWrite;
+  const [mainReports, rivalReports] = [mainWrite, rivalWrite].map((write) =>
+    reports.filter(({ id }) => id === write?.id),
+  );
+  // The story's three moments are these reports: two concurrent writes, and the merge.
   const first = {
-    'the last write wins': mine,
-    'keep both': mine,
-    'a CRDT': myReports!.find(({ reported }) => reported.money === all.length - others.length),
+    'the last write wins': mainWrite,
+    'keep both': mainWrite,
+    'a CRDT': mainReports!.find(({ reported }) => reported.money === players.length - otherSideIds.length),
   }[merge];
-  const second = merge === 'a CRDT' ? yourReports!.find(({ reported }) => reported.money === others.length) : yours;
+  const second =
+    merge === 'a CRDT' ? rivalReports!.find(({ reported }) => reported.money === otherSideIds.length) : rivalWrite;
   const merged = {
-    'the last write wins': yourReports!.find(({ reported }) => (reported.knows?.[one?.place ?? 0] ?? 0) > 0),
-    'keep both': myReports![myReports!.findLastIndex(({ reported }) => namesIn(reported.captain) > 1) + 1],
-    'a CRDT': yourReports!.find(({ reported }) => reported.money === all.length),
+    'the last write wins': rivalReports!.find(
+      ({ reported }) => (reported.versionVector?.[mainWriter?.place ?? 0] ?? 0) > 0,
+    ),
+    'keep both': mainReports![mainReports!.findLastIndex(({ reported }) => captainCount(reported.captains) > 1) + 1],
+    'a CRDT': rivalReports!.find(({ reported }) => reported.money === players.length),
   }[merge];
   if (!first || !second || !merged) return 'One of you left before the copies merged. Play it again.';
 
-  const [me, you] = [nameOf(first.id), nameOf(second.id)];
-  const says = {
+  const [mainName, rivalName] = [nameOf(first.id), nameOf(second.id)];
+  const sentences = {
     'the last write wins': [
-      `${me} names ${captainIn(first)} as captain. ${me}’s clock is ${AHEAD_MS / 1_000} seconds fast.`,
-      `${first.at < second.at ? `${seconds(second.at - first.at)} later, ${you} names` : `${you} names`} ${captainIn(second)}. Neither has heard from the other.`,
-      `The copies merge. ${me}’s write looks ${seconds(AHEAD_MS + first.at - second.at)} newer, so ${you}’s vanishes.`,
+      `${mainName} names ${captainsText(first)} as captain. ${mainName}’s clock is ${CLOCK_AHEAD_MS / 1_000} seconds fast.`,
+      `${first.at < second.at ? `${secondsText(second.at - first.at)} later, ${rivalName} names` : `${rivalName} names`} ${captainsText(second)}. Neither has heard from the other.`,
+      `The copies merge. ${mainName}’s write looks ${secondsText(CLOCK_AHEAD_MS + first.at - second.at)} newer, so ${rivalName}’s vanishes.`,
     ],
     'keep both': [
-      `${me} names ${captainIn(first)}.`,
-      `On the other side, ${you} names ${captainIn(second)}.`,
-      `The copies merge and keep every name, until ${me} chooses ${captainIn(merged)}.`,
+      `${mainName} names ${captainsText(first)}.`,
+      `On the other side, ${rivalName} names ${captainsText(second)}.`,
+      `The copies merge and keep every name, until ${mainName} chooses ${captainsText(merged)}.`,
     ],
     'a CRDT': [
-      `${me}’s side counts €${first.reported.money}.`,
-      `${you}’s side counts €${second.reported.money}.`,
+      `${mainName}’s side counts €${first.reported.money}.`,
+      `${rivalName}’s side counts €${second.reported.money}.`,
       `The copies merge and add up both sides: €${merged.reported.money}.`,
     ],
   }[merge];
@@ -59,11 +74,11 @@ export const story: StoryBuilder<LabTypes> = (all, { reports, nameOf }, { merge 
     who: [first.id, second.id],
     messages: merged.cause?.type === 'lacks' ? [merged.cause] : [],
     diagram: merge === 'the last write wins' ? stampsDiagram(first, second, nameOf) : undefined,
-    shows: (_id, { captain, money }) => {
+    shows: (_id, { captains, money }) => {
       if (merge === 'a CRDT') return money ? `€${money}` : null;
-      return namesIn(captain) > 1 ? `${namesIn(captain)} names` : (captain?.[0] ?? null);
+      return captainCount(captains) > 1 ? `${captainCount(captains)} names` : (captains?.[0] ?? null);
     },
-    moments: [first, second, merged].map(({ id, at }, i) => [id, at, says[i]!]),
+    moments: [first, second, merged].map(({ id, at }, i) => [id, at, sentences[i]!]),
   };
 };
 
@@ -99,22 +114,22 @@ function stampsDiagram(
 ): Diagram | undefined {
   const [keptStamp, lostStamp] = [kept.reported.stampedAt, lost.reported.stampedAt];
   if (keptStamp === undefined || lostStamp === undefined || keptStamp <= lostStamp) return undefined;
-  const eventOf = (write: Report<LabTypes>) => `${nameOf(write.id)} writes ‘${shortened(captainIn(write) ?? '')}’`;
+  const eventText = (write: Report<LabTypes>) => `${nameOf(write.id)} writes ‘${shortened(captainsText(write) ?? '')}’`;
   return {
     kind: 'clocks',
     belief: 'What the timestamps say',
-    // The upper axis is set by the clock that is right.
+    // True times are given on the clock of the losing writer, which is right.
     readings: [
       {
-        event: eventOf(kept),
+        event: eventText(kept),
         at: lostStamp + kept.at - lost.at,
         reads: keptStamp,
-        note: `clock ${AHEAD_MS / 1_000} s fast`,
+        note: `clock ${CLOCK_AHEAD_MS / 1_000} s fast`,
         isWrong: true,
         moment: Number(kept.at > lost.at),
       },
       {
-        event: eventOf(lost),
+        event: eventText(lost),
         at: lostStamp,
         reads: lostStamp,
         note: 'clock right',

@@ -4,32 +4,37 @@ import { orders } from './orders.ts';
 import type { LabTypes } from './terms.ts';
 import { shuffled } from '../../../node/runtime/shuffled.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { concept, heardText, story, labels } from './story.ts';
+import { concept, ordersText, story, labels } from './story.ts';
+
+/**
+ * The lab ‘Traitors’: the Byzantine Generals Problem, in groups of three and four with one traitor, or of ten with
+ * several. A group's first player is the commander. `orders.ts` has the protocol.
+ */
 
 /** A group of ten tolerates three traitors, but not four: it takes 3f + 1 members to tolerate f of them. */
 const LARGE_GROUP = 10;
-const toleratedIn = (size: number) => Math.floor((size - 1) / 3);
+const maxTraitorsIn = (size: number) => Math.floor((size - 1) / 3);
 
-const word = (attack: boolean | undefined) => (attack ? 'attack' : 'stay');
+const orderWord = (attack: boolean | undefined) => (attack ? 'attack' : 'stay');
 
 /** Whether the loyal members did different things. */
-const isSplit = (group: Group<LabTypes>) => {
+const doLoyalDisagree = (group: Group<LabTypes>) => {
   const loyal = group.filter(({ secret }) => !secret.isTraitor);
   return new Set(loyal.map(({ reported }) => reported.attacks)).size > 1;
 };
 
 /**
- * How often a group of three disagrees. If everyone stays in a tie, a lieutenant can split the group. If
- * they obey, only a commander can.
+ * The probability that the loyal members of a group of three disagree. If everyone stays in a tie, a lieutenant who is
+ * a traitor can split the group. If they obey, only a commander can, and a third of the traitors are commanders.
  */
-function splitShare({ signed, ties, lies }: LabTypes['settings']): number {
+function disagreementChance({ signed, ties, lies }: LabTypes['settings']): number {
   if (signed) return 0;
   if (ties === 'stay') return { contrary: 1, none: 2 / 3, any: 1 / 3 }[lies];
   return (1 / 3) * (lies === 'any' ? 1 / 2 : 0);
 }
 
 /** How many groups of three there are: sizes alternate between three and four. */
-const threesOf = (size: number) => Math.floor(size / 7) + (size % 7 >= 3 ? 1 : 0);
+const groupsOfThreeIn = (size: number) => Math.floor(size / 7) + (size % 7 >= 3 ? 1 : 0);
 
 export default {
   name: 'traitors',
@@ -59,19 +64,19 @@ export default {
       return {
         setup: `Groups of ten have ${traitors} traitors, and the commander is one of them. Everyone passes on what they heard, and then what they heard about that.`,
         question: 'Do all loyal members agree in the end?',
-        answers: traitors > toleratedIn(LARGE_GROUP) ? [yes, right(no)] : [right(yes), no],
+        answers: traitors > maxTraitorsIn(LARGE_GROUP) ? [yes, right(no)] : [right(yes), no],
       };
     }
-    const allAgree = (1 - splitShare(settings)) ** threesOf(size) > 1 / 2;
-    const truth = allAgree ? 'Both' : 'Groups of four';
-    const believes = signed
+    const threesLikelyAgree = (1 - disagreementChance(settings)) ** groupsOfThreeIn(size) > 1 / 2;
+    const rightAnswer = threesLikelyAgree ? 'Both' : 'Groups of four';
+    const ruleText = signed
       ? 'only believe what the commander has signed'
       : `go with the majority. In a tie, they ${ties === 'obey' ? 'obey the commander' : 'stay'}`;
     return {
-      setup: `A commander orders ‘attack’ or ‘stay’, and everybody passes the order on. One in each group is a traitor, maybe the commander. The others ${believes}.`,
+      setup: `A commander orders ‘attack’ or ‘stay’, and everybody passes the order on. One in each group is a traitor, maybe the commander. The others ${ruleText}.`,
       question: 'In which groups do all loyal members agree?',
       answers: ['Groups of three', 'Groups of four', 'Both', 'Neither'].map((answer) =>
-        answer === truth ? right(answer) : answer,
+        answer === rightAnswer ? right(answer) : answer,
       ),
     };
   },
@@ -79,20 +84,20 @@ export default {
   secrets: (group, random, { traitors, lies }) => {
     // With many traitors, the worst case is more interesting: the commander is one of them.
     const [commander, ...others] = group;
-    const many = [commander!, ...shuffled(others, random)].slice(0, traitors);
-    // A commander who tells everybody the opposite has only given another order.
-    const chosen = traitors > 1 ? many : [anyOf(lies === 'contrary' ? others : group, random)];
-    const loyal = group.filter((id) => !chosen.includes(id));
-    const fooled = loyal.slice(0, loyal.length / 2);
-    return group.map((id) => (chosen.includes(id) ? { isTraitor: true, fooled } : { isTraitor: false }));
+    const severalTraitors = [commander!, ...shuffled(others, random)].slice(0, traitors);
+    // A traitor that must say the contrary is never the commander, who would then only have given another order.
+    const traitorIds = traitors > 1 ? severalTraitors : [anyOf(lies === 'contrary' ? others : group, random)];
+    const loyal = group.filter((id) => !traitorIds.includes(id));
+    const toldToAttack = loyal.slice(0, loyal.length / 2);
+    return group.map((id) => (traitorIds.includes(id) ? { isTraitor: true, toldToAttack } : { isTraitor: false }));
   },
   reveals: ({ isTraitor }) => (isTraitor ? 'traitor' : null),
   choices: {
-    order: { label: (attack) => `Order: ${word(attack)}`, classmate: () => true },
+    order: { label: (attack) => `Order: ${orderWord(attack)}`, simulatedChoice: () => true },
     say: {
       isSecret: true,
-      label: ({ to, attack }, nameOf) => `Tell ${nameOf(to)}: ${word(attack)}`,
-      classmate: (from, random, { lies }) =>
+      label: ({ to, attack }, nameOf) => `Tell ${nameOf(to)}: ${orderWord(attack)}`,
+      simulatedChoice: (from, random, { lies }) =>
         lies === 'none' ? undefined : lies === 'any' ? anyOf(from, random) : from.at(-1),
     },
   },
@@ -102,13 +107,15 @@ export default {
       until: (group) => group.every(({ reported }) => reported.attacks !== undefined),
     },
   ],
-  live: (all) => [haveReported(all.slice(1), 'heard'), 'have compared orders'],
+  live: (players) => [haveReported(players.slice(1), 'receivedOrders'), 'have compared orders'],
   role: ({ place, group, secret, reported }, _settings, nameOf) => ({
     title: place === 0 ? 'The commander' : 'A lieutenant',
     text: [
       secret.isTraitor ? 'You are a traitor, and nobody else knows.' : 'You are loyal.',
       place === 0 ? 'You give the order.' : `${nameOf(group[0]!)} gives the order.`,
-      reported.heard === undefined ? '' : `You heard: ${heardText(reported.heard)}. So you ${word(reported.attacks)}.`,
+      reported.receivedOrders === undefined
+        ? ''
+        : `You heard: ${ordersText(reported.receivedOrders)}. So you ${orderWord(reported.attacks)}.`,
     ]
       .filter((sentence) => sentence !== '')
       .join(' '),
@@ -116,23 +123,23 @@ export default {
   badge: ({ attacks }) => (attacks ? 'sword' : null),
   result: (groups, { traitors }) => {
     if (traitors > 1)
-      return `${traitors} of ten were traitors. The loyal members ${groups.some(isSplit) ? 'disagreed' : 'all did the same'}.`;
-    if (!groups.some(isSplit)) return 'Loyal members agreed in every group.';
-    const wordOf = (size: number) => (size === 3 ? 'three' : 'four');
-    const each = groups.map(
-      (group) => `${isSplit(group) ? 'disagreed' : 'agreed'} in the group of ${wordOf(group.length)}`,
+      return `${traitors} of ten were traitors. The loyal members ${groups.some(doLoyalDisagree) ? 'disagreed' : 'all did the same'}.`;
+    if (!groups.some(doLoyalDisagree)) return 'Loyal members agreed in every group.';
+    const sizeWord = (size: number) => (size === 3 ? 'three' : 'four');
+    const groupTexts = groups.map(
+      (group) => `${doLoyalDisagree(group) ? 'disagreed' : 'agreed'} in the group of ${sizeWord(group.length)}`,
     );
-    const count = (size: number) => {
-      const of = groups.filter(({ length }) => length === size);
-      return `${of.filter(isSplit).length} of ${of.length} ${of.length === 1 ? 'group' : 'groups'} of ${wordOf(size)}`;
+    const countText = (size: number) => {
+      const ofSize = groups.filter(({ length }) => length === size);
+      return `${ofSize.filter(doLoyalDisagree).length} of ${ofSize.length} ${ofSize.length === 1 ? 'group' : 'groups'} of ${sizeWord(size)}`;
     };
-    return `Loyal members ${groups.length > 2 ? `disagreed in ${count(3)}, and in ${count(4)}` : each.join(', and ')}.`;
+    return `Loyal members ${groups.length > 2 ? `disagreed in ${countText(3)}, and in ${countText(4)}` : groupTexts.join(', and ')}.`;
   },
   outcome: (groups, { traitors }) => {
-    if (traitors > 1) return groups.some(isSplit) ? 'No' : 'Yes';
-    const agree = [3, 4].map((size) => !groups.some((one) => one.length === size && isSplit(one)));
-    if (agree[0]) return agree[1] ? 'Both' : 'Groups of three';
-    return agree[1] ? 'Groups of four' : 'Neither';
+    if (traitors > 1) return groups.some(doLoyalDisagree) ? 'No' : 'Yes';
+    const agreeBySize = [3, 4].map((size) => !groups.some((group) => group.length === size && doLoyalDisagree(group)));
+    if (agreeBySize[0]) return agreeBySize[1] ? 'Both' : 'Groups of three';
+    return agreeBySize[1] ? 'Groups of four' : 'Neither';
   },
   story,
   leavesOut: (groups) => {
@@ -144,16 +151,16 @@ export default {
   labels,
   concept,
   personalResult: ({ secret, reported }, group) => {
-    const split = isSplit(group);
+    const disagree = doLoyalDisagree(group);
     if (secret.isTraitor)
-      return `You were ${group.length === LARGE_GROUP ? 'a' : 'the'} traitor, and ${split ? 'split your group' : 'couldn’t split your group'}.`;
-    return `You ${reported.attacks ? 'attacked' : 'stayed'}, ${split ? 'but not all loyal members of your group did' : 'like all loyal members of your group'}.`;
+      return `You were ${group.length === LARGE_GROUP ? 'a' : 'the'} traitor, and ${disagree ? 'split your group' : 'couldn’t split your group'}.`;
+    return `You ${reported.attacks ? 'attacked' : 'stayed'}, ${disagree ? 'but not all loyal members of your group did' : 'like all loyal members of your group'}.`;
   },
   properties: ({ signed, traitors }) => {
-    const agreeIn = (size: number) => (group: Group<LabTypes>) => group.length !== size || !isSplit(group);
+    const agreeIn = (size: number) => (group: Group<LabTypes>) => group.length !== size || !doLoyalDisagree(group);
     if (traitors > 1)
       return [
-        always('The loyal members agree', agreeIn(LARGE_GROUP), { isRequired: traitors <= toleratedIn(LARGE_GROUP) }),
+        always('The loyal members agree', agreeIn(LARGE_GROUP), { isRequired: traitors <= maxTraitorsIn(LARGE_GROUP) }),
       ];
     return [
       always('In groups of three, the loyal members agree', agreeIn(3), { isRequired: signed }),
@@ -163,21 +170,21 @@ export default {
   measures: {
     threes: {
       label: 'Groups of three that disagreed',
-      theory: splitShare,
+      theory: disagreementChance,
       limits: () => ({}),
-      share: (group) => (group.length === 3 ? isSplit(group) : undefined),
+      share: (group) => (group.length === 3 ? doLoyalDisagree(group) : undefined),
     },
     fours: {
       label: 'Groups of four that disagreed',
       theory: () => 0,
 
-      share: (group) => (group.length === 4 ? isSplit(group) : undefined),
+      share: (group) => (group.length === 4 ? doLoyalDisagree(group) : undefined),
     },
     tens: {
       label: 'Groups of ten that disagreed',
-      theory: ({ traitors }) => (traitors > toleratedIn(LARGE_GROUP) ? 1 : 0),
+      theory: ({ traitors }) => (traitors > maxTraitorsIn(LARGE_GROUP) ? 1 : 0),
       limits: () => ({}),
-      share: (group) => (group.length === LARGE_GROUP ? isSplit(group) : undefined),
+      share: (group) => (group.length === LARGE_GROUP ? doLoyalDisagree(group) : undefined),
     },
   },
   explanation:

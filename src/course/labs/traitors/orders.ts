@@ -4,9 +4,12 @@ import { manyTraitors } from './many-traitors.ts';
 import { giveOrder, messages, reports, type LabTypes } from './terms.ts';
 
 /** A node that's silent for this long counts as having said nothing. */
-const ROUND_MS: Milliseconds = 30_000;
+const ROUND_TIMEOUT_MS: Milliseconds = 30_000;
 
-/** The algorithm OM(1) by Lamport, Shostak and Pease (1982). With signatures, it's SM(1). */
+/**
+ * The Byzantine generals' oral message algorithm OM(1), by Lamport, Shostak and Pease (1982). With signatures, it's
+ * SM(1). The group's first node is the commander. In an order, true means ‘attack’, and false ‘stay’.
+ */
 export const orders: LabProtocol<LabTypes> = {
   lane: 'stream',
   messages,
@@ -18,60 +21,68 @@ export const orders: LabProtocol<LabTypes> = {
 function oneTraitor(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, settings, secret } = host;
   const [commander, ...lieutenants] = host.group as [NodeId, ...NodeId[]];
-  /** The commander's order, according to each lieutenant. Null for one that said nothing that counts. */
-  const heard = new Map<NodeId, boolean | null>();
-  const signed = (attack: boolean) => (settings.signed ? host.sign(`${attack}`) : '');
+  /** The commander's order, according to each lieutenant. Null if it was silent, or sent a false signature. */
+  const received = new Map<NodeId, boolean | null>();
+  const signatureFor = (attack: boolean) => (settings.signed ? host.sign(`${attack}`) : '');
 
-  /** Then the order is to attack, too: with a tie, everybody stays, so a lie about ‘stay’ would change nothing. */
+  /**
+   * Whether a traitor always says the opposite. The commander must then order an attack: everybody stays in a tie, so a
+   * lie about ‘stay’ would change nothing.
+   */
   const mustLie = settings.lies === 'contrary';
 
-  /** Tells all other lieutenants: the truth if it's loyal. A traitor chooses what to tell each of them. */
-  const say = (truth: boolean, signature?: string) => {
+  /** Sends an order to all other lieutenants. A loyal node sends the truth, and a traitor chooses what to tell each. */
+  const sendOrder = (truth: boolean, signature?: string) => {
     for (const to of lieutenants.filter((id) => id !== self)) {
       const send = (attack: boolean) =>
-        host.send(to, 'order', { attack, signature: signature ?? signed(attack), path: [] });
-      const lies = (mustLie ? [!truth] : [truth, !truth]).map((attack) => ({ to, attack }));
-      if (secret.isTraitor) host.choose('say', lies, ({ attack }) => send(attack));
+        host.send(to, 'order', { attack, signature: signature ?? signatureFor(attack), path: [] });
+      const options = (mustLie ? [!truth] : [truth, !truth]).map((attack) => ({ to, attack }));
+      if (secret.isTraitor) host.choose('say', options, ({ attack }) => send(attack));
       else send(truth);
     }
   };
 
-  const hear = (lieutenant: NodeId, attack: boolean | null, signature?: string) => {
-    if (heard.has(lieutenant)) return;
-    heard.set(lieutenant, attack);
-    if (lieutenant === self && attack !== null) say(attack, signature);
-    if (heard.size < lieutenants.length) return;
+  /**
+   * Records what a lieutenant says the order was, and decides once all have spoken. For `self`, it's the commander's
+   * own message, which this node relays.
+   */
+  const receive = (lieutenant: NodeId, attack: boolean | null, signature?: string) => {
+    if (received.has(lieutenant)) return;
+    received.set(lieutenant, attack);
+    if (lieutenant === self && attack !== null) sendOrder(attack, signature);
+    if (received.size < lieutenants.length) return;
 
-    host.report({ attacks: settings.signed ? theOnlyOne() : majority(), heard: [...heard.values()] });
+    host.report({ attacks: settings.signed ? signedOrder() : majority(), receivedOrders: [...received.values()] });
   };
 
   /**
-   * Only the commander can have signed an order. If there are two different ones, the commander is
-   * the traitor, and everyone stays.
+   * Decides with signatures, which only the commander can have made. If two different orders are signed, the commander
+   * is the traitor, and everyone stays.
    */
-  const theOnlyOne = () => {
-    const given = new Set([...heard.values()].filter((attack) => attack !== null));
-    return given.size === 1 && given.has(true);
+  const signedOrder = () => {
+    const signedOrders = new Set([...received.values()].filter((attack) => attack !== null));
+    return signedOrders.size === 1 && signedOrders.has(true);
   };
 
   const majority = () => {
-    const attacking = [...heard.values()].filter((attack) => attack).length;
-    if (2 * attacking === heard.size && settings.ties === 'obey') return heard.get(self) === true;
-    return 2 * attacking > heard.size;
+    const attackCount = [...received.values()].filter((attack) => attack).length;
+    if (2 * attackCount === received.size && settings.ties === 'obey') return received.get(self) === true;
+    return 2 * attackCount > received.size;
   };
 
   return {
     start() {
       if (self === commander) {
-        giveOrder(host, mustLie ? [true] : [true, false], say);
+        giveOrder(host, mustLie ? [true] : [true, false], sendOrder);
       } else {
-        host.after(ROUND_MS, () => hear(self, null));
-        host.after(2 * ROUND_MS, () => lieutenants.forEach((id) => hear(id, null)));
+        // Stop waiting for the commander after one round, and for the other lieutenants after two.
+        host.after(ROUND_TIMEOUT_MS, () => receive(self, null));
+        host.after(2 * ROUND_TIMEOUT_MS, () => lieutenants.forEach((id) => receive(id, null)));
       }
     },
     order(from, { attack, signature }) {
-      const counts = !settings.signed || host.hasSigned(commander, `${attack}`, signature);
-      hear(from === commander ? self : from, counts ? attack : null, signature);
+      const isAuthentic = !settings.signed || host.hasSigned(commander, `${attack}`, signature);
+      receive(from === commander ? self : from, isAuthentic ? attack : null, signature);
     },
   };
 }

@@ -1,23 +1,31 @@
 import type { Concept, PlayerView, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
-import { WITH_VERDICT } from '../../../room/lesson/diagram.ts';
+import { WITH_VERDICT } from '../../../room/activity/diagram.ts';
 import type { LabTypes } from './terms.ts';
-import { heardDiagram, type Moments } from './diagram.ts';
+import { ordersDiagram, type DiagramMoments } from './diagram.ts';
 
-const did = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacked' : 'stayed');
+/**
+ * Explains a finished round of the Byzantine generals lab on the projector. A group's first player is the commander. A
+ * moment is a node, a time and a sentence, and `at.attacks` is when a player decided.
+ */
 
-const wordOf = (attack: boolean | null) => (attack === null ? '–' : attack ? 'attack' : 'stay');
-const saidTo = ({ reported }: PlayerView<LabTypes>) => reported.heard?.map(wordOf) ?? [];
+const actionText = ({ reported }: PlayerView<LabTypes>) => (reported.attacks ? 'attacked' : 'stayed');
 
-/** More orders than this are only counted. */
+const orderWord = (attack: boolean | null) => (attack === null ? '–' : attack ? 'attack' : 'stay');
+const receivedWords = ({ reported }: PlayerView<LabTypes>) => reported.receivedOrders?.map(orderWord) ?? [];
+
+/** If a node has received more orders than this, a sentence counts them instead of listing them. */
 const MAX_LISTED = 3;
 
-export function heardText(heard: readonly (boolean | null)[] = []): string {
-  if (heard.length <= MAX_LISTED) return heard.map(wordOf).join(', ');
-  const attacks = heard.filter(Boolean).length;
-  return `attack ${attacks} times, stay ${heard.length - attacks} times`;
+export function ordersText(receivedOrders: readonly (boolean | null)[] = []): string {
+  if (receivedOrders.length <= MAX_LISTED) return receivedOrders.map(orderWord).join(', ');
+  const attacks = receivedOrders.filter(Boolean).length;
+  return `attack ${attacks} times, stay ${receivedOrders.length - attacks} times`;
 }
 
-/** A loyal lieutenant that heard a lie, and what it decided. Groups of three have the most to tell. */
+/**
+ * Shows a loyal lieutenant that heard a lie, and what it decided. Pages pick the group whose story has the most
+ * moments, so groups of three get one more than groups of four.
+ */
 export const story: StoryBuilder<LabTypes> = (
   group,
   { messages, nameOf },
@@ -27,85 +35,92 @@ export const story: StoryBuilder<LabTypes> = (
   const traitor = group.find(({ secret }) => secret.isTraitor);
   if (!traitor || group.some(({ reported }) => reported.attacks === undefined))
     return 'The round ended before everybody had decided. Play it again.';
-  const loyal = lieutenants.filter((one) => one !== traitor);
-  const [commanderName, liar] = [nameOf(commander.id), nameOf(traitor.id)];
-  const sent = (from: PlayerView<LabTypes>, to: PlayerView<LabTypes>) =>
-    messages.find((one) => one.from === from.id && one.to === to.id);
+  const loyal = lieutenants.filter((member) => member !== traitor);
+  const [commanderName, traitorName] = [nameOf(commander.id), nameOf(traitor.id)];
+  const messageBetween = (from: PlayerView<LabTypes>, to: PlayerView<LabTypes>) =>
+    messages.find((message) => message.from === from.id && message.to === to.id);
   const shows: Story<LabTypes>['shows'] = (id, { attacks }) =>
     id === traitor.id || attacks === undefined ? null : attacks ? 'attacks' : 'stays';
 
   if (traitors > 1) {
     const orders = messages.filter(({ from }) => from === commander.id);
-    const [first] = orders;
+    const [firstOrder] = orders;
     const honest = group.filter(({ secret }) => !secret.isTraitor);
-    const rest = honest.filter(({ reported }) => reported.attacks !== honest[0]!.reported.attacks);
-    const [a, b] = [honest[0], rest[0] ?? honest[1]].sort((x, y) => x!.at.attacks! - y!.at.attacks!);
-    if (!first || !a || !b) return 'The commander gave no order this time. Play it again.';
-    const isSplit = a.reported.attacks !== b.reported.attacks;
+    const dissenters = honest.filter(({ reported }) => reported.attacks !== honest[0]!.reported.attacks);
+    const [earlier, later] = [honest[0], dissenters[0] ?? honest[1]].sort((a, b) => a!.at.attacks! - b!.at.attacks!);
+    if (!firstOrder || !earlier || !later) return 'The commander gave no order this time. Play it again.';
+    const doLoyalDisagree = earlier.reported.attacks !== later.reported.attacks;
     return {
-      who: [[commander.id, 'a traitor'], a.id, b.id],
+      who: [[commander.id, 'a traitor'], earlier.id, later.id],
       messages: orders,
       shows,
       moments: [
         [
           commander.id,
-          first.sentAt,
+          firstOrder.sentAt,
           `${commanderName}, a traitor, tells half of them to attack and the others to stay.`,
         ],
         [
-          a.id,
-          a.at.attacks!,
-          `${nameOf(a.id)} hears from everyone what they heard: ${heardText(a.reported.heard)}. So ${nameOf(a.id)} ${did(a)}.`,
+          earlier.id,
+          earlier.at.attacks!,
+          `${nameOf(earlier.id)} hears from everyone what they heard: ${ordersText(earlier.reported.receivedOrders)}. So ${nameOf(earlier.id)} ${actionText(earlier)}.`,
         ],
         [
-          b.id,
-          b.at.attacks!,
-          isSplit
-            ? `With four traitors, ${nameOf(b.id)} hears another majority, and ${did(b)}.`
-            : `${nameOf(b.id)} comes to the same result. So do all loyal members.`,
+          later.id,
+          later.at.attacks!,
+          doLoyalDisagree
+            ? `With four traitors, ${nameOf(later.id)} hears another majority, and ${actionText(later)}.`
+            : `${nameOf(later.id)} comes to the same result. So do all loyal members.`,
         ],
       ],
     };
   }
 
-  const diagramWith = (moments: Moments) => heardDiagram(group, traitor, messages, nameOf, signed, moments);
+  const diagramWith = (moments: DiagramMoments) => ordersDiagram(group, traitor, messages, nameOf, signed, moments);
   if (traitor === commander) {
     const order = messages.find(({ from }) => from === commander.id);
     if (!order) return 'The traitor was the commander and gave no orders, so nobody else attacked.';
-    const [last] = loyal.toSorted((a, b) => b.at.attacks! - a.at.attacks!);
-    const isSplit = loyal.some((one) => one.reported.attacks !== last!.reported.attacks);
-    const isTwoFaced = new Set(saidTo(last!)).size > 1;
-    const ends = isSplit
+    const [lastToDecide] = loyal.toSorted((a, b) => b.at.attacks! - a.at.attacks!);
+    const doLoyalDisagree = loyal.some((member) => member.reported.attacks !== lastToDecide!.reported.attacks);
+    const hasEquivocated = new Set(receivedWords(lastToDecide!)).size > 1;
+    const decisionMoments = doLoyalDisagree
       ? loyal.map(
-          (one) =>
+          (member) =>
             [
-              one.id,
-              one.at.attacks!,
-              `${nameOf(one.id)} couldn’t tell who was lying. In a tie, ${nameOf(one.id)} obeyed, and ${did(one)}.`,
+              member.id,
+              member.at.attacks!,
+              `${nameOf(member.id)} couldn’t tell who was lying. In a tie, ${nameOf(member.id)} obeyed, and ${actionText(member)}.`,
             ] as const,
         )
-      : [[last!.id, last!.at.attacks!, `The others compared their orders. So all of them ${did(last!)}.`] as const];
+      : [
+          [
+            lastToDecide!.id,
+            lastToDecide!.at.attacks!,
+            `The others compared their orders. So all of them ${actionText(lastToDecide!)}.`,
+          ] as const,
+        ];
     return {
       who: [[commander.id, 'the traitor'], ...loyal.map(({ id }) => id)],
       messages,
-      wrongMessages: isTwoFaced ? messages.filter(({ from }) => from === commander.id) : [],
-      diagram: diagramWith({ lie: 0, truth: 1, decision: ends.length }),
+      wrongMessages: hasEquivocated ? messages.filter(({ from }) => from === commander.id) : [],
+      diagram: diagramWith({ lie: 0, truth: 1, decision: decisionMoments.length }),
       shows,
       moments: [
         [
           commander.id,
           order.sentAt,
-          `${commanderName}, the traitor, ${isTwoFaced ? 'gave different orders' : 'could have lied, but gave everyone the same order'}.`,
+          `${commanderName}, the traitor, ${hasEquivocated ? 'gave different orders' : 'could have lied, but gave everyone the same order'}.`,
         ],
-        ...ends,
+        ...decisionMoments,
       ],
     };
   }
 
-  const [truth, lie] = commander.reported.attacks ? ['attack', 'stay'] : ['stay', 'attack'];
+  const [trueOrder, falseOrder] = commander.reported.attacks ? ['attack', 'stay'] : ['stay', 'attack'];
   const victim =
-    loyal.find((one) => did(one) !== did(commander)) ?? loyal.find((one) => saidTo(one).some((said) => said !== truth));
-  const order = sent(commander, traitor);
+    loyal.find((member) => actionText(member) !== actionText(commander)) ??
+    loyal.find((member) => receivedWords(member).some((word) => word !== trueOrder));
+  const order = messageBetween(commander, traitor);
   if (!order) return 'The commander’s order wasn’t recorded. Play it again.';
   if (!victim)
     return {
@@ -114,26 +129,30 @@ export const story: StoryBuilder<LabTypes> = (
       diagram: diagramWith({ truth: 0, lie: 0, decision: WITH_VERDICT }),
       shows,
       moments: [
-        [traitor.id, order.arrivesAt ?? order.sentAt, `${liar}, the traitor, passed on the true order this time.`],
+        [
+          traitor.id,
+          order.arrivesAt ?? order.sentAt,
+          `${traitorName}, the traitor, passed on the true order this time.`,
+        ],
       ],
     };
   const name = nameOf(victim.id);
-  const lied = sent(traitor, victim);
-  const isAlone = did(victim) !== did(commander);
-  const why = signed
-    ? `${name} only believed what ${commanderName} had signed, and ${did(victim)}.`
+  const lieMessage = messageBetween(traitor, victim);
+  const isCommanderAlone = actionText(victim) !== actionText(commander);
+  const reason = signed
+    ? `${name} only believed what ${commanderName} had signed, and ${actionText(victim)}.`
     : group.length > 3
-      ? `The majority told ${name} to ${truth}. So ${name} ${did(victim)}, like ${commanderName}.`
-      : `${lied ? 'It was a tie, and either could be the liar' : `One ‘${truth}’ was no majority`}, so ${name} ${ties === 'obey' ? `obeyed ${commanderName}` : did(victim)}. ${isAlone ? `${commanderName} ${did(commander)} alone.` : `Both ${did(victim)}.`}`;
+      ? `The majority told ${name} to ${trueOrder}. So ${name} ${actionText(victim)}, like ${commanderName}.`
+      : `${lieMessage ? 'It was a tie, and either could be the liar' : `One ‘${trueOrder}’ was no majority`}, so ${name} ${ties === 'obey' ? `obeyed ${commanderName}` : actionText(victim)}. ${isCommanderAlone ? `${commanderName} ${actionText(commander)} alone.` : `Both ${actionText(victim)}.`}`;
   return {
     who: [
       [commander.id, 'the commander'],
-      ...loyal.filter((one) => one !== victim).map(({ id }) => id),
+      ...loyal.filter((member) => member !== victim).map(({ id }) => id),
       victim.id,
       [traitor.id, 'the traitor'],
     ],
-    messages: messages.filter((one) => one === order || one.to === victim.id),
-    wrongMessages: lied ? [lied] : [],
+    messages: messages.filter((message) => message === order || message.to === victim.id),
+    wrongMessages: lieMessage ? [lieMessage] : [],
     diagram: diagramWith(group.length > 3 ? { lie: 0, truth: 1, decision: 1 } : { truth: 0, lie: 1, decision: 2 }),
     shows,
     moments: [
@@ -143,13 +162,17 @@ export const story: StoryBuilder<LabTypes> = (
             [
               commander.id,
               order.sentAt,
-              `${commanderName}, the commander, ordered the other two to ${truth}.`,
+              `${commanderName}, the commander, ordered the other two to ${trueOrder}.`,
             ] as const,
           ]),
-      lied
-        ? [traitor.id, lied.sentAt, `${liar}, the traitor, passed the order on to ${name}, but lied: ‘${lie}’.`]
-        : [traitor.id, order.arrivesAt ?? order.sentAt, `${liar}, the traitor, heard it and said nothing.`],
-      [victim.id, victim.at.attacks!, why],
+      lieMessage
+        ? [
+            traitor.id,
+            lieMessage.sentAt,
+            `${traitorName}, the traitor, passed the order on to ${name}, but lied: ‘${falseOrder}’.`,
+          ]
+        : [traitor.id, order.arrivesAt ?? order.sentAt, `${traitorName}, the traitor, heard it and said nothing.`],
+      [victim.id, victim.at.attacks!, reason],
     ],
   };
 };
@@ -167,4 +190,4 @@ export const concept = ({ signed, ties, traitors }: LabTypes['settings']): Conce
   href: 'https://lamport.azurewebsites.net/pubs/byz.pdf',
 });
 
-export const labels: Labels<LabTypes> = { order: ({ attack }) => wordOf(attack) };
+export const labels: Labels<LabTypes> = { order: ({ attack }) => orderWord(attack) };

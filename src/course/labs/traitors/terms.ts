@@ -2,6 +2,11 @@ import * as v from 'valibot';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { messagesOf, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
+/**
+ * What the two algorithms of the Byzantine generals lab share: their message, their reports, and how the commander
+ * gives the order. `orders.ts` has the one for a single traitor, and `many-traitors.ts` the other.
+ */
+
 /** The algorithm assumes that a loyal commander's order arrives before the lieutenants stop waiting for it. */
 export const ORDER_WITHIN_MS: Milliseconds = 20_000;
 
@@ -10,40 +15,48 @@ export const messages = messagesOf({
     {
       attack: v.boolean(),
       signature: v.string(),
-      /** The nodes that passed it on, where there are many traitors. */
+      /** The lieutenants that have relayed the order. It's only used if there are several traitors. */
       path: v.array(v.string()),
     },
   ],
 });
 
 export const reports = {
+  /** This node's decision: true to attack, false to stay. */
   attacks: v.boolean(),
   /** The orders that reached a lieutenant: true for ‘attack’, and null for silence or a false signature. */
-  heard: v.array(v.nullable(v.boolean())),
+  receivedOrders: v.array(v.nullable(v.boolean())),
 };
 
 export type LabTypes = {
   settings: {
     signed: boolean;
+    /** What a lieutenant does without a majority: stay, or obey the order that the commander gave it. */
     ties: 'stay' | 'obey';
+    /** What a single traitor may say: either order, only the opposite of the truth, or, if it's simulated, nothing. */
     lies: 'any' | 'contrary' | 'none';
     traitors: 1 | 2 | 3 | 4;
   };
   secret: {
     isTraitor: boolean;
-    /** Several traitors tell these to attack, and the others to stay. */
-    fooled?: readonly NodeId[];
+    /** If there are several traitors: the loyal members that they all tell to attack. They tell the others to stay. */
+    toldToAttack?: readonly NodeId[];
   };
+  /** The commander chooses the `order`, and a traitor what to `say` to each lieutenant. */
   choices: { order: boolean; say: { to: NodeId; attack: boolean } };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-/** The commander picks one of these orders, follows it, and has `say` tell the lieutenants. True means ‘attack’. */
-export function giveOrder(host: LabHost<LabTypes>, orders: readonly boolean[], say: (attack: boolean) => void): void {
+/** The commander picks one of these orders, follows it, and sends it to the lieutenants. True means ‘attack’. */
+export function giveOrder(
+  host: LabHost<LabTypes>,
+  orders: readonly boolean[],
+  sendOrder: (attack: boolean) => void,
+): void {
   const give = (attack: boolean) => {
     host.report({ attacks: attack });
-    say(attack);
+    sendOrder(attack);
   };
   host.choose('order', orders, give, { withinMs: ORDER_WITHIN_MS, otherwise: () => true });
 }

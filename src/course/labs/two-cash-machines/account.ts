@@ -11,15 +11,21 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 
 const messages = messagesOf({
+  /** A customer numbers its visits, so that a machine can recognise a retry. */
   withdraw: [{ visit: v.number() }, { pays: v.boolean() }],
+  /** One machine asks the other how much it has paid out. */
   compare: [{}, { paid: v.number() }],
 });
 
-/**
- * In euros: what a machine has paid out, the balance that it works out in the end, and what a customer got. `refused`
- * counts a customer's visits without money.
- */
-const reports = { paid: v.number(), balance: v.number(), got: v.number(), refused: v.number(), isDone: v.boolean() };
+const reports = {
+  /** Reported by a machine, in euros: what it has paid out, and the balance that it works out in the end. */
+  paid: v.number(),
+  balance: v.number(),
+  /** Reported by a customer: its money, how many of its visits brought none, and whether it has made all of them. */
+  receivedEuros: v.number(),
+  refusedCount: v.number(),
+  isDone: v.boolean(),
+};
 
 export type LabTypes = {
   /** How much a machine may pay out in total while it can't reach the other one, in euros. */
@@ -27,26 +33,28 @@ export type LabTypes = {
   choices: { machine: NodeId };
   persisted: {
     /** Saved by a machine: whether it paid, for each visit of each customer. So a retry isn't paid twice. */
-    said: { readonly [visit: string]: boolean };
+    decisions: { readonly [visit: string]: boolean };
     /** Saved by a customer: which machine it asked first, for each visit. */
-    went: readonly NodeId[];
+    firstMachines: readonly NodeId[];
   };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-/** Euros in the account, and euros that each customer wants. */
-export const ACCOUNT = 100;
-export const WANTED = 20;
+/** What is in the account at first, and what a customer wants on each visit. */
+export const ACCOUNT_EUROS = 100;
+export const WITHDRAWAL_EUROS = 20;
 
 /** The class makes at least this many visits together. In a small class, some customers come more than once. */
-export const VISITS = 10;
+export const MIN_VISITS = 10;
 
 const CHOOSE_WITHIN_MS = 10_000;
 
 /**
- * One account with two copies, each with its own limit: escrow (O'Neil, 1986). With a limit of 0, it does
- * what a strictly consistent database does during a split. Left out: paying in, and changing the limits.
+ * The protocol of the lab ‘Two cash machines’. The group's first two nodes are cash machines that can't reach each
+ * other, and the others are customers. Each machine may pay out up to a limit of its own: escrow (O'Neil, 1986). With a
+ * limit of 0, it does what a strictly consistent database does during a split. Left out: paying in, and changing the
+ * limits.
  */
 export const account: LabProtocol<LabTypes> = {
   lane: 'stream',
@@ -58,62 +66,64 @@ export const account: LabProtocol<LabTypes> = {
 
 function machine(host: LabHost<LabTypes>): Player<LabTypes> {
   const { persisted, settings } = host;
-  const other = host.group.slice(0, 2).find((id) => id !== host.self)!;
-  const paid = () => WANTED * Object.values(persisted.said ?? {}).filter((pays) => pays).length;
+  const otherMachine = host.group.slice(0, 2).find((id) => id !== host.self)!;
+  const paidEuros = () => WITHDRAWAL_EUROS * Object.values(persisted.decisions ?? {}).filter((pays) => pays).length;
   return {
     /** The other machine can't be reached yet, so this retries until the split is over. */
     start() {
-      host.callWithRetry([other], 'compare', {}, (answers) => {
-        const answer = answers.get(other);
-        if (answer) host.report({ balance: ACCOUNT - paid() - answer.paid });
+      host.callWithRetry([otherMachine], 'compare', {}, (answers) => {
+        const answer = answers.get(otherMachine);
+        if (answer) host.report({ balance: ACCOUNT_EUROS - paidEuros() - answer.paid });
       });
     },
     withdraw(from, { visit }, answer) {
       const key = `${from} ${visit}`;
-      const pays = persisted.said?.[key] ?? paid() + WANTED <= settings.limit;
-      host.persist({ said: { ...persisted.said, [key]: pays } });
-      host.report({ paid: paid() });
+      const pays = persisted.decisions?.[key] ?? paidEuros() + WITHDRAWAL_EUROS <= settings.limit;
+      host.persist({ decisions: { ...persisted.decisions, [key]: pays } });
+      host.report({ paid: paidEuros() });
       answer({ pays });
     },
-    compare: (_from, _body, answer) => answer({ paid: paid() }),
+    compare: (_from, _body, answer) => answer({ paid: paidEuros() }),
   };
 }
 
 function customer(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted } = host;
   const machines = group.slice(0, 2);
-  const place = group.indexOf(host.self) - 2;
-  const customers = group.length - 2;
-  const visits = Math.max(1, Math.ceil((VISITS - place) / customers));
-  let got = 0;
+  const customerIndex = group.indexOf(host.self) - 2;
+  const customerCount = group.length - 2;
+  // The visits are dealt out to the customers in turn, and everybody makes at least one.
+  const visitCount = Math.max(1, Math.ceil((MIN_VISITS - customerIndex) / customerCount));
+  let receivedEuros = 0;
 
-  const come = (visit: number): void => {
-    if (visit === visits) return host.report({ isDone: true });
-    const before = persisted.went?.[visit];
+  const beginVisit = (visit: number): void => {
+    if (visit === visitCount) return host.report({ isDone: true });
+    // After a restart, the customer asks the same machine first, so that a visit can't be paid by both.
+    const savedMachine = persisted.firstMachines?.[visit];
     const goTo = (first: NodeId): void => {
-      if (!before) host.persist({ went: [...(persisted.went ?? []), first] });
+      if (!savedMachine) host.persist({ firstMachines: [...(persisted.firstMachines ?? []), first] });
       const second = machines.find((id) => id !== first)!;
       withdraw(visit, [first, second]);
     };
-    if (before) return goTo(before);
+    if (savedMachine) return goTo(savedMachine);
     const otherwise = () => anyOf(machines, () => host.random());
     host.choose('machine', machines, goTo, { withinMs: CHOOSE_WITHIN_MS, otherwise });
   };
 
-  const goHome = (visit: number): void => {
-    host.report({ got, refused: visit + 1 - got / WANTED });
-    come(visit + 1);
+  const endVisit = (visit: number): void => {
+    host.report({ receivedEuros, refusedCount: visit + 1 - receivedEuros / WITHDRAWAL_EUROS });
+    beginVisit(visit + 1);
   };
 
   /** If one machine refuses, the customer tries the other. */
   const withdraw = (visit: number, [machine, ...others]: readonly NodeId[]): void => {
-    if (machine === undefined) return goHome(visit);
+    if (machine === undefined) return endVisit(visit);
     host.callWithRetry([machine], 'withdraw', { visit }, (answers) => {
       if (!answers.get(machine)?.pays) return withdraw(visit, others);
-      got += WANTED;
-      goHome(visit);
+      receivedEuros += WITHDRAWAL_EUROS;
+      endVisit(visit);
     });
   };
 
-  return { start: () => come(0) };
+  return { start: () => beginVisit(0) };
 }

@@ -1,59 +1,65 @@
 import { isComplete, anyOf, between, oneOf, right, type Group, type Lab } from '../../../lesson/lab-kit/lab.ts';
 import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
-import { account, ACCOUNT, VISITS, WANTED, type LabTypes } from './account.ts';
+import { account, ACCOUNT_EUROS, MIN_VISITS, WITHDRAWAL_EUROS, type LabTypes } from './account.ts';
 import { concept, story, labels } from './story.ts';
 
-const LIMITS = [0, 50, 80] as const;
+/**
+ * The lab ‘Two cash machines’: during a split, a replica either refuses requests or risks an overdraft. A group's first
+ * two players are the machines, and the others are customers. `account.ts` has the protocol.
+ */
+
+const LIMITS_EUROS = [0, 50, 80] as const;
 
 const customersOf = ([, , ...customers]: Group<LabTypes>) => customers;
-const paidBy = ([first, second]: Group<LabTypes>) => (first.reported.paid ?? 0) + (second.reported.paid ?? 0);
-const areServed = (all: Group<LabTypes>) => customersOf(all).every(({ reported }) => reported.isDone);
+const totalPaid = ([first, second]: Group<LabTypes>) => (first.reported.paid ?? 0) + (second.reported.paid ?? 0);
+const areServed = (players: Group<LabTypes>) => customersOf(players).every(({ reported }) => reported.isDone);
 
 /** The most that both machines pay out together. There are enough customers, but only €20 notes. */
-const paidAtMost = (limit: number) => 2 * WANTED * Math.floor(limit / WANTED);
-const overdrawn = (paid: number) => Math.max(0, paid - ACCOUNT);
+const maxPaid = (limit: number) => 2 * WITHDRAWAL_EUROS * Math.floor(limit / WITHDRAWAL_EUROS);
+const overdraft = (paid: number) => Math.max(0, paid - ACCOUNT_EUROS);
 
-const requestsOf = (size: number) => Math.max(VISITS, size - 2);
-const refusedOf = (limit: number, size: number) => requestsOf(size) - paidAtMost(limit) / WANTED;
-const refusedBy = (all: Group<LabTypes>) =>
-  customersOf(all).reduce((sum, { reported }) => sum + (reported.refused ?? 0), 0);
+/** How many withdrawals a group of this size asks for. Each of its customers makes at least one. */
+const requestCountFor = (size: number) => Math.max(MIN_VISITS, size - 2);
+const expectedRefusals = (limit: number, size: number) => requestCountFor(size) - maxPaid(limit) / WITHDRAWAL_EUROS;
+const totalRefused = (players: Group<LabTypes>) =>
+  customersOf(players).reduce((sum, { reported }) => sum + (reported.refusedCount ?? 0), 0);
 
 export default {
   name: 'two-cash-machines',
   title: 'Two cash machines',
   protocol: account,
-  settings: { limit: oneOf('What each machine may pay out on its own, in €', LIMITS, 80) },
+  settings: { limit: oneOf('What each machine may pay out on its own, in €', LIMITS_EUROS, 80) },
   variants: {
     'A limit of €50 for each machine': { limit: 50 },
     'No money until the machines can talk': { limit: 0 },
   },
   question: ({ limit }, size) => {
-    const count = requestsOf(size);
-    const setup = `Two cash machines share an account of €${ACCOUNT} but can’t reach each other. ${limit === 0 ? 'Until they can, neither pays out anything' : `Each may pay out €${limit} in total`}. You make ${count} requests, for €${WANTED} each.`;
-    const paid = paidAtMost(limit);
-    return paid > ACCOUNT
+    const count = requestCountFor(size);
+    const setup = `Two cash machines share an account of €${ACCOUNT_EUROS} but can’t reach each other. ${limit === 0 ? 'Until they can, neither pays out anything' : `Each may pay out €${limit} in total`}. You make ${count} requests, for €${WITHDRAWAL_EUROS} each.`;
+    const paid = maxPaid(limit);
+    return paid > ACCOUNT_EUROS
       ? {
           setup,
           question: 'How far is the account overdrawn?',
-          answers: [0, 20, overdrawn(paid), paid].map((euros) =>
-            euros === overdrawn(paid) ? right(`€${euros}`) : `€${euros}`,
+          answers: [0, 20, overdraft(paid), paid].map((euros) =>
+            euros === overdraft(paid) ? right(`€${euros}`) : `€${euros}`,
           ),
         }
       : {
           setup,
           question: 'How many of your requests are turned down?',
-          answers: [...new Set([0, ...LIMITS.map((each) => refusedOf(each, size))])]
+          answers: [...new Set([0, ...LIMITS_EUROS.map((otherLimit) => expectedRefusals(otherLimit, size))])]
             .sort((a, b) => a - b)
-            .map((some) => (some === refusedOf(limit, size) ? right(`${some}`) : `${some}`)),
+            .map((option) => (option === expectedRefusals(limit, size) ? right(`${option}`) : `${option}`)),
         };
   },
   reservedRoles: 2,
-  links: (all) => (areServed(all) ? [] : between(all[0].id, all[1].id, { blackhole: true })),
+  links: (players) => (areServed(players) ? [] : between(players[0].id, players[1].id, { blackhole: true })),
   choices: {
     machine: {
       label: (id, nameOf) => `Ask ${nameOf(id)}`,
-      classmate: (from, random) => anyOf(from, random),
+      simulatedChoice: (from, random) => anyOf(from, random),
     },
   },
   script: () => [
@@ -63,61 +69,62 @@ export default {
       until: ([first, second]) => first.reported.balance !== undefined && second.reported.balance !== undefined,
     },
   ],
-  live: (all) => [`€${totalReported(all.slice(0, 2), 'paid')}`, 'paid out'],
+  live: (players) => [`€${totalReported(players.slice(0, 2), 'paid')}`, 'paid out'],
   role: ({ place, reported }, { limit }) => {
     if (place < 2)
       return {
         title: 'A cash machine',
         text: `You’ve paid out €${reported.paid ?? 0} of the €${limit} you may pay out on your own.`,
       };
-    const text = reported.got
-      ? `You have €${reported.got}.`
-      : reported.refused
+    const text = reported.receivedEuros
+      ? `You have €${reported.receivedEuros}.`
+      : reported.refusedCount
         ? 'Both machines turned you down.'
-        : `You want €${WANTED}. Which machine do you ask?`;
+        : `You want €${WITHDRAWAL_EUROS}. Which machine do you ask?`;
     return { title: 'A customer', text };
   },
-  badge: ({ got }) => (got === undefined ? null : got > 0 ? 'green' : 'red'),
-  hasResult: (all) => paidBy(all) + refusedBy(all) > 0,
-  result: ([all]) => {
-    const [paid, refused] = [paidBy(all), refusedBy(all)];
-    const end =
-      paid > ACCOUNT
-        ? `, so the account is €${overdrawn(paid)} overdrawn`
-        : ` and turned down ${refused} ${refused === 1 ? 'request' : 'requests'}`;
-    return `The machines paid out €${paid} of €${ACCOUNT}${end}.`;
+  badge: ({ receivedEuros }) => (receivedEuros === undefined ? null : receivedEuros > 0 ? 'green' : 'red'),
+  hasResult: (players) => totalPaid(players) + totalRefused(players) > 0,
+  result: ([players]) => {
+    const [paid, refusedCount] = [totalPaid(players), totalRefused(players)];
+    const endText =
+      paid > ACCOUNT_EUROS
+        ? `, so the account is €${overdraft(paid)} overdrawn`
+        : ` and turned down ${refusedCount} ${refusedCount === 1 ? 'request' : 'requests'}`;
+    return `The machines paid out €${paid} of €${ACCOUNT_EUROS}${endText}.`;
   },
-  outcome: ([all], { limit }) => (paidAtMost(limit) > ACCOUNT ? `€${overdrawn(paidBy(all))}` : `${refusedBy(all)}`),
+  outcome: ([players], { limit }) =>
+    maxPaid(limit) > ACCOUNT_EUROS ? `€${overdraft(totalPaid(players))}` : `${totalRefused(players)}`,
   story,
   labels,
   concept,
-  personalResult: ({ place, reported }, all) => {
-    const { paid = 0, got = 0, refused = 0 } = reported;
-    if (place < 2) return `You paid out €${paid}, and the other machine €${paidBy(all) - paid}.`;
-    const times = refused === 1 ? 'once' : `${refused} times`;
-    return `You got ${got > 0 ? `€${got}` : 'nothing'}${refused > 0 ? `: both machines turned you down ${times}` : ''}.`;
+  personalResult: ({ place, reported }, players) => {
+    const { paid = 0, receivedEuros = 0, refusedCount = 0 } = reported;
+    if (place < 2) return `You paid out €${paid}, and the other machine €${totalPaid(players) - paid}.`;
+    const timesText = refusedCount === 1 ? 'once' : `${refusedCount} times`;
+    return `You got ${receivedEuros > 0 ? `€${receivedEuros}` : 'nothing'}${refusedCount > 0 ? `: both machines turned you down ${timesText}` : ''}.`;
   },
   properties: ({ limit }) => [
-    always('The account is never overdrawn', (all) => paidBy(all) <= ACCOUNT, {
-      isRequired: paidAtMost(limit) <= ACCOUNT,
+    always('The account is never overdrawn', (players) => totalPaid(players) <= ACCOUNT_EUROS, {
+      isRequired: maxPaid(limit) <= ACCOUNT_EUROS,
     }),
-    ...(paidAtMost(limit) > ACCOUNT
-      ? [always<LabTypes>('The machines keep to their limits', (all) => paidBy(all) <= paidAtMost(limit))]
+    ...(maxPaid(limit) > ACCOUNT_EUROS
+      ? [always<LabTypes>('The machines keep to their limits', (players) => totalPaid(players) <= maxPaid(limit))]
       : []),
   ],
   measures: {
     overdrawn: {
       label: 'Overdraft in €',
-      theory: ({ limit }) => overdrawn(paidAtMost(limit)),
+      theory: ({ limit }) => overdraft(maxPaid(limit)),
       limits: () => ({ mayBeLower: true }),
       covers: isComplete,
-      mean: (all) => overdrawn(paidBy(all)),
+      mean: (players) => overdraft(totalPaid(players)),
     },
     refused: {
       label: 'Requests turned down',
-      theory: ({ limit }, size) => refusedOf(limit, size),
+      theory: ({ limit }, size) => expectedRefusals(limit, size),
       covers: isComplete,
-      mean: refusedBy,
+      mean: totalRefused,
     },
   },
   explanation:

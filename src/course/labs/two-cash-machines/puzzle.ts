@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
-import { ACCOUNT, type LabTypes } from './account.ts';
+import { ACCOUNT_EUROS, type LabTypes } from './account.ts';
 
+/**
+ * A puzzle: the student tampers with the messages of one simulated round until the goal is reached. The solution's
+ * moves name messages by the order in which they leave. A group's first two players are the cash machines.
+ */
 export default {
   goal: 'Make both cash machines show more money than there is.',
   setup:
@@ -8,16 +12,16 @@ export default {
   hint: 'An answer is only true at the moment when it’s given. What if it came very early?',
   explanation: 'Each machine heard early what the other had paid out, and never asked again.',
   settings: {},
-  nodes: 5,
+  nodeCount: 5,
   seed: 9,
   isSolved: ([[first, second]]) => {
-    const left = ACCOUNT - first.reported.paid! - second.reported.paid!;
-    return first.reported.balance! > left && second.reported.balance! > left;
+    const trueBalance = ACCOUNT_EUROS - first.reported.paid! - second.reported.paid!;
+    return first.reported.balance! > trueBalance && second.reported.balance! > trueBalance;
   },
   result: ([[first, second]]) => {
     const euros = (amount = 0) => `${amount < 0 ? '−' : ''}€${Math.abs(amount)}`;
-    const left = ACCOUNT - first.reported.paid! - second.reported.paid!;
-    return `The account is at ${euros(left)}. The machines show ${euros(first.reported.balance)} and ${euros(second.reported.balance)}.`;
+    const trueBalance = ACCOUNT_EUROS - first.reported.paid! - second.reported.paid!;
+    return `The account is at ${euros(trueBalance)}. The machines show ${euros(first.reported.balance)} and ${euros(second.reported.balance)}.`;
   },
   solution: [
     { message: 0, do: 'deliver' },

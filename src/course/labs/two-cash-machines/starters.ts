@@ -1,11 +1,15 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * What students start from if they write this lab's protocol themselves: `bug` plants one mistake in its source, and
+ * `empty` has unfinished bodies for the functions that it names.
+ */
 export default {
   // A machine checks what it has paid so far, but not the €20 that it's about to pay.
   bug: {
     file: 'account.ts',
-    was: 'paid() + WANTED <= settings.limit',
-    is: 'paid() <= settings.limit',
+    was: 'paidEuros() + WITHDRAWAL_EUROS <= settings.limit',
+    is: 'paidEuros() <= settings.limit',
   },
   empty: {
     'account.ts': {
@@ -16,15 +20,15 @@ export default {
     start() {
       // The other machine can't hear you yet. It answers when you're connected again.
       host.callWithRetry([other], 'compare', {}, (answers) =>
-        host.report({ balance: ACCOUNT - paid - (answers.get(other)?.paid ?? 0) }),
+        host.report({ balance: ACCOUNT_EUROS - paid - (answers.get(other)?.paid ?? 0) }),
       );
     },
     withdraw(from, { visit }, answer) {
-      // A customer wants €20, which is WANTED. For now, everyone gets it.
+      // A customer wants €20, which is WITHDRAWAL_EUROS. For now, everyone gets it.
       // 1. On your own, you may pay out host.settings.limit in total. Then answer({ pays: false }).
       // 2. A customer who reloads the page asks again, with the same visit. Don't pay twice for it.
-      // 3. You may crash. host.persist({ said: … }) saves your answers. They come back in host.persisted.
-      paid += WANTED;
+      // 3. You may crash. host.persist({ decisions: … }) saves your answers. They come back in host.persisted.
+      paid += WITHDRAWAL_EUROS;
       host.report({ paid });
       answer({ pays: true });
     },

@@ -3,10 +3,11 @@ import { messagesOf, type LabProtocol, type Messages, type Reported } from '../.
 
 const messages = messagesOf({ plan: [{ number: v.number() }] });
 
-/** The numbers of the last message that a general has sent and received (`came`), and its decision. */
-const reports = { sent: v.number(), came: v.number(), attacks: v.boolean() };
+/** Shown to the class: the numbers of the last messages that a general has sent and received, and its decision. */
+const reports = { lastSent: v.number(), lastReceived: v.number(), attacks: v.boolean() };
 
 export type LabTypes = {
+  /** How many messages the plan has, the share of them that is lost, and whether the last one is sent too late. */
   settings: { messages: number; loss: number; isLate: boolean };
   choices: { attack: boolean };
   reported: Reported<typeof reports>;
@@ -16,25 +17,28 @@ export type LabTypes = {
 /** How long a messenger rides: slow enough for a class to follow. */
 export const RIDE_MS = 600;
 
-/** How late a late messenger leaves, which is after dawn. */
+/** With the setting `isLate`, the last messenger leaves this much later, which is after dawn. */
 const LATE_MS = 10_000;
 
 /** Extra time before dawn, because the partner's page may start the round this much later. */
 const SPARE_MS = 3_000;
 
-/** The generals have agreed on a number of messages. If you've sent or received the last one, you attack. */
+/**
+ * The Two Generals’ Problem. Two generals take turns to send an agreed number of messages, which may get lost. At dawn,
+ * the deadline for deciding, you attack if you've sent or received the last one.
+ */
 export const generals: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
   create: (host) => {
     const { self, group, others, settings } = host;
-    /** The newest message that this general has sent or received. */
-    let newest = 0;
+    /** The number of the newest message that this general has sent or received. */
+    let newestNumber = 0;
 
     const send = (number: number) => {
-      newest = number;
-      host.report({ sent: number });
+      newestNumber = number;
+      host.report({ lastSent: number });
       const isLate = settings.isLate && number === settings.messages;
       host.after(isLate ? LATE_MS : 0, () => host.send(others[0]!, 'plan', { number }));
     };
@@ -45,12 +49,12 @@ export const generals: LabProtocol<LabTypes> = {
         const dawnMs = (settings.messages + 1) * RIDE_MS + SPARE_MS;
         host.choose('attack', [true, false], (attacks) => host.report({ attacks }), {
           withinMs: dawnMs,
-          otherwise: () => newest === settings.messages,
+          otherwise: () => newestNumber === settings.messages,
         });
       },
       plan(_from, { number }) {
-        newest = number;
-        host.report({ came: number });
+        newestNumber = number;
+        host.report({ lastReceived: number });
         if (number < settings.messages) send(number + 1);
       },
     };

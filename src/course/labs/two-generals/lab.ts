@@ -3,15 +3,20 @@ import { always } from '../../../lesson/lab-kit/property.ts';
 import { generals, RIDE_MS, type LabTypes } from './generals.ts';
 import { concept, story, labels } from './story.ts';
 
-const attacking = (pair: Group<LabTypes>) => pair.filter(({ reported }) => reported.attacks).length;
+/**
+ * The lab ‘Two generals’: its question, script, results and measures. Its nodes run `generals.ts`. Students play in
+ * pairs, and a pair wins if both attack.
+ */
 
-const NONE = 'No number is enough';
+const attackerCount = (pair: Group<LabTypes>) => pair.filter(({ reported }) => reported.attacks).length;
 
-const together = (pairs: readonly Group<LabTypes>[]) =>
-  `${pairs.filter((pair) => attacking(pair) === 2).length} of ${pairs.length} pairs attacked together`;
+const NO_NUMBER_IS_ENOUGH = 'No number is enough';
 
-const alone = (pairs: readonly Group<LabTypes>[]) => {
-  const count = pairs.filter((pair) => attacking(pair) === 1).length;
+const togetherText = (pairs: readonly Group<LabTypes>[]) =>
+  `${pairs.filter((pair) => attackerCount(pair) === 2).length} of ${pairs.length} pairs attacked together`;
+
+const loneAttackersText = (pairs: readonly Group<LabTypes>[]) => {
+  const count = pairs.filter((pair) => attackerCount(pair) === 1).length;
   return count === 0 ? 'nobody' : count === 1 ? '1 general' : `${count} generals`;
 };
 
@@ -35,7 +40,7 @@ export default {
     return {
       setup: `You win only if you and your partner both attack. You confirm the plan back and forth by messenger. ${loss === 0 ? 'No messenger is' : `${100 * loss}% of messengers are`} caught${isLate ? ', but one may be late' : ''}.`,
       question: 'How many messages must arrive before it is safe to attack?',
-      answers: [isSafe ? right('1') : '1', '2', '4', '8', isSafe ? NONE : right(NONE)],
+      answers: [isSafe ? right('1') : '1', '2', '4', '8', isSafe ? NO_NUMBER_IS_ENOUGH : right(NO_NUMBER_IS_ENOUGH)],
     };
   },
   groups: () => [2],
@@ -44,7 +49,7 @@ export default {
   script: ({ messages }) => [
     {
       label: `Each pair exchanges up to ${messages} messages`,
-      until: ([a]) => a.reported.sent !== undefined,
+      until: ([a]) => a.reported.lastSent !== undefined,
     },
     {
       label: 'Dawn: attack, or stay at home?',
@@ -54,55 +59,56 @@ export default {
   live: (pair) => [`${pair.filter(({ reported }) => reported.attacks !== undefined).length} of 2`, 'have decided'],
   role: ({ id, group, place, reported }, { messages }, nameOf) => {
     const partner = nameOf(group.find((other) => other !== id)!);
-    const { sent = 0, came = 0 } = reported;
-    const newest =
-      came > sent
-        ? `You got message ${came}`
-        : sent > 0
-          ? `You sent message ${sent}`
+    const { lastSent = 0, lastReceived = 0 } = reported;
+    const progressText =
+      lastReceived > lastSent
+        ? `You got message ${lastReceived}`
+        : lastSent > 0
+          ? `You sent message ${lastSent}`
           : 'No message has reached you yet';
     return {
       title: place === 0 ? 'General A' : 'General B',
-      text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${newest}. Unless you press a button, you follow the plan.`,
+      text: `Your partner is ${partner}. The plan: attack if you have sent or received message ${messages}. ${progressText}. Unless you press a button, you follow the plan.`,
     };
   },
+  // A badge is the symbol that the projector draws on a node.
   badge: ({ attacks }) => (attacks ? 'sword' : null),
   result: (pairs, { loss }) =>
-    loss > 0 && alone(pairs) === 'nobody'
-      ? `${together(pairs)}. One lost message could have left a general to attack alone.`
-      : `${together(pairs)}, and ${alone(pairs)} attacked alone.`,
+    loss > 0 && loneAttackersText(pairs) === 'nobody'
+      ? `${togetherText(pairs)}. One lost message could have left a general to attack alone.`
+      : `${togetherText(pairs)}, and ${loneAttackersText(pairs)} attacked alone.`,
   /** If every pair attacked together, the round shows nothing that speaks against the plan. */
   outcome: (pairs, { messages, loss }) =>
-    pairs.some((pair) => attacking(pair) < 2) ? NONE : loss === 0 ? '1' : `${messages}`,
+    pairs.some((pair) => attackerCount(pair) < 2) ? NO_NUMBER_IS_ENOUGH : loss === 0 ? '1' : `${messages}`,
   story,
   leavesOut: (pairs) =>
     pairs.length > 1
-      ? `The picture shows one pair. In all, ${together(pairs)}${alone(pairs) === 'nobody' ? '' : `, and ${alone(pairs)} alone`}.`
+      ? `The picture shows one pair. In all, ${togetherText(pairs)}${loneAttackersText(pairs) === 'nobody' ? '' : `, and ${loneAttackersText(pairs)} alone`}.`
       : null,
   labels,
   concept,
   personalResult: ({ reported }, pair) => {
-    if (attacking(pair) === 2) return 'You and your partner both attacked, and won.';
+    if (attackerCount(pair) === 2) return 'You and your partner both attacked, and won.';
     if (reported.attacks) return 'You attacked alone, and lost.';
-    return attacking(pair) === 1
+    return attackerCount(pair) === 1
       ? 'You stayed at home, and your partner attacked alone.'
       : 'You and your partner both stayed at home.';
   },
   properties: () => [
     // No protocol can promise this and still attack: that is the Two Generals’ Problem.
-    always('No general attacks alone', (pair) => attacking(pair) !== 1, { isRequired: false }),
+    always('No general attacks alone', (pair) => attackerCount(pair) !== 1, { isRequired: false }),
   ],
   measures: {
     together: {
       label: 'Pairs that attacked together',
       theory: ({ messages, loss, isLate }) => (isLate ? 0 : (1 - loss) ** messages),
       limits: ({ loss, isLate }) => (loss > 0 || isLate ? {} : { minMean: 1 }),
-      share: (pair) => attacking(pair) === 2,
+      share: (pair) => attackerCount(pair) === 2,
     },
     alone: {
       label: 'Pairs with one general alone',
       theory: ({ messages, loss, isLate }) => (isLate ? 1 : loss) * (1 - loss) ** (messages - 1),
-      share: (pair) => attacking(pair) === 1,
+      share: (pair) => attackerCount(pair) === 1,
     },
   },
   explanation:

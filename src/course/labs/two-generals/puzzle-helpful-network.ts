@@ -2,6 +2,10 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
 import { showsDecision, whoAttacked } from './puzzle-texts.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Make a general attack alone, only by rescuing lost messages.',
   setup:
@@ -10,9 +14,9 @@ export default {
   explanation:
     'You helped until message 4 was sent, and no further. Its sender can’t know that it was lost. A better network made things worse: between ‘nobody attacks’ and ‘both attack’ there is always one message that decides for one general only. That is the Two Generals’ Problem.',
   settings: { loss: 0.5 },
-  nodes: 2,
+  nodeCount: 2,
   seed: 7,
-  only: ['deliver'],
+  allowedMoves: ['deliver'],
   breaks: 'No general attacks alone',
   result: whoAttacked,
   shows: showsDecision,

@@ -2,6 +2,10 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
 import { showsDecision, whoAttacked } from './puzzle-texts.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Make Ben send the last message, and then leave Ada to attack alone.',
   setup:
@@ -10,13 +14,13 @@ export default {
   explanation:
     'An old copy reached Ben after it had sent message 8. Ben took it for the newest message, and so forgot that it had agreed to attack. A network can duplicate and reorder, so a receiver has to ignore numbers that it has already passed. TCP’s sequence numbers do that.',
   settings: { loss: 0, messages: 8 },
-  nodes: 2,
+  nodeCount: 2,
   seed: 1,
-  only: ['lose', 'delay', 'repeat'],
+  allowedMoves: ['lose', 'delay', 'repeat'],
   isSolved: ([[first, second]]) => first.reported.attacks === true && second.reported.attacks === false,
   result: whoAttacked,
   shows: (id, reported, rows) =>
-    showsDecision(id, reported, rows) ?? (reported.sent === 8 || reported.came === 8 ? 'at 8' : null),
+    showsDecision(id, reported, rows) ?? (reported.lastSent === 8 || reported.lastReceived === 8 ? 'at 8' : null),
   solution: [
     { message: 3, do: 'repeat' },
     { message: 5, do: 'delay' },

@@ -1,7 +1,7 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
 
-/** How this lab's puzzles describe a round. */
+/** How this lab’s puzzles describe a round: in a sentence about its result, and in a label on each general’s row. */
 
 export const whoAttacked: Required<Puzzle<LabTypes>>['result'] = ([pair], nameOf) => {
   const [first, second] = pair.filter(({ reported }) => reported.attacks);

@@ -2,6 +2,10 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
 import { showsDecision, whoAttacked } from './puzzle-texts.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Make Ada attack alone, although it’s Ben who sends the last message.',
   setup:
@@ -10,9 +14,9 @@ export default {
   explanation:
     'Message 3 came after dawn, so Ben stayed at home, but it still replied. Ada was paused at dawn. When it woke up, it read message 4 before it looked at its clock, and attacked. A deadline only holds if a node is running when it passes: that is the danger of a process pause.',
   settings: { loss: 0 },
-  nodes: 2,
+  nodeCount: 2,
   seed: 1,
-  only: ['delay', 'pause'],
+  allowedMoves: ['delay', 'pause'],
   isSolved: ([[first, second]]) => first.reported.attacks === true && second.reported.attacks === false,
   result: whoAttacked,
   shows: showsDecision,

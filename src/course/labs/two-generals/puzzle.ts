@@ -2,6 +2,10 @@ import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './generals.ts';
 import { whoAttacked } from './puzzle-texts.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Make one general attack alone.',
   setup:
@@ -9,7 +13,7 @@ export default {
   hint: 'One message makes its sender attack, whether or not it arrives.',
   explanation: 'The general who sends the last message never knows whether it arrived.',
   settings: { loss: 0 },
-  nodes: 2,
+  nodeCount: 2,
   seed: 1,
   breaks: 'No general attacks alone',
   result: whoAttacked,

@@ -1,5 +1,9 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
+ * and one in which the named functions have these unfinished bodies.
+ */
 export default {
   // The generals send one message too many, so the plan's last message isn't the last.
   bug: {
@@ -12,7 +16,7 @@ export default {
       create: `
     const { self, group, others, settings } = host;
     const send = (number: number) => {
-      host.report({ sent: number });
+      host.report({ lastSent: number });
       const isLate = settings.isLate && number === settings.messages;
       host.after(isLate ? LATE_MS : 0, () => host.send(others[0]!, 'plan', { number }));
     };
@@ -24,7 +28,7 @@ export default {
         host.after(dawnMs, () => host.report({ attacks: false }));
       },
       plan(_from, { number }) {
-        host.report({ came: number });
+        host.report({ lastReceived: number });
         // 2. Your partner's message has arrived. Do you reply? send(2) sends message 2.
         //    You've agreed on settings.messages messages.
       },

@@ -1,6 +1,6 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { Answers, LabHost, LabProtocol, Player } from '../../../lesson/lab-kit/lab.ts';
-import { Member, messages, reports, type LabTypes } from './member.ts';
+import { ElectionMember, messages, reports, type LabTypes } from './member.ts';
 
 type Host = LabHost<LabTypes>;
 type Replies = Answers<LabTypes, 'vote' | 'heartbeat'>;
@@ -9,56 +9,59 @@ type Replies = Answers<LabTypes, 'vote' | 'heartbeat'>;
 const HEARTBEAT_MS: Milliseconds = 300;
 
 /** The election timeout. It's random, so two nodes rarely start an election at the same time. */
-const timeout = ({ random }: Host): Milliseconds => 1_000 + 1_000 * random();
+const randomTimeoutMs = ({ random }: Host): Milliseconds => 1_000 + 1_000 * random();
 
 /** How long a bully waits for a higher node to reply: longer than a round trip. */
-const ANSWER_MS: Milliseconds = 500;
+const BULLY_TIMEOUT_MS: Milliseconds = 500;
 
-/** Three ways to elect a leader, from the most obvious one to one that's right. */
+/**
+ * Three ways to elect a leader, from the most obvious one to one that's right. The teacher's setting `by` chooses. All
+ * use `member.follow(leader, timeoutMs, onTimeout)`, which sets the leader and restarts the node's one timer.
+ */
 export const elections: LabProtocol<LabTypes> = {
   lane: 'datagram',
   messages,
   reports,
   recovers: true,
-  create: (host) => WAYS[host.settings.by](host, new Member(host)),
+  create: (host) => ALGORITHMS[host.settings.by](host, new ElectionMember(host)),
 };
 
-const WAYS = { 'no heartbeat': naive, 'the highest id': bully, 'a majority': raft };
+const ALGORITHMS = { 'no heartbeat': naive, 'the highest id': bully, 'a majority': raft };
 
-/** A node that hears no leader becomes one. */
-function naive(host: Host, member: Member): Player<LabTypes> {
+/** The naive election: a node that hears no leader becomes one. */
+function naive(host: Host, member: ElectionMember): Player<LabTypes> {
   const lead = () => {
     for (const id of host.others) host.send(id, 'leads', {});
     member.follow(host.self, HEARTBEAT_MS, lead);
   };
   return {
-    start: () => member.follow(null, timeout(host), lead),
+    start: () => member.follow(null, randomTimeoutMs(host), lead),
     leads(from) {
       // If two nodes lead, the one with the lower id steps down.
-      if (!member.leads || from > host.self) member.follow(from, timeout(host), lead);
+      if (!member.leads || from > host.self) member.follow(from, randomTimeoutMs(host), lead);
     },
   };
 }
 
 /** The bully algorithm (Garcia-Molina, 1982): of the nodes that reply, the one with the highest id leads. */
-function bully(host: Host, member: Member): Player<LabTypes> {
-  const higher = host.others.filter((id) => id > host.self);
-  const isAny = ({ size }: Answers<LabTypes, 'election'>) => size > 0;
+function bully(host: Host, member: ElectionMember): Player<LabTypes> {
+  const higherIds = host.others.filter((id) => id > host.self);
+  const hasAnyReply = ({ size }: Answers<LabTypes, 'election'>) => size > 0;
 
   const elect = () => {
-    const waitForLeader = () => member.follow(null, timeout(host), elect);
-    const asked = host.callUntil(isAny, higher, 'election', {}, waitForLeader);
-    member.follow(null, ANSWER_MS, lead, asked);
+    const waitForLeader = () => member.follow(null, randomTimeoutMs(host), elect);
+    const cancelCall = host.callUntil(hasAnyReply, higherIds, 'election', {}, waitForLeader);
+    member.follow(null, BULLY_TIMEOUT_MS, lead, cancelCall);
   };
   const lead = () => {
     for (const id of host.others) host.send(id, 'leads', {});
     member.follow(host.self, HEARTBEAT_MS, lead);
   };
   return {
-    start: () => member.follow(null, timeout(host), elect),
+    start: () => member.follow(null, randomTimeoutMs(host), elect),
     leads(from) {
       // Don't follow a node with a lower id. Then this node soon holds an election, and may win it.
-      if (from > host.self) member.follow(from, timeout(host), elect);
+      if (from > host.self) member.follow(from, randomTimeoutMs(host), elect);
     },
     election(_from, _body, answer) {
       answer({});
@@ -68,83 +71,88 @@ function bully(host: Host, member: Member): Player<LabTypes> {
   };
 }
 
-/** Raft (Ongaro and Ousterhout, 2014, section 5). The real one doesn't send its whole log each time. */
-function raft(host: Host, member: Member): Player<LabTypes> {
+/** Raft (Ongaro and Ousterhout, 2014, section 5). Unlike the paper's, it sends its whole log each time. */
+function raft(host: Host, member: ElectionMember): Player<LabTypes> {
   const { self, group, others, persisted } = host;
   if (persisted.term === undefined) host.persist({ term: 0, votedFor: null, log: [] });
 
-  const beFollower = (leader: NodeId | null) => member.follow(leader, timeout(host), beCandidate);
+  const becomeFollower = (leader: NodeId | null) => member.follow(leader, randomTimeoutMs(host), becomeCandidate);
 
-  const beCandidate = () => {
+  const becomeCandidate = () => {
     const term = persisted.term! + 1;
     host.persist({ term, votedFor: self });
-    const asked = askAll('vote', () => {
-      host.report({ won: term });
+    const cancelCall = askAll('vote', () => {
+      host.report({ wonTerm: term });
       lead();
     });
-    member.follow(null, timeout(host), beCandidate, asked);
+    member.follow(null, randomTimeoutMs(host), becomeCandidate, cancelCall);
   };
 
   /** A leader that can't reach a majority steps down: there may be another one (Ongaro's thesis, 6.2). */
   const lead = () => {
-    write([...persisted.log!, persisted.term!]);
-    const asked = askAll('heartbeat', () => member.follow(self, HEARTBEAT_MS, lead));
-    member.follow(self, timeout(host), () => beFollower(null), asked);
+    // Each heartbeat appends an entry, so that the class sees logs grow and differ.
+    saveLog([...persisted.log!, persisted.term!]);
+    const cancelCall = askAll('heartbeat', () => member.follow(self, HEARTBEAT_MS, lead));
+    member.follow(self, randomTimeoutMs(host), () => becomeFollower(null), cancelCall);
   };
 
-  /** Goes on once a majority of the whole group has said yes. This node counts, too. */
-  const askAll = (type: 'vote' | 'heartbeat', onYes: () => void) => {
+  /** Calls `onMajority` once a majority of the whole group has said yes. This node counts, too. */
+  const askAll = (type: 'vote' | 'heartbeat', onMajority: () => void) => {
     const { term, log } = persisted as Required<typeof persisted>;
-    const newest = (all: Replies) => Math.max(...[...all.values()].map((reply) => reply.term));
-    const yes = (all: Replies) => 1 + [...all.values()].filter((reply) => reply.yes).length;
-    const isEnough = (all: Replies) => newest(all) > term || yes(all) > group.length / 2;
-    return host.callUntil(isEnough, others, type, { term, log: [...log] }, (all) => {
-      if (!isBehind(newest(all))) onYes();
+    const highestTerm = (replies: Replies) => Math.max(...[...replies.values()].map((reply) => reply.term));
+    const yesCount = (replies: Replies) => 1 + [...replies.values()].filter((reply) => reply.yes).length;
+    const isEnough = (replies: Replies) => highestTerm(replies) > term || yesCount(replies) > group.length / 2;
+    return host.callUntil(isEnough, others, type, { term, log: [...log] }, (replies) => {
+      if (!stepDownIfNewer(highestTerm(replies))) onMajority();
     });
   };
 
-  /** A node that hears of a newer term becomes a follower, whatever it was before. */
-  const isBehind = (term: number): boolean => {
+  /**
+   * A node that hears of a newer term becomes a follower, whatever it was before. Returns whether the term was newer.
+   */
+  const stepDownIfNewer = (term: number): boolean => {
     if (term <= persisted.term!) return false;
     host.persist({ term, votedFor: null });
-    beFollower(null);
+    becomeFollower(null);
     return true;
   };
 
-  const write = (log: readonly number[]) => {
+  const saveLog = (log: readonly number[]) => {
     host.persist({ log });
-    host.report({ newest: log.at(-1)! });
+    host.report({ lastLogTerm: log.at(-1)! });
   };
 
-  /** Takes over the leader's log. If an entry differs, it's gone, and so are all after it. */
-  const copy = (log: readonly number[]) => {
-    const own = persisted.log!;
-    const same = own.findIndex((entry, i) => i < log.length && entry !== log[i]);
-    if (same >= 0) host.report({ lost: own.length - same });
-    if (same >= 0 || log.length > own.length) write(log);
+  /** Adopts the leader's log. If an entry of this node's log differs, that entry and all after it are lost. */
+  const adoptLog = (log: readonly number[]) => {
+    const ownLog = persisted.log!;
+    const conflictIndex = ownLog.findIndex((entry, i) => i < log.length && entry !== log[i]);
+    if (conflictIndex >= 0) host.report({ lostEntryCount: ownLog.length - conflictIndex });
+    if (conflictIndex >= 0 || log.length > ownLog.length) saveLog(log);
   };
 
-  /** A leader must know everything that a majority has, so nobody votes for a node that knows less. */
-  const knowsLess = (log: readonly number[]) => {
-    const [theirs = 0, own = 0] = [log.at(-1), persisted.log!.at(-1)];
-    return theirs < own || (theirs === own && log.length < persisted.log!.length);
+  /**
+   * Raft's election restriction: a leader must have every committed entry, so no node votes for a log behind its own.
+   */
+  const isLogBehind = (log: readonly number[]) => {
+    const [candidateTerm = 0, ownTerm = 0] = [log.at(-1), persisted.log!.at(-1)];
+    return candidateTerm < ownTerm || (candidateTerm === ownTerm && log.length < persisted.log!.length);
   };
 
   return {
-    start: () => beFollower(null),
+    start: () => becomeFollower(null),
     vote(from, { term, log }, answer) {
-      isBehind(term);
-      const yes = term === persisted.term && (persisted.votedFor ?? from) === from && !knowsLess(log);
+      stepDownIfNewer(term);
+      const yes = term === persisted.term && (persisted.votedFor ?? from) === from && !isLogBehind(log);
       if (yes) host.persist({ votedFor: from });
       member.reportVote();
       answer({ term: persisted.term!, yes });
     },
     heartbeat(from, { term, log }, answer) {
-      isBehind(term);
+      stepDownIfNewer(term);
       const yes = term === persisted.term;
       if (yes) {
-        beFollower(from);
-        copy(log);
+        becomeFollower(from);
+        adoptLog(log);
       }
       answer({ term: persisted.term!, yes });
     },

@@ -14,23 +14,29 @@ import { elections } from './elections.ts';
 import type { LabTypes } from './member.ts';
 import { concept, story, labels } from './story.ts';
 
+/**
+ * The lab ‘Two kings’: its question, script, results and measures. Its nodes run `elections.ts`. The class elects a
+ * leader, and then suffers one fault: a split, or a crash or pause of that leader. `all` is the whole group, with what
+ * each node has reported, and when.
+ */
+
 /** How long the leader is down: long enough for another one to take over. */
 const DOWN_MS = 5_000;
 
-/** 3 of 8 nodes, so that the others are a majority of the whole class. */
-const smallerOf = (size: number) => Math.floor((3 * size) / 8);
+/** The size of the smaller side of the split: 3 of 8 nodes, so that the others are a majority of the whole class. */
+const smallerSideSize = (size: number) => Math.floor((3 * size) / 8);
 
-/** The smaller part of the split: the first leader, and the nodes that come after it in the group. */
-function smallerPart([{ group, reported }]: Group<LabTypes>): readonly NodeId[] {
-  const leader = group.indexOf(reported.first!);
-  return [...group, ...group].slice(leader, leader + smallerOf(group.length));
+/** The smaller side of the split: the first leader, and the nodes that come after it in the group. */
+function smallerSide([{ group, reported }]: Group<LabTypes>): readonly NodeId[] {
+  const leaderIndex = group.indexOf(reported.firstLeader!);
+  return [...group, ...group].slice(leaderIndex, leaderIndex + smallerSideSize(group.length));
 }
 
-/** Nodes that were down have missed something, so they don't count. */
-const stayed = (all: Group<LabTypes>) => all.filter(({ downAt }) => downAt === null);
-const hadLeader = (all: Group<LabTypes>) => all.every(({ reported }) => reported.first !== undefined);
+/** The nodes that were never down. The others have missed part of the round, so they don’t count. */
+const neverDown = (all: Group<LabTypes>) => all.filter(({ downAt }) => downAt === null);
+const hadLeader = (all: Group<LabTypes>) => all.every(({ reported }) => reported.firstLeader !== undefined);
 const haveReportedAfterFault = (all: Group<LabTypes>) =>
-  stayed(all).every(({ reported }) => reported.last !== undefined);
+  neverDown(all).every(({ reported }) => reported.leaderAfterFault !== undefined);
 const haveOneLeader = (all: Group<LabTypes>) =>
   all.every(({ reported }) => reported.leader && reported.leader === all[0].reported.leader);
 
@@ -40,35 +46,42 @@ const orHalfHasLeft = (until: (all: Group<LabTypes>) => boolean) => (all: Group<
   hasHalfLeft(all) || until(all);
 
 /** The leaders that somebody followed long after the fault. A leader follows itself. */
-const leadersOf = (all: Group<LabTypes>) => [...new Set(stayed(all).flatMap(({ reported }) => reported.last ?? []))];
-const followersOf = (all: Group<LabTypes>, leader: NodeId | null) =>
-  stayed(all).filter(({ reported }) => reported.last === leader).length;
+const leadersAfterFault = (all: Group<LabTypes>) => [
+  ...new Set(neverDown(all).flatMap(({ reported }) => reported.leaderAfterFault ?? [])),
+];
+const followerCount = (all: Group<LabTypes>, leader: NodeId | null) =>
+  neverDown(all).filter(({ reported }) => reported.leaderAfterFault === leader).length;
 
-/** The leader that crashed, if it was back in time. If it was back very soon, its page was only reloaded. */
+/**
+ * The leader that crashed, if that was the only fault, and it was back well before the others reported their leaders. A
+ * node that was back very soon had only reloaded its page.
+ */
 function crashedLeader(all: Group<LabTypes>): PlayerView<LabTypes> | undefined {
-  const [old, ...more] = all.filter(({ downAt }) => downAt !== null);
-  const isOnlyFault = more.length === 0 && isComplete(all);
-  if (!old || !isOnlyFault || old.upAt! - old.downAt! < DOWN_MS / 2) return undefined;
-  return stayed(all).every(({ at }) => at.last! > old.upAt! + DOWN_MS) ? old : undefined;
+  const [oldLeader, ...alsoDown] = all.filter(({ downAt }) => downAt !== null);
+  const isOnlyFault = alsoDown.length === 0 && isComplete(all);
+  if (!oldLeader || !isOnlyFault || oldLeader.upAt! - oldLeader.downAt! < DOWN_MS / 2) return undefined;
+  return neverDown(all).every(({ at }) => at.leaderAfterFault! > oldLeader.upAt! + DOWN_MS) ? oldLeader : undefined;
 }
 
 /** Whether the others had a new leader by the time the old one woke up. */
-const takenOver = (all: Group<LabTypes>) => {
-  const old = all.find(({ downAt }) => downAt !== null);
-  return stayed(all).some(({ at }) => old !== undefined && at.hasLed! > old.downAt! && at.hasLed! < old.upAt!);
+const wasReplacedInPause = (all: Group<LabTypes>) => {
+  const oldLeader = all.find(({ downAt }) => downAt !== null);
+  return neverDown(all).some(
+    ({ at }) => oldLeader !== undefined && at.hasLed! > oldLeader.downAt! && at.hasLed! < oldLeader.upAt!,
+  );
 };
 
-function secondsWithout(all: Group<LabTypes>): number | undefined {
+function leaderlessSeconds(all: Group<LabTypes>): number | undefined {
   const downAt = crashedLeader(all)?.downAt ?? Infinity;
-  const next = stayed(all).flatMap(({ at }) => (at.hasLed! > downAt ? at.hasLed! : []));
-  return next.length === 0 ? undefined : (Math.min(...next) - downAt) / 1_000;
+  const takeoverTimes = neverDown(all).flatMap(({ at }) => (at.hasLed! > downAt ? at.hasLed! : []));
+  return takeoverTimes.length === 0 ? undefined : (Math.min(...takeoverTimes) - downAt) / 1_000;
 }
 
-/** If too many have left, nobody can get a majority. */
+/** Whether the larger side still has a majority of the whole group, although some nodes may have left. */
 const canElect = (all: Group<LabTypes>) =>
-  2 * all.filter(({ id }) => !smallerPart(all).includes(id)).length > all[0].group.length;
+  2 * all.filter(({ id }) => !smallerSide(all).includes(id)).length > all[0].group.length;
 
-const termsLed = (all: Group<LabTypes>) => all.flatMap(({ reported }) => reported.ledIn ?? []);
+const termsLed = (all: Group<LabTypes>) => all.flatMap(({ reported }) => reported.ledTerms ?? []);
 const isWonTwice = (all: Group<LabTypes>) => new Set(termsLed(all)).size < termsLed(all).length;
 
 const SETUPS: { readonly [by in LabTypes['settings']['by']]: string } = {
@@ -77,14 +90,16 @@ const SETUPS: { readonly [by in LabTypes['settings']['by']]: string } = {
   'a majority': 'You vote for a leader. It needs the votes of more than half of the class.',
 };
 
-const ASKS_LOG = 'what’s in the log';
-const GONE = 'It’s gone';
-const SAVED = 'Everyone gets it';
+const LOG_QUESTION = 'what’s in the log';
+const ENTRY_IS_GONE = 'It’s gone';
+const ENTRY_SURVIVES = 'Everyone gets it';
 
-/** Entries of the first leader that nobody has any more. */
-const lostBy = (all: Group<LabTypes>) => all.find(({ id, reported }) => reported.first === id)?.reported.lost ?? 0;
+/** How many log entries the first leader had to give up. */
+const lostEntriesOfLeader = (all: Group<LabTypes>) =>
+  all.find(({ id, reported }) => reported.firstLeader === id)?.reported.lostEntryCount ?? 0;
 
-const marked = (answers: readonly string[], truth: string) =>
+/** The same answers, with the true one marked as right. */
+const withRightAnswer = (answers: readonly string[], truth: string) =>
   answers.map((answer) => (answer === truth ? right(answer) : answer));
 
 export default {
@@ -94,7 +109,7 @@ export default {
   settings: {
     by: oneOf('What decides who leads', ['no heartbeat', 'the highest id', 'a majority'], 'no heartbeat'),
     breaks: oneOf('What breaks', ['the class', 'the leader', 'a pause'], 'the class'),
-    asks: oneOf('You predict', ['who leads', ASKS_LOG], 'who leads'),
+    asks: oneOf('You predict', ['who leads', LOG_QUESTION], 'who leads'),
   },
   variants: {
     'The highest id leads': { by: 'the highest id' },
@@ -103,33 +118,33 @@ export default {
     'The leader with the highest id crashes': { by: 'the highest id', breaks: 'the leader' },
     'The leader of a majority crashes': { by: 'a majority', breaks: 'the leader' },
     'The leader only falls asleep': { by: 'a majority', breaks: 'a pause' },
-    'The leader writes during the split': { by: 'a majority', asks: ASKS_LOG },
+    'The leader writes during the split': { by: 'a majority', asks: LOG_QUESTION },
   },
   question: ({ by, breaks, asks }, size) => {
-    const smaller = smallerOf(size);
+    const smaller = smallerSideSize(size);
     const larger = size - smaller;
     if (breaks === 'a pause')
       return {
         setup: `${SETUPS[by]} The leader falls asleep for ${DOWN_MS / 1_000} seconds, and doesn’t notice.`,
         question: 'It wakes up. Who believes that they lead?',
-        answers: marked(['Only the old leader', 'Only a new one', 'Both'], 'Both'),
+        answers: withRightAnswer(['Only the old leader', 'Only a new one', 'Both'], 'Both'),
       };
-    if (breaks === 'the class' && by === 'a majority' && asks === ASKS_LOG)
+    if (breaks === 'the class' && by === 'a majority' && asks === LOG_QUESTION)
       return {
         setup: `The leader writes a log, and everyone copies it. Then ${larger} of you are cut off from the leader’s side, which has ${smaller}. The leader writes one more entry.`,
         question: 'What becomes of that entry when the split is over?',
-        answers: marked([SAVED, 'Half of you keep it', GONE], GONE),
+        answers: withRightAnswer([ENTRY_SURVIVES, 'Half of you keep it', ENTRY_IS_GONE], ENTRY_IS_GONE),
       };
     return breaks === 'the class'
       ? {
           setup: `${SETUPS[by]} Then ${larger} of you are cut off from the other ${smaller}.`,
           question: `The class is split ${larger}\u00a0|\u2060\u00a0${smaller}. How many leaders are there?`,
-          answers: marked(['0', '1', '2'], by === 'a majority' ? '1' : '2'),
+          answers: withRightAnswer(['0', '1', '2'], by === 'a majority' ? '1' : '2'),
         }
       : {
           setup: `${SETUPS[by]} The leader crashes and restarts after ${DOWN_MS / 1_000} seconds.`,
           question: 'Who leads in the end?',
-          answers: marked(
+          answers: withRightAnswer(
             ['The old leader', 'A new one', 'Both'],
             by === 'the highest id' ? 'The old leader' : 'A new one',
           ),
@@ -138,7 +153,7 @@ export default {
   reservedRoles: 0,
   links: (all, { breaks }) => {
     if (breaks !== 'the class' || !hadLeader(all) || haveReportedAfterFault(all)) return [];
-    const smaller = smallerPart(all);
+    const smaller = smallerSide(all);
     const isCut = (a: NodeId, b: NodeId) => smaller.includes(a) !== smaller.includes(b);
     // Only links with a rule are drawn, so links that work get a rule that does nothing.
     return all.flatMap(({ id: a }, i) =>
@@ -165,86 +180,87 @@ export default {
   ],
   live: (all) => [haveReported(all, 'leads'), 'believe that they lead'],
   role: ({ id, group, reported: { leader, leads } }, { by }, nameOf) => {
-    const number = `Your id is ${group.toSorted().indexOf(id) + 1} of ${group.length}.`;
-    const says = leads
+    const idText = `Your id is ${group.toSorted().indexOf(id) + 1} of ${group.length}.`;
+    const statusText = leads
       ? 'You lead, and keep saying so.'
       : leader
         ? `You follow ${nameOf(leader)} now.`
         : 'You can’t hear a leader.';
     return {
       title: leads ? 'The leader' : leader ? 'A follower' : 'A node without a leader',
-      text: by === 'the highest id' ? `${says} ${number}` : says,
+      text: by === 'the highest id' ? `${statusText} ${idText}` : statusText,
     };
   },
   /** Followers of the first leader are blue, and those of any other leader are green. */
-  badge: ({ leader, leads, first = leader }) =>
-    leads ? '♚' : leader ? (leader === first ? 'blue' : 'green') : leader === null ? 'red' : null,
+  badge: ({ leader, leads, firstLeader = leader }) =>
+    leads ? '♚' : leader ? (leader === firstLeader ? 'blue' : 'green') : leader === null ? 'red' : null,
   /** Logs only show what was lost once the split is over. */
   hasResult: (all, { asks }) =>
-    asks !== ASKS_LOG && hadLeader(all) && stayed(all).length > 0 && haveReportedAfterFault(all),
+    asks !== LOG_QUESTION && hadLeader(all) && neverDown(all).length > 0 && haveReportedAfterFault(all),
   result: ([all], { by, breaks, asks }) => {
-    if (!haveReportedAfterFault(all) || (asks === ASKS_LOG && hasHalfLeft(all)))
+    if (!haveReportedAfterFault(all) || (asks === LOG_QUESTION && hasHalfLeft(all)))
       return 'Too many of you left to say how it ended.';
     if (breaks === 'a pause')
-      return takenOver(all)
+      return wasReplacedInPause(all)
         ? 'When the old leader woke up, it still believed that it led. By then, the others had a new one.'
         : 'The old leader woke up before the others had a new one.';
-    if (breaks === 'the class' && by === 'a majority' && asks === ASKS_LOG)
-      return lostBy(all) > 0
+    if (breaks === 'the class' && by === 'a majority' && asks === LOG_QUESTION)
+      return lostEntriesOfLeader(all) > 0
         ? 'The entry that only the smaller side had is gone.'
         : 'The last entry had reached everyone before the split, so it’s still there.';
-    const leaders = leadersOf(all);
+    const leaders = leadersAfterFault(all);
     if (breaks === 'the leader')
-      return `Nobody led for ${secondsWithout(all)?.toFixed(1) ?? 'some'} seconds. ${leaders.includes(all[0].reported.first!) ? 'When the old leader was back, it took over again.' : 'Then a new leader took over, and the old one followed it.'}`;
-    const without = followersOf(all, null);
-    const counts = leaders.map((id) => followersOf(all, id)).sort((a, b) => b - a);
-    const parts = counts.map((count) => `one for ${count} of you`);
-    if (without > 0) parts.push(`none for ${without}`);
+      return `Nobody led for ${leaderlessSeconds(all)?.toFixed(1) ?? 'some'} seconds. ${leaders.includes(all[0].reported.firstLeader!) ? 'When the old leader was back, it took over again.' : 'Then a new leader took over, and the old one followed it.'}`;
+    const leaderlessCount = followerCount(all, null);
+    const followerCounts = leaders.map((id) => followerCount(all, id)).sort((a, b) => b - a);
+    const parts = followerCounts.map((count) => `one for ${count} of you`);
+    if (leaderlessCount > 0) parts.push(`none for ${leaderlessCount}`);
     return `${leaders.length} ${leaders.length === 1 ? 'leader' : 'leaders'} during the split: ${parts.join(', ')}.`;
   },
   outcome: ([all], { by, breaks, asks }) => {
-    if (breaks === 'a pause') return takenOver(all) ? 'Both' : 'Only the old leader';
-    if (breaks === 'the class' && by === 'a majority' && asks === ASKS_LOG) return lostBy(all) > 0 ? GONE : SAVED;
-    const leaders = leadersOf(all);
-    const isOld = leaders.includes(all[0].reported.first!);
+    if (breaks === 'a pause') return wasReplacedInPause(all) ? 'Both' : 'Only the old leader';
+    if (breaks === 'the class' && by === 'a majority' && asks === LOG_QUESTION)
+      return lostEntriesOfLeader(all) > 0 ? ENTRY_IS_GONE : ENTRY_SURVIVES;
+    const leaders = leadersAfterFault(all);
+    const doesOldLead = leaders.includes(all[0].reported.firstLeader!);
     if (breaks === 'the class') return `${leaders.length}`;
-    return leaders.length > 1 ? 'Both' : isOld ? 'The old leader' : 'A new one';
+    return leaders.length > 1 ? 'Both' : doesOldLead ? 'The old leader' : 'A new one';
   },
   story,
   leavesOut: ([all], shown, { breaks, asks }) => {
-    if (breaks !== 'the class' || asks === ASKS_LOG) return null;
-    const sides = [...leadersOf(all), null].map((id) => followersOf(all, id)).filter((count) => count > 0);
+    if (breaks !== 'the class' || asks === LOG_QUESTION) return null;
+    const sides = [...leadersAfterFault(all), null].map((id) => followerCount(all, id)).filter((count) => count > 0);
     if (sides.length < 2) return null;
-    const some = shown.length < all.length ? 'The picture shows only some of you. ' : '';
-    return `${some}The sides had ${sides.sort((a, b) => b - a).join(' and ')} members.`;
+    const partialText = shown.length < all.length ? 'The picture shows only some of you. ' : '';
+    return `${partialText}The sides had ${sides.sort((a, b) => b - a).join(' and ')} members.`;
   },
   labels,
   concept,
   personalResult: ({ id, reported, at }, all) => {
-    const old = crashedLeader(all);
-    if (old?.id === id)
+    const oldLeader = crashedLeader(all);
+    if (oldLeader?.id === id)
       return `You led, and were away for a while. When you were back, you ${reported.leads ? 'took over again' : 'followed the new leader'}.`;
-    if (reported.last === undefined) return null;
-    if (old)
-      return `The leader was away for a while, and ${at.hasLed! > old.downAt! ? 'you took over' : 'you got a new one'}.`;
-    const others = followersOf(all, reported.last) - 1;
-    const count = others === 1 ? 'one other' : `${others} others`;
-    if (reported.last === null) return 'You had no leader during the split.';
-    return reported.last === id
-      ? `You led ${others === 0 ? 'only yourself' : count} during the split.`
-      : `During the split, you had the same leader as ${count}.`;
+    if (reported.leaderAfterFault === undefined) return null;
+    if (oldLeader)
+      return `The leader was away for a while, and ${at.hasLed! > oldLeader.downAt! ? 'you took over' : 'you got a new one'}.`;
+    const otherFollowerCount = followerCount(all, reported.leaderAfterFault) - 1;
+    const othersText = otherFollowerCount === 1 ? 'one other' : `${otherFollowerCount} others`;
+    if (reported.leaderAfterFault === null) return 'You had no leader during the split.';
+    return reported.leaderAfterFault === id
+      ? `You led ${otherFollowerCount === 0 ? 'only yourself' : othersText} during the split.`
+      : `During the split, you had the same leader as ${othersText}.`;
   },
   properties: () => [
     always('No two nodes win the same election', (all) => !isWonTwice(all)),
-    // `last` is whom a node followed long after the fault, while a split still lasted.
+    // Nodes report their leaders long after the fault, but while a split still lasts.
     eventually(
       'No split or crash leaves two leaders',
-      (all) => !canElect(all) || !haveReportedAfterFault(all) || leadersOf(all).length <= 1,
+      (all) => !canElect(all) || !haveReportedAfterFault(all) || leadersAfterFault(all).length <= 1,
     ),
     // Not in every round: even in Raft, split votes can go on for a while.
     sometimes(
       'Somebody leads after the split or the crash',
-      (all) => haveReportedAfterFault(all) && leadersOf(all).length > 0,
+      (all) => haveReportedAfterFault(all) && leadersAfterFault(all).length > 0,
     ),
   ],
   measures: {
@@ -253,7 +269,7 @@ export default {
       theory: ({ by, breaks }) => (breaks === 'the class' && by !== 'a majority' ? 2 : 1),
       limits: () => ({ mayBeLower: true }),
       covers: canElect,
-      mean: (all) => (haveReportedAfterFault(all) ? leadersOf(all).length : undefined),
+      mean: (all) => (haveReportedAfterFault(all) ? leadersAfterFault(all).length : undefined),
     },
     terms: {
       label: 'Elections that two nodes won',
@@ -265,14 +281,15 @@ export default {
       theory: ({ by }) => (by === 'the highest id' ? 1 : 0),
       limits: () => ({}),
       share: (all) => {
-        const old = crashedLeader(all);
-        return old && leadersOf(all).includes(old.id);
+        const oldLeader = crashedLeader(all);
+        return oldLeader && leadersAfterFault(all).includes(oldLeader.id);
       },
     },
-    without: { label: 'Seconds without a leader', mean: secondsWithout },
+    without: { label: 'Seconds without a leader', mean: leaderlessSeconds },
     lost: {
       label: 'Log entries that the first leader had to give up',
-      mean: (all) => (all[0].reported.newest === undefined || crashedLeader(all) ? undefined : lostBy(all)),
+      mean: (all) =>
+        all[0].reported.lastLogTerm === undefined || crashedLeader(all) ? undefined : lostEntriesOfLeader(all),
     },
   },
   explanation:

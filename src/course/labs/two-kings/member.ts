@@ -4,48 +4,60 @@ import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import { messagesOf, type LabHost, type Messages, type Reported } from '../../../lesson/lab-kit/lab.ts';
 
-/** Each entry of a log is only the number of the term in which it was written. */
-const state = { term: v.number(), log: v.array(v.number()) };
-const reply = { term: v.number(), yes: v.boolean() };
+/**
+ * What the three elections in `elections.ts` share: their messages, the reports that nodes show to the class, and a
+ * node’s view of who leads. In each round, the lab causes one fault: it splits the class, or crashes or pauses the
+ * leader.
+ */
+
+/** The body of Raft's two requests. Each entry of a log is only the number of the term in which it was written. */
+const raftRequest = { term: v.number(), log: v.array(v.number()) };
+/** `yes` says that the vote is granted, or that the heartbeat is accepted. */
+const raftReply = { term: v.number(), yes: v.boolean() };
 
 export const messages = messagesOf({
+  /** ‘I lead’: the heartbeat of the naive election and of the bully algorithm. */
   leads: [{}],
+  /** The bully algorithm asks nodes with higher ids whether they are there. */
   election: [{}, {}],
-  vote: [state, reply],
-  heartbeat: [state, reply],
+  /** Raft's RequestVote and AppendEntries. */
+  vote: [raftRequest, raftReply],
+  heartbeat: [raftRequest, raftReply],
 });
 
 export const reports = {
-  /** The leader that it follows now. A leader follows itself. */
+  /** The leader that the node follows now. A leader follows itself. */
   leader: v.nullable(nodeIdSchema),
   leads: v.boolean(),
   hasLed: v.literal(true),
-  /** The leader that it followed before something broke, and the one that it followed long after. */
-  first: nodeIdSchema,
-  last: v.nullable(nodeIdSchema),
+  /** The leader that it followed before the fault, and the one that it followed long after. */
+  firstLeader: nodeIdSchema,
+  leaderAfterFault: v.nullable(nodeIdSchema),
   /** Raft's current term, and the node's vote in it. */
   term: v.number(),
   votedFor: v.nullable(nodeIdSchema),
   /** The latest term in which it has won an election of Raft. */
-  won: v.number(),
+  wonTerm: v.number(),
   /** All terms in which it has led since it started. */
-  ledIn: v.array(v.number()),
+  ledTerms: v.array(v.number()),
   /** The term of the newest entry in its log, and how many entries it had to give up. */
-  newest: v.number(),
-  lost: v.number(),
+  lastLogTerm: v.number(),
+  lostEntryCount: v.number(),
 };
 
 export type LabTypes = {
   settings: {
+    /** What decides who leads. The values stand for the naive election, the bully algorithm and Raft. */
     by: 'no heartbeat' | 'the highest id' | 'a majority';
+    /** The fault: the class is split, the leader crashes, or the leader is paused. */
     breaks: 'the class' | 'the leader' | 'a pause';
-    /** The subject of the question. Only a majority keeps a log. */
+    /** What the class is asked to predict. Only Raft keeps a log. */
     asks: 'who leads' | 'what’s in the log';
   };
   /** Only Raft needs the term, the vote and the log. */
   persisted: {
-    first: NodeId;
-    isOver: true;
+    firstLeader: NodeId;
+    hasReportedAfterFault: true;
     term: number;
     votedFor: NodeId | null;
     log: readonly number[];
@@ -54,27 +66,27 @@ export type LabTypes = {
   messages: Messages<typeof messages>;
 };
 
-/** How long the class sees its first leader before something breaks. */
-const CALM_MS: Milliseconds = 2_000;
+/** How long the class sees its first leader before the fault. */
+const BEFORE_FAULT_MS: Milliseconds = 2_000;
 
-/** Time to notice the fault, and to hold a few elections if nobody wins. */
-const BROKEN_MS: Milliseconds = 14_000;
+/** How long after the fault a node reports its leader again: enough to notice the fault, and for a few elections. */
+const AFTER_FAULT_MS: Milliseconds = 14_000;
 
 /** Common to all three elections: a node has a leader or none, and waits for one thing at a time. */
-export class Member {
+export class ElectionMember {
   leader: NodeId | null = null;
   private readonly host: LabHost<LabTypes>;
-  private stop: Cancel = () => {};
-  private hasFollowed: boolean;
-  private readonly ledIn: number[] = [];
+  private cancelWait: Cancel = () => {};
+  private hasHadLeader: boolean;
+  private readonly ledTerms: number[] = [];
   private reportedVote: { readonly term: number; readonly votedFor: NodeId | null };
 
   constructor(host: LabHost<LabTypes>) {
-    const { first, isOver, term = 0, votedFor = null } = host.persisted;
+    const { firstLeader, hasReportedAfterFault, term = 0, votedFor = null } = host.persisted;
     this.host = host;
     this.reportedVote = { term, votedFor };
-    this.hasFollowed = first !== undefined;
-    if (first !== undefined && !isOver) this.report(first);
+    this.hasHadLeader = firstLeader !== undefined;
+    if (firstLeader !== undefined && !hasReportedAfterFault) this.reportAroundFault(firstLeader);
   }
 
   get leads(): boolean {
@@ -82,18 +94,18 @@ export class Member {
   }
 
   /**
-   * Follows another node, itself or nobody. Calls `then` after `ms`, unless this node
-   * follows somebody new before that.
-   * @param asked cancels the question that the node asks in the meantime
+   * Follows another node, itself or nobody. Calls `onTimeout` after `timeoutMs`, unless `follow` is called again
+   * before that.
+   * @param cancelCall cancels the request that the node is waiting on. The next `follow` calls it
    */
-  follow(leader: NodeId | null, ms: Milliseconds, then: () => void, asked: Cancel = () => {}): void {
-    this.stop();
-    const cancel = this.host.after(ms, then);
-    this.stop = () => {
-      cancel();
-      asked();
+  follow(leader: NodeId | null, timeoutMs: Milliseconds, onTimeout: () => void, cancelCall: Cancel = () => {}): void {
+    this.cancelWait();
+    const cancelTimer = this.host.after(timeoutMs, onTimeout);
+    this.cancelWait = () => {
+      cancelTimer();
+      cancelCall();
     };
-    if (leader !== this.leader) this.tell(leader);
+    if (leader !== this.leader) this.setLeader(leader);
     this.reportVote();
   }
 
@@ -106,29 +118,29 @@ export class Member {
   }
 
   /** Records a new leader, and reports it to the projector. */
-  private tell(leader: NodeId | null): void {
+  private setLeader(leader: NodeId | null): void {
     const { host } = this;
     this.leader = leader;
     host.report({ leader, leads: this.leads });
     if (this.leads) host.report({ hasLed: true });
     const { term } = host.persisted;
     if (this.leads && term !== undefined) {
-      this.ledIn.push(term);
-      host.report({ ledIn: this.ledIn });
+      this.ledTerms.push(term);
+      host.report({ ledTerms: this.ledTerms });
     }
-    if (leader === null || this.hasFollowed) return;
-    this.hasFollowed = true;
-    host.after(CALM_MS, () => this.report(this.leader ?? leader));
+    if (leader === null || this.hasHadLeader) return;
+    this.hasHadLeader = true;
+    host.after(BEFORE_FAULT_MS, () => this.reportAroundFault(this.leader ?? leader));
   }
 
-  /** Reports the leader before something breaks, and again long after. */
-  private report(first: NodeId): void {
+  /** Reports the leader before the fault, which is the lab’s signal to cause it, and the leader long after. */
+  private reportAroundFault(firstLeader: NodeId): void {
     const { host } = this;
-    host.persist({ first });
-    host.report({ first });
-    host.after(BROKEN_MS, () => {
-      host.persist({ isOver: true });
-      host.report({ last: this.leader });
+    host.persist({ firstLeader });
+    host.report({ firstLeader });
+    host.after(AFTER_FAULT_MS, () => {
+      host.persist({ hasReportedAfterFault: true });
+      host.report({ leaderAfterFault: this.leader });
     });
   }
 }

@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './member.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Crown a second king.',
   setup:
@@ -8,7 +12,7 @@ export default {
   hint: 'One lost message leaves only a short gap. How can you silence the king for longer?',
   explanation: 'A leader that is silent for a second or two seems to be gone, so another node takes over.',
   settings: {},
-  nodes: 2,
+  nodeCount: 2,
   seed: 3,
   isSolved: ([all]) => all.every(({ reported }) => reported.hasLed),
   result: ([all]) =>

@@ -2,107 +2,128 @@ import type { Concept, Story, StoryBuilder, Labels } from '../../../lesson/lab-k
 import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
 import type { LabTypes } from './member.ts';
 
-/** How long there have been two leaders when the picture says so. */
+/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
+
+/** The moment that says ‘Now there are two leaders’ comes this long after the second one took over. */
 const BOTH_LEAD_MS = 1_500;
 
 /** A class of up to this size fits into the picture. */
-const MAX_SHOWN = 7;
+const MAX_ROWS = 7;
 
-/** Heartbeats to everyone leave together. */
+/** Heartbeats that leave within this time of each other belong to one broadcast. */
 const AT_ONCE_MS = 5;
 
-/** The first leader, and the one that took over because it couldn't hear it. */
+/** Shows the first leader, and the node that took over because it couldn’t hear that leader. */
 export const story: StoryBuilder<LabTypes> = (
   all,
   { messages, reports, nameOf },
   { breaks, by, asks },
 ): Story<LabTypes> | string => {
-  const old = all.find(({ id, reported }) => reported.first === id);
-  const beats = messages.filter(({ type }) => type === 'leads' || type === 'heartbeat');
-  const unheard = beats.find(({ from, arrivesAt }) => from === old?.id && arrivesAt === null);
-  const brokeAt = (breaks === 'the class' ? unheard?.sentAt : old?.downAt) ?? Infinity;
-  const later = reports.filter(({ id, at, reported }) => reported.leads && id !== old?.id && at > brokeAt);
-  const next = later.find(({ id }) => all.some(({ reported }) => reported.last === id)) ?? later[0];
-  if (!old || !next) return 'The others chose no new leader this time. Play it again.';
+  const oldLeader = all.find(({ id, reported }) => reported.firstLeader === id);
+  const heartbeats = messages.filter(({ type }) => type === 'leads' || type === 'heartbeat');
+  const firstLostHeartbeat = heartbeats.find(({ from, arrivesAt }) => from === oldLeader?.id && arrivesAt === null);
+  const faultAt = (breaks === 'the class' ? firstLostHeartbeat?.sentAt : oldLeader?.downAt) ?? Infinity;
+  const takeovers = reports.filter(({ id, at, reported }) => reported.leads && id !== oldLeader?.id && at > faultAt);
+  const takeover =
+    takeovers.find(({ id }) => all.some(({ reported }) => reported.leaderAfterFault === id)) ?? takeovers[0];
+  if (!oldLeader || !takeover) return 'The others chose no new leader this time. Play it again.';
 
-  const [name, other] = [nameOf(old.id), nameOf(next.id)];
-  const follows = (id: string) => all.flatMap((one) => (one.reported.last === id && one.id !== id ? one.id : []));
-  const isCrash = breaks !== 'the class';
-  const cut = reports.find(({ id, reported }) => id === old.id && reported.lost !== undefined);
-  if (!isCrash && by === 'a majority' && asks === 'what’s in the log') {
-    if (!cut) return 'The last entry had reached everyone before the split this time. Play it again.';
+  const [oldName, newName] = [nameOf(oldLeader.id), nameOf(takeover.id)];
+  const followerIds = (leader: string) =>
+    all.flatMap(({ id, reported }) => (reported.leaderAfterFault === leader && id !== leader ? id : []));
+  const isLeaderDown = breaks !== 'the class';
+  const logTruncation = reports.find(
+    ({ id, reported }) => id === oldLeader.id && reported.lostEntryCount !== undefined,
+  );
+  if (!isLeaderDown && by === 'a majority' && asks === 'what’s in the log') {
+    if (!logTruncation) return 'The last entry had reached everyone before the split this time. Play it again.';
     return {
-      who: [...new Set([old.id, ...follows(old.id).slice(0, 1), next.id, ...follows(next.id).slice(0, 1)])],
-      messages: beats.filter(({ sentAt }) => Math.abs(sentAt - brokeAt) < AT_ONCE_MS),
-      shows: (_id, { newest }) => (newest === undefined ? null : `newest entry: term ${newest}`),
+      who: [
+        ...new Set([
+          oldLeader.id,
+          ...followerIds(oldLeader.id).slice(0, 1),
+          takeover.id,
+          ...followerIds(takeover.id).slice(0, 1),
+        ]),
+      ],
+      messages: heartbeats.filter(({ sentAt }) => Math.abs(sentAt - faultAt) < AT_ONCE_MS),
+      shows: (_id, { lastLogTerm }) => (lastLogTerm === undefined ? null : `newest entry: term ${lastLogTerm}`),
       moments: [
         [
-          old.id,
-          brokeAt,
-          `The class is split. ${name} leads, and writes one more entry. Only the smaller side gets it.`,
+          oldLeader.id,
+          faultAt,
+          `The class is split. ${oldName} leads, and writes one more entry. Only the smaller side gets it.`,
         ],
-        [next.id, next.at, `The larger side elects ${other}, who writes other entries: term ${next.reported.won}.`],
         [
-          old.id,
-          cut.at,
-          `The split is over. ${name} follows ${other} and copies ${other}’s log. ${name}’s last entry isn’t in it, so it’s gone.`,
+          takeover.id,
+          takeover.at,
+          `The larger side elects ${newName}, who writes other entries: term ${takeover.reported.wonTerm}.`,
+        ],
+        [
+          oldLeader.id,
+          logTruncation.at,
+          `The split is over. ${oldName} follows ${newName} and copies ${newName}’s log. ${oldName}’s last entry isn’t in it, so it’s gone.`,
         ],
       ],
     };
   }
-  const witness = all.find(({ id }) => id !== old.id && id !== next.id);
-  const everyone = [old.id, ...follows(old.id), next.id, ...follows(next.id)];
-  const sides = isCrash
-    ? [old.id, next.id, ...(witness ? [witness.id] : [])]
-    : everyone.length <= MAX_SHOWN
+  const bystander = all.find(({ id }) => id !== oldLeader.id && id !== takeover.id);
+  const everyone = [oldLeader.id, ...followerIds(oldLeader.id), takeover.id, ...followerIds(takeover.id)];
+  const shownIds = isLeaderDown
+    ? [oldLeader.id, takeover.id, ...(bystander ? [bystander.id] : [])]
+    : everyone.length <= MAX_ROWS
       ? everyone
-      : [old.id, ...follows(old.id).slice(0, 1), next.id, ...follows(next.id).slice(0, 2)];
-  const quit = reports.find(({ id, at, reported }) => id === old.id && at > brokeAt && !reported.leads);
-  const again = reports.find(
-    ({ id, at, reported }) => id === next.id && at > (old.upAt ?? Infinity) && reported.leader === old.id,
+      : [oldLeader.id, ...followerIds(oldLeader.id).slice(0, 1), takeover.id, ...followerIds(takeover.id).slice(0, 2)];
+  const stepDown = reports.find(({ id, at, reported }) => id === oldLeader.id && at > faultAt && !reported.leads);
+  const handBack = reports.find(
+    ({ id, at, reported }) =>
+      id === takeover.id && at > (oldLeader.upAt ?? Infinity) && reported.leader === oldLeader.id,
   );
-  const end: readonly [number, string] =
+  const lastMoment: readonly [at: number, text: string] =
     breaks === 'a pause'
-      ? [old.upAt ?? next.at, `${name} wakes up and still believes that it leads, until it hears of ${other}.`]
-      : isCrash
+      ? [
+          oldLeader.upAt ?? takeover.at,
+          `${oldName} wakes up and still believes that it leads, until it hears of ${newName}.`,
+        ]
+      : isLeaderDown
         ? [
-            again?.at ?? old.upAt ?? next.at,
-            again
-              ? `${name} is back. It has the highest id, so it leads again.`
-              : `${name} is back, and follows ${other}.`,
+            handBack?.at ?? oldLeader.upAt ?? takeover.at,
+            handBack
+              ? `${oldName} is back. It has the highest id, so it leads again.`
+              : `${oldName} is back, and follows ${newName}.`,
           ]
-        : by === 'a majority' && quit
-          ? [quit.at, `${name} can’t reach a majority any more, so it steps down.`]
-          : [next.at + BOTH_LEAD_MS, `${name} hasn’t noticed anything. Now there are two leaders.`];
+        : by === 'a majority' && stepDown
+          ? [stepDown.at, `${oldName} can’t reach a majority any more, so it steps down.`]
+          : [takeover.at + BOTH_LEAD_MS, `${oldName} hasn’t noticed anything. Now there are two leaders.`];
   return {
-    who: [...new Set(sides)],
+    who: [...new Set(shownIds)],
     // Messages to a crashed node say nothing new.
-    messages: isCrash ? beats.filter(({ arrivesAt }) => arrivesAt !== null) : beats,
+    messages: isLeaderDown ? heartbeats.filter(({ arrivesAt }) => arrivesAt !== null) : heartbeats,
     shows: (_id, { leader, leads }) => (leader ? `${leads ? 'leads:' : 'follows'} ${nameOf(leader)}` : 'no leader'),
     moments: [
       [
-        old.id,
-        brokeAt,
+        oldLeader.id,
+        faultAt,
         breaks === 'a pause'
-          ? `${name} leads, and falls asleep.`
-          : isCrash
-            ? `${name} leads, and crashes.`
-            : `${name} leads. Then the class is split, and some of you can’t hear ${name} any more.`,
+          ? `${oldName} leads, and falls asleep.`
+          : isLeaderDown
+            ? `${oldName} leads, and crashes.`
+            : `${oldName} leads. Then the class is split, and some of you can’t hear ${oldName} any more.`,
       ],
       [
-        next.id,
-        next.at,
+        takeover.id,
+        takeover.at,
         by === 'a majority'
-          ? `${other} gets the votes of a majority, and leads.`
-          : `${other} hears no leader. Has ${name} crashed? ${other} can’t know, and takes over.`,
+          ? `${newName} gets the votes of a majority, and leads.`
+          : `${newName} hears no leader. Has ${oldName} crashed? ${newName} can’t know, and takes over.`,
       ],
-      [old.id, ...end],
+      [oldLeader.id, ...lastMoment],
     ],
   };
 };
 
 export const concept = ({ by, breaks, asks }: LabTypes['settings']): Concept => {
-  const read = 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014';
+  const raftPaper = 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014';
   if (breaks === 'a pause')
     return {
       name: 'a process pause',
@@ -115,17 +136,17 @@ export const concept = ({ by, breaks, asks }: LabTypes['settings']): Concept => 
     return {
       name: 'log replication',
       more: 'an entry counts once a majority has it',
-      read,
+      read: raftPaper,
       href: 'https://raft.github.io/raft.pdf',
     };
   if (breaks === 'the leader')
     return { name: 'failover', read: 'Failover', href: 'https://en.wikipedia.org/wiki/Failover' };
   return by === 'a majority'
-    ? { name: 'a quorum', read, href: 'https://raft.github.io/raft.pdf' }
+    ? { name: 'a quorum', read: raftPaper, href: 'https://raft.github.io/raft.pdf' }
     : {
         name: 'split brain',
         more: 'each side of a split has a leader, and each leader thinks that it’s the only one',
-        read,
+        read: raftPaper,
         href: 'https://raft.github.io/raft.pdf',
       };
 };

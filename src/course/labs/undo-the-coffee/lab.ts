@@ -4,22 +4,30 @@ import { always } from '../../../lesson/lab-kit/property.ts';
 import { saga, type LabTypes } from './saga.ts';
 import { concept, story, labels } from './story.ts';
 
+/**
+ * The lab ‘Undo the coffee’: its question, script, results and measures. Its nodes run `saga.ts`. Each team of four is
+ * a café: the front desk, the barista, the till and the courier, in that order.
+ */
+
 /** How long the barista is down. */
 const DOWN_MS = 5_000;
 
-const stepChoice = (done: string, refused: string): Choice<LabTypes, 'done' | 'refused'> => ({
-  label: (state) => (state === 'done' ? done : refused),
-  classmate: () => 'done',
+/** The two buttons for a step. Simulated students always do their step. */
+const stepChoice = (doneLabel: string, refusedLabel: string): Choice<LabTypes, 'done' | 'refused'> => ({
+  label: (state) => (state === 'done' ? doneLabel : refusedLabel),
+  simulatedChoice: () => 'done',
 });
 
-const count = (team: Group<LabTypes>, state: string) => team.filter(({ reported }) => reported.state === state).length;
-const STATES = {
+const countInState = (team: Group<LabTypes>, state: string) =>
+  team.filter(({ reported }) => reported.state === state).length;
+const STATE_TEXTS = {
   open: 'You haven’t done your step yet.',
   done: 'You’ve done your step.',
   refused: 'You couldn’t do your step, so the earlier ones are undone.',
   undone: 'You’ve undone your step, because a later one failed.',
 };
-const isHalfDone = (team: Group<LabTypes>) => count(team, 'done') % team.length > 0;
+/** Whether some steps are done, but not all. */
+const isHalfDone = (team: Group<LabTypes>) => countInState(team, 'done') % team.length > 0;
 
 export default {
   name: 'undo-the-coffee',
@@ -46,7 +54,8 @@ export default {
   choices: {
     order: stepChoice('Take the order', 'Refuse the order'),
     make: stepChoice('Make the coffee', 'We’re out of beans'),
-    charge: { ...stepChoice('Charge the card', 'The card is refused'), classmate: () => undefined },
+    // The script decides about the card, so simulated students don't.
+    charge: { ...stepChoice('Charge the card', 'The card is refused'), simulatedChoice: () => undefined },
     deliver: stepChoice('Deliver the coffee', 'Nobody opens the door'),
     where: { label: () => 'Where is my order?' },
   },
@@ -55,7 +64,7 @@ export default {
     {
       label: 'The customer asks where the order is',
       does: (room, [desk]) => room.choose(desk.id, 'where', true),
-      until: ([desk]) => desk.reported.asked !== undefined,
+      until: ([desk]) => desk.reported.askedCount !== undefined,
     },
     {
       label: refused
@@ -65,33 +74,33 @@ export default {
         room.choose(till!.id, 'charge', refused ? 'refused' : 'done');
         if (refused) room.crash(barista.id, DOWN_MS, { keepDisk: true });
       },
-      until: (team) => team[0].reported.state === 'undone' || count(team, 'done') === team.length,
+      until: (team) => team[0].reported.state === 'undone' || countInState(team, 'done') === team.length,
     },
   ],
-  live: (team) => [totalReported(team, 'undid'), 'steps undone'],
+  live: (team) => [totalReported(team, 'undoCount'), 'steps undone'],
   role: ({ place, reported }) => ({
     title: ['The front desk', 'The barista', 'The till', 'The courier'][place]!,
-    text: STATES[reported.state ?? 'open'],
+    text: STATE_TEXTS[reported.state ?? 'open'],
   }),
   badge: ({ state }) => (state === 'done' ? 'cup' : null),
   result: (teams) => {
-    const half = teams.filter(isHalfDone).length;
-    if (half > 0) return `${half} of ${teams.length} orders ended half done.`;
-    const completed = teams.filter((team) => count(team, 'done') > 0).length;
-    const orders = teams.length === 1 ? 'The order was' : 'Each order was';
-    const ends =
-      completed === 0 || completed === teams.length
-        ? `${orders} ${completed > 0 ? 'completed' : 'undone'}`
-        : `${completed} of ${teams.length} orders ${completed === 1 ? 'was' : 'were'} completed, and the others undone`;
-    return `For a while, customers could see half an order. Then ${ends[0]!.toLowerCase()}${ends.slice(1)}.`;
+    const halfDoneCount = teams.filter(isHalfDone).length;
+    if (halfDoneCount > 0) return `${halfDoneCount} of ${teams.length} orders ended half done.`;
+    const completedCount = teams.filter((team) => countInState(team, 'done') > 0).length;
+    const subject = teams.length === 1 ? 'The order was' : 'Each order was';
+    const endText =
+      completedCount === 0 || completedCount === teams.length
+        ? `${subject} ${completedCount > 0 ? 'completed' : 'undone'}`
+        : `${completedCount} of ${teams.length} orders ${completedCount === 1 ? 'was' : 'were'} completed, and the others undone`;
+    return `For a while, customers could see half an order. Then ${endText[0]!.toLowerCase()}${endText.slice(1)}.`;
   },
   /** Everyone can see half an order as soon as one step is done and the next one isn’t. */
   outcome: () => 'Half an order',
   story,
   leavesOut: (teams) => {
-    const completed = teams.filter((team) => count(team, 'done') === team.length).length;
+    const completedCount = teams.filter((team) => countInState(team, 'done') === team.length).length;
     return teams.length > 1
-      ? `The picture shows 1 of the ${teams.length} orders. The customers got ${completed || 'none'} of them.`
+      ? `The picture shows 1 of the ${teams.length} orders. The customers got ${completedCount || 'none'} of them.`
       : null;
   },
   labels,
@@ -106,24 +115,23 @@ export default {
   },
   properties: () => [
     always('No order ends half done', (team) => !isHalfDone(team)),
-    always('No step is undone twice', (team) => team.every(({ reported: { undid = 0 } }) => undid <= 1)),
+    always('No step is undone twice', (team) => team.every(({ reported: { undoCount = 0 } }) => undoCount <= 1)),
   ],
   measures: {
     asked: {
       label: 'Nodes it took to answer ‘Where’s my order?’',
       theory: ({ conductor }) => (conductor ? 1 : 3),
-      mean: ([desk]) => desk.reported.asked,
+      mean: ([desk]) => desk.reported.askedCount,
     },
     undone: {
       label: 'Steps undone per order',
       theory: ({ refused }) => (refused ? 2 : 0),
       limits: () => ({ mayBeLower: true }),
-      mean: (team) => team.reduce((sum, { reported }) => sum + (reported.undid ?? 0), 0),
+      mean: (team) => team.reduce((sum, { reported }) => sum + (reported.undoCount ?? 0), 0),
     },
     half: {
       label: 'Orders that ended half done',
       theory: () => 0,
-
       share: isHalfDone,
     },
   },

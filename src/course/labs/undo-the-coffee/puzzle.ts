@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './saga.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Make the order impossible to find.',
   setup:
@@ -8,11 +12,11 @@ export default {
   hint: 'The desk finds the order at the node that is working on it. When is no node working on it?',
   explanation: 'While the order was on its way from one node to the next, neither of them had it.',
   settings: { refused: false },
-  nodes: 4,
+  nodeCount: 4,
   seed: 1,
-  isSolved: ([[desk, ...others]]) => desk.reported.asked! > others.length,
+  isSolved: ([[desk, ...others]]) => desk.reported.askedCount! > others.length,
   result: ([[desk, ...others]]) =>
-    desk.reported.asked! > others.length
+    desk.reported.askedCount! > others.length
       ? 'The desk asked everybody, and didn’t find the order on the way.'
       : 'The desk found the order.',
   solution: [{ message: 4, do: 'delay' }],

@@ -13,18 +13,27 @@ const state = v.picklist(['done', 'refused', 'undone']);
 type State = v.InferOutput<typeof state>;
 type Decision = 'done' | 'refused';
 
-/** `asked`: how many nodes it took to find the order. `undid`: how often this node has undone its step. */
-const reports = { state, asked: v.number(), undid: v.number() };
+/**
+ * Shown to the class: the state of this node’s step, how many nodes it took to find the order, and how often this node
+ * has undone its step.
+ */
+const reports = { state, askedCount: v.number(), undoCount: v.number() };
 
 export type LabTypes = {
   settings: {
+    /** Whether the first node directs all steps (orchestration), or each node tells the next (choreography). */
     conductor: boolean;
+    /** Whether the customer’s card is refused. */
     refused: boolean;
+    /** What happens to a request to undo a step. */
     undoing: 'works' | 'comes twice' | 'fails at first';
   };
+  /** Each student decides their own step. At the front desk, `where` is the customer asking where the order is. */
   choices: { order: Decision; make: Decision; charge: Decision; deliver: Decision; where: true };
-  /** `asked` is null while the customer waits for an answer. `hasFailed`: an attempt to undo has already failed. */
-  persisted: { state: State; hasFailed: true; asked: number | null };
+  /**
+   * `askedCount` is null while the customer waits for an answer. `hasUndoFailed` says that one attempt to undo failed.
+   */
+  persisted: { state: State; hasUndoFailed: true; askedCount: number | null };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -32,9 +41,12 @@ export type LabTypes = {
 /** One step for each node: take the order, make the coffee, charge the card, deliver. */
 const STEPS = ['order', 'make', 'charge', 'deliver'] as const;
 
-const TRY_AGAIN_MS: Milliseconds = 1_000;
+const UNDO_RETRY_MS: Milliseconds = 1_000;
 
-/** A saga: if a step fails, the earlier ones are undone in reverse order. That's called compensation. */
+/**
+ * A saga (Garcia-Molina and Salem, 1987): four nodes of a café do one step of an order each. If a step fails, the
+ * earlier ones are undone in reverse order. That's called compensation.
+ */
 export const saga: LabProtocol<LabTypes> = {
   lane: 'stream',
   recovers: true,
@@ -43,27 +55,30 @@ export const saga: LabProtocol<LabTypes> = {
   create: (host) => {
     const { persisted, group: team, settings } = host;
     const place = team.indexOf(host.self);
-    /** Nodes that wait for this node to do its step. A node that has restarted asks a second time. */
-    const waiting: ((body: { state: State }) => void)[] = [];
+    /**
+     * Replies that this node owes until it has done its step. There can be several: a node that restarts asks again.
+     */
+    const pendingReplies: ((body: { state: State }) => void)[] = [];
     /** How often this node has undone its step. Twice would be wrong. */
-    let undid = 0;
+    let undoCount = 0;
 
-    const become = (state: State) => {
+    const setState = (state: State) => {
       host.persist({ state });
       host.report({ state });
     };
     const undo = () => {
-      become('undone');
-      host.report({ undid: ++undid });
+      setState('undone');
+      host.report({ undoCount: ++undoCount });
     };
 
-    /** Tells a node to undo its step, and retries until that works. */
-    const letUndo = (at: number, onEnd = () => {}) => {
+    /** Tells the node of this step to undo it, and retries until that works. */
+    const requestUndo = (step: number, onEnd = () => {}) => {
       const isTwice = settings.undoing === 'comes twice';
-      for (const isLast of isTwice ? [false, true] : [true])
-        host.callWithRetry([team[at]!], 'undo', {}, (answers) => {
-          if (!isLast) return;
-          if (answers.get(team[at]!)?.isUndone === false) host.after(TRY_AGAIN_MS, () => letUndo(at, onEnd));
+      // If the request is sent twice, only the reply to the second copy counts.
+      for (const isLastCopy of isTwice ? [false, true] : [true])
+        host.callWithRetry([team[step]!], 'undo', {}, (answers) => {
+          if (!isLastCopy) return;
+          if (answers.get(team[step]!)?.isUndone === false) host.after(UNDO_RETRY_MS, () => requestUndo(step, onEnd));
           else onEnd();
         });
     };
@@ -71,79 +86,79 @@ export const saga: LabProtocol<LabTypes> = {
     /** Choreography: each node only reacts to its neighbours, and nobody knows the whole order. */
     const react = () => {
       if (persisted.state !== 'done') {
-        if (place > 0) letUndo(place - 1);
+        if (place > 0) requestUndo(place - 1);
       } else if (place < team.length - 1) host.callWithRetry([team[place + 1]!], 'do', {}, () => {});
     };
 
     /** Orchestration: one node tells the others what to do. If one refuses, the earlier steps are undone. */
-    const conduct = (at: number) => {
-      if (at === team.length) return;
-      host.callWithRetry([team[at]!], 'do', {}, (answers) => {
-        if (answers.get(team[at]!)?.state === 'done') conduct(at + 1);
-        else undoFrom(at - 1);
+    const conduct = (step: number) => {
+      if (step === team.length) return;
+      host.callWithRetry([team[step]!], 'do', {}, (answers) => {
+        if (answers.get(team[step]!)?.state === 'done') conduct(step + 1);
+        else undoFrom(step - 1);
       });
     };
-    const undoFrom = (at: number) => {
-      if (at === 0) undo();
-      else letUndo(at, () => undoFrom(at - 1));
+    const undoFrom = (step: number) => {
+      if (step === 0) undo();
+      else requestUndo(step, () => undoFrom(step - 1));
     };
 
-    const goOn = () => {
+    const proceed = () => {
       if (!settings.conductor) react();
       else if (place === 0) conduct(1);
     };
 
-    /** Answers 'Where is my order?'. A node in charge knows. Without one, this asks from step to step. */
-    const find = (at: number) => {
-      if (settings.conductor || at === team.length) return found(at);
-      host.callWithRetry([team[at]!], 'where', {}, (answers) => {
-        if (answers.get(team[at]!)?.isHere) found(at + 1);
-        else find(at + 1);
+    /** Answers 'Where is my order?'. A node in charge knows. Without one, the front desk asks from step to step. */
+    const locateOrder = (step: number) => {
+      if (settings.conductor || step === team.length) return reportLocated(step);
+      host.callWithRetry([team[step]!], 'where', {}, (answers) => {
+        if (answers.get(team[step]!)?.isHere) reportLocated(step + 1);
+        else locateOrder(step + 1);
       });
     };
-    const found = (asked: number) => {
-      host.persist({ asked });
-      host.report({ asked });
+    const reportLocated = (askedCount: number) => {
+      host.persist({ askedCount });
+      host.report({ askedCount });
     };
-    const letAsk = () => {
-      host.persist({ asked: null });
-      find(1);
+    const onCustomerAsks = () => {
+      host.persist({ askedCount: null });
+      locateOrder(1);
     };
 
     return {
       start() {
-        if (place === 0 && persisted.asked === undefined) host.choose('where', [true], letAsk);
-        if (persisted.asked === null) find(1);
-        if (persisted.state !== undefined) return goOn();
+        if (place === 0 && persisted.askedCount === undefined) host.choose('where', [true], onCustomerAsks);
+        if (persisted.askedCount === null) locateOrder(1);
+        if (persisted.state !== undefined) return proceed();
         if (place > 0) return;
         host.choose('order', ['done'], () => {
-          become('done');
-          goOn();
+          setState('done');
+          proceed();
         });
       },
       do(_from, _body, answer) {
         if (persisted.state !== undefined) return answer({ state: persisted.state });
-        waiting.push(answer);
-        if (waiting.length > 1) return;
+        pendingReplies.push(answer);
+        if (pendingReplies.length > 1) return;
         host.choose(STEPS[place]!, ['done', 'refused'], (state) => {
-          become(state);
-          for (const each of waiting.splice(0)) each({ state });
-          goOn();
+          setState(state);
+          for (const reply of pendingReplies.splice(0)) reply({ state });
+          proceed();
         });
       },
       undo(_from, _body, answer) {
-        if (persisted.state === 'done' && settings.undoing === 'fails at first' && !persisted.hasFailed) {
-          host.persist({ hasFailed: true });
+        if (persisted.state === 'done' && settings.undoing === 'fails at first' && !persisted.hasUndoFailed) {
+          host.persist({ hasUndoFailed: true });
           return answer({ isUndone: false });
         }
-        // This may arrive twice, but there's only one coffee to pour away. So it's idempotent.
+        // The request may arrive twice, but there's only one coffee to pour away. So undoing has to be idempotent.
         if (persisted.state === 'done') {
           undo();
-          goOn();
+          proceed();
         }
         answer({ isUndone: true });
       },
-      where: (_from, _body, answer) => answer({ isHere: waiting.length > 0 }),
+      where: (_from, _body, answer) => answer({ isHere: pendingReplies.length > 0 }),
     };
   },
 };

@@ -1,60 +1,67 @@
 import type { Concept, Group, Report, Story, StoryBuilder, Labels, Message } from '../../../lesson/lab-kit/lab.ts';
 import { holdings, marked, missing, plain, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
-import type { Diagram } from '../../../room/lesson/diagram.ts';
+import type { Diagram } from '../../../room/activity/diagram.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import type { LabTypes } from './saga.ts';
 
-const PARTS = ['the front desk', 'the barista', 'the till', 'the courier'];
-const STEPS = [
+/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
+
+const ROLES = ['the front desk', 'the barista', 'the till', 'the courier'];
+/** For each step, the label on its node's row in the timeline. Labels that begin with ‘no’ are drawn grey. */
+const TIMELINE_LABELS = [
   { done: 'order taken', refused: 'no order: refused', undone: 'no order: cancelled' },
   { done: 'coffee made', refused: 'no coffee: no beans', undone: 'no coffee: poured away' },
   { done: 'card charged', refused: 'no payment: card refused', undone: 'no payment: refunded' },
   { done: 'delivered', refused: 'not delivered', undone: 'not delivered' },
 ];
 
-const CELLS = [
+/** For each step, its row in the table. */
+const TABLE_ROWS = [
   { name: 'Order', done: 'taken', refused: 'refused', undone: 'cancelled' },
   { name: 'Coffee', done: 'made', refused: 'no beans', undone: 'poured away' },
   { name: 'Card', done: 'charged', refused: 'refused', undone: 'refunded' },
   { name: 'Delivery', done: 'delivered', refused: 'failed', undone: 'taken back' },
 ];
-const LOOKS = { done: marked, refused: wrong, undone: plain };
+const CELL_STYLES = { done: marked, refused: wrong, undone: plain };
 
-/** The four steps at two times, and in the end. */
+/** A table of the four steps: their states at each of the two given times, and in the end. */
 function stepsDiagram(
   team: Group<LabTypes>,
   reports: readonly Report<LabTypes>[],
   times: readonly Milliseconds[],
 ): Diagram {
   const columns = [...times, Infinity].map((time) =>
-    team.map(({ id }) => reports.findLast((one) => one.id === id && one.at <= time)?.reported.state),
+    team.map(({ id }) => reports.findLast((report) => report.id === id && report.at <= time)?.reported.state),
   );
   return holdings({
     title: '',
     columns: ['At first', 'Then', 'In the end'],
-    rows: CELLS.map((step, place) =>
+    rows: TABLE_ROWS.map((step, place) =>
       row(
         step.name,
         ...columns.map((states, moment) => {
           const state = states[place];
-          return shownAt(moment, state ? LOOKS[state](step[state]) : missing('–'));
+          return shownAt(moment, state ? CELL_STYLES[state](step[state]) : missing('–'));
         }),
       ),
     ),
     totals: columns.map((states) => {
-      const done = states.filter((state) => state === 'done').length;
-      return done === 0 ? 'no order' : done === CELLS.length ? 'a whole order' : 'half an order';
+      const doneCount = states.filter((state) => state === 'done').length;
+      return doneCount === 0 ? 'no order' : doneCount === TABLE_ROWS.length ? 'a whole order' : 'half an order';
     }),
     verdict: 'No step waits to see if the later ones will work. So for a while, the order is really half done.',
   });
 }
 
-/** Messages are retried. One that arrived and one that was lost are enough. */
-const isFirstOfItsKind = (each: Message<LabTypes>, messages: readonly Message<LabTypes>[]) =>
+/** Messages are retried, so the picture only needs the first copy that arrived and the first that was lost. */
+const isFirstOfItsKind = (message: Message<LabTypes>, messages: readonly Message<LabTypes>[]) =>
   messages.find(
     ({ type, from, to, arrivesAt }) =>
-      type === each.type && from === each.from && to === each.to && (arrivesAt === null) === (each.arrivesAt === null),
-  ) === each;
+      type === message.type &&
+      from === message.from &&
+      to === message.to &&
+      (arrivesAt === null) === (message.arrivesAt === null),
+  ) === message;
 
 /** Shows what a customer could see halfway, and how the order ended. */
 export const story: StoryBuilder<LabTypes> = (
@@ -63,63 +70,72 @@ export const story: StoryBuilder<LabTypes> = (
   { undoing },
 ): Story<LabTypes> | string => {
   const [desk, barista, till, courier] = team.map(({ id }) => id);
-  const firstOf = (id: string | undefined, state: string) =>
-    reports.find((one) => one.id === id && one.reported.state === state);
-  const made = firstOf(barista, 'done');
-  const [paid, delivered] = [firstOf(till, 'done'), firstOf(courier, 'done')];
-  const [refused, undone] = [firstOf(till, 'refused'), firstOf(barista, 'undone')];
-  const [second, third] = paid ? [paid, delivered] : [refused, undone];
+  const firstReportOf = (id: string | undefined, state: string) =>
+    reports.find((report) => report.id === id && report.reported.state === state);
+  const coffeeMade = firstReportOf(barista, 'done');
+  const [cardCharged, delivered] = [firstReportOf(till, 'done'), firstReportOf(courier, 'done')];
+  const [cardRefused, coffeeUndone] = [firstReportOf(till, 'refused'), firstReportOf(barista, 'undone')];
+  const [tillReport, finalReport] = cardCharged ? [cardCharged, delivered] : [cardRefused, coffeeUndone];
 
-  const picture = (lookedAt: Milliseconds): Omit<Story<LabTypes>, 'moments'> => ({
-    who: team.map(({ id }, i) => [id, PARTS[i]!]),
-    messages: messages.filter((each) => /^(un)?do$/.test(each.type) && isFirstOfItsKind(each, messages)),
-    cut: { says: 'a customer looks', at: team.map(({ id }) => [id, lookedAt]) },
+  const picture = (customerLooksAt: Milliseconds): Omit<Story<LabTypes>, 'moments'> => ({
+    who: team.map(({ id }, i) => [id, ROLES[i]!]),
+    messages: messages.filter((message) => /^(un)?do$/.test(message.type) && isFirstOfItsKind(message, messages)),
+    // A line through all rows, at the time when a customer would see half an order.
+    cut: { says: 'a customer looks', at: team.map(({ id }) => [id, customerLooksAt]) },
     shows: (id, { state }) => {
-      const step = STEPS[team.findIndex((one) => one.id === id)];
+      const step = TIMELINE_LABELS[team.findIndex((node) => node.id === id)];
       return Object.entries(step ?? {}).find(([name]) => name === state)?.[1] ?? null;
     },
   });
-  if (!made || !second || !third) {
-    // The barista or the courier has refused, or the till has done so before the script.
-    const failed = reports.find(({ reported }) => reported.state === 'refused');
-    const [taken, cancelled] = [firstOf(desk, 'done'), firstOf(desk, 'undone')];
-    if (!failed || !taken || !cancelled) return 'The round ended before the order did. Play it again.';
-    const done = made ?? taken;
+  if (!coffeeMade || !tillReport || !finalReport) {
+    // A student has refused a step: the barista or the courier, or the till before the script did.
+    const refusal = reports.find(({ reported }) => reported.state === 'refused');
+    const [orderTaken, orderCancelled] = [firstReportOf(desk, 'done'), firstReportOf(desk, 'undone')];
+    if (!refusal || !orderTaken || !orderCancelled) return 'The round ended before the order did. Play it again.';
+    const lastDone = coffeeMade ?? orderTaken;
     return {
-      ...picture((done.at + failed.at) / 2),
-      diagram: stepsDiagram(team, reports, [done.at, failed.at]),
+      ...picture((lastDone.at + refusal.at) / 2),
+      diagram: stepsDiagram(team, reports, [lastDone.at, refusal.at]),
       moments: [
         [
-          done.id,
-          done.at,
-          `${made ? 'The coffee was made, but not delivered' : 'The order was taken, but there was no coffee'}: half an order.`,
+          lastDone.id,
+          lastDone.at,
+          `${coffeeMade ? 'The coffee was made, but not delivered' : 'The order was taken, but there was no coffee'}: half an order.`,
         ],
         [
-          failed.id,
-          failed.at,
-          `${nameOf(failed.id)}, ${PARTS[team.findIndex(({ id }) => id === failed.id)]}, couldn’t do the next step.`,
+          refusal.id,
+          refusal.at,
+          `${nameOf(refusal.id)}, ${ROLES[team.findIndex(({ id }) => id === refusal.id)]}, couldn’t do the next step.`,
         ],
-        [cancelled.id, cancelled.at, 'So every earlier step was undone, and the order was cancelled.'],
+        [orderCancelled.id, orderCancelled.at, 'So every earlier step was undone, and the order was cancelled.'],
       ],
     };
   }
-  const [cashier, maker] = [till!, barista!].map(nameOf);
-  const undoes = {
+  const [tillName, baristaName] = [till!, barista!].map(nameOf);
+  const undoText = {
     works: 'The earlier steps are undone: the coffee is poured away, and the order is cancelled.',
-    'comes twice': `${maker} is told twice to undo the coffee, but pours it away once. The order is cancelled.`,
+    'comes twice': `${baristaName} is told twice to undo the coffee, but pours it away once. The order is cancelled.`,
     'fails at first': 'Undoing the coffee fails once, then works. The order is cancelled.',
   }[undoing];
   return {
-    ...picture((made.at + second.at) / 2),
-    diagram: stepsDiagram(team, reports, [made.at, second.at]),
+    ...picture((coffeeMade.at + tillReport.at) / 2),
+    diagram: stepsDiagram(team, reports, [coffeeMade.at, tillReport.at]),
     moments: [
-      [made.id, made.at, 'The coffee is made, but not paid for. A customer who checks now sees half an order.'],
       [
-        second.id,
-        second.at,
-        paid ? `${cashier} charges the card.` : 'The card is refused, but the coffee is already made.',
+        coffeeMade.id,
+        coffeeMade.at,
+        'The coffee is made, but not paid for. A customer who checks now sees half an order.',
       ],
-      [third.id, third.at, paid ? `${nameOf(third.id)} delivers the coffee. Now the order is complete.` : undoes],
+      [
+        tillReport.id,
+        tillReport.at,
+        cardCharged ? `${tillName} charges the card.` : 'The card is refused, but the coffee is already made.',
+      ],
+      [
+        finalReport.id,
+        finalReport.at,
+        cardCharged ? `${nameOf(finalReport.id)} delivers the coffee. Now the order is complete.` : undoText,
+      ],
     ],
   };
 };

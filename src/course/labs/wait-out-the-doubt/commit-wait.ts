@@ -10,20 +10,24 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-/** The latest write: its time by the writer's clock, and the wait after it, as a multiple of `errorMs`. */
-const write = { at: v.number(), waited: v.number() };
-/** Only the node that has the chalk may write. The message `chalk` passes it on, together with the last write. */
+/** A write: its timestamp by the writer's clock, and how long the writer waits after it, as a multiple of `errorMs`. */
+const write = { timestamp: v.number(), waitFactor: v.number() };
+/**
+ * The chalk is a token: only the node that has it may write. The message `chalk` passes it on, together with the last
+ * write. Before that, the first node asks each of the others with `ready` to choose its wait.
+ */
 const messages = messagesOf({ ready: [{}, {}], chalk: [write, {}] });
 
-type Write = Messages<typeof messages>['chalk']['body'];
+type StampedWrite = Messages<typeof messages>['chalk']['body'];
 
 const reports = {
-  /** How long it waits after writing, as a multiple of `errorMs`, and whether it has the chalk now. */
+  /** How long this node waits after writing, as a multiple of `errorMs`, and whether it has the chalk now. */
   wait: v.number(),
-  holds: v.boolean(),
+  hasChalk: v.boolean(),
   /** How long the previous writer waited, and whether this node's write got a later time. */
-  waited: v.number(),
+  previousWait: v.number(),
   isLater: v.boolean(),
+  /** Reported by the first node once all have written. */
   isOver: v.boolean(),
 };
 
@@ -31,19 +35,22 @@ export type LabTypes = {
   /** How far any clock can be from the true time. Everyone knows this. */
   settings: { errorMs: Milliseconds };
   secret: {
-    /** How fast this clock is, as a share of `errorMs`. It's negative if the clock is slow. Nobody knows it. */
-    off: number;
+    /**
+     * How far this clock is ahead, as a share of `errorMs`. It’s negative if the clock is slow. No student knows it.
+     */
+    offsetShare: number;
     /** This writer isn't offered the longest wait. */
     isInAHurry?: true;
   };
   /** How long to wait after writing, as a multiple of `errorMs`. */
   choices: { wait: number };
-  persisted: { wait: number; write: Write };
+  persisted: { wait: number; write: StampedWrite };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
 
-export const WAITS = [0, 1, 2] as const;
+/** The waits that students can choose from, as multiples of `errorMs`. */
+export const WAIT_FACTORS = [0, 1, 2] as const;
 
 const CHOOSE_WITHIN_MS = 10_000;
 
@@ -63,23 +70,23 @@ export const commitWait: LabProtocol<LabTypes> = {
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { group, persisted, secret, settings } = host;
   const place = group.indexOf(host.self);
-  const clock = () => host.wallClock() + secret.off * settings.errorMs;
+  const clock = () => host.wallClock() + secret.offsetShare * settings.errorMs;
 
   /** A node only writes after it has seen the previous write. */
-  const begin = (last: Write | null, onEnd: () => void): void => {
-    const mine = { at: clock(), waited: persisted.wait! };
-    host.persist({ write: mine });
-    host.report({ holds: true });
-    if (last) host.report({ waited: last.waited, isLater: mine.at > last.at });
-    waitOut(mine, onEnd);
+  const writeInTurn = (previous: StampedWrite | null, onEnd: () => void): void => {
+    const ownWrite = { timestamp: clock(), waitFactor: persisted.wait! };
+    host.persist({ write: ownWrite });
+    host.report({ hasChalk: true });
+    if (previous) host.report({ previousWait: previous.waitFactor, isLater: ownWrite.timestamp > previous.timestamp });
+    waitOut(ownWrite, onEnd);
   };
 
   /** Waits, and then lets the next node write. After a crash, it only waits for what's left. */
-  const waitOut = (mine: Write, onEnd: () => void): void => {
-    const left = mine.at + mine.waited * settings.errorMs - clock();
-    host.after(Math.max(0, left), () => {
-      host.report({ holds: false });
-      handOn(mine, place + 1, onEnd);
+  const waitOut = (ownWrite: StampedWrite, onEnd: () => void): void => {
+    const remainingMs = ownWrite.timestamp + ownWrite.waitFactor * settings.errorMs - clock();
+    host.after(Math.max(0, remainingMs), () => {
+      host.report({ hasChalk: false });
+      passChalk(ownWrite, place + 1, onEnd);
     });
   };
 
@@ -87,23 +94,26 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
    * Passes the chalk on. A node only replies when everyone after it has written, so if it leaves, the chalk
    * isn't lost: the node before it passes it on again.
    */
-  const handOn = (mine: Write, to: number, onEnd: () => void): void => {
-    const next = group[to];
+  const passChalk = (ownWrite: StampedWrite, nextPlace: number, onEnd: () => void): void => {
+    const next = group[nextPlace];
     if (next === undefined) return onEnd();
-    host.callWithRetry([next], 'chalk', mine, (answers) => (answers.has(next) ? onEnd() : handOn(mine, to + 1, onEnd)));
+    host.callWithRetry([next], 'chalk', ownWrite, (answers) =>
+      answers.has(next) ? onEnd() : passChalk(ownWrite, nextPlace + 1, onEnd),
+    );
   };
 
-  const takeChalk = (last: Write | null, onEnd: () => void): void =>
-    persisted.write ? waitOut(persisted.write, onEnd) : begin(last, onEnd);
+  /** A node that has restarted doesn’t write a second time. */
+  const takeChalk = (previous: StampedWrite | null, onEnd: () => void): void =>
+    persisted.write ? waitOut(persisted.write, onEnd) : writeInTurn(previous, onEnd);
 
-  const choose = (onChoice: () => void): void => {
+  const chooseWait = (onChoice: () => void): void => {
     if (persisted.wait !== undefined) return onChoice();
     const decide = (wait: number): void => {
       host.persist({ wait });
       host.report({ wait });
       onChoice();
     };
-    const waits = secret.isInAHurry ? WAITS.slice(0, -1) : WAITS;
+    const waits = secret.isInAHurry ? WAIT_FACTORS.slice(0, -1) : WAIT_FACTORS;
     const otherwise = () => anyOf(waits, () => host.random());
     host.choose('wait', waits, decide, { withinMs: CHOOSE_WITHIN_MS, otherwise });
   };
@@ -111,10 +121,10 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   return {
     start() {
       if (place > 0) return;
-      const start = () => takeChalk(null, () => host.report({ isOver: true }));
-      choose(() => host.callWithRetry(host.others, 'ready', {}, start));
+      const writeFirst = () => takeChalk(null, () => host.report({ isOver: true }));
+      chooseWait(() => host.callWithRetry(host.others, 'ready', {}, writeFirst));
     },
-    ready: (_from, _body, answer) => choose(() => answer({})),
-    chalk: (_from, last, answer) => choose(() => takeChalk(last, () => answer({}))),
+    ready: (_from, _body, answer) => chooseWait(() => answer({})),
+    chalk: (_from, previous, answer) => chooseWait(() => takeChalk(previous, () => answer({}))),
   };
 }

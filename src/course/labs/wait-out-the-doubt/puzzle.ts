@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './commit-wait.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Give every write a later time than the one before.',
   setup:
@@ -9,7 +13,7 @@ export default {
   explanation:
     'If the chalk takes longer than two clocks are apart, the next write gets a later time. Waiting after each write does the same.',
   settings: {},
-  nodes: 4,
+  nodeCount: 4,
   seed: 58,
   isSolved: ([all]) => all.every(({ reported }) => reported.isLater !== false),
   shows: (_id, { isLater }) => (isLater === undefined ? null : isLater ? 'later time' : 'not later'),

@@ -1,22 +1,26 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
+ * and one in which the named functions have these unfinished bodies.
+ */
 export default {
   // A writer waits for 2 milliseconds, instead of 2 times as long as a clock can be wrong.
-  bug: { file: 'commit-wait.ts', was: 'mine.waited * settings.errorMs', is: 'mine.waited' },
+  bug: { file: 'commit-wait.ts', was: 'ownWrite.waitFactor * settings.errorMs', is: 'ownWrite.waitFactor' },
   empty: {
     'commit-wait.ts': {
-      begin: `
-    // It's your turn to write. 'last' is the write before yours, or null if you're the first.
+      writeInTurn: `
+    // It's your turn to write. 'previous' is the write before yours, or null if you're the first.
     // Your write gets the time of your clock, which can be settings.errorMs fast or slow.
-    const mine = { at: clock(), waited: persisted.wait! };
-    host.report({ holds: true });
-    if (last) host.report({ waited: last.waited, isLater: mine.at > last.at });
+    const ownWrite = { timestamp: clock(), waitFactor: persisted.wait! };
+    host.report({ hasChalk: true });
+    if (previous) host.report({ previousWait: previous.waitFactor, isLater: ownWrite.timestamp > previous.timestamp });
     // 1. If you reload the page, you mustn't write again. host.persist({ write: … }) saves your write.
     // 2. You've chosen to wait after writing: persisted.wait is 0, 1 or 2 times as long as a clock can
     //    be wrong. host.after(…) calls you back later. For now, you don't wait at all.
     // 3. Only then, it's the next one's turn. These two lines see to that.
-    host.report({ holds: false });
-    handOn(mine, place + 1, onEnd);
+    host.report({ hasChalk: false });
+    passChalk(ownWrite, place + 1, onEnd);
   `,
     },
   },

@@ -3,14 +3,21 @@ import { totalReported } from '../../../lesson/lab-kit/live.ts';
 import { always } from '../../../lesson/lab-kit/property.ts';
 import { ORDERS, stamps, type LabTypes } from './stamps.ts';
 import { concept, story, labels } from './story.ts';
-import type { Order } from './vector.ts';
+import type { CausalOrder } from './vector.ts';
 
+/**
+ * The lab ‘Which came first?’: its question, script, results and measures. Its nodes run `stamps.ts`. Some wall clocks
+ * are wrong on purpose, so an answer can get an earlier timestamp than its question. Lamport clocks and vector clocks
+ * never do that.
+ */
+
+/** How far the one fast clock is ahead, with the setting 'one ahead'. */
 const AHEAD_MS = 1_000;
 
 /** How far a clock that's a little wrong can be off, in either direction. */
-const OFF_MS = 500;
+const MAX_OFFSET_MS = 500;
 
-const LABELS: { readonly [order in Order]: string } = {
+const ORDER_LABELS: { readonly [order in CausalOrder]: string } = {
   before: 'Mine',
   after: 'The other one',
   'nobody can say': 'Nobody can say',
@@ -23,11 +30,11 @@ const CLOCK_TEXTS: { readonly [clocks in LabTypes['settings']['clocks']]: string
 };
 
 /** For each answer, whether it seems to come before its question. If somebody has left, nobody knows. */
-const reversed = (all: Group<LabTypes>, by: 'byWall' | 'byLamport') =>
-  isComplete(all) ? all.flatMap(({ reported }) => outOf(reported[by] ?? 0, reported.answers ?? 0)) : [];
+const reversedAnswers = (all: Group<LabTypes>, field: 'wallClockReversals' | 'lamportReversals') =>
+  isComplete(all) ? all.flatMap(({ reported }) => outOf(reported[field] ?? 0, reported.answerCount ?? 0)) : [];
 
-/** The share of answers that came before their questions. */
-const SHARES = { None: 0, 'One in ten': 0.1, 'Half of them': 0.5 };
+/** The choices for ‘how many answers come before their questions?’, and the share that each stands for. */
+const SHARE_BY_ANSWER = { None: 0, 'One in ten': 0.1, 'Half of them': 0.5 };
 
 export default {
   name: 'what-came-first',
@@ -49,111 +56,111 @@ export default {
     return {
       setup,
       question: 'Sorted by timestamp, how many answers come before their questions?',
-      answers: Object.keys(SHARES).map((answer) => (answer === truth ? right(answer) : answer)),
+      answers: Object.keys(SHARE_BY_ANSWER).map((answer) => (answer === truth ? right(answer) : answer)),
     };
   },
   secrets: (group, random) => {
-    const fast = anyOf(group, random);
+    const fastNode = anyOf(group, random);
     return group.map((id) => {
-      const off = 2 * OFF_MS * random() - OFF_MS;
-      return { one: id === fast ? AHEAD_MS : 0, each: off };
+      const offsetMs = 2 * MAX_OFFSET_MS * random() - MAX_OFFSET_MS;
+      return { oneAheadMs: id === fastNode ? AHEAD_MS : 0, allOffMs: offsetMs };
     });
   },
   choices: {
-    order: { label: (order) => LABELS[order], classmate: (from, random) => anyOf(from, random) },
+    order: { label: (order) => ORDER_LABELS[order], simulatedChoice: (from, random) => anyOf(from, random) },
   },
   needsEverybody: true,
   script: () => [
     {
       label: 'Everyone asks everyone',
-      until: (all) => all.every(({ reported }) => reported.whom !== undefined),
+      until: (all) => all.every(({ reported }) => reported.peer !== undefined),
     },
     {
       label: 'Which of two events came first?',
       until: (all) => all.every(({ reported }) => reported.guess !== undefined),
     },
   ],
-  live: (all) => [totalReported(all, 'answers'), 'answers so far'],
+  live: (all) => [totalReported(all, 'answerCount'), 'answers so far'],
   role: ({ id, group, reported }, _settings, nameOf) => {
-    const { did, whom, other, otherDid, otherWhom, answers = 0 } = reported;
-    if (!whom || !other || !otherWhom)
+    const { action, peer, other, otherAction, otherPeer, answerCount = 0 } = reported;
+    if (!peer || !other || !otherPeer)
       return {
         title: 'An asker',
-        text: `You asked everyone a question. ${answers} of ${group.length - 1} answers have arrived.`,
+        text: `You asked everyone a question. ${answerCount} of ${group.length - 1} answers have arrived.`,
       };
-    const them = otherWhom === id ? 'you' : nameOf(otherWhom);
-    const [mine, theirs, otherMine, otherTheirs] = reported.clocks ?? [];
+    const otherPeerName = otherPeer === id ? 'you' : nameOf(otherPeer);
+    const [mineByMyClock, theirsByMyClock, mineByTheirClock, theirsByTheirClock] = reported.vectorCounts ?? [];
     const name = nameOf(other);
     return {
       title: 'Which came first?',
       text: [
-        `You ${did} ${nameOf(whom)}. ${name} ${otherDid} ${them}.`,
-        `Your clock then counted ${mine} of your events, and ${theirs} of ${name}’s.`,
-        `${name}’s clock counted ${otherMine} of yours, and ${otherTheirs} of its own.`,
+        `You ${action} ${nameOf(peer)}. ${name} ${otherAction} ${otherPeerName}.`,
+        `Your clock then counted ${mineByMyClock} of your events, and ${theirsByMyClock} of ${name}’s.`,
+        `${name}’s clock counted ${mineByTheirClock} of yours, and ${theirsByTheirClock} of its own.`,
         'Had one of them heard of the other event?',
       ].join('\n'),
     };
   },
   badge: ({ guess, order }) => (guess === undefined ? null : guess === order ? 'green' : 'red'),
-  hasResult: (all) => all.some(({ reported }) => reported.answers),
+  hasResult: (all) => all.some(({ reported }) => reported.answerCount),
   result: ([all], { clocks }) => {
-    const answers = reversed(all, 'byWall');
-    if (answers.length === 0) return 'Somebody left, so nobody can say what the clocks did.';
-    const misled = all.filter(({ reported }) => reported.byWall);
-    const isFastOne = clocks === 'one ahead' && misled.length > 0 && misled.every(({ secret }) => secret.one > 0);
-    const which = isFastOne ? '. All were answers to the node with the fast clock' : '';
-    return `By timestamp, ${answers.filter(Boolean).length} of ${answers.length} answers came before their questions${which}.`;
+    const reversalFlags = reversedAnswers(all, 'wallClockReversals');
+    if (reversalFlags.length === 0) return 'Somebody left, so nobody can say what the clocks did.';
+    const misled = all.filter(({ reported }) => reported.wallClockReversals);
+    const isOnlyFastMisled =
+      clocks === 'one ahead' && misled.length > 0 && misled.every(({ secret }) => secret.oneAheadMs > 0);
+    const detailText = isOnlyFastMisled ? '. All were answers to the node with the fast clock' : '';
+    return `By timestamp, ${reversalFlags.filter(Boolean).length} of ${reversalFlags.length} answers came before their questions${detailText}.`;
   },
   outcome: ([all], { clocks }) => {
     if (clocks === 'one ahead') {
-      const wrong = all.filter(({ reported }) => reported.byWall);
-      const isFast = wrong.every(({ secret }) => secret.one > 0);
-      return wrong.length === 0 ? 'None' : isFast ? 'Those to the fast node' : 'Some, at random';
+      const misled = all.filter(({ reported }) => reported.wallClockReversals);
+      const isOnlyFastMisled = misled.every(({ secret }) => secret.oneAheadMs > 0);
+      return misled.length === 0 ? 'None' : isOnlyFastMisled ? 'Those to the fast node' : 'Some, at random';
     }
-    const answers = reversed(all, 'byWall');
-    const share = answers.filter(Boolean).length / answers.length;
-    const distance = ([, of]: [string, number]) => Math.abs(of - share);
-    return Object.entries(SHARES).sort((a, b) => distance(a) - distance(b))[0]![0];
+    const reversalFlags = reversedAnswers(all, 'wallClockReversals');
+    const share = reversalFlags.filter(Boolean).length / reversalFlags.length;
+    const distance = ([, offeredShare]: [string, number]) => Math.abs(offeredShare - share);
+    return Object.entries(SHARE_BY_ANSWER).sort((a, b) => distance(a) - distance(b))[0]![0];
   },
   story,
   leavesOut: ([all]) => {
-    const answers = reversed(all, 'byWall');
-    return `The picture shows 1 of the ${answers.filter(Boolean).length} answers that seem too early. There were ${answers.length} in all.`;
+    const reversalFlags = reversedAnswers(all, 'wallClockReversals');
+    return `The picture shows 1 of the ${reversalFlags.filter(Boolean).length} answers that seem too early. There were ${reversalFlags.length} in all.`;
   },
   labels,
   concept,
   personalResult: ({ reported: { guess, order } }) =>
     order === undefined
       ? null
-      : `You said ‘${LABELS[guess!]}’. ${order === 'nobody can say' ? 'No messages linked the two events, so nobody can say which came first.' : `${order === 'before' ? 'Your event' : 'The other event'} came first.`}`,
+      : `You said ‘${ORDER_LABELS[guess!]}’. ${order === 'nobody can say' ? 'No messages linked the two events, so nobody can say which came first.' : `${order === 'before' ? 'Your event' : 'The other event'} came first.`}`,
   properties: () => [
     always(
       'By Lamport clock, no answer comes before its question',
-      (all) => !reversed(all, 'byLamport').includes(true),
+      (all) => !reversedAnswers(all, 'lamportReversals').includes(true),
     ),
-    always('The vector clock gets no order wrong', (all) => all.every(({ reported }) => !reported.misjudged)),
+    always('The vector clock gets no order wrong', (all) => all.every(({ reported }) => !reported.vectorMistakeCount)),
   ],
   measures: {
     wall: {
       label: 'Answers timestamped before their questions',
       theory: ({ clocks }, size) => ({ 'all right': 0, 'one ahead': 1 / size, 'all off': null })[clocks],
-      share: (all) => reversed(all, 'byWall'),
+      share: (all) => reversedAnswers(all, 'wallClockReversals'),
     },
     lamport: {
       label: 'The same by Lamport clock',
       theory: () => 0,
-
-      share: (all) => reversed(all, 'byLamport'),
+      share: (all) => reversedAnswers(all, 'lamportReversals'),
     },
     vector: {
       label: 'Orders that the vector clock got wrong',
       theory: () => 0,
-
-      mean: (all) => all.map(({ reported }) => reported.misjudged ?? 0),
+      mean: (all) => all.map(({ reported }) => reported.vectorMistakeCount ?? 0),
     },
     orders: {
       label: 'Concurrent events that a Lamport clock puts in order',
-      share: (all) => all.flatMap(({ reported }) => (reported.order === ORDERS[2] ? [reported.lamportOrders!] : [])),
+      share: (all) =>
+        all.flatMap(({ reported }) => (reported.order === ORDERS[2] ? [reported.doLamportTimesDiffer!] : [])),
     },
     guessed: {
       label: 'Right guesses',

@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './stamps.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'One clock is fast: make sure that nobody can tell.',
   setup:
@@ -8,9 +12,9 @@ export default {
   hint: 'Compare the times to find the fast clock. Its questions are stamped a second too late, so their answers must be more than a second later.',
   explanation: 'If a message takes longer than the clock is fast, the answer seems to come after its question again.',
   settings: { clocks: 'one ahead' },
-  nodes: 3,
+  nodeCount: 3,
   seed: 2,
-  isSolved: ([all]) => all.every(({ reported }) => reported.byWall === 0),
+  isSolved: ([all]) => all.every(({ reported }) => reported.wallClockReversals === 0),
   solution: [
     { message: 4, do: 'delay' },
     { message: 19, do: 'delay' },

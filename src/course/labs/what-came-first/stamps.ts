@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { Lamport } from '../../../node/clocks/lamport-clock.ts';
+import { LamportClock } from '../../../node/clocks/lamport-clock.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { nodeIdSchema } from '../../../node/wire/signaling-messages.ts';
 import {
@@ -11,68 +11,74 @@ import {
   messagesOf,
   type Player,
 } from '../../../lesson/lab-kit/lab.ts';
-import { compare, merge, type Order, tick } from './vector.ts';
+import { compare, merge, type CausalOrder, tick } from './vector.ts';
 
 /** When something happened, according to three clocks. */
-const stamp = v.object({
-  wall: v.number(),
+const stampSchema = v.object({
+  wallClockMs: v.number(),
   lamport: v.number(),
   vector: v.record(v.string(), v.number()),
 });
-type Stamp = v.InferOutput<typeof stamp>;
+type Timestamps = v.InferOutput<typeof stampSchema>;
 
-const did = v.picklist(['asked', 'answered']);
+const action = v.picklist(['asked', 'answered']);
+/** A node has asked or answered its `peer`. */
 const event = v.object({
-  did,
-  whom: nodeIdSchema,
-  at: stamp,
-  /** Its node hadn't heard from anybody yet. */
+  action,
+  peer: nodeIdSchema,
+  stamp: stampSchema,
+  /** The node hadn't heard from any other yet, so no event of another node can have caused this one. */
   isUninformed: v.boolean(),
 });
-type Event = v.InferOutput<typeof event>;
+type ClockedEvent = v.InferOutput<typeof event>;
 
-const messages = messagesOf({ ask: [{ at: stamp }, { at: stamp }], look: [{}, { event }] });
+/** `ask` is a question, which only carries its timestamps. `look` fetches one event of another node, for the quiz. */
+const messages = messagesOf({ ask: [{ stamp: stampSchema }, { stamp: stampSchema }], look: [{}, { event }] });
 
-export const ORDERS = ['before', 'after', 'nobody can say'] as const satisfies readonly Order[];
+export const ORDERS = ['before', 'after', 'nobody can say'] as const satisfies readonly CausalOrder[];
 
 const reports = {
-  /** For the projector: its latest event with its clocks, and the latest event of another node that it has heard of. */
+  /** For the projector: the node's latest event, with its three timestamps. */
   sent: v.picklist(['question', 'answer']),
   sentTo: nodeIdSchema,
-  vector: stamp.entries.vector,
+  vector: stampSchema.entries.vector,
   lamport: v.number(),
-  wall: v.number(),
+  wallClockMs: v.number(),
+  /** The sender of the latest message that arrived, and that message's number among the sender's events. */
   heardFrom: nodeIdSchema,
-  heardEvent: v.number(),
-  /** How many answers it has got, and how many of them seem to come before their questions. */
-  answers: v.number(),
-  byWall: v.number(),
-  byLamport: v.number(),
+  heardEventNumber: v.number(),
+  /** How many answers the node has got, and how many of them seem to come before their questions, by each clock. */
+  answerCount: v.number(),
+  wallClockReversals: v.number(),
+  lamportReversals: v.number(),
   /** The answer that seems to come longest before its question: who gave it, and how much earlier its timestamp is. */
-  earliest: nodeIdSchema,
-  earlierMs: v.number(),
+  worstAnswerer: nodeIdSchema,
+  worstReversalMs: v.number(),
   /** How often the vector clock was wrong about two events whose order is known. */
-  misjudged: v.number(),
-  /** One of its own events, one of another node's, and which came first. */
-  did,
-  whom: nodeIdSchema,
+  vectorMistakeCount: v.number(),
+  /** The quiz: one of the node's own events, one of the `other` node's, and which came first. */
+  action,
+  peer: nodeIdSchema,
   other: nodeIdSchema,
-  otherDid: did,
-  otherWhom: nodeIdSchema,
+  otherAction: action,
+  otherPeer: nodeIdSchema,
   order: v.picklist(ORDERS),
-  /** How many events of these two nodes each clock knows: its own clock first, own events first. */
-  clocks: v.array(v.number()),
+  /**
+   * The two events' vector clocks, for these two nodes only: [own, other] of the own event, then of the other event.
+   */
+  vectorCounts: v.array(v.number()),
   /** Whether the Lamport clock gives the two events different times. */
-  lamportOrders: v.boolean(),
+  doLamportTimesDiffer: v.boolean(),
+  /** The student's answer to the quiz. */
   guess: v.picklist(ORDERS),
 };
 
 export type LabTypes = {
   settings: { clocks: 'one ahead' | 'all right' | 'all off' };
-  /** How fast this clock is if only one is wrong, and if each is a little wrong. */
-  secret: { one: Milliseconds; each: Milliseconds };
-  choices: { order: Order };
-  persisted: { vector: Stamp['vector'] };
+  /** How far this clock is ahead with the setting 'one ahead', and with 'all off'. */
+  secret: { oneAheadMs: Milliseconds; allOffMs: Milliseconds };
+  choices: { order: CausalOrder };
+  persisted: { vector: Timestamps['vector'] };
   reported: Reported<typeof reports>;
   messages: Messages<typeof messages>;
 };
@@ -81,84 +87,90 @@ export type LabTypes = {
 const ASKING_MS = 4_000;
 const GUESS_WITHIN_MS = 20_000;
 
-/** Everyone asks everyone a question. Each question and each answer is an event, timed by three clocks. */
+/**
+ * Everyone asks everyone a question. Each question and each answer is an event, timed by a wall clock, a Lamport clock
+ * and a vector clock. Then each student gets a quiz: which of two events came first?
+ */
 export const stamps: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, recovers: true, create };
 
 function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, others, persisted, secret, settings } = host;
-  const aheadMs = { 'all right': 0, 'one ahead': secret.one, 'all off': secret.each }[settings.clocks];
+  const aheadMs = { 'all right': 0, 'one ahead': secret.oneAheadMs, 'all off': secret.allOffMs }[settings.clocks];
   let vector = persisted.vector ?? {};
   let isUninformed = persisted.vector === undefined;
   const random = () => host.random();
-  const lamport = new Lamport();
-  const log: Event[] = [];
-  let answers = 0;
-  let byWall = 0;
-  let byLamport = 0;
-  let earlierMs = 0;
-  let misjudged = 0;
+  const lamport = new LamportClock();
+  const events: ClockedEvent[] = [];
+  let answerCount = 0;
+  let wallClockReversals = 0;
+  let lamportReversals = 0;
+  let worstReversalMs = 0;
+  let vectorMistakeCount = 0;
 
   /** Records an event of this node, and returns its time by all three clocks. */
-  const happens = (did: Event['did'], whom: NodeId): Stamp => {
+  const recordEvent = (action: ClockedEvent['action'], peer: NodeId): Timestamps => {
     vector = tick(vector, self);
     host.persist({ vector });
-    const at = { wall: host.wallClock() + aheadMs, lamport: lamport.tick(), vector };
-    const last = log.at(-1);
-    if (last) orderOf(last.at, at, 'before');
-    log.push({ did, whom, at, isUninformed });
+    const stamp = { wallClockMs: host.wallClock() + aheadMs, lamport: lamport.tick(), vector };
+    const last = events.at(-1);
+    if (last) orderOf(last.stamp, stamp, 'before');
+    events.push({ action, peer, stamp, isUninformed });
 
-    const sent = did === 'asked' ? 'question' : 'answer';
-    host.report({ sent, sentTo: whom, vector, lamport: at.lamport, wall: at.wall });
-    return at;
+    const sent = action === 'asked' ? 'question' : 'answer';
+    host.report({ sent, sentTo: peer, vector, lamport: stamp.lamport, wallClockMs: stamp.wallClockMs });
+    return stamp;
   };
 
-  const hear = (from: NodeId, at: Stamp): void => {
-    host.report({ heardFrom: from, heardEvent: at.vector[from] ?? 0 });
+  const receive = (from: NodeId, stamp: Timestamps): void => {
+    host.report({ heardFrom: from, heardEventNumber: stamp.vector[from] ?? 0 });
     isUninformed = false;
-    vector = merge(vector, at.vector);
-    lamport.receive(at.lamport);
+    vector = merge(vector, stamp.vector);
+    lamport.receive(stamp.lamport);
   };
 
-  /** @param truth the order of these events, where it's known without a clock */
-  const orderOf = (own: Stamp, other: Stamp, truth: Order | null): Order => {
+  /**
+   * Compares two events by their vector clocks. If `truth`, their order, is known without a clock, it counts a wrong
+   * result.
+   */
+  const orderOf = (own: Timestamps, other: Timestamps, truth: CausalOrder | null): CausalOrder => {
     const order = compare(own.vector, other.vector);
-    if (truth !== null && order !== truth) host.report({ misjudged: ++misjudged });
+    if (truth !== null && order !== truth) host.report({ vectorMistakeCount: ++vectorMistakeCount });
     return order;
   };
 
-  const ask = (whom: NodeId): void => {
-    const asked = happens('asked', whom);
-    host.callWithRetry([whom], 'ask', { at: asked }, (all) => {
-      const answered = all.get(whom)?.at;
-      if (answered) {
-        hear(whom, answered);
-        answers += 1;
-        if (answered.wall < asked.wall) byWall += 1;
-        if (asked.wall - answered.wall > earlierMs) {
-          earlierMs = asked.wall - answered.wall;
-          host.report({ earliest: whom, earlierMs });
+  const ask = (peer: NodeId): void => {
+    const questionStamp = recordEvent('asked', peer);
+    host.callWithRetry([peer], 'ask', { stamp: questionStamp }, (replies) => {
+      const answerStamp = replies.get(peer)?.stamp;
+      if (answerStamp) {
+        receive(peer, answerStamp);
+        answerCount += 1;
+        if (answerStamp.wallClockMs < questionStamp.wallClockMs) wallClockReversals += 1;
+        if (questionStamp.wallClockMs - answerStamp.wallClockMs > worstReversalMs) {
+          worstReversalMs = questionStamp.wallClockMs - answerStamp.wallClockMs;
+          host.report({ worstAnswerer: peer, worstReversalMs });
         }
-        if (answered.lamport <= asked.lamport) byLamport += 1;
-        orderOf(asked, answered, 'before');
+        if (answerStamp.lamport <= questionStamp.lamport) lamportReversals += 1;
+        orderOf(questionStamp, answerStamp, 'before');
       }
-      host.report({ answers, byWall, byLamport });
+      host.report({ answerCount, wallClockReversals, lamportReversals });
     });
   };
 
-  /** Asks which came first: one of its own events, or one of another node's. */
+  /** Asks the student which came first: one of this node's events, or one of another node's. */
   const quiz = (): void => {
-    const by = anyOf(others, random);
-    const own = anyOf(log, random);
-    host.callWithRetry([by], 'look', {}, (all) => {
-      const other = all.get(by)?.event;
-      if (other === undefined) return quiz();
-      const truth = own.isUninformed && other.isUninformed ? 'nobody can say' : null;
-      const order = orderOf(own.at, other.at, truth);
-      host.report({ did: own.did, whom: own.whom });
-      const knows = ({ vector }: Stamp) => [self, by].map((id) => vector[id] ?? 0);
-      host.report({ clocks: [...knows(own.at), ...knows(other.at)] });
-      host.report({ other: by, otherDid: other.did, otherWhom: other.whom });
-      host.report({ lamportOrders: own.at.lamport !== other.at.lamport });
+    const other = anyOf(others, random);
+    const ownEvent = anyOf(events, random);
+    host.callWithRetry([other], 'look', {}, (replies) => {
+      const otherEvent = replies.get(other)?.event;
+      if (otherEvent === undefined) return quiz();
+      const truth = ownEvent.isUninformed && otherEvent.isUninformed ? 'nobody can say' : null;
+      const order = orderOf(ownEvent.stamp, otherEvent.stamp, truth);
+      host.report({ action: ownEvent.action, peer: ownEvent.peer });
+      const countsIn = ({ vector }: Timestamps) => [self, other].map((id) => vector[id] ?? 0);
+      host.report({ vectorCounts: [...countsIn(ownEvent.stamp), ...countsIn(otherEvent.stamp)] });
+      host.report({ other, otherAction: otherEvent.action, otherPeer: otherEvent.peer });
+      host.report({ doLamportTimesDiffer: ownEvent.stamp.lamport !== otherEvent.stamp.lamport });
       host.choose('order', ORDERS, (guess) => host.report({ guess, order }), {
         withinMs: GUESS_WITHIN_MS,
         otherwise: () => 'nobody can say',
@@ -171,11 +183,11 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
       for (const id of others) host.after(ASKING_MS * host.random(), () => ask(id));
       host.after(ASKING_MS, quiz);
     },
-    ask(from, { at }, answer) {
-      hear(from, at);
-      answer({ at: happens('answered', from) });
+    ask(from, { stamp }, answer) {
+      receive(from, stamp);
+      answer({ stamp: recordEvent('answered', from) });
     },
-    /** By then, this node has events of its own. */
-    look: (_from, _body, answer) => void host.after(ASKING_MS, () => answer({ event: anyOf(log, random) })),
+    /** The reply waits until this node has events of its own. */
+    look: (_from, _body, answer) => void host.after(ASKING_MS, () => answer({ event: anyOf(events, random) })),
   };
 }

@@ -1,5 +1,9 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
+ * and one in which the named functions have these unfinished bodies.
+ */
 export default {
   // It forgets what it knew of other nodes whenever the sender of a message knows less.
   bug: {

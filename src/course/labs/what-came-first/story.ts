@@ -10,64 +10,72 @@ import {
 } from '../../../lesson/lab-kit/lab.ts';
 import type { LabTypes } from './stamps.ts';
 import { minutesAndSeconds } from '../../../lesson/lab-kit/label.ts';
-import type { Diagram } from '../../../room/lesson/diagram.ts';
+import type { Diagram } from '../../../room/activity/diagram.ts';
+
+/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
 
 /** Devices whose clocks are set automatically agree at least this well. */
 const USUAL_SKEW_MS: Milliseconds = 100;
 
 /**
- * The answer that came longest before its question. It's chosen by the timestamps that the nodes compared, as in the
- * headline. The times of messages can't replace them: a question may have waited for the disk, or been retried.
+ * Shows the answer that seemed to come longest before its question. It's chosen by the timestamps that the nodes
+ * compared, as the lab's result is. The traced times of messages won't do: a question may have waited for the disk, or
+ * been retried.
  */
 export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clocks }): Story<LabTypes> | string => {
   if (!isComplete(all)) return 'Play it again with everybody who is here.';
   const [asker] = all
-    .filter(({ reported }) => reported.byWall)
-    .sort((a, b) => (b.reported.earlierMs ?? 0) - (a.reported.earlierMs ?? 0));
+    .filter(({ reported }) => reported.wallClockReversals)
+    .sort((a, b) => (b.reported.worstReversalMs ?? 0) - (a.reported.worstReversalMs ?? 0));
   if (!asker) return 'The clocks agreed well enough: by timestamp, every answer came after its question.';
-  const { earliest, earlierMs = 0 } = asker.reported;
-  const answerer = all.find(({ id }) => id === earliest);
+  const { worstAnswerer, worstReversalMs = 0 } = asker.reported;
+  const answerer = all.find(({ id }) => id === worstAnswerer);
   const arrived = messages.filter(({ arrivesAt }) => arrivesAt !== null);
-  const asked = arrived.find(({ type, from, to }) => type === 'ask' && from === asker.id && to === earliest);
-  const answered = arrived.find(({ type, from, to }) => type === 'ask-answer' && from === earliest && to === asker.id);
-  if (!answerer || !asked || !answered?.arrivesAt)
+  const question = arrived.find(({ type, from, to }) => type === 'ask' && from === asker.id && to === worstAnswerer);
+  const answer = arrived.find(
+    ({ type, from, to }) => type === 'ask-answer' && from === worstAnswerer && to === asker.id,
+  );
+  if (!answerer || !question || !answer?.arrivesAt)
     return 'Some messages weren’t recorded, so there is no picture of those answers. Play it again.';
 
-  const fastBy = ({ secret }: PlayerView<LabTypes>): Milliseconds =>
-    ({ 'all right': 0, 'one ahead': secret.one, 'all off': secret.each })[clocks];
+  const addedErrorMs = ({ secret }: PlayerView<LabTypes>): Milliseconds =>
+    ({ 'all right': 0, 'one ahead': secret.oneAheadMs, 'all off': secret.allOffMs })[clocks];
   // The lab only knows the errors that it has added. A device's own clock may be wrong, too.
-  const addedMs = fastBy(asker) - fastBy(answerer);
-  const isExplained = addedMs > 0 && earlierMs <= addedMs + USUAL_SKEW_MS;
-  const clockOf = (node: PlayerView<LabTypes>) => {
-    if (!isExplained) return node === asker ? 'ahead' : 'behind';
-    const time = seconds(Math.abs(fastBy(node)));
-    return time === '0 s' ? 'right' : `${time} ${fastBy(node) > 0 ? 'fast' : 'slow'}`;
+  const addedSkewMs = addedErrorMs(asker) - addedErrorMs(answerer);
+  const isDueToLab = addedSkewMs > 0 && worstReversalMs <= addedSkewMs + USUAL_SKEW_MS;
+  const clockText = (node: PlayerView<LabTypes>) => {
+    if (!isDueToLab) return node === asker ? 'ahead' : 'behind';
+    const errorText = secondsText(Math.abs(addedErrorMs(node)));
+    return errorText === '0 s' ? 'right' : `${errorText} ${addedErrorMs(node) > 0 ? 'fast' : 'slow'}`;
   };
-  const [name, other] = [nameOf(asker.id), nameOf(answerer.id)];
-  const earlier = seconds(earlierMs) === '0 s' ? 'a little' : seconds(earlierMs);
-  const [askedAt, answeredAt] = [bodyOf(asked, 'ask')?.at.wall, bodyOf(answered, 'ask-answer')?.at.wall];
-  // The upper axis is set by the answerer's clock, less the error that the lab has added to it.
-  const trueAnswerAt = (answeredAt ?? 0) - (isExplained ? fastBy(answerer) : 0);
+  const [askerName, answererName] = [nameOf(asker.id), nameOf(answerer.id)];
+  const earlierText = secondsText(worstReversalMs) === '0 s' ? 'a little' : secondsText(worstReversalMs);
+  const [questionStampMs, answerStampMs] = [
+    bodyOf(question, 'ask')?.stamp.wallClockMs,
+    bodyOf(answer, 'ask-answer')?.stamp.wallClockMs,
+  ];
+  // The diagram also has an axis of true time. That is the answerer's clock, less the error that the lab has added.
+  const trueAnswerAt = (answerStampMs ?? 0) - (isDueToLab ? addedErrorMs(answerer) : 0);
   const diagram: Diagram | undefined =
-    askedAt === undefined || answeredAt === undefined
+    questionStampMs === undefined || answerStampMs === undefined
       ? undefined
       : {
           kind: 'clocks',
           belief: 'What the timestamps say',
           readings: [
             {
-              event: `${name} asks`,
-              at: trueAnswerAt - (answered.sentAt - asked.sentAt),
-              reads: askedAt,
-              note: `${name}’s clock is ${clockOf(asker)}`,
+              event: `${askerName} asks`,
+              at: trueAnswerAt - (answer.sentAt - question.sentAt),
+              reads: questionStampMs,
+              note: `${askerName}’s clock is ${clockText(asker)}`,
               isWrong: true,
               moment: 0,
             },
             {
-              event: `${other} answers`,
+              event: `${answererName} answers`,
               at: trueAnswerAt,
-              reads: answeredAt,
-              note: `${other}’s clock is ${clockOf(answerer)}`,
+              reads: answerStampMs,
+              note: `${answererName}’s clock is ${clockText(answerer)}`,
               isWrong: false,
               moment: 1,
             },
@@ -77,17 +85,25 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { clock
         };
   return {
     diagram,
-    who: [asker, answerer].map((node) => [node.id, `clock ${clockOf(node)}`] as const),
-    messages: [asked, answered],
+    who: [asker, answerer].map((node) => [node.id, `clock ${clockText(node)}`] as const),
+    messages: [question, answer],
     moments: [
-      [asker.id, asked.sentAt, `${name} asked ${other} a question. ${name}’s clock was ${clockOf(asker)}.`],
-      [answerer.id, answered.sentAt, `${other} answered at once. ${other}’s clock was ${clockOf(answerer)}.`],
-      [asker.id, answered.arrivesAt, `So the answer’s timestamp was ${earlier} earlier than the question’s.`],
+      [
+        asker.id,
+        question.sentAt,
+        `${askerName} asked ${answererName} a question. ${askerName}’s clock was ${clockText(asker)}.`,
+      ],
+      [
+        answerer.id,
+        answer.sentAt,
+        `${answererName} answered at once. ${answererName}’s clock was ${clockText(answerer)}.`,
+      ],
+      [asker.id, answer.arrivesAt, `So the answer’s timestamp was ${earlierText} earlier than the question’s.`],
     ],
   };
 };
 
-const seconds = (ms: Milliseconds) => `${Number((ms / 1_000).toFixed(1))} s`;
+const secondsText = (ms: Milliseconds) => `${Number((ms / 1_000).toFixed(1))} s`;
 
 export const concept = (): Concept => ({
   name: 'clock skew',
@@ -98,6 +114,6 @@ export const concept = (): Concept => ({
 });
 
 export const labels: Labels<LabTypes> = {
-  ask: ({ at }) => `question, at ${minutesAndSeconds(at.wall)}`,
-  'ask-answer': ({ at }) => `answer, at ${minutesAndSeconds(at.wall)}`,
+  ask: ({ stamp }) => `question, at ${minutesAndSeconds(stamp.wallClockMs)}`,
+  'ask-answer': ({ stamp }) => `answer, at ${minutesAndSeconds(stamp.wallClockMs)}`,
 };

@@ -1,23 +1,27 @@
-/** A vector clock (Fidge, 1988; Mattern, 1989): for each node, how many of its events are known. A node that isn't in it has 0. */
-export type Vector = { readonly [node: string]: number };
+/**
+ * A vector clock (Fidge, 1988; Mattern, 1989): for each node, how many of its events are known. A node that isn't in it
+ * has 0.
+ */
+export type VectorTime = { readonly [node: string]: number };
 
-export type Order = 'before' | 'after' | 'nobody can say';
+/** How one event relates to another. ‘nobody can say’ means that they’re concurrent. */
+export type CausalOrder = 'before' | 'after' | 'nobody can say';
 
-/** Something happened at this node. */
-export function tick(vector: Vector, self: string): Vector {
+/** Counts an event of this node. */
+export function tick(vector: VectorTime, self: string): VectorTime {
   return { ...vector, [self]: (vector[self] ?? 0) + 1 };
 }
 
-/** A message arrived, and brought what its sender knew. */
-export function merge(own: Vector, sent: Vector): Vector {
-  const larger = Object.entries(sent).map(([node, count]) => [node, Math.max(count, own[node] ?? 0)]);
-  return { ...own, ...Object.fromEntries(larger) };
+/** Adds what the sender of a message knew: for each node, the higher of the two counts. */
+export function merge(own: VectorTime, received: VectorTime): VectorTime {
+  const higherCounts = Object.entries(received).map(([node, count]) => [node, Math.max(count, own[node] ?? 0)]);
+  return { ...own, ...Object.fromEntries(higherCounts) };
 }
 
 /** Which of two events came first? If neither knew of the other, they're concurrent, and nobody can say. */
-export function compare(a: Vector, b: Vector): Order {
-  const isKnownTo = (one: Vector, other: Vector) =>
-    Object.entries(one).every(([node, count]) => count <= (other[node] ?? 0));
+export function compare(a: VectorTime, b: VectorTime): CausalOrder {
+  const isKnownTo = (part: VectorTime, whole: VectorTime) =>
+    Object.entries(part).every(([node, count]) => count <= (whole[node] ?? 0));
   if (isKnownTo(a, b) === isKnownTo(b, a)) return 'nobody can say';
   return isKnownTo(a, b) ? 'before' : 'after';
 }

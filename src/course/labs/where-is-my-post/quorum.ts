@@ -11,21 +11,24 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
-const messages = messagesOf({ write: [{}, {}], read: [{}, { has: v.boolean() }] });
+const messages = messagesOf({ write: [{}, {}], read: [{}, { hasPost: v.boolean() }] });
 
 const reports = {
   /** The authors whose posts this node keeps. */
-  keeps: v.array(v.string()),
-  /** How many replicas its own reloads ask. */
-  count: v.number(),
-  /** For each reload, how many of them had the post. */
-  found: v.array(v.number()),
+  keptAuthors: v.array(v.string()),
+  /** The read quorum: how many replicas this node asks at each reload. */
+  readQuorum: v.number(),
+  /** For each reload, how many of the replicas that it asked had the post. */
+  hitCounts: v.array(v.number()),
 };
 
 export type LabTypes = {
   settings: {
     /** How many replicas have a post when its author first reloads. */
     has: number;
+    /**
+     * Whether each reload asks random replicas, or the same ones, or random ones and repairs those without the post.
+     */
     reloads: 'ask any' | 'ask the same' | 'repair';
   };
   choices: { count: number };
@@ -33,14 +36,15 @@ export type LabTypes = {
   messages: Messages<typeof messages>;
 };
 
+/** A reload is a read: an author looks for their own post. Each author does that so many times. */
 export const RELOADS = 10;
-const PAUSE_MS: Milliseconds = 1_000;
+const RELOAD_EVERY_MS: Milliseconds = 1_000;
 const CHOOSE_WITHIN_MS: Milliseconds = 15_000;
 
 export const REPLICAS = 5;
 
-/** With one, there would be nobody to compare it with. */
-export const REPAIR_ASKS = 2;
+/** How many replicas a reload asks with read repair. A single replica couldn't be compared with another. */
+export const REPAIR_QUORUM = 2;
 
 /** The nodes that keep this author's post: the next five in the group. A small class has fewer. */
 export function replicasOf(group: readonly NodeId[], author: NodeId): readonly NodeId[] {
@@ -49,8 +53,9 @@ export function replicasOf(group: readonly NodeId[], author: NodeId): readonly N
 }
 
 /**
- * Quorums and read repair, as in Dynamo (DeCandia et al., 2007). Left out: new versions of a post, and that it
- * reaches its other replicas in the background, too.
+ * Quorums and read repair, as in Dynamo (DeCandia et al., 2007). Each node writes one post to some of its replicas, and
+ * then reads it again and again. Left out: new versions of a post, and its spreading to the other replicas in the
+ * background.
  */
 export const quorum: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, create };
 
@@ -58,54 +63,60 @@ function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { settings } = host;
   const replicas = replicasOf(host.group, host.self);
   const random = () => host.random();
-  const some = (count: number) => shuffled(replicas, random).slice(0, count);
+  const randomReplicas = (count: number) => shuffled(replicas, random).slice(0, count);
 
-  const posts = new Set<NodeId>();
-  const found: number[] = [];
+  const storedAuthors = new Set<NodeId>();
+  const hitCounts: number[] = [];
 
-  const post = (count: number): void => {
-    host.report({ count });
-    const asked = some(count);
-    // The worst case comes first: the post is slowest to reach those that the first reload asks.
-    const unasked = shuffled(replicas, random).filter((id) => !asked.includes(id));
-    const holders = settings.reloads === 'ask any' ? [...unasked, ...asked].slice(0, settings.has) : some(settings.has);
-    host.callWithRetry(holders, 'write', {}, () => reload(asked));
+  const post = (readQuorum: number): void => {
+    host.report({ readQuorum });
+    const askedIds = randomReplicas(readQuorum);
+    // With 'ask any', the worst case comes first: the post is slowest to reach the replicas that the first reload asks.
+    const unaskedIds = shuffled(replicas, random).filter((id) => !askedIds.includes(id));
+    const holders =
+      settings.reloads === 'ask any'
+        ? [...unaskedIds, ...askedIds].slice(0, settings.has)
+        : randomReplicas(settings.has);
+    host.callWithRetry(holders, 'write', {}, () => reload(askedIds));
   };
 
-  /** So that a class tries both sides of the limit, one node asks as many as lack the post, and another asks one more. */
+  /**
+   * The read quorums that this student is offered. The first two nodes get no choice, so that a class tries both sides
+   * of the limit: one asks as many replicas as lack the post, and the other asks one more.
+   */
   const countsToChoose = (): readonly number[] => {
     const place = host.group.indexOf(host.self);
-    const lacking = replicas.length - settings.has;
-    const isGiven = settings.reloads === 'ask any' && lacking > 0 && place < 2;
-    return isGiven ? [lacking + place] : replicas.map((_id, i) => i + 1);
+    const lackingCount = replicas.length - settings.has;
+    const isAssigned = settings.reloads === 'ask any' && lackingCount > 0 && place < 2;
+    return isAssigned ? [lackingCount + place] : replicas.map((_id, i) => i + 1);
   };
 
-  const reload = (asked: readonly NodeId[]): void => {
-    host.callWithRetry(asked, 'read', {}, (answers) => {
-      const lacking = asked.filter((id) => !answers.get(id)?.has);
-      const isFound = lacking.length < asked.length;
-      found.push(asked.length - lacking.length);
-      host.report({ found });
-      if (found.length === RELOADS) return;
+  const reload = (askedIds: readonly NodeId[]): void => {
+    host.callWithRetry(askedIds, 'read', {}, (answers) => {
+      const lacking = askedIds.filter((id) => !answers.get(id)?.hasPost);
+      const isFound = lacking.length < askedIds.length;
+      hitCounts.push(askedIds.length - lacking.length);
+      host.report({ hitCounts });
+      if (hitCounts.length === RELOADS) return;
       if (isFound && settings.reloads === 'repair') host.callWithRetry(lacking, 'write', {}, () => {});
-      const next = settings.reloads === 'ask the same' ? asked : some(asked.length);
-      host.after(PAUSE_MS, () => reload(next));
+      const nextIds = settings.reloads === 'ask the same' ? askedIds : randomReplicas(askedIds.length);
+      host.after(RELOAD_EVERY_MS, () => reload(nextIds));
     });
   };
 
   return {
     start() {
-      host.report({ keeps: [] });
-      if (settings.reloads === 'repair') return post(REPAIR_ASKS);
+      host.report({ keptAuthors: [] });
+      if (settings.reloads === 'repair') return post(REPAIR_QUORUM);
       const counts = countsToChoose();
       const otherwise = () => anyOf(counts, random);
       host.choose('count', counts, post, { withinMs: CHOOSE_WITHIN_MS, otherwise });
     },
     write(author, _body, answer) {
-      posts.add(author);
-      host.report({ keeps: [...posts] });
+      storedAuthors.add(author);
+      host.report({ keptAuthors: [...storedAuthors] });
       answer({});
     },
-    read: (author, _body, answer) => answer({ has: posts.has(author) }),
+    read: (author, _body, answer) => answer({ hasPost: storedAuthors.has(author) }),
   };
 }

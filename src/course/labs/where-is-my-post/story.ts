@@ -11,17 +11,23 @@ import type {
 } from '../../../lesson/lab-kit/lab.ts';
 import { replicasOf, type LabTypes, RELOADS } from './quorum.ts';
 import { holdings, marked, missing, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import type { Diagram } from '../../../room/lesson/diagram.ts';
+import type { Diagram } from '../../../room/activity/diagram.ts';
 
-/** Nodes whose posts are kept by others that are all still here. */
-export const authorsOf = (all: Group<LabTypes>) =>
-  all.filter(({ id, group }) => replicasOf(group, id).every((other) => all.some((one) => one.id === other)));
+/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
 
+const MAX_ROWS = 5;
+
+/** The authors whose replicas are all still in the class. */
+export const intactAuthors = (all: Group<LabTypes>) =>
+  all.filter(({ id, group }) => replicasOf(group, id).every((other) => all.some((node) => node.id === other)));
+
+/** One read of a post by its author. */
 interface Reload {
+  /** When the last answer had arrived. */
   readonly at: Milliseconds;
-  /** Those it asked that had the post, and those that didn't. */
-  readonly had: readonly NodeId[];
-  readonly lacked: readonly NodeId[];
+  /** The replicas that were asked and had the post, and those that were asked and didn't. */
+  readonly holders: readonly NodeId[];
+  readonly nonHolders: readonly NodeId[];
   readonly messages: readonly Message<LabTypes>[];
 }
 
@@ -29,126 +35,137 @@ interface Author {
   readonly name: string;
   readonly reloads: readonly Reload[];
   /** How many others keep the post, and how many of them didn't have it at first. */
-  readonly of: number;
-  readonly lacked: number;
+  readonly replicaCount: number;
+  readonly lackingCount: number;
   readonly nameOf: Past<LabTypes>['nameOf'];
 }
 
-/** One or two reloads that show the point, and what to say about each. Empty if this author has none. */
-type Scene = readonly (readonly [reload: Reload, says: string])[];
+/** One or two reloads that show the point, and a sentence about each. Empty if this author has none. */
+type CaptionedReloads = readonly (readonly [reload: Reload, says: string])[];
 
-/** The post was gone, and came back. Or enough were asked to be sure. */
-function flicker({ name, reloads, of, lacked, nameOf }: Author): Scene {
-  const at = reloads.findIndex(({ had }, i) => had.length === 0 && reloads[i + 1]?.had.length);
-  const [miss, hit] = [reloads[at], reloads[at + 1]];
-  const [one, ...more] = miss?.lacked ?? [];
-  if (miss && hit && one) {
-    const whom =
-      more.length === 0
-        ? `${nameOf(one)}, who didn’t have the post`
-        : `${more.length + 1} others, but none of them had the post`;
+/**
+ * Finds a reload that missed the post, followed by one that found it. Failing that, one that asked enough to be sure.
+ */
+function staleReadExamples({ name, reloads, replicaCount, lackingCount, nameOf }: Author): CaptionedReloads {
+  const missIndex = reloads.findIndex(({ holders }, i) => holders.length === 0 && reloads[i + 1]?.holders.length);
+  const [miss, hit] = [reloads[missIndex], reloads[missIndex + 1]];
+  const [firstLacking, ...otherLacking] = miss?.nonHolders ?? [];
+  if (miss && hit && firstLacking) {
+    const askedText =
+      otherLacking.length === 0
+        ? `${nameOf(firstLacking)}, who didn’t have the post`
+        : `${otherLacking.length + 1} others, but none of them had the post`;
     return [
-      [miss, `${name} reloaded, and asked ${whom}. It was gone.`],
-      [hit, `The next reload asked ${nameOf(hit.had[0]!)}, who had the post. It was back.`],
+      [miss, `${name} reloaded, and asked ${askedText}. It was gone.`],
+      [hit, `The next reload asked ${nameOf(hit.holders[0]!)}, who had the post. It was back.`],
     ];
   }
   const [first] = reloads;
-  const asked = first ? first.had.length + first.lacked.length : 0;
-  if (!first || asked <= lacked) return [];
-  const why = lacked === 0 ? `All ${of} had the post` : `Only ${lacked} didn’t have the post`;
-  return [[first, `${name} reloaded, and asked ${asked} of ${of} others. ${why}, so it was sure to be found.`]];
-}
-
-/** Every reload found what the first one had found. */
-function steady({ name, reloads, nameOf }: Author): Scene {
-  const [first, second] = reloads;
-  const one = first?.had[0];
-  if (!first || !second || !one) return [];
+  const askedCount = first ? first.holders.length + first.nonHolders.length : 0;
+  if (!first || askedCount <= lackingCount) return [];
+  const reasonText =
+    lackingCount === 0 ? `All ${replicaCount} had the post` : `Only ${lackingCount} didn’t have the post`;
   return [
-    [first, `${name} reloaded, and asked ${nameOf(one)}, who had the post.`],
-    [second, `All other reloads asked ${nameOf(one)} again, so the post never disappeared.`],
+    [
+      first,
+      `${name} reloaded, and asked ${askedCount} of ${replicaCount} others. ${reasonText}, so it was sure to be found.`,
+    ],
   ];
 }
 
-/** The first and the last reload that passed the post on. */
-function spread({ name, reloads, of, lacked, nameOf }: Author): Scene {
-  const repairs = reloads.slice(0, -1).filter((one) => one.had.length > 0 && one.lacked.length > 0);
+/** Shows that reloads which ask the same replicas keep finding the post. */
+function monotonicExamples({ name, reloads, nameOf }: Author): CaptionedReloads {
+  const [first, second] = reloads;
+  const holder = first?.holders[0];
+  if (!first || !second || !holder) return [];
+  return [
+    [first, `${name} reloaded, and asked ${nameOf(holder)}, who had the post.`],
+    [second, `All other reloads asked ${nameOf(holder)} again, so the post never disappeared.`],
+  ];
+}
+
+/** Finds the first and the last reload that passed the post on. */
+function repairExamples({ name, reloads, replicaCount, lackingCount, nameOf }: Author): CaptionedReloads {
+  const repairs = reloads.slice(0, -1).filter((reload) => reload.holders.length > 0 && reload.nonHolders.length > 0);
   const [first, last] = [repairs[0], repairs.at(-1)];
   if (!first || !last) return [];
-  const [had, got] = [nameOf(first.had[0]!), nameOf(first.lacked[0]!)];
-  const repaired = `${name} reloaded, and asked ${had} and ${got}. Only ${had} had the post, so ${name} passed it on to ${got}.`;
-  const have = of - lacked + repairs.length;
-  const end = `Now ${have === of ? `all ${of}` : `${have} of ${of}`} had it.`;
-  if (first === last) return [[first, `${repaired} ${end}`]];
+  const [holderName, repairedName] = [nameOf(first.holders[0]!), nameOf(first.nonHolders[0]!)];
+  const repairText = `${name} reloaded, and asked ${holderName} and ${repairedName}. Only ${holderName} had the post, so ${name} passed it on to ${repairedName}.`;
+  const holderCount = replicaCount - lackingCount + repairs.length;
+  const endText = `Now ${holderCount === replicaCount ? `all ${replicaCount}` : `${holderCount} of ${replicaCount}`} had it.`;
+  if (first === last) return [[first, `${repairText} ${endText}`]];
   return [
-    [first, repaired],
-    [last, `Later, ${nameOf(last.lacked[0]!)} got it in the same way. ${end}`],
+    [first, repairText],
+    [last, `Later, ${nameOf(last.nonHolders[0]!)} got it in the same way. ${endText}`],
   ];
 }
 
-const SCENES = { 'ask any': flicker, 'ask the same': steady, repair: spread };
+const EXAMPLE_FINDERS = { 'ask any': staleReadExamples, 'ask the same': monotonicExamples, repair: repairExamples };
 
-export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: way }): Story<LabTypes> | string => {
+export const story: StoryBuilder<LabTypes> = (all, past, { has, reloads: strategy }): Story<LabTypes> | string => {
   const { messages, nameOf } = past;
-  const cases = authorsOf(all).flatMap((seen) => {
-    const { id, group } = seen;
-    const of = replicasOf(group, id).length;
-    const lacked = Math.max(0, of - has);
+  const candidates = intactAuthors(all).flatMap((author) => {
+    const { id, group } = author;
+    const replicaCount = replicasOf(group, id).length;
+    const lackingCount = Math.max(0, replicaCount - has);
     const writes = messages.filter(({ type, from }) => type === 'write' && from === id);
-    const reloads = reloadsOf(seen, past);
-    const scene = SCENES[way]({ name: nameOf(id), reloads, of, lacked, nameOf });
-    const [post, shown] = [writes[0], scene[0]?.[0]];
-    if (!post || !shown) return [];
-    // The best example comes soon. If it's a miss, it has asked as many as a miss can, and otherwise few.
+    const reloads = reloadsOf(author, past);
+    const examples = EXAMPLE_FINDERS[strategy]({ name: nameOf(id), reloads, replicaCount, lackingCount, nameOf });
+    const [post, firstExample] = [writes[0], examples[0]?.[0]];
+    if (!post || !firstExample) return [];
+    // The lowest rank wins. An early reload is better, a miss is better the more replicas it asked, and a hit the
+    // fewer.
     const rank =
-      shown.had.length === 0
-        ? reloads.indexOf(shown) - RELOADS * shown.lacked.length
-        : reloads.indexOf(shown) + shown.messages.length;
+      firstExample.holders.length === 0
+        ? reloads.indexOf(firstExample) - RELOADS * firstExample.nonHolders.length
+        : reloads.indexOf(firstExample) + firstExample.messages.length;
     return [
       {
         id,
         rank,
-        scene,
+        examples,
         writes,
         postedAt: post.sentAt,
-        says: `${nameOf(id)}’s post first reached ${of - lacked} of ${of} others.`,
+        postText: `${nameOf(id)}’s post first reached ${replicaCount - lackingCount} of ${replicaCount} others.`,
       },
     ];
   });
-  const [best] = cases.sort((a, b) => a.rank - b.rank);
+  const [best] = candidates.sort((a, b) => a.rank - b.rank);
   if (!best) return 'Nobody’s post shows it clearly this time. Play it again.';
 
-  const { id, scene, writes, postedAt, says } = best;
-  const shown = scene.map(([reload]) => reload);
-  const asked = shown.flatMap(({ had, lacked }) => [...lacked, ...had.slice(0, 1)]);
+  const { id, examples, writes, postedAt, postText } = best;
+  const shownReloads = examples.map(([reload]) => reload);
+  const askedIds = shownReloads.flatMap(({ holders, nonHolders }) => [...nonHolders, ...holders.slice(0, 1)]);
   return {
-    who: [id, ...new Set(asked)].slice(0, 5),
-    messages: [...writes, ...shown.flatMap((reload) => reload.messages)],
-    diagram: way === 'ask any' ? replicasDiagram(replicasOf(all[0].group, id), writes, shown, nameOf) : undefined,
-    shows: (one, { found, keeps }) => {
-      if (one !== id) return keeps?.includes(id) ? 'has the post' : 'no post';
-      return found?.length ? (found.at(-1) === 0 ? 'no post' : 'sees the post') : null;
+    who: [id, ...new Set(askedIds)].slice(0, MAX_ROWS),
+    messages: [...writes, ...shownReloads.flatMap((reload) => reload.messages)],
+    diagram:
+      strategy === 'ask any' ? replicasDiagram(replicasOf(all[0].group, id), writes, shownReloads, nameOf) : undefined,
+    shows: (rowId, { hitCounts, keptAuthors }) => {
+      if (rowId !== id) return keptAuthors?.includes(id) ? 'has the post' : 'no post';
+      return hitCounts?.length ? (hitCounts.at(-1) === 0 ? 'no post' : 'sees the post') : null;
     },
-    moments: [[id, postedAt, says], ...scene.map(([{ at }, text]) => [id, at, text] as const)],
+    moments: [[id, postedAt, postText], ...examples.map(([{ at }, text]) => [id, at, text] as const)],
   };
 };
 
-/** Nodes are also asked for other posts. Those messages are left out. */
+/** One author's reloads, rebuilt from the round's messages and reports. Messages about other posts are left out. */
 function reloadsOf({ id, reported }: PlayerView<LabTypes>, { messages, reports }: Past<LabTypes>) {
-  const endOf = (number: number) =>
-    reports.find((one) => one.id === id && one.reported.found?.length === number)?.at ?? -Infinity;
-  return (reported.found ?? []).map((_count, i): Reload => {
-    const [since, at] = [endOf(i), endOf(i + 1)];
-    const hasIt = (one: NodeId) =>
-      reports.findLast((report) => report.id === one && report.at < at)?.reported.keeps?.includes(id) === true;
-    const during = messages.filter(({ sentAt }) => sentAt > since && sentAt <= at);
-    const questions = during.filter(({ type, from }) => type === 'read' && from === id);
-    const answers = during.filter(({ type, to }) => type === 'read-answer' && to === id);
+  const endOfReload = (number: number) =>
+    reports.find((report) => report.id === id && report.reported.hitCounts?.length === number)?.at ?? -Infinity;
+  return (reported.hitCounts ?? []).map((_count, i): Reload => {
+    const [since, at] = [endOfReload(i), endOfReload(i + 1)];
+    const hadPost = (replica: NodeId) =>
+      reports.findLast((report) => report.id === replica && report.at < at)?.reported.keptAuthors?.includes(id) ===
+      true;
+    const reloadMessages = messages.filter(({ sentAt }) => sentAt > since && sentAt <= at);
+    const questions = reloadMessages.filter(({ type, from }) => type === 'read' && from === id);
+    const answers = reloadMessages.filter(({ type, to }) => type === 'read-answer' && to === id);
     const asked = [...new Set(questions.map(({ to }) => to))];
     return {
       at,
-      had: asked.filter(hasIt),
-      lacked: asked.filter((one) => !hasIt(one)),
+      holders: asked.filter(hadPost),
+      nonHolders: asked.filter((replica) => !hadPost(replica)),
       messages: [...questions, ...answers],
     };
   });
@@ -162,10 +179,10 @@ function replicasDiagram(
   nameOf: Past<LabTypes>['nameOf'],
 ): Diagram {
   const hasPost = (id: NodeId) => writes.some(({ to }) => to === id);
-  const lacking = replicas.filter((id) => !hasPost(id)).length;
-  const answerOf = (id: NodeId, { had, lacked }: Reload, moment: number) => {
-    if (had.includes(id)) return shownAt(moment, marked('has it'));
-    return lacked.includes(id) ? shownAt(moment, wrong('doesn’t have it')) : null;
+  const lackingCount = replicas.filter((id) => !hasPost(id)).length;
+  const answerCell = (id: NodeId, { holders, nonHolders }: Reload, moment: number) => {
+    if (holders.includes(id)) return shownAt(moment, marked('has it'));
+    return nonHolders.includes(id) ? shownAt(moment, wrong('doesn’t have it')) : null;
   };
   return holdings({
     title: '',
@@ -177,17 +194,17 @@ function replicasDiagram(
       row(
         nameOf(id),
         shownAt(0, hasPost(id) ? plain('yes') : missing('not yet')),
-        ...reloads.map((reload, nth) => answerOf(id, reload, nth + 1)),
+        ...reloads.map((reload, nth) => answerCell(id, reload, nth + 1)),
       ),
     ),
     totals: [
-      `${replicas.length - lacking} of ${replicas.length}`,
-      ...reloads.map(({ had }) => (had.length > 0 ? 'The post is there' : 'The post is gone')),
+      `${replicas.length - lackingCount} of ${replicas.length}`,
+      ...reloads.map(({ holders }) => (holders.length > 0 ? 'The post is there' : 'The post is gone')),
     ],
     verdict:
-      lacking === 0
+      lackingCount === 0
         ? 'All have the post, so asking one is enough.'
-        : `You may happen to ask only the ${lacking} without the post. Ask ${lacking + 1}, and one of them must have it.`,
+        : `You may happen to ask only the ${lackingCount} without the post. Ask ${lackingCount + 1}, and one of them must have it.`,
   });
 }
 
@@ -214,5 +231,5 @@ export const concept = ({ reloads }: LabTypes['settings']): Concept =>
 export const labels: Labels<LabTypes> = {
   write: 'my post',
   read: 'have it?',
-  'read-answer': ({ has }) => (has ? 'yes' : 'no'),
+  'read-answer': ({ hasPost }) => (hasPost ? 'yes' : 'no'),
 };

@@ -3,26 +3,34 @@ import { haveReported } from '../../../lesson/lab-kit/live.ts';
 import { beliefs, type LabTypes } from './beliefs.ts';
 import { concept, story, labels } from './story.ts';
 
+/**
+ * The lab ‘Who’s there?’: its question, script, results and measures. Its nodes run `beliefs.ts`. The first node of the
+ * group leads. Some followers are ‘deaf’: they can’t hear it, so they may vote a living leader dead.
+ */
+
 type Settings = LabTypes['settings'];
 
 /** Latency of a heartbeat: slow enough for a class to follow. */
 const LATENCY_MS = 200;
 
+/** Heartbeats come every second, so a shorter silence isn't worth showing. */
+const MIN_SHOWN_SILENCE_SECONDS = 2;
+
 const followersOf = ([, ...followers]: Group<LabTypes>) => followers;
 
 /** How many followers can't hear the leader. */
-const deafOf = ({ deaf }: Settings, size: number) =>
+const deafCountIn = ({ deaf }: Settings, size: number) =>
   deaf === 'half' ? Math.floor((size - 1) / 2) : Math.ceil((2 * (size - 1)) / 3);
 
 const isDeaf = ({ place, group }: PlayerView<LabTypes>, settings: Settings) =>
-  place >= group.length - deafOf(settings, group.length);
+  place >= group.length - deafCountIn(settings, group.length);
 
-/** Followers say what they believe about the leader, and the leader says what it believes about them. */
-const hasSaid = ({ reported }: PlayerView<LabTypes>) => (reported.isDead ?? reported.believesDead) !== undefined;
+/** Whether a follower has voted, or the leader has reported how many followers it believes dead. */
+const hasJudged = ({ reported }: PlayerView<LabTypes>) => (reported.isDead ?? reported.believedDeadCount) !== undefined;
 
 /** How many followers have declared the leader dead. */
-const against = (all: Group<LabTypes>) => followersOf(all).filter(({ reported }) => reported.isDead).length;
-const isOutvoted = (all: Group<LabTypes>) => 2 * against(all) > all[0].group.length - 1;
+const deadVoteCount = (all: Group<LabTypes>) => followersOf(all).filter(({ reported }) => reported.isDead).length;
+const isOutvoted = (all: Group<LabTypes>) => 2 * deadVoteCount(all) > all[0].group.length - 1;
 
 export default {
   name: 'who-is-there',
@@ -37,31 +45,31 @@ export default {
     'The leader can’t hear them either': { cut: 'both ways' },
   },
   question: (settings, size) => {
-    const count = deafOf(settings, size);
-    const some = `${count} of the ${size - 1} others`;
-    const before = 'Everyone says ‘I’m here’ every second.';
+    const deafCount = deafCountIn(settings, size);
+    const deafText = `${deafCount} of the ${size - 1} others`;
+    const intro = 'Everyone says ‘I’m here’ every second.';
     if (settings.deaf === 'half')
       return {
-        setup: `${before} ${some} can’t hear the leader, and declare it dead.`,
+        setup: `${intro} ${deafText} can’t hear the leader, and declare it dead.`,
         question: 'Must the leader step down?',
         answers: ['Yes', right('No')],
       };
     if (settings.cut === 'one way')
       return {
-        setup: `${before} ${some} can’t hear the leader; all else arrives. If a majority declares it dead, it must step down.`,
+        setup: `${intro} ${deafText} can’t hear the leader; all else arrives. If a majority declares it dead, it must step down.`,
         question: 'What does the leader think?',
-        answers: ['I’m cut off', `Those ${count} are dead`, right('All is well')],
+        answers: ['I’m cut off', `Those ${deafCount} are dead`, right('All is well')],
       };
     return {
-      setup: `${before} The leader and ${some} can’t hear each other. So the majority declares the leader dead, and it must step down.`,
+      setup: `${intro} The leader and ${deafText} can’t hear each other. So the majority declares the leader dead, and it must step down.`,
       question: 'Who can tell the leader?',
-      answers: [`Those ${count}`, right('Those who can still hear it'), 'Nobody'],
+      answers: [`Those ${deafCount}`, right('Those who can still hear it'), 'Nobody'],
     };
   },
   outcome: ([all], { deaf, cut }) => {
-    const { leads, believesDead } = all[0].reported;
+    const { leads, believedDeadCount } = all[0].reported;
     if (deaf === 'half') return leads === false ? 'Yes' : 'No';
-    if (cut === 'one way') return believesDead ? `Those ${believesDead} are dead` : 'All is well';
+    if (cut === 'one way') return believedDeadCount ? `Those ${believedDeadCount} are dead` : 'All is well';
     return leads === false ? 'Those who can still hear it' : 'Nobody';
   },
   story,
@@ -80,56 +88,59 @@ export default {
   choices: {
     belief: {
       label: ({ isDead }) => `The leader is ${isDead ? 'dead' : 'alive'}`,
-      classmate: (from) => from.find(({ isDead, isSilent }) => isDead === isSilent),
+      simulatedChoice: (from) => from.find(({ isDead, isSilent }) => isDead === isSilent),
     },
   },
   needsEverybody: true,
   script: (settings) => [
     {
       label: 'Everyone says ‘I’m here’ every second',
-      until: (all) => all.some(hasSaid),
+      until: (all) => all.some(hasJudged),
     },
     {
       label: 'Is the leader dead?',
-      until: (all) => all.every(hasSaid),
+      until: (all) => all.every(hasJudged),
     },
     {
       label: 'The majority decides',
       until: (all) =>
         all[0].reported.leads === false ||
         !isOutvoted(all) ||
-        (settings.cut === 'both ways' && followersOf(all).every((each) => isDeaf(each, settings))),
+        (settings.cut === 'both ways' && followersOf(all).every((follower) => isDeaf(follower, settings))),
     },
   ],
   live: (all) => [haveReported(all.slice(1), 'isDead'), 'declare the leader dead'],
   role: ({ place, group, reported }, _settings, nameOf) => {
-    const { leads, believesDead, silentS = 0, isDead } = reported;
+    const { leads, believedDeadCount, silentSeconds = 0, isDead } = reported;
     if (place === 0) {
-      const hears = believesDead
-        ? `You can’t hear ${believesDead} others, and believe that they’re dead.`
+      const hearingText = believedDeadCount
+        ? `You can’t hear ${believedDeadCount} others, and believe that they’re dead.`
         : 'You hear everyone. All is well.';
-      const text = leads === false ? 'The majority declared you dead, so you no longer lead.' : hears;
+      const text = leads === false ? 'The majority declared you dead, so you no longer lead.' : hearingText;
       return { title: 'The leader', text };
     }
-    const leader = nameOf(group[0]!);
-    const hears =
-      silentS < 2 ? `You hear ${leader} every second.` : `You last heard from ${leader} ${silentS}\u00a0s ago.`;
-    const said =
-      isDead === undefined ? `${leader} leads.` : `You said that ${leader} was ${isDead ? 'dead' : 'alive'}.`;
-    return { title: 'A follower', text: `${said} ${hears}` };
+    const leaderName = nameOf(group[0]!);
+    const hearingText =
+      silentSeconds < MIN_SHOWN_SILENCE_SECONDS
+        ? `You hear ${leaderName} every second.`
+        : `You last heard from ${leaderName} ${silentSeconds}\u00a0s ago.`;
+    const voteText =
+      isDead === undefined ? `${leaderName} leads.` : `You said that ${leaderName} was ${isDead ? 'dead' : 'alive'}.`;
+    return { title: 'A follower', text: `${voteText} ${hearingText}` };
   },
-  badge: ({ leads, silentS = 0, isDead }) => {
+  badge: ({ leads, silentSeconds = 0, isDead }) => {
     if (leads !== undefined) return leads ? '♛' : '✕';
-    if (isDead === undefined) return silentS < 2 ? null : `${silentS} s`;
+    if (isDead === undefined) return silentSeconds < MIN_SHOWN_SILENCE_SECONDS ? null : `${silentSeconds} s`;
     return isDead ? 'red' : 'green';
   },
-  hasResult: (all) => against(all) > 0 && (all[0].reported.leads === false || !isOutvoted(all)),
+  hasResult: (all) => deadVoteCount(all) > 0 && (all[0].reported.leads === false || !isOutvoted(all)),
   result: ([all]) => {
-    const { leads, believesDead } = all[0].reported;
-    const thought = believesDead ? `thought that ${believesDead} of you were dead` : 'noticed nothing';
+    const { leads, believedDeadCount } = all[0].reported;
+    const beliefText = believedDeadCount ? `thought that ${believedDeadCount} of you were dead` : 'noticed nothing';
     // Votes of those who have left aren't counted here, although they counted in the round.
-    const who = leads === false && !isOutvoted(all) ? 'A majority' : `${against(all)} of ${all.length - 1}`;
-    return `${who} declared the leader dead. It was alive, ${thought}, and ${leads === false ? 'had to step down' : 'stayed the leader'}.`;
+    const votersText =
+      leads === false && !isOutvoted(all) ? 'A majority' : `${deadVoteCount(all)} of ${all.length - 1}`;
+    return `${votersText} declared the leader dead. It was alive, ${beliefText}, and ${leads === false ? 'had to step down' : 'stayed the leader'}.`;
   },
   personalResult: ({ place, reported: { leads, isSilent, isDead } }) => {
     if (place === 0)
@@ -140,16 +151,16 @@ export default {
   measures: {
     silent: {
       label: 'Nodes that couldn’t hear the leader',
-      theory: deafOf,
+      theory: deafCountIn,
       mean: (all) =>
         isComplete(all) ? followersOf(all).filter(({ reported }) => reported.isSilent).length : undefined,
     },
     believes: {
       label: 'Nodes that the leader believed dead',
-      theory: (settings, size) => (settings.cut === 'one way' ? 0 : deafOf(settings, size)),
+      theory: (settings, size) => (settings.cut === 'one way' ? 0 : deafCountIn(settings, size)),
       // If somebody has left, it's right to declare them dead.
       covers: isComplete,
-      mean: ([{ reported }]) => reported.believesDead,
+      mean: ([{ reported }]) => reported.believedDeadCount,
     },
     down: {
       label: 'Living leaders that had to step down',

@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './beliefs.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Make a healthy leader step down.',
   setup:
@@ -9,7 +13,7 @@ export default {
   explanation:
     'Silence looks the same, whether a leader is dead, asleep or hard to hear. If the majority declares it dead, it must obey.',
   settings: { deaf: 'half' },
-  nodes: 2,
+  nodeCount: 2,
   seed: 1,
   isSolved: ([[leader]]) => leader.reported.leads === false,
   result: ([[leader]]) => (leader.reported.leads ? 'The leader stayed the leader.' : 'The leader had to step down.'),

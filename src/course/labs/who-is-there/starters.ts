@@ -1,5 +1,9 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
+ * and one in which the named functions have these unfinished bodies.
+ */
 export default {
   // All votes count against the leader, even those of nodes that said it was alive.
   bug: { file: 'beliefs.ts', was: '.filter((isDead) => isDead).length', is: '.length' },
@@ -8,15 +12,15 @@ export default {
       beat: `
       // You say 'I'm here'. The leader says it to all followers, and they say it to the leader.
       // For now, you say nothing.
-      // 1. For each id in 'watched', call host.send(id, 'beat', { against: … }).
-      // 2. 'against' is how many followers say that the leader is dead. If most do, it steps down.
+      // 1. For each id in 'watchedIds', call host.send(id, 'beat', { deadVoteCount: … }).
+      // 2. 'deadVoteCount' is how many followers say that the leader is dead. If most do, it steps down.
       //    persisted.votes has what each of them said: true is dead, and false is alive.
-      // 3. Do it again and again. host.after(BEAT_MS, beat) calls this function again.
+      // 3. Do it again and again. host.after(HEARTBEAT_MS, beat) calls this function again.
     `,
       judge: `
       // It's time to say who's dead. isSilent(id) is true if you haven't heard a node for 3 s.
       // 1. The leader counts the followers that it believes dead. For now, it always says 0.
-      if (self === leader) return host.report({ believesDead: 0 });
+      if (self === leader) return host.report({ believedDeadCount: 0 });
       // 2. A follower says whether the leader is silent, and whether it believes the leader dead.
       host.report({ isSilent: false, isDead: false });
       // 3. vote(…) tells the other followers: true is dead, and false is alive.

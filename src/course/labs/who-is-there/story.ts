@@ -2,56 +2,70 @@ import type { Concept, Story, StoryBuilder, Labels } from '../../../lesson/lab-k
 import { holdings, marked, plain, row, shownAt, wrong } from '../../../lesson/lab-kit/holdings.ts';
 import type { LabTypes } from './beliefs.ts';
 
-/** Who could hear the leader, whom the leader could hear, and what the majority decided. */
-export const story: StoryBuilder<LabTypes> = (
-  [leader, ...others],
-  { messages, reports, nameOf },
-  { cut, deaf: share },
-): Story<LabTypes> | string => {
-  const against = others.filter(({ reported }) => reported.isDead);
-  const quit = reports.find(({ id, reported }) => id === leader.id && reported.leads === false);
-  const beats = messages.filter(({ type }) => type === 'beat');
-  // The heartbeat that told the leader how many had declared it dead.
-  const news = quit?.cause ?? undefined;
-  // Students may say what they like, so the example is one that really heard nothing.
-  const unheard = others.filter(({ reported }) => reported.isSilent);
-  const sure = unheard.filter(({ reported }) => reported.isDead);
-  const deaf = sure.find(({ id }) => id === news?.from) ?? sure[0] ?? unheard[0];
-  const lost = beats.filter(({ from, to, arrivesAt }) => from === leader.id && to === deaf?.id && arrivesAt === null);
-  if (!deaf || !lost[0]) return 'Everybody heard the leader this time. Play it again.';
+/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
 
-  const name = nameOf(leader.id);
+/** Shows which followers could hear the leader, whether it could hear them, and what the majority decided. */
+export const story: StoryBuilder<LabTypes> = (
+  [leader, ...followers],
+  { messages, reports, nameOf },
+  { cut, deaf: deafShare },
+): Story<LabTypes> | string => {
+  const deadVoters = followers.filter(({ reported }) => reported.isDead);
+  const stepDown = reports.find(({ id, reported }) => id === leader.id && reported.leads === false);
+  const heartbeats = messages.filter(({ type }) => type === 'beat');
+  // The heartbeat that told the leader how many had declared it dead.
+  const decidingHeartbeat = stepDown?.cause ?? undefined;
+  // Students may vote as they like, so the example is a follower that really got no heartbeats.
+  const deafFollowers = followers.filter(({ reported }) => reported.isSilent);
+  const deafDeadVoters = deafFollowers.filter(({ reported }) => reported.isDead);
+  const example =
+    deafDeadVoters.find(({ id }) => id === decidingHeartbeat?.from) ?? deafDeadVoters[0] ?? deafFollowers[0];
+  const lostHeartbeats = heartbeats.filter(
+    ({ from, to, arrivesAt }) => from === leader.id && to === example?.id && arrivesAt === null,
+  );
+  if (!example || !lostHeartbeats[0]) return 'Everybody heard the leader this time. Play it again.';
+
+  const leaderName = nameOf(leader.id);
   const isOneWay = cut === 'one way';
-  const endedAt = Math.max(lost[0].sentAt, quit?.at ?? Math.max(...others.map(({ at }) => at.isDead ?? 0)));
+  const endedAt = Math.max(
+    lostHeartbeats[0].sentAt,
+    stepDown?.at ?? Math.max(...followers.map(({ at }) => at.isDead ?? 0)),
+  );
   // Votes of those who have left counted in the round, but aren't known here.
-  const who = quit && 2 * against.length <= others.length ? 'Several' : `${against.length} of ${others.length}`;
-  const ends = quit
-    ? `That’s a majority. When they told ${name}, it had to step down.`
-    : `That’s no majority, so ${name} stayed the leader.`;
+  const votersText =
+    stepDown && 2 * deadVoters.length <= followers.length ? 'Several' : `${deadVoters.length} of ${followers.length}`;
+  const endText = stepDown
+    ? `That’s a majority. When they told ${leaderName}, it had to step down.`
+    : `That’s no majority, so ${leaderName} stayed the leader.`;
   const rows = [true, false].flatMap((isSilent) => {
-    const some = others.filter(({ reported }) => reported.isSilent === isSilent);
+    const side = followers.filter(({ reported }) => reported.isSilent === isSilent);
     const votes = [true, false].flatMap((isDead) => {
-      const { length } = some.filter(({ reported }) => reported.isDead === isDead);
-      const says = `${length < some.length ? `${length}: ` : ''}‘${name} is ${isDead ? 'dead' : 'alive'}’`;
-      return length > 0 ? shownAt(2, (isDead ? wrong : plain)(says)) : [];
+      const { length } = side.filter(({ reported }) => reported.isDead === isDead);
+      const voteText = `${length < side.length ? `${length}: ` : ''}‘${leaderName} is ${isDead ? 'dead' : 'alive'}’`;
+      return length > 0 ? shownAt(2, (isDead ? wrong : plain)(voteText)) : [];
     });
-    const hears = (does: boolean) => (does ? marked('yes') : wrong('no'));
-    return some.length > 0
-      ? row(`${some.length} of you`, shownAt(0, hears(!isSilent)), shownAt(1, hears(isOneWay || !isSilent)), votes)
+    const hearingCell = (canHear: boolean) => (canHear ? marked('yes') : wrong('no'));
+    return side.length > 0
+      ? row(
+          `${side.length} of you`,
+          shownAt(0, hearingCell(!isSilent)),
+          shownAt(1, hearingCell(isOneWay || !isSilent)),
+          votes,
+        )
       : [];
   });
   const verdict =
-    share === 'half'
+    deafShare === 'half'
       ? 'Silence doesn’t show who has failed. So it takes more than half to declare a leader dead.'
       : isOneWay
-        ? `Messages got lost in one direction only. Hearing the others didn’t tell ${name} whether they heard it.`
-        : `Only some links were cut. So the decision could still reach ${name}, through those who heard it.`;
+        ? `Messages got lost in one direction only. Hearing the others didn’t tell ${leaderName} whether they heard it.`
+        : `Only some links were cut. So the decision could still reach ${leaderName}, through those who heard it.`;
   return {
-    who: [...new Set([deaf.id, leader.id, news?.from ?? leader.id])],
-    messages: [...lost, ...(news ? [news] : [])],
+    who: [...new Set([example.id, leader.id, decidingHeartbeat?.from ?? leader.id])],
+    messages: [...lostHeartbeats, ...(decidingHeartbeat ? [decidingHeartbeat] : [])],
     diagram: holdings({
       title: '',
-      columns: [`Do they hear ${name}?`, `Does ${name} hear them?`, 'They say'],
+      columns: [`Do they hear ${leaderName}?`, `Does ${leaderName} hear them?`, 'They say'],
       rows,
       verdict,
     }),
@@ -62,17 +76,17 @@ export const story: StoryBuilder<LabTypes> = (
     moments: [
       [
         leader.id,
-        lost[0].sentAt,
-        `Every second, ${name}, the leader, said ‘I’m here’. ${unheard.length} of you couldn’t hear it.`,
+        lostHeartbeats[0].sentAt,
+        `Every second, ${leaderName}, the leader, said ‘I’m here’. ${deafFollowers.length} of you couldn’t hear it.`,
       ],
       [
         leader.id,
-        (lost[0].sentAt + endedAt) / 2,
+        (lostHeartbeats[0].sentAt + endedAt) / 2,
         isOneWay
-          ? `${name} still heard everybody, so it thought that all was well.`
-          : `${name} couldn’t hear them either.`,
+          ? `${leaderName} still heard everybody, so it thought that all was well.`
+          : `${leaderName} couldn’t hear them either.`,
       ],
-      [leader.id, endedAt, `${who} declared ${name} dead. ${ends}`],
+      [leader.id, endedAt, `${votersText} declared ${leaderName} dead. ${endText}`],
     ],
   };
 };
@@ -93,6 +107,6 @@ export const concept = ({ deaf, cut }: LabTypes['settings']): Concept => {
 };
 
 export const labels: Labels<LabTypes> = {
-  beat: ({ against }) => (against > 0 ? `${against} say you’re dead` : 'I’m here'),
+  beat: ({ deadVoteCount }) => (deadVoteCount > 0 ? `${deadVoteCount} say you’re dead` : 'I’m here'),
   vote: ({ isDead }) => (isDead ? 'it’s dead' : 'it’s alive'),
 };

@@ -10,35 +10,38 @@ import {
   type Reported,
 } from '../../../lesson/lab-kit/lab.ts';
 
+/** The only three texts in the chat. It begins with the first. ‘Me!’ seems to answer the question above it. */
 export const CLEANING = 'Who cleans up?';
 export const CAKE = 'Who wants the last piece of cake?';
 export const ME = 'Me!';
 
 const chatMessage = {
   /** Its author, by their place in the group. */
-  by: v.number(),
-  says: v.picklist([CLEANING, CAKE, ME]),
-  /** All messages that its author had read before. */
-  after: v.array(v.string()),
+  author: v.number(),
+  text: v.picklist([CLEANING, CAKE, ME]),
+  /** The ids of all messages that its author had read before: its causal dependencies. */
+  dependencies: v.array(v.string()),
 };
+/** `message` goes to every node. With 'one list', `pass` first takes it to the first node, which is the sequencer. */
 const messages = messagesOf({ message: [chatMessage], pass: [chatMessage] });
 
 const reports = {
   /** The beginning of the chat, as this phone shows it. */
-  chat: v.array(v.object({ by: chatMessage.by, says: chatMessage.says })),
-  /** The question about the cake is here. */
-  knows: v.literal(true),
+  chat: v.array(v.object({ author: chatMessage.author, text: chatMessage.text })),
+  /** The question about the cake has been delivered to this phone. */
+  hasQuestion: v.literal(true),
   /** Its student has said ‘Me!’. */
-  called: v.literal(true),
+  hasCalled: v.literal(true),
   /** Whose ‘Me!’ is first on this phone. */
-  first: nodeIdSchema,
+  firstCaller: nodeIdSchema,
   /** On this phone, the first ‘Me!’ stands under the question about cleaning up. */
-  wrong: v.literal(true),
+  isMisled: v.literal(true),
   /** The person that this student sends to clean up. */
-  sends: nodeIdSchema,
+  cleaner: nodeIdSchema,
 };
 
 export type LabTypes = {
+  /** Messages are delivered as they arrive, in causal order, or in one total order. */
   settings: { order: 'as it comes' | 'causes first' | 'one list' };
   choices: { ask: typeof CAKE; cake: typeof ME; cleaner: NodeId };
   reported: Reported<typeof reports>;
@@ -47,89 +50,99 @@ export type LabTypes = {
 
 type ChatMessage = LabTypes['messages']['message']['body'];
 
-/** Nobody says the same thing twice. */
-const idOf = ({ by, says }: ChatMessage) => `${by} ${says}`;
+/** Nobody says the same thing twice, so the author and the text identify a message. */
+const idOf = ({ author, text }: ChatMessage) => `${author} ${text}`;
 
-/** How many messages are needed to show what the chat is about. */
-const SHOWN = 4;
+/** How many messages a phone shows: enough to see what the chat is about. */
+const MAX_SHOWN_MESSAGES = 4;
 
 /** After this, a node chooses for a student who has put the phone away. */
 const TAP_WITHIN_MS: Milliseconds = 20_000;
 
-/** How long a misled phone collects calls of ‘Me!’ before its student chooses who cleans up. */
-const CALLS_MS: Milliseconds = 1_500;
+/**
+ * If ‘Me!’ stands under the wrong question, more calls are collected for this long. Then the student picks a cleaner.
+ */
+const COLLECT_CALLS_MS: Milliseconds = 1_500;
 
-/** Everyone has a copy of the chat. Messages reach them in different orders. */
-export const chat: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, create: member };
+/**
+ * Causal and total order broadcast, in a chat of which every node has a copy. The first node asks who wants cake, and
+ * the others call ‘Me!’. Messages reach the nodes in different orders.
+ */
+export const chat: LabProtocol<LabTypes> = { lane: 'stream', messages, reports, create };
 
-function member(host: LabHost<LabTypes>): Player<LabTypes> {
+function create(host: LabHost<LabTypes>): Player<LabTypes> {
   const { self, group, others, settings } = host;
-  const first = group[0]!;
-  const list: ChatMessage[] = [{ by: 0, says: CLEANING, after: [] }];
-  let stopAsking = () => {};
+  const firstNode = group[0]!;
+  const list: ChatMessage[] = [{ author: 0, text: CLEANING, dependencies: [] }];
+  let withdrawButton = () => {};
 
-  const say = (says: ChatMessage['says']) => {
-    const message = { by: group.indexOf(self), says, after: list.map(idOf) };
-    if (settings.order === 'one list' && self !== first) host.send(first, 'pass', message);
-    else spread(message);
+  const say = (text: ChatMessage['text']) => {
+    const message = { author: group.indexOf(self), text, dependencies: list.map(idOf) };
+    if (settings.order === 'one list' && self !== firstNode) host.send(firstNode, 'pass', message);
+    else broadcast(message);
   };
 
-  const spread = (message: ChatMessage) => {
-    take(message);
+  const broadcast = (message: ChatMessage) => {
+    receive(message);
     for (const id of others) host.send(id, 'message', message);
   };
 
-  const read = ({ says }: ChatMessage) => {
-    host.report({ chat: list.slice(0, SHOWN).map(({ by, says }) => ({ by, says })) });
-    if (says === CAKE) host.report({ knows: true });
-    const callers = () => list.flatMap((one) => (one.says === ME ? group[one.by]! : []));
-    if (says === CAKE && self !== first && callers().length === 0)
-      stopAsking = host.choose('cake', [ME], call, { withinMs: TAP_WITHIN_MS, otherwise: () => ME });
-    if (says !== ME || callers().length > 1) return;
-    stopAsking();
-    host.report({ first: callers()[0]! });
-    if (list.some((one) => one.says === CAKE)) return;
-    host.report({ wrong: true });
-    const until = { withinMs: TAP_WITHIN_MS, otherwise: () => callers()[0]! };
-    host.after(CALLS_MS, () => host.choose('cleaner', callers(), (sends) => host.report({ sends }), until));
+  /** Called for each message once it's in the list. It updates the phone, and offers its student the next button. */
+  const onDelivered = ({ text }: ChatMessage) => {
+    host.report({ chat: list.slice(0, MAX_SHOWN_MESSAGES).map(({ author, text }) => ({ author, text })) });
+    if (text === CAKE) host.report({ hasQuestion: true });
+    const callers = () => list.flatMap((message) => (message.text === ME ? group[message.author]! : []));
+    if (text === CAKE && self !== firstNode && callers().length === 0)
+      withdrawButton = host.choose('cake', [ME], callMe, { withinMs: TAP_WITHIN_MS, otherwise: () => ME });
+    if (text !== ME || callers().length > 1) return;
+    withdrawButton();
+    host.report({ firstCaller: callers()[0]! });
+    if (list.some((message) => message.text === CAKE)) return;
+    host.report({ isMisled: true });
+    const deadline = { withinMs: TAP_WITHIN_MS, otherwise: () => callers()[0]! };
+    const reportCleaner = (cleaner: NodeId) => host.report({ cleaner });
+    host.after(COLLECT_CALLS_MS, () => host.choose('cleaner', callers(), reportCleaner, deadline));
   };
 
-  const call = () => {
-    host.report({ called: true });
+  const callMe = () => {
+    host.report({ hasCalled: true });
     say(ME);
   };
 
-  const deliver = delivery(settings.order, list, read);
-  const take = (message: ChatMessage) => {
-    if (group[message.by] !== undefined) deliver(message);
+  const deliver = delivery(settings.order, list, onDelivered);
+  const receive = (message: ChatMessage) => {
+    if (group[message.author] !== undefined) deliver(message);
   };
 
   return {
     start() {
-      if (self !== first) return;
+      if (self !== firstNode) return;
       host.choose('ask', [CAKE], say, { withinMs: TAP_WITHIN_MS, otherwise: () => CAKE });
     },
-    message: (_from, message) => take(message),
+    message: (_from, message) => receive(message),
     // The first phone sorts all messages: each comes after everything before it.
-    pass: (_from, message) => spread({ ...message, after: list.map(idOf) }),
+    pass: (_from, message) => broadcast({ ...message, dependencies: list.map(idOf) }),
   };
 }
 
-/** Adds messages to the list, each after the ones that its author had read. */
+/**
+ * Returns a function that adds a message to the list. Unless the order is 'as it comes', it holds the message back
+ * until all that its author had read are there.
+ */
 function delivery(
   order: LabTypes['settings']['order'],
   list: ChatMessage[],
-  read: (message: ChatMessage) => void,
+  onDelivered: (message: ChatMessage) => void,
 ): (message: ChatMessage) => void {
-  const waiting: ChatMessage[] = [];
-  const isRead = (id: string) => list.some((one) => idOf(one) === id);
-  const isReady = ({ after }: ChatMessage) => order === 'as it comes' || after.every(isRead);
+  const heldBack: ChatMessage[] = [];
+  const isDelivered = (id: string) => list.some((message) => idOf(message) === id);
+  const isReady = ({ dependencies }: ChatMessage) => order === 'as it comes' || dependencies.every(isDelivered);
   return (message) => {
-    waiting.push(message);
-    for (let next = waiting.find(isReady); next; next = waiting.find(isReady)) {
-      waiting.splice(waiting.indexOf(next), 1);
+    heldBack.push(message);
+    for (let next = heldBack.find(isReady); next; next = heldBack.find(isReady)) {
+      heldBack.splice(heldBack.indexOf(next), 1);
       list.push(next);
-      read(next);
+      onDelivered(next);
     }
   };
 }

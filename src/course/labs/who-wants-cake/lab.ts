@@ -4,23 +4,30 @@ import { always } from '../../../lesson/lab-kit/property.ts';
 import { CAKE, chat, CLEANING, ME, type LabTypes } from './chat.ts';
 import { concept, story, labels } from './story.ts';
 
+/**
+ * The lab ‘Who wants cake?’: its question, script, results and measures. Its nodes run `chat.ts`. The first node asks
+ * about cake, and the others call ‘Me!’. A phone is misled if a call arrives before that question, and so seems to
+ * answer ‘Who cleans up?’.
+ */
+
 /** The usual latency. Everyone taps within two seconds, so nobody hears of the others in time. */
 const SLOW_MS = 2_500;
 /** How long the question takes to the back rows. Replies to it arrive sooner. */
 const VERY_SLOW_MS = 12_000;
 
 /** How many nodes sit in the back rows, which the question about the cake reaches very late. */
-const backRows = (size: number) => Math.floor((size - 1) / 2);
-const isBack = ({ place, group }: PlayerView<LabTypes>) => place >= group.length - backRows(group.length);
+const backRowCount = (size: number) => Math.floor((size - 1) / 2);
+const isInBackRow = ({ place, group }: PlayerView<LabTypes>) => place >= group.length - backRowCount(group.length);
 
+/** Whether no node has left, crashed or been paused. */
 const isUndisturbed = (all: Group<LabTypes>) => isComplete(all) && all.every(({ downAt }) => downAt === null);
 
 /** How many different people get the cake on somebody’s phone. */
-const owners = (all: Group<LabTypes>) => new Set(all.map(({ reported }) => reported.first)).size;
-const wrong = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.wrong).length;
+const ownerCount = (all: Group<LabTypes>) => new Set(all.map(({ reported }) => reported.firstCaller)).size;
+const misledCount = (all: Group<LabTypes>) => all.filter(({ reported }) => reported.isMisled).length;
 
-const DEPENDS = 'It depends on whose phone you look at';
-const ALL = 'All who called';
+const IT_DEPENDS = 'It depends on whose phone you look at';
+const ALL_CALLERS = 'All who called';
 
 const SETUPS: { readonly [order in LabTypes['settings']['order']]: string } = {
   'as it comes': 'Some messages are slow.',
@@ -44,11 +51,11 @@ export default {
     ...(order === 'as it comes'
       ? {
           question: 'What have you agreed to?',
-          answers: ['The cake', 'Cleaning up', right(DEPENDS)],
+          answers: ['The cake', 'Cleaning up', right(IT_DEPENDS)],
         }
       : {
           question: 'How many of you think that the cake is theirs?',
-          answers: order === 'one list' ? [right('1'), '2', ALL] : ['1', '2', right(ALL)],
+          answers: order === 'one list' ? [right('1'), '2', ALL_CALLERS] : ['1', '2', right(ALL_CALLERS)],
         }),
   }),
   links: (all) =>
@@ -56,74 +63,77 @@ export default {
       all.flatMap((to) =>
         from === to
           ? []
-          : { from: from.id, to: to.id, latencyMs: from.place === 0 && isBack(to) ? VERY_SLOW_MS : SLOW_MS },
+          : { from: from.id, to: to.id, latencyMs: from.place === 0 && isInBackRow(to) ? VERY_SLOW_MS : SLOW_MS },
       ),
     ),
   choices: {
-    ask: { label: () => `Ask: ‘${CAKE}’`, classmate: anyOf },
-    cake: { label: () => ME, classmate: anyOf },
-    cleaner: { label: (id, nameOf) => `${nameOf(id)} cleans up`, classmate: anyOf },
+    ask: { label: () => `Ask: ‘${CAKE}’`, simulatedChoice: anyOf },
+    cake: { label: () => ME, simulatedChoice: anyOf },
+    cleaner: { label: (id, nameOf) => `${nameOf(id)} cleans up`, simulatedChoice: anyOf },
   },
   // In a small class, a single ‘Me!’ may be all that there is to see.
   needsEverybody: true,
 
   script: () => [
-    { label: 'Somebody asks about cake', until: ([first]) => first.reported.knows === true },
+    { label: 'Somebody asks about cake', until: ([asker]) => asker.reported.hasQuestion === true },
     {
       label: 'You call ‘Me!’',
       until: (all) =>
         all.every(
           ({ reported }) =>
-            reported.knows && reported.first !== undefined && (!reported.wrong || reported.sends !== undefined),
+            reported.hasQuestion &&
+            reported.firstCaller !== undefined &&
+            (!reported.isMisled || reported.cleaner !== undefined),
         ),
     },
   ],
-  live: (all) => [haveReported(all, 'called'), 'have said ‘Me!’'],
+  live: (all) => [haveReported(all, 'hasCalled'), 'have said ‘Me!’'],
   role: ({ place, group, reported }, _settings, nameOf) => {
-    const texts = (reported.chat ?? []).slice(1).map(({ by, says }) => `${nameOf(group[by]!)}: ‘${says}’`);
+    const texts = (reported.chat ?? []).slice(1).map(({ author, text }) => `${nameOf(group[author]!)}: ‘${text}’`);
     return {
       title: place === 0 ? 'The host' : 'A guest',
       text: [`Your chat: ‘${CLEANING}’`, ...texts].join('\n'),
     };
   },
-  badge: ({ first, wrong }) => (first === undefined ? null : wrong ? 'red' : 'green'),
+  badge: ({ firstCaller, isMisled }) => (firstCaller === undefined ? null : isMisled ? 'red' : 'green'),
   result: ([all], { order }) => {
-    const called = all.filter(({ reported }) => reported.called).length;
-    if (wrong(all) > 0)
-      return `${called} of you said ‘${ME}’ to the cake. But on ${wrong(all)} ${wrong(all) === 1 ? 'phone' : 'phones'}, it looks like an offer to clean up.`;
-    if (owners(all) > 1) return `${owners(all)} of you were first on some phone, and think that the cake is theirs.`;
+    const callerCount = all.filter(({ reported }) => reported.hasCalled).length;
+    if (misledCount(all) > 0)
+      return `${callerCount} of you said ‘${ME}’ to the cake. But on ${misledCount(all)} ${misledCount(all) === 1 ? 'phone' : 'phones'}, it looks like an offer to clean up.`;
+    if (ownerCount(all) > 1)
+      return `${ownerCount(all)} of you were first on some phone, and think that the cake is theirs.`;
     return order === 'one list'
       ? 'All phones show the same list, so everyone knows whose cake it is.'
       : 'By chance, the same person was first on all phones.';
   },
   outcome: ([all], { order }) => {
-    if (order === 'as it comes') return wrong(all) > 0 ? DEPENDS : 'The cake';
-    if (owners(all) === 1) return '1';
-    return owners(all) === all.filter(({ reported }) => reported.called).length ? ALL : '2';
+    if (order === 'as it comes') return misledCount(all) > 0 ? IT_DEPENDS : 'The cake';
+    if (ownerCount(all) === 1) return '1';
+    return ownerCount(all) === all.filter(({ reported }) => reported.hasCalled).length ? ALL_CALLERS : '2';
   },
   story,
   leavesOut: ([all]) =>
-    wrong(all) > 0
-      ? `The picture shows 1 ‘${ME}’ of ${all.filter(({ reported }) => reported.called).length}, and 1 misled phone of ${wrong(all)}.`
+    misledCount(all) > 0
+      ? `The picture shows 1 ‘${ME}’ of ${all.filter(({ reported }) => reported.hasCalled).length}, and 1 misled phone of ${misledCount(all)}.`
       : null,
   labels,
   concept,
   personalResult: ({ id, place, reported }, all) => {
-    if (reported.wrong) return 'On your phone, they had offered to clean up, and you sent somebody to do it.';
+    if (reported.isMisled) return 'On your phone, they had offered to clean up, and you sent somebody to do it.';
     if (place === 0) return 'You asked about the cake.';
-    if (reported.first !== id) return 'On your phone, somebody else was first.';
-    return owners(all) === 1
+    if (reported.firstCaller !== id) return 'On your phone, somebody else was first.';
+    return ownerCount(all) === 1
       ? 'You were first, and the cake is yours.'
       : 'You were first on your phone, so the cake is yours. Others think the same.';
   },
   properties: ({ order }) => [
-    always('No answer is shown before its question', (all) => !isUndisturbed(all) || wrong(all) === 0, {
+    always('No answer is shown before its question', (all) => !isUndisturbed(all) || misledCount(all) === 0, {
       isRequired: order !== 'as it comes',
     }),
     ...(order === 'as it comes'
       ? []
       : [
-          always<LabTypes>('Everybody agrees whose cake it is', (all) => !isUndisturbed(all) || owners(all) <= 1, {
+          always<LabTypes>('Everybody agrees whose cake it is', (all) => !isUndisturbed(all) || ownerCount(all) <= 1, {
             isRequired: order === 'one list',
           }),
         ]),
@@ -131,17 +141,17 @@ export default {
   measures: {
     wrong: {
       label: 'Phones with ‘Me!’ under the wrong question',
-      theory: ({ order }, size) => (order === 'as it comes' ? backRows(size) : 0),
+      theory: ({ order }, size) => (order === 'as it comes' ? backRowCount(size) : 0),
       limits: () => ({}),
       covers: isUndisturbed,
-      mean: wrong,
+      mean: misledCount,
     },
     owners: {
       label: 'People who think that the cake is theirs',
-      theory: ({ order }, size) => (order === 'one list' ? 1 : size - 1 - backRows(size)),
+      theory: ({ order }, size) => (order === 'one list' ? 1 : size - 1 - backRowCount(size)),
       limits: () => ({}),
       covers: isUndisturbed,
-      mean: owners,
+      mean: ownerCount,
     },
   },
   explanation:

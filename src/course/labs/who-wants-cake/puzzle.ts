@@ -1,6 +1,10 @@
 import type { Puzzle } from '../../../lesson/lab-kit/puzzle.ts';
 import type { LabTypes } from './chat.ts';
 
+/**
+ * A puzzle: the student plays the network, and tampers with single messages of a simulated round to reach the goal. The
+ * solution names messages by number, from 0, in the order in which they’re sent with this seed.
+ */
 export default {
   goal: 'Make everybody agree whose cake it is.',
   setup:
@@ -9,8 +13,8 @@ export default {
   explanation:
     'If one guest hears of the cake so late that the other’s ‘Me!’ is already there, only one of them calls.',
   settings: { order: 'causes first' },
-  nodes: 4,
+  nodeCount: 4,
   seed: 12,
-  isSolved: ([all]) => new Set(all.map(({ reported }) => reported.first)).size === 1,
+  isSolved: ([all]) => new Set(all.map(({ reported }) => reported.firstCaller)).size === 1,
   solution: [{ message: 0, do: 'delay' }],
 } satisfies Puzzle<LabTypes>;

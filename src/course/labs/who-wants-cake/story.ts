@@ -1,70 +1,82 @@
 import type { Concept, Story, StoryBuilder, Labels } from '../../../lesson/lab-kit/lab.ts';
 import { ME, type LabTypes, CAKE, CLEANING } from './chat.ts';
 import { holdings, marked, plain, row, wrong, shownAt } from '../../../lesson/lab-kit/holdings.ts';
-import type { Diagram, HoldingsItem } from '../../../room/lesson/diagram.ts';
+import type { Diagram, HoldingsItem } from '../../../room/activity/diagram.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 
-/** Somebody who wanted cake, and a phone on which that meant something else. */
+/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
+
+/** Shows a student who called ‘Me!’ for the cake, and a phone on which that call arrived before its question. */
 export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order }): Story<LabTypes> | string => {
   const [asker, ...others] = all;
-  const callers = others.filter(({ reported }) => reported.called);
-  const shows = (_id: string, { first, wrong, sends }: Partial<LabTypes['reported']>) => {
-    if (wrong) return sends === undefined ? null : `${nameOf(sends)} cleans up`;
-    return first === undefined ? null : `cake: ${nameOf(first)}`;
+  const callers = others.filter(({ reported }) => reported.hasCalled);
+  const shows = (_id: string, { firstCaller, isMisled, cleaner }: Partial<LabTypes['reported']>) => {
+    if (isMisled) return cleaner === undefined ? null : `${nameOf(cleaner)} cleans up`;
+    return firstCaller === undefined ? null : `cake: ${nameOf(firstCaller)}`;
   };
-  const between = (from: string, to: string) =>
-    messages.filter((one) => one.from === from && one.to === to && one.arrivesAt !== null);
-  const arrival = (from: string, to: string) => between(from, to)[0]?.arrivesAt ?? Infinity;
+  const arrivedMessages = (from: string, to: string) =>
+    messages.filter((message) => message.from === from && message.to === to && message.arrivesAt !== null);
+  const firstArrivalAt = (from: string, to: string) => arrivedMessages(from, to)[0]?.arrivesAt ?? Infinity;
 
   if (order === 'one list') {
-    const winner = callers.find(({ id, reported }) => reported.first === id);
-    const loser = callers.find(({ id, reported }) => winner && reported.first === winner.id && id !== winner.id);
-    const call = winner && between(winner.id, asker.id)[0];
-    const news = loser && call && between(asker.id, loser.id).find(({ sentAt }) => sentAt >= call.arrivesAt!);
-    if (!winner || !loser || !call || !news) return 'Only one of you wanted the cake this time. Play it again.';
-    const [a, b, sorter] = [winner, loser, asker].map(({ id }) => nameOf(id));
+    const winner = callers.find(({ id, reported }) => reported.firstCaller === id);
+    const loser = callers.find(({ id, reported }) => winner && reported.firstCaller === winner.id && id !== winner.id);
+    const call = winner && arrivedMessages(winner.id, asker.id)[0];
+    const announcement =
+      loser && call && arrivedMessages(asker.id, loser.id).find(({ sentAt }) => sentAt >= call.arrivesAt!);
+    if (!winner || !loser || !call || !announcement) return 'Only one of you wanted the cake this time. Play it again.';
+    const [winnerName, loserName, sequencerName] = [winner, loser, asker].map(({ id }) => nameOf(id));
     return {
       who: [winner.id, [asker.id, 'sorts the list'], loser.id],
-      messages: [call, ...between(loser.id, asker.id).slice(0, 1), news],
+      messages: [call, ...arrivedMessages(loser.id, asker.id).slice(0, 1), announcement],
       shows,
       moments: [
-        [winner.id, call.sentAt, `${a} and ${b} want the cake. Both tell ${sorter}.`],
-        [asker.id, call.arrivesAt!, `${a}’s message arrives first, so ${a} is first on the list.`],
-        [loser.id, news.arrivesAt!, `${b}’s phone shows the same list. Nobody argues.`],
+        [winner.id, call.sentAt, `${winnerName} and ${loserName} want the cake. Both tell ${sequencerName}.`],
+        [asker.id, call.arrivesAt!, `${winnerName}’s message arrives first, so ${winnerName} is first on the list.`],
+        [loser.id, announcement.arrivesAt!, `${loserName}’s phone shows the same list. Nobody argues.`],
       ],
     };
   }
 
   /** Whose ‘Me!’ the story is about, on this phone. */
-  const namedBy = ({ reported }: (typeof all)[number]) => (order === 'as it comes' ? reported.sends : reported.first);
-  // Others never called, because somebody was quicker.
-  const reader = others.find((one) => {
-    const named = namedBy(one);
-    return !one.reported.called && named !== undefined && arrival(named, one.id) < arrival(asker.id, one.id);
+  const callerShownOn = ({ reported }: (typeof all)[number]) =>
+    order === 'as it comes' ? reported.cleaner : reported.firstCaller;
+  // The reader is a node that got a call before the question, and so never called itself.
+  const reader = others.find((node) => {
+    const shownCaller = callerShownOn(node);
+    return (
+      !node.reported.hasCalled &&
+      shownCaller !== undefined &&
+      firstArrivalAt(shownCaller, node.id) < firstArrivalAt(asker.id, node.id)
+    );
   });
-  const caller = reader && callers.find(({ id }) => id === namedBy(reader));
-  const call = caller && reader && between(caller.id, reader.id)[0];
-  const question = reader && between(asker.id, reader.id)[0];
+  const caller = reader && callers.find(({ id }) => id === callerShownOn(reader));
+  const call = caller && reader && arrivedMessages(caller.id, reader.id)[0];
+  const question = reader && arrivedMessages(asker.id, reader.id)[0];
   if (!reader || !caller || !call || !question)
     return 'Every question was quicker than its answers this time. Play it again.';
-  const [name, other] = [nameOf(caller.id), nameOf(reader.id)];
-  const rival = callers.find(({ id, reported }) => id !== caller.id && reported.first === id);
+  const [callerName, readerName] = [nameOf(caller.id), nameOf(reader.id)];
+  const rival = callers.find(({ id, reported }) => id !== caller.id && reported.firstCaller === id);
 
   if (order === 'as it comes')
     return {
       who: [[asker.id, 'asks about cake'], caller.id, reader.id],
-      messages: [call, question, ...between(asker.id, caller.id).slice(0, 1)],
+      messages: [call, question, ...arrivedMessages(asker.id, caller.id).slice(0, 1)],
       wrongMessages: [question],
-      diagram: chatsDiagram(nameOf(asker.id), name, other, question.arrivesAt! - call.arrivesAt!),
+      diagram: chatsDiagram(nameOf(asker.id), callerName, readerName, question.arrivesAt! - call.arrivesAt!),
       shows,
       moments: [
-        [caller.id, call.sentAt, `${nameOf(asker.id)} asks who wants cake, and ${name} answers ‘${ME}’`],
+        [caller.id, call.sentAt, `${nameOf(asker.id)} asks who wants cake, and ${callerName} answers ‘${ME}’`],
         [
           reader.id,
           call.arrivesAt!,
-          `On ${other}’s phone, that ‘Me!’ arrives first, and stands under ‘Who cleans up?’`,
+          `On ${readerName}’s phone, that ‘Me!’ arrives first, and stands under ‘Who cleans up?’`,
         ],
-        [reader.id, reader.at.sends!, `So ${other} sends ${name} to clean up. The question about cake comes too late.`],
+        [
+          reader.id,
+          reader.at.cleaner!,
+          `So ${readerName} sends ${callerName} to clean up. The question about cake comes too late.`,
+        ],
       ],
     };
   return {
@@ -76,37 +88,37 @@ export const story: StoryBuilder<LabTypes> = (all, { messages, nameOf }, { order
         ? [
             [
               rival.id,
-              rival.at.first!,
-              `${nameOf(rival.id)} calls, and is first on that phone. ${name} is first on another.`,
+              rival.at.firstCaller!,
+              `${nameOf(rival.id)} calls, and is first on that phone. ${callerName} is first on another.`,
             ] as const,
           ]
         : []),
       [
         reader.id,
         call.arrivesAt!,
-        `${name}’s ‘Me!’ reaches ${other} before the question. The phone keeps it for later.`,
+        `${callerName}’s ‘Me!’ reaches ${readerName} before the question. The phone keeps it for later.`,
       ],
       [
         reader.id,
         question.arrivesAt!,
-        `Now the question is there, and ${other} sees both in the right order. But whose cake is it?`,
+        `Now the question is there, and ${readerName} sees both in the right order. But whose cake is it?`,
       ],
     ],
   };
 };
 
-/** The same three messages on two phones. Those of others who called are left out. */
+/** The same three messages on two phones. The calls of other students are left out. */
 function chatsDiagram(asker: string, caller: string, reader: string, lateMs: Milliseconds): Diagram {
   const [cleaning, cake, call] = [`${asker}: ‘${CLEANING}’`, `${asker}: ‘${CAKE}’`, `${caller}: ‘${ME}’`];
-  const chatOf = (owner: string, lines: readonly HoldingsItem[], verdict: string) => ({
+  const phonePanel = (owner: string, lines: readonly HoldingsItem[], verdict: string) => ({
     title: `${owner}’s phone`,
     columns: ['In the order of arrival'],
     rows: lines.map((line, nth) => row(`${nth + 1}.`, line)),
     verdict,
   });
   return holdings(
-    chatOf(caller, [plain(cleaning), shownAt(0, plain(cake)), shownAt(0, marked(call))], ''),
-    chatOf(
+    phonePanel(caller, [plain(cleaning), shownAt(0, plain(cake)), shownAt(0, marked(call))], ''),
+    phonePanel(
       reader,
       [plain(cleaning), shownAt(1, marked(call)), shownAt(2, wrong(cake))],
       `The question about cake was slow. It reached ${reader} ${Math.round(lateMs / 1_000)} seconds after its answer.`,
@@ -114,23 +126,23 @@ function chatsDiagram(asker: string, caller: string, reader: string, lateMs: Mil
   );
 }
 
-const READ = {
+const LECTURE_NOTES = {
   read: 'Kleppmann, Distributed Systems lecture notes, chapter 4',
   href: 'https://www.cl.cam.ac.uk/teaching/2122/ConcDisSys/dist-sys-notes.pdf',
 };
 
 export const concept = ({ order }: LabTypes['settings']): Concept => {
-  if (order === 'one list') return { name: 'total order broadcast', ...READ };
+  if (order === 'one list') return { name: 'total order broadcast', ...LECTURE_NOTES };
   return order === 'causes first'
-    ? { name: 'causal order', more: 'it doesn’t say who was first', ...READ }
+    ? { name: 'causal order', more: 'it doesn’t say who was first', ...LECTURE_NOTES }
     : {
         name: 'a violation of causality',
         more: 'causal order means that no answer is shown before its question',
-        ...READ,
+        ...LECTURE_NOTES,
       };
 };
 
 export const labels: Labels<LabTypes> = {
-  message: ({ says }) => (says === CAKE ? 'cake?' : says),
-  pass: ({ says }) => says,
+  message: ({ text }) => (text === CAKE ? 'cake?' : text),
+  pass: ({ text }) => text,
 };

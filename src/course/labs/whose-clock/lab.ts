@@ -9,43 +9,52 @@ import {
   type PlayerView,
   textOf,
 } from '../../../lesson/lab-kit/lab.ts';
-import { clocks, SET_BACK_MS, SLOWER_MS, type LabTypes, WATCH_SECONDS } from './clocks.ts';
-import { concept, errorOf, ms, seconds, story, sureOf, labels } from './story.ts';
+import { clocks, SET_BACK_MS, REPLY_DELAY_MS, type LabTypes, WATCH_SECONDS } from './clocks.ts';
+import { concept, offsetErrorMs, msText, secondsText, story, askersWithDrift, labels } from './story.ts';
 
-type Asked = LabTypes['settings']['measures'];
+/**
+ * The lab ‘Whose clock is right?’: its question, script, results and measures. Its nodes run `clocks.ts`. The first
+ * node is the time server. The others ask it for the time, and the setting `measures` says what they find out: their
+ * offset, a duration, or their drift.
+ */
+
+type Quantity = LabTypes['settings']['measures'];
 
 const askersOf = ([, ...askers]: Group<LabTypes>) => askers;
-const haveAll = (all: Group<LabTypes>, field: keyof LabTypes['reported']) =>
+const haveAllReported = (all: Group<LabTypes>, field: keyof LabTypes['reported']) =>
   askersOf(all).every(({ reported }) => reported[field] !== undefined);
 
-const errorsOf = (all: Group<LabTypes>) => askersOf(all).flatMap((self) => errorOf(self) ?? []);
-/** How many milliseconds less the wall clock has measured than the monotonic one. */
-const lostOf = ({ reported: { byWall, byMonotonic } }: PlayerView<LabTypes>) =>
-  byWall === undefined || byMonotonic === undefined ? undefined : byMonotonic - byWall;
+const offsetErrorsMs = (all: Group<LabTypes>) => askersOf(all).flatMap((self) => offsetErrorMs(self) ?? []);
+/** How many milliseconds less the wall clock has measured for a reply than the monotonic clock. */
+const missingMs = ({ reported: { wallClockElapsedMs, monotonicElapsedMs } }: PlayerView<LabTypes>) =>
+  wallClockElapsedMs === undefined || monotonicElapsedMs === undefined
+    ? undefined
+    : monotonicElapsedMs - wallClockElapsedMs;
 
-const wallTimesOf = (all: Group<LabTypes>) => askersOf(all).flatMap(({ reported }) => reported.byWall ?? []);
+const wallClockDurationsMs = (all: Group<LabTypes>) =>
+  askersOf(all).flatMap(({ reported }) => reported.wallClockElapsedMs ?? []);
 
-const perDayText = (ppm: number) => `${seconds(Math.abs(ppm) * MS_A_DAY_PER_PPM)} seconds a day`;
-const drift = ({ ppm = 0, errorPpm = 0 }: Partial<LabTypes['reported']>) =>
-  `${ppm < 0 ? 'lose' : 'gain'} ${perDayText(ppm)}, give or take ${seconds(errorPpm * MS_A_DAY_PER_PPM)}`;
+const perDayText = (ppm: number) => `${secondsText(Math.abs(ppm) * MS_A_DAY_PER_PPM)} seconds a day`;
+const driftText = ({ ppm = 0, errorPpm = 0 }: Partial<LabTypes['reported']>) =>
+  `${ppm < 0 ? 'lose' : 'gain'} ${perDayText(ppm)}, give or take ${secondsText(errorPpm * MS_A_DAY_PER_PPM)}`;
 
 /** How long a slow reply really takes. */
 const SLOW_REPLY_MS = 500;
 
-const QUESTIONS: { readonly [asked in Asked]: Question } = {
+const QUESTIONS: { readonly [measures in Quantity]: Question } = {
   'how wrong it is': {
-    setup: `You ask another clock for the time. The reply takes ${SLOWER_MS} ms longer than the question.`,
+    setup: `You ask another clock for the time. The reply takes ${REPLY_DELAY_MS} ms longer than the question.`,
     question: 'By how much do you misjudge your own clock?',
-    answers: ['0 ms', ms(SLOWER_MS / 4), right(ms(SLOWER_MS / 2)), ms(SLOWER_MS)],
+    answers: ['0 ms', msText(REPLY_DELAY_MS / 4), right(msText(REPLY_DELAY_MS / 2)), msText(REPLY_DELAY_MS)],
   },
   'how long it takes': {
     setup: `You ask for the time. The reply comes after about half a second. Meanwhile, somebody sets your clock back by ${SET_BACK_MS / 1_000} second.`,
     question: 'How long did it take, according to your clock?',
     answers: [
-      right(`${seconds(SLOW_REPLY_MS - SET_BACK_MS)} s`),
+      right(`${secondsText(SLOW_REPLY_MS - SET_BACK_MS)} s`),
       '0 s',
-      `${seconds(SLOW_REPLY_MS)} s`,
-      `${seconds(SLOW_REPLY_MS + SET_BACK_MS)} s`,
+      `${secondsText(SLOW_REPLY_MS)} s`,
+      `${secondsText(SLOW_REPLY_MS + SET_BACK_MS)} s`,
     ],
   },
   'how fast it runs': {
@@ -72,115 +81,120 @@ export default {
   },
   question: ({ measures }) => QUESTIONS[measures],
   links: (all, { measures }) =>
-    measures !== 'how fast it runs' && haveAll(all, 'before')
-      ? askersOf(all).map(({ id }) => ({ from: all[0].id, to: id, latencyMs: SLOWER_MS }))
+    measures !== 'how fast it runs' && haveAllReported(all, 'quickOffsetMs')
+      ? askersOf(all).map(({ id }) => ({ from: all[0].id, to: id, latencyMs: REPLY_DELAY_MS }))
       : [],
   choices: {
     sets: {
-      label: (yes) => (yes ? 'Adjust my clock' : 'Leave my clock alone'),
-      classmate: (_from, random) => random() < 0.5,
+      label: (adjusts) => (adjusts ? 'Adjust my clock' : 'Leave my clock alone'),
+      simulatedChoice: (_from, random) => random() < 0.5,
     },
   },
   script: ({ measures }) => [
-    { label: 'Everyone asks for the time', until: (all) => haveAll(all, 'before') },
+    { label: 'Everyone asks for the time', until: (all) => haveAllReported(all, 'quickOffsetMs') },
     ...{
       'how wrong it is': [
         {
-          label: `Replies take ${SLOWER_MS} ms longer`,
-          until: (all: Group<LabTypes>) => haveAll(all, 'after'),
+          label: `Replies take ${REPLY_DELAY_MS} ms longer`,
+          until: (all: Group<LabTypes>) => haveAllReported(all, 'slowOffsetMs'),
         },
         {
           label: 'Do you adjust your clock?',
-          until: (all: Group<LabTypes>) => haveAll(all, 'sets'),
+          until: (all: Group<LabTypes>) => haveAllReported(all, 'adjustsClock'),
         },
       ],
       'how long it takes': [
         {
           label: 'Clocks are set back while you measure',
-          until: (all: Group<LabTypes>) => haveAll(all, 'byWall'),
+          until: (all: Group<LabTypes>) => haveAllReported(all, 'wallClockElapsedMs'),
         },
       ],
       'how fast it runs': [
         {
           label: `Everyone compares clocks for ${WATCH_SECONDS} seconds`,
-          until: (all: Group<LabTypes>) => askersOf(all).every(({ reported }) => reported.watched === WATCH_SECONDS),
+          until: (all: Group<LabTypes>) =>
+            askersOf(all).every(({ reported }) => reported.watchedSeconds === WATCH_SECONDS),
         },
       ],
     }[measures],
   ],
   live: (all) => [
-    all.filter(({ reported }) => (reported.before ?? reported.byWall ?? reported.ppm) !== undefined).length,
+    all.filter(({ reported }) => (reported.quickOffsetMs ?? reported.wallClockElapsedMs ?? reported.ppm) !== undefined)
+      .length,
     'clocks measured',
   ],
   role: ({ place, reported }) => {
     if (place === 0) return { title: 'The other clock', text: 'Everyone asks you for the time.' };
-    const offset = reported.after ?? reported.before;
+    const offset = reported.slowOffsetMs ?? reported.quickOffsetMs;
     const title = 'An asker';
     if (offset === undefined) return { title, text: 'You ask another clock for the time.' };
     return {
       title,
       text:
         reported.ppm === undefined
-          ? `Your clock seems to be ${ms(Math.abs(offset))} ${offset < 0 ? 'fast' : 'slow'}.`
-          : `The other clock seems to ${drift(reported)}.`,
+          ? `Your clock seems to be ${msText(Math.abs(offset))} ${offset < 0 ? 'fast' : 'slow'}.`
+          : `The other clock seems to ${driftText(reported)}.`,
     };
   },
-  badge: ({ sets }) => (sets === undefined ? null : sets ? 'red' : 'green'),
-  hasResult: (all) => wallTimesOf(all).length + errorsOf(all).length > 0,
+  badge: ({ adjustsClock }) => (adjustsClock === undefined ? null : adjustsClock ? 'red' : 'green'),
+  hasResult: (all) => wallClockDurationsMs(all).length + offsetErrorsMs(all).length > 0,
   result: ([all], { measures }) => {
-    if (measures !== 'how fast it runs' && wallTimesOf(all).length + errorsOf(all).length === 0)
+    if (measures !== 'how fast it runs' && wallClockDurationsMs(all).length + offsetErrorsMs(all).length === 0)
       return 'Nobody had their result yet.';
     if (measures === 'how long it takes')
-      return `According to clocks that were set back, a reply took ${seconds(meanOf(wallTimesOf(all)))} seconds.`;
+      return `According to clocks that were set back, a reply took ${secondsText(meanOf(wallClockDurationsMs(all)))} seconds.`;
     if (measures === 'how fast it runs') {
-      const sure = sureOf(all);
-      if (sure.length === 0) return `After ${WATCH_SECONDS} seconds, none of you could tell whose clock runs faster.`;
-      const most = Math.max(...sure.map(({ reported }) => Math.abs(reported.ppm!)));
-      return `${sure.length} of you could tell whose clock runs faster. The largest difference was ${perDayText(most)}.`;
+      const sureAskers = askersWithDrift(all);
+      if (sureAskers.length === 0)
+        return `After ${WATCH_SECONDS} seconds, none of you could tell whose clock runs faster.`;
+      const largestPpm = Math.max(...sureAskers.map(({ reported }) => Math.abs(reported.ppm!)));
+      return `${sureAskers.length} of you could tell whose clock runs faster. The largest difference was ${perDayText(largestPpm)}.`;
     }
 
-    return `Replies took ${SLOWER_MS} ms longer than questions, so you misjudged your clocks by ${ms(meanOf(errorsOf(all)))}.`;
+    return `Replies took ${REPLY_DELAY_MS} ms longer than questions, so you misjudged your clocks by ${msText(meanOf(offsetErrorsMs(all)))}.`;
   },
   outcome: ([all], { measures }) => {
-    const texts = QUESTIONS[measures].answers.map(textOf);
+    // The outcome is the offered answer that is closest to what the class has measured.
+    const answerTexts = QUESTIONS[measures].answers.map(textOf);
     if (measures === 'how fast it runs') {
-      const sure = sureOf(all).length;
-      return texts[sure === 0 ? 2 : sure < askersOf(all).length ? 1 : 0]!;
+      const sureCount = askersWithDrift(all).length;
+      // The answers are ‘All of you’, ‘Some of you’ and ‘None of you’.
+      return answerTexts[sureCount === 0 ? 2 : sureCount < askersOf(all).length ? 1 : 0]!;
     }
-    const isStep = measures === 'how long it takes';
-    const seen = isStep ? meanOf(wallTimesOf(all)) / 1_000 : meanOf(errorsOf(all));
-    const off = (text: string) => Math.abs(parseFloat(text.replace('−', '-')) - seen);
-    return texts.sort((a, b) => off(a) - off(b))[0]!;
+    const isClockSetBack = measures === 'how long it takes';
+    const measured = isClockSetBack ? meanOf(wallClockDurationsMs(all)) / 1_000 : meanOf(offsetErrorsMs(all));
+    const distanceTo = (text: string) => Math.abs(parseFloat(text.replace('−', '-')) - measured);
+    return answerTexts.sort((a, b) => distanceTo(a) - distanceTo(b))[0]!;
   },
   story,
   leavesOut: ([all], _shown, { measures }) =>
     measures === 'how wrong it is'
-      ? `The picture shows 1 of the ${errorsOf(all).length} askers. With replies ${SLOWER_MS} ms slower, you were ${ms(meanOf(errorsOf(all)))} off on average.`
+      ? `The picture shows 1 of the ${offsetErrorsMs(all).length} askers. With replies ${REPLY_DELAY_MS} ms slower, you were ${msText(meanOf(offsetErrorsMs(all)))} off on average.`
       : null,
   labels,
   concept,
   personalResult: (self) => {
     const { place, reported } = self;
     if (place === 0) return 'You told everyone the time.';
-    if (reported.byWall !== undefined)
-      return `According to your clock, the reply took ${seconds(reported.byWall)} seconds. It really took ${seconds(reported.byMonotonic ?? 0)}.`;
+    if (reported.wallClockElapsedMs !== undefined)
+      return `According to your clock, the reply took ${secondsText(reported.wallClockElapsedMs)} seconds. It really took ${secondsText(reported.monotonicElapsedMs ?? 0)}.`;
     if (reported.ppm !== undefined)
-      return `You compared clocks for ${WATCH_SECONDS} seconds. The other one seemed to ${drift(reported)}.`;
-    const error = errorOf(self);
-    if (error === undefined) return null;
-    return reported.sets
-      ? `You misjudged your clock by ${ms(error)}, adjusted it, and made it wrong.`
-      : `You misjudged your clock by ${ms(error)}, but left it alone.`;
+      return `You compared clocks for ${WATCH_SECONDS} seconds. The other one seemed to ${driftText(reported)}.`;
+    const errorMs = offsetErrorMs(self);
+    if (errorMs === undefined) return null;
+    return reported.adjustsClock
+      ? `You misjudged your clock by ${msText(errorMs)}, adjusted it, and made it wrong.`
+      : `You misjudged your clock by ${msText(errorMs)}, but left it alone.`;
   },
   measures: {
     error: {
       label: 'Milliseconds by which you misjudged your clocks',
-      theory: ({ measures }) => (measures === 'how wrong it is' ? SLOWER_MS / 2 : null),
-      mean: errorsOf,
+      theory: ({ measures }) => (measures === 'how wrong it is' ? REPLY_DELAY_MS / 2 : null),
+      mean: offsetErrorsMs,
     },
     bound: {
       label: 'Half of the round trip, in milliseconds',
-      mean: (all) => askersOf(all).flatMap(({ reported }) => reported.bound ?? []),
+      mean: (all) => askersOf(all).flatMap(({ reported }) => reported.errorBoundMs ?? []),
     },
     sure: {
       label: 'Clocks that may run equally fast',
@@ -192,7 +206,7 @@ export default {
     lost: {
       label: 'Milliseconds missing on the clock',
       theory: ({ measures }) => (measures === 'how long it takes' ? SET_BACK_MS : null),
-      mean: (all) => askersOf(all).flatMap((self) => lostOf(self) ?? []),
+      mean: (all) => askersOf(all).flatMap((self) => missingMs(self) ?? []),
     },
   },
   explanation:

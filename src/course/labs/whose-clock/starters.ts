@@ -1,8 +1,12 @@
 import type { Starters } from '../../../lesson/lab-kit/starters.ts';
 
+/**
+ * Starting points for students who write this protocol: one with a bug to find, made by replacing a text in its source,
+ * and one in which the named functions have these unfinished bodies.
+ */
 export default {
   // An asker takes half of the round trip off its result, though that's already in it.
-  bug: { file: 'clocks.ts', was: 'after: offset,', is: 'after: offset - delay / 2,' },
+  bug: { file: 'clocks.ts', was: 'slowOffsetMs: offset,', is: 'slowOffsetMs: offset - delay / 2,' },
   empty: {
     'clocks.ts': {
       ask: `

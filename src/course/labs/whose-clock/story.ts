@@ -11,53 +11,60 @@ import { ddiaChapter } from '../../../lesson/lab-kit/sources.ts';
 import { SET_BACK_MS, type LabTypes } from './clocks.ts';
 import { holdings, plain, row, shownAt, withBar, wrong } from '../../../lesson/lab-kit/holdings.ts';
 import { minutesAndSeconds } from '../../../lesson/lab-kit/label.ts';
-import type { Diagram } from '../../../room/lesson/diagram.ts';
+import type { Diagram } from '../../../room/activity/diagram.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 
-/** How far the slow reply has misled this node. Undefined until it has measured twice. */
-export const errorOf = ({ reported: { before, after } }: PlayerView<LabTypes>) =>
-  before === undefined || after === undefined ? undefined : Math.abs(after - before);
+/** The story of a round: the picture, and up to three moments with a sentence each, that explain its result. */
 
-/** Nodes whose clock surely runs faster or slower than the other one. */
-export const sureOf = ([, ...askers]: Group<LabTypes>) =>
+/**
+ * By how much the slow replies have changed the offset that this node measured. Undefined until it has measured twice.
+ */
+export const offsetErrorMs = ({ reported: { quickOffsetMs, slowOffsetMs } }: PlayerView<LabTypes>) =>
+  quickOffsetMs === undefined || slowOffsetMs === undefined ? undefined : Math.abs(slowOffsetMs - quickOffsetMs);
+
+/** The nodes whose clocks surely run faster or slower than the time server's. */
+export const askersWithDrift = ([, ...askers]: Group<LabTypes>) =>
   askers.filter(({ reported: { ppm = 0, errorPpm = 0 } }) => Math.abs(ppm) > errorPpm);
 
-export const ms = (value: number) => `${Math.round(value)} ms`;
-export const seconds = (value: number) => (value / 1_000).toFixed(1).replace('-', '−');
+export const msText = (durationMs: number) => `${Math.round(durationMs)} ms`;
+export const secondsText = (durationMs: number) => (durationMs / 1_000).toFixed(1).replace('-', '−');
 
-/** The exchange that one node’s measurement rests on. */
+/** Shows the request and the reply that one node’s measurement rests on. */
 export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<LabTypes> | string => {
   if (measures === 'how fast it runs')
-    return `Clocks drift apart by a few milliseconds a minute at most. ${sureOf(all).length === 0 ? 'The delays of your messages varied by more than that.' : 'That is too little for a picture.'}`;
+    return `Clocks drift apart by a few milliseconds a minute at most. ${askersWithDrift(all).length === 0 ? 'The delays of your messages varied by more than that.' : 'That is too little for a picture.'}`;
 
-  const [clock, ...askers] = all;
-  const isStep = measures === 'how long it takes';
-  const measured = askers.filter((one) => (isStep ? one.reported.byWall : errorOf(one)) !== undefined);
-  const asker = measured.find(({ reported }) => reported.sets) ?? measured[0];
+  const [server, ...askers] = all;
+  const isClockSetBack = measures === 'how long it takes';
+  const measured = askers.filter(
+    (node) => (isClockSetBack ? node.reported.wallClockElapsedMs : offsetErrorMs(node)) !== undefined,
+  );
+  const asker = measured.find(({ reported }) => reported.adjustsClock) ?? measured[0];
   if (!asker) return 'Nobody got a reply this time. Play it again.';
-  const { bound = 0, byWall = 0, byMonotonic = 0 } = asker.reported;
-  const lasted = isStep ? byMonotonic : 2 * bound;
-  const messages = messagesBetween(past, clock.id, asker.id);
+  const { errorBoundMs = 0, wallClockElapsedMs = 0, monotonicElapsedMs = 0 } = asker.reported;
+  const roundTripMs = isClockSetBack ? monotonicElapsedMs : 2 * errorBoundMs;
+  const messages = messagesBetween(past, server.id, asker.id);
   const exchanges = messages.flatMap((reply) => {
     const question = reply.cause;
-    if (reply.from !== clock.id || reply.arrivesAt === null || !question) return [];
-    return [{ question, reply, off: Math.abs(reply.arrivesAt - question.sentAt - lasted) }];
+    if (reply.from !== server.id || reply.arrivesAt === null || !question) return [];
+    return [{ question, reply, mismatchMs: Math.abs(reply.arrivesAt - question.sentAt - roundTripMs) }];
   });
-  const [used] = exchanges.reverse().sort((a, b) => a.off - b.off);
-  if (!used) return 'Nobody got a reply this time. Play it again.';
+  // The node doesn't report which exchange it used, so this takes the latest one whose round trip fits best.
+  const [bestExchange] = exchanges.reverse().sort((a, b) => a.mismatchMs - b.mismatchMs);
+  if (!bestExchange) return 'Nobody got a reply this time. Play it again.';
 
-  const { question, reply } = used;
+  const { question, reply } = bestExchange;
   const name = past.nameOf(asker.id);
   const [thereMs = 0, backMs = 0] = [question, reply].map(({ sentAt, arrivesAt }) => arrivesAt! - sentAt);
-  // Round numbers, whose halves are round as well.
-  const there = 10 * Math.round(thereMs / 10);
-  const back = Math.max(0, there + 20 * Math.round((backMs - thereMs) / 20));
+  // Both times are rounded so that half of their sum is a round number, too.
+  const roundedThereMs = 10 * Math.round(thereMs / 10);
+  const roundedBackMs = Math.max(0, roundedThereMs + 20 * Math.round((backMs - thereMs) / 20));
   return {
-    who: [asker.id, [clock.id, 'the other clock']],
+    who: [asker.id, [server.id, 'the other clock']],
     messages: [question, reply],
     shows: () => null,
-    diagram: isStep ? undefined : roundTripDiagram(name, there, back),
-    moments: isStep
+    diagram: isClockSetBack ? undefined : roundTripDiagram(name, roundedThereMs, roundedBackMs),
+    moments: isClockSetBack
       ? [
           [
             asker.id,
@@ -67,19 +74,19 @@ export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<La
           [
             asker.id,
             reply.arrivesAt!,
-            `By that clock, the reply took ${seconds(byWall)} seconds. A stopwatch showed ${seconds(byMonotonic)} seconds.`,
+            `By that clock, the reply took ${secondsText(wallClockElapsedMs)} seconds. A stopwatch showed ${secondsText(monotonicElapsedMs)} seconds.`,
           ],
         ]
       : [
           [
             asker.id,
             question.sentAt,
-            `${name} asked for the time. The question took about ${ms(there)}, the reply ${ms(back)}.`,
+            `${name} asked for the time. The question took about ${msText(roundedThereMs)}, the reply ${msText(roundedBackMs)}.`,
           ],
           [
             asker.id,
             reply.arrivesAt!,
-            `${name} could only measure the total, ${ms(there + back)}, and assumed half each way.`,
+            `${name} could only measure the total, ${msText(roundedThereMs + roundedBackMs)}, and assumed half each way.`,
           ],
         ],
   };
@@ -88,16 +95,16 @@ export const story: StoryBuilder<LabTypes> = (all, past, { measures }): Story<La
 /** A round trip as it was, and as its asker assumes it. */
 function roundTripDiagram(name: string, thereMs: Milliseconds, backMs: Milliseconds): Diagram {
   const halfMs = (thereMs + backMs) / 2;
-  const spans = (moment: number, look: typeof plain, ...both: Milliseconds[]) =>
-    both.map((spanMs) => shownAt(moment, withBar(look(ms(spanMs)), spanMs, thereMs + backMs)));
+  const durationCells = (moment: number, style: typeof plain, ...durationsMs: Milliseconds[]) =>
+    durationsMs.map((durationMs) => shownAt(moment, withBar(style(msText(durationMs)), durationMs, thereMs + backMs)));
   return holdings({
     title: '',
     columns: ['The question took', 'The reply took'],
     rows: [
-      row('Really', ...spans(0, plain, thereMs, backMs)),
-      row(`${name} assumed`, ...spans(1, wrong, halfMs, halfMs)),
+      row('Really', ...durationCells(0, plain, thereMs, backMs)),
+      row(`${name} assumed`, ...durationCells(1, wrong, halfMs, halfMs)),
     ],
-    verdict: `The time in the reply was ${ms(backMs)} old, but ${name} took it to be ${ms(halfMs)} old. So ${name} was ${ms(Math.abs(backMs - halfMs))} off.`,
+    verdict: `The time in the reply was ${msText(backMs)} old, but ${name} took it to be ${msText(halfMs)} old. So ${name} was ${msText(Math.abs(backMs - halfMs))} off.`,
   });
 }
 

@@ -5,21 +5,22 @@ import { MAX_SAMPLING_LEVEL, type BatchSummary } from '../batch-summary.ts';
 import { MAX_COUNTED_PROTOCOLS } from '../metrics.ts';
 
 /**
- * A trace as a file with one JSON value per line: a header, the events, and their number, so that a
- * truncated file can be recognised. In between are nodes' summaries of what they reported.
+ * The format of a recorded trace, and its writer. A file has one JSON value per line: a header, the events, and a last
+ * line that counts them, so that a truncated file can be recognised. Between the events are nodes' summaries of what
+ * they left out by sampling, and `lesson` lines that say which activity (a lab or a question) was open.
  *
- *     {"format":"netsplit-trace","version":6,"room":"ACDEFG","exportedAt":1700000000000,"names":{}}
+ *     {"format":"netsplit-trace","version":7,"room":"ACDEFG","exportedAt":1700000000000,"names":{}}
  *     {"node":"k3f9x0a2bc","incarnation":1,"sequence":1, … ,"type":"start"}
- *     {"told":{"node":"k3f9x0a2bc", … ,"level":0,"events":1,"lost":0,"leftOut":[]}}
- *     {"lesson":{"at":1700000000000,"is":{"lab":"traitors", … }}}
- *     {"end":true,"events":1,"told":1}
+ *     {"summary":{"node":"k3f9x0a2bc", … ,"level":0,"events":1,"lost":0,"leftOut":[]}}
+ *     {"lesson":{"at":1700000000000,"state":{"lab":"traitors", … }}}
+ *     {"end":true,"events":1,"summaries":1}
  */
 export const TRACE_FORMAT = 'netsplit-trace';
 
-/** Raise it with every change of the format, or of what notes and lessons hold. No other version is read. */
-export const TRACE_FILE_VERSION = 6;
+/** Raise it with every change of the format, or of what annotations and activities hold. No other version is read. */
+export const TRACE_FILE_VERSION = 7;
 
-/** 256 clock entries take 7 kB. The rest is for a protocol's own events. */
+/** A vector clock of 256 entries takes 7 kB. The rest is room for what protocols record in annotations. */
 export const MAX_LINE_CHARACTERS = 1024 * 1024;
 
 /** As many events as 60 full `Recorder`s hold. */
@@ -33,8 +34,9 @@ export const headSchema = v.strictObject({
   format: v.literal(TRACE_FORMAT),
   version: v.literal(TRACE_FILE_VERSION),
   room: v.custom<RoomCode>((x) => typeof x === 'string' && ROOM_CODE_PATTERN.test(x), 'must be a room code'),
-  /** True milliseconds since 1970, on the machine that wrote the file. */
+  /** Milliseconds since 1970, on the machine that wrote the file. */
   exportedAt: v.number('must be a number'),
+  /** The students' names, by node id. */
   names: v.record(nodeId, v.pipe(v.string('must be a text'), v.maxLength(MAX_NAME_LENGTH, 'must be shorter'))),
 });
 type Head = v.InferOutput<typeof headSchema>;
@@ -43,9 +45,9 @@ export type TraceFileHead = Omit<Head, 'format' | 'version'>;
 
 const count = v.pipe(v.number('must be a number'), v.safeInteger('must be whole'), v.minValue(0));
 
-/** A node's summary of a batch, so that readers know what is missing. Files call it `told`. */
+/** A node's `BatchSummary` of one batch of its events, so that readers know what is missing. */
 export const summarySchema = v.strictObject({
-  told: v.strictObject({
+  summary: v.strictObject({
     node: nodeId,
     at: v.number('must be a number'),
     level: v.pipe(count, v.maxValue(MAX_SAMPLING_LEVEL)),
@@ -66,99 +68,102 @@ export const summarySchema = v.strictObject({
   }),
 });
 
-/** The lesson's state (`is`) from a time on. The trace doesn't interpret it. */
-export interface LessonAt {
+/** The state of the open activity from the time `at` on. The trace doesn't interpret it. */
+export interface ActivityAt {
   readonly at: Milliseconds;
-  readonly is: unknown;
+  readonly state: unknown;
 }
 
-export const lessonAtSchema = v.strictObject({
-  lesson: v.strictObject({ at: v.number('must be a number'), is: v.unknown() }),
+export const activityAtSchema = v.strictObject({
+  lesson: v.strictObject({ at: v.number('must be a number'), state: v.unknown() }),
 });
 
 export const endSchema = v.strictObject({
   end: v.literal(true),
   events: v.number(),
-  told: v.number(),
+  summaries: v.number(),
 });
 
 export interface NodeSummary {
   readonly node: NodeId;
-  readonly told: BatchSummary;
+  readonly summary: BatchSummary;
 }
 
 /** @throws {RangeError} if no reader would accept it: too many events, or too long a line */
 export function* writeTraceFile(head: TraceFileHead, entries: Iterable<TraceEvent | NodeSummary>): Generator<string> {
   yield headLine(head);
   let events = 0;
-  let told = 0;
+  let summaries = 0;
   for (const entry of entries) {
-    if ('told' in entry) told += 1;
+    if ('summary' in entry) summaries += 1;
     else events += 1;
     if (events > MAX_FILE_EVENTS) throw new RangeError(`more than ${MAX_FILE_EVENTS} events`);
-    yield 'told' in entry ? summaryLine(entry) : eventLine(entry);
+    yield 'summary' in entry ? summaryLine(entry) : eventLine(entry);
   }
-  yield endLine(events, told);
+  yield endLine(events, summaries);
 }
 
-// Single lines, for writing a file bit by bit. Then the caller has to count them.
+// Single lines, for writing a file bit by bit. The caller then has to count events and summaries for `endLine`.
 
 export function headLine(head: TraceFileHead): string {
-  return lineOf({ format: TRACE_FORMAT, version: TRACE_FILE_VERSION, ...head });
+  return toLine({ format: TRACE_FORMAT, version: TRACE_FILE_VERSION, ...head });
 }
 
 export function eventLine(event: TraceEvent): string {
-  return lineOf(event);
+  return toLine(event);
 }
 
-export function summaryLine({ node, told }: NodeSummary): string {
-  const { at, level, events, lost } = told;
-  const leftOut = [...told.leftOut].map(([protocol, untold]) => ({ protocol, ...untold }));
-  return lineOf({ told: { node, at, level, events, lost, leftOut } });
+export function summaryLine({ node, summary }: NodeSummary): string {
+  const { at, level, events, lost } = summary;
+  const leftOut = [...summary.leftOut].map(([protocol, counts]) => ({ protocol, ...counts }));
+  return toLine({ summary: { node, at, level, events, lost, leftOut } });
 }
 
-export function lessonLine(lesson: LessonAt): string {
-  return lineOf({ lesson });
+export function activityLine(activity: ActivityAt): string {
+  return toLine({ lesson: activity });
 }
 
-export function endLine(events: number, told: number): string {
-  return lineOf({ end: true, events, told });
+export function endLine(events: number, summaries: number): string {
+  return toLine({ end: true, events, summaries });
 }
 
-function lineOf(value: object): string {
+function toLine(value: object): string {
   // Without a replacer function, this takes a fifth of the time.
-  const line = hasOddNumber(value) ? JSON.stringify(value, writeNumber) : JSON.stringify(value);
+  const line = hasSpecialNumber(value) ? JSON.stringify(value, replaceNumber) : JSON.stringify(value);
   if (line.length > MAX_LINE_CHARACTERS) {
     throw new RangeError(`an event of ${line.length} characters, more than ${MAX_LINE_CHARACTERS}`);
   }
   return `${line}\n`;
 }
 
-/** JSON lacks these numbers, and events have no arrays. So an array of one string stands for such a number. */
-const ODD_NUMBERS = new Map([NaN, Infinity, -Infinity, -0].map((n) => [nameOf(n), n]));
-const HAS_ODD_NUMBER = /\["(?:NaN|-?Infinity|-0)"\]/;
+/**
+ * JSON can't express these numbers. Each is written as an array of one string, such as `["NaN"]`, which no event
+ * contains otherwise.
+ */
+const SPECIAL_NUMBERS = new Map([NaN, Infinity, -Infinity, -0].map((n) => [numberToText(n), n]));
+const HAS_SPECIAL_NUMBER = /\["(?:NaN|-?Infinity|-0)"\]/;
 
-function nameOf(number: number): string {
+function numberToText(number: number): string {
   return Object.is(number, -0) ? '-0' : String(number);
 }
 
-function writeNumber(_key: string, value: unknown): unknown {
+function replaceNumber(_key: string, value: unknown): unknown {
   if (typeof value !== 'number') return value;
-  const name = nameOf(value);
-  return ODD_NUMBERS.has(name) ? [name] : value;
+  const name = numberToText(value);
+  return SPECIAL_NUMBERS.has(name) ? [name] : value;
 }
 
-function hasOddNumber(value: unknown): boolean {
+function hasSpecialNumber(value: unknown): boolean {
   if (typeof value === 'number') return !Number.isFinite(value) || Object.is(value, -0);
   if (typeof value !== 'object' || value === null) return false;
-  return Object.values(value).some(hasOddNumber);
+  return Object.values(value).some(hasSpecialNumber);
 }
 
 /** Throws a `SyntaxError` if it isn't JSON. */
 export function readLine(line: string): unknown {
-  return HAS_ODD_NUMBER.test(line) ? JSON.parse(line, readNumber) : JSON.parse(line);
+  return HAS_SPECIAL_NUMBER.test(line) ? JSON.parse(line, reviveNumber) : JSON.parse(line);
 }
 
-function readNumber(_key: string, value: unknown): unknown {
-  return Array.isArray(value) && value.length === 1 ? (ODD_NUMBERS.get(String(value[0])) ?? value) : value;
+function reviveNumber(_key: string, value: unknown): unknown {
+  return Array.isArray(value) && value.length === 1 ? (SPECIAL_NUMBERS.get(String(value[0])) ?? value) : value;
 }

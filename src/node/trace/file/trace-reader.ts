@@ -5,133 +5,145 @@ import type { NodeId } from '../../vocabulary.ts';
 import {
   endSchema,
   headSchema,
-  lessonAtSchema,
+  activityAtSchema,
   MAX_FILE_EVENTS,
   MAX_LINE_CHARACTERS,
   readLine,
   TRACE_FILE_VERSION,
   summarySchema,
   TRACE_FORMAT,
-  type LessonAt,
+  type ActivityAt,
   type NodeSummary,
   type TraceFileHead,
 } from './trace-file.ts';
 
-/** `problem` is a sentence that names the line and says what is wrong with it. */
-export interface Refused {
+/**
+ * Reads and validates a recorded trace, whose format is described in `trace-file.ts`. A file may come from anybody, so
+ * every line is checked.
+ */
+
+/** Why a file was rejected. `problem` is a sentence that names the line and says what is wrong with it. */
+export interface TraceFileError {
   readonly ok: false;
   readonly line: number;
   readonly problem: string;
 }
 
-export type Portion = ({ readonly ok: true } & Entries) | Refused;
+/** The entries in one piece of a file. */
+export type TraceFilePortion = ({ readonly ok: true } & Entries) | TraceFileError;
 
 interface Entries {
   readonly events: readonly TraceEvent[];
-  readonly told: readonly NodeSummary[];
-  readonly lessons: readonly LessonAt[];
+  /** Nodes' counts of the events that they didn't report. */
+  readonly summaries: readonly NodeSummary[];
+  /** Which lab or question was open, and from when. */
+  readonly activities: readonly ActivityAt[];
 }
 
-export type TraceFile = ({ readonly ok: true; readonly head: TraceFileHead } & Entries) | Refused;
+/** The result at the end of a file: its header, and the entries that `push` hasn't returned yet. */
+export type TraceFile = ({ readonly ok: true; readonly head: TraceFileHead } & Entries) | TraceFileError;
 
-const FIRST_FAULT_ONLY = { abortEarly: true } as const;
+const FIRST_ISSUE_ONLY = { abortEarly: true } as const;
 
+/** Its message continues the sentence 'Line 7 …'. */
 class InvalidLine extends Error {}
 
 /** Reads a file in pieces of any size, and stops at the first error. */
 export class TraceFileReader {
   private head: TraceFileHead | null = null;
-  private ended = false;
-  private lines = 0;
-  private events = 0;
-  private summaries = 0;
-  private rest = '';
-  private refused: Refused | null = null;
+  private hasEnded = false;
+  private lineCount = 0;
+  private eventCount = 0;
+  private summaryCount = 0;
+  private partialLine = '';
+  private failure: TraceFileError | null = null;
 
   /** Reads the next piece of the file, and returns the entries of the lines that it completes. */
-  push(text: string): Portion {
-    const lines = (this.rest + text).split('\n');
-    this.rest = lines.pop()!;
-    return this.take(lines, this.rest);
+  push(text: string): TraceFilePortion {
+    const lines = (this.partialLine + text).split('\n');
+    this.partialLine = lines.pop()!;
+    return this.readLines(lines, this.partialLine);
   }
 
   /** Call it after the last piece. */
   end(): TraceFile {
-    const last = this.take(this.rest === '' ? [] : [this.rest], '');
+    const last = this.readLines(this.partialLine === '' ? [] : [this.partialLine], '');
     if (!last.ok) return last;
-    if (this.ended) return { ...last, head: this.head! };
+    if (this.hasEnded) return { ...last, head: this.head! };
     return this.refuse(
-      this.lines === 0
+      this.lineCount === 0
         ? 'The file is empty.'
-        : `The file ends after line ${this.lines}, without the line that closes it: the rest was cut off.`,
+        : `The file ends after line ${this.lineCount}, without the line that closes it: the rest was cut off.`,
     );
   }
 
-  private take(lines: readonly string[], rest: string): Portion {
-    if (this.refused !== null) return this.refused;
+  private readLines(lines: readonly string[], partialLine: string): TraceFilePortion {
+    if (this.failure !== null) return this.failure;
     const events: TraceEvent[] = [];
-    const told: NodeSummary[] = [];
-    const lessons: LessonAt[] = [];
+    const summaries: NodeSummary[] = [];
+    const activities: ActivityAt[] = [];
     try {
       for (const line of lines) {
-        this.lines += 1;
-        const entry = this.readOne(line);
+        this.lineCount += 1;
+        const entry = this.readEntry(line);
         if (entry === null) continue;
-        if ('told' in entry) told.push(entry);
-        else if ('is' in entry) lessons.push(entry);
+        if ('summary' in entry) summaries.push(entry);
+        else if ('state' in entry) activities.push(entry);
         else events.push(entry);
       }
-      if (rest.length > MAX_LINE_CHARACTERS) {
-        this.lines += 1;
+      if (partialLine.length > MAX_LINE_CHARACTERS) {
+        this.lineCount += 1;
         throw new InvalidLine(TOO_LONG);
       }
-      return { ok: true, events, told, lessons };
+      return { ok: true, events, summaries, activities };
     } catch (error) {
       if (!(error instanceof InvalidLine)) throw error;
-      return this.refuse(`Line ${this.lines} ${error.message}`);
+      return this.refuse(`Line ${this.lineCount} ${error.message}`);
     }
   }
 
-  private refuse(problem: string): Refused {
-    this.refused = { ok: false, line: Math.max(1, this.lines), problem };
-    return this.refused;
+  private refuse(problem: string): TraceFileError {
+    this.failure = { ok: false, line: Math.max(1, this.lineCount), problem };
+    return this.failure;
   }
 
-  private readOne(line: string): TraceEvent | NodeSummary | LessonAt | null {
+  private readEntry(line: string): TraceEvent | NodeSummary | ActivityAt | null {
     if (line.length > MAX_LINE_CHARACTERS) throw new InvalidLine(TOO_LONG);
-    if (this.ended) throw new InvalidLine('comes after the line that closes the file.');
+    if (this.hasEnded) throw new InvalidLine('comes after the line that closes the file.');
     if (this.head === null) {
       this.head = readHead(line);
       return null;
     }
     const value = parse(line);
     if (isEnd(value)) {
-      this.close(value);
+      this.checkEnd(value);
       return null;
     }
-    if (isRecord(value) && 'told' in value) {
-      this.summaries += 1;
+    if (isRecord(value) && 'summary' in value) {
+      this.summaryCount += 1;
       return readSummary(value);
     }
-    if (isRecord(value) && 'lesson' in value) return readLesson(value);
-    this.events += 1;
-    if (this.events > MAX_FILE_EVENTS) {
+    if (isRecord(value) && 'lesson' in value) return readActivity(value);
+    this.eventCount += 1;
+    if (this.eventCount > MAX_FILE_EVENTS) {
       throw new InvalidLine(`is one more than the ${MAX_FILE_EVENTS} events that a file may have.`);
     }
-    const checked = v.safeParse(eventSchema, value, FIRST_FAULT_ONLY);
-    if (!checked.success) throw new InvalidLine(`is no event: ${faultOf(checked.issues[0])}.`);
+    const checked = v.safeParse(eventSchema, value, FIRST_ISSUE_ONLY);
+    if (!checked.success) throw new InvalidLine(`is no event: ${describeIssue(checked.issues[0])}.`);
     // The original, because the checked copy may lose the order of fields.
     return value as TraceEvent;
   }
 
-  private close({ events, told }: v.InferOutput<typeof endSchema>): void {
-    if (events !== this.events) {
-      throw new InvalidLine(`says that there are ${events} events, and there are ${this.events}.`);
+  private checkEnd({ events, summaries }: v.InferOutput<typeof endSchema>): void {
+    if (events !== this.eventCount) {
+      throw new InvalidLine(`says that there are ${events} events, and there are ${this.eventCount}.`);
     }
-    if (told !== this.summaries) {
-      throw new InvalidLine(`says that nodes told ${told} times of them, and they did ${this.summaries} times.`);
+    if (summaries !== this.summaryCount) {
+      throw new InvalidLine(
+        `says that nodes told ${summaries} times of them, and they did ${this.summaryCount} times.`,
+      );
     }
-    this.ended = true;
+    this.hasEnded = true;
   }
 }
 
@@ -148,23 +160,23 @@ function readHead(line: string): TraceFileHead {
       `says that another version of Netsplit wrote the file (format ${version}, and this one reads ${TRACE_FILE_VERSION}): open it there.`,
     );
   }
-  const checked = v.safeParse(headSchema, value, FIRST_FAULT_ONLY);
-  if (!checked.success) throw new InvalidLine(`is no head of a trace: ${faultOf(checked.issues[0])}.`);
+  const checked = v.safeParse(headSchema, value, FIRST_ISSUE_ONLY);
+  if (!checked.success) throw new InvalidLine(`is no head of a trace: ${describeIssue(checked.issues[0])}.`);
   const { format: _format, version: _version, ...head } = checked.output;
   return head;
 }
 
 function readSummary(value: unknown): NodeSummary {
-  const checked = v.safeParse(summarySchema, value, FIRST_FAULT_ONLY);
-  if (!checked.success) throw new InvalidLine(`is not what a node told: ${faultOf(checked.issues[0])}.`);
-  const { node, leftOut, ...told } = checked.output.told;
-  const untold = leftOut.map(({ protocol, ...left }) => [protocol, left] as const);
-  return { node: node as NodeId, told: { ...told, leftOut: new Map(untold) } };
+  const checked = v.safeParse(summarySchema, value, FIRST_ISSUE_ONLY);
+  if (!checked.success) throw new InvalidLine(`is not what a node told: ${describeIssue(checked.issues[0])}.`);
+  const { node, leftOut, ...summary } = checked.output.summary;
+  const byProtocol = leftOut.map(({ protocol, ...counts }) => [protocol, counts] as const);
+  return { node: node as NodeId, summary: { ...summary, leftOut: new Map(byProtocol) } };
 }
 
-function readLesson(value: unknown): LessonAt {
-  const checked = v.safeParse(lessonAtSchema, value, FIRST_FAULT_ONLY);
-  if (!checked.success) throw new InvalidLine(`is no lesson: ${faultOf(checked.issues[0])}.`);
+function readActivity(value: unknown): ActivityAt {
+  const checked = v.safeParse(activityAtSchema, value, FIRST_ISSUE_ONLY);
+  if (!checked.success) throw new InvalidLine(`is no lesson: ${describeIssue(checked.issues[0])}.`);
   return checked.output.lesson;
 }
 
@@ -174,7 +186,7 @@ function parse(line: string): unknown {
   return value;
 }
 
-/** Returns undefined, which JSON lacks, if it isn't JSON. */
+/** Returns undefined if the line isn't JSON. No JSON value can be mistaken for that. */
 function tryParse(line: string): unknown {
   try {
     return readLine(line);
@@ -192,7 +204,7 @@ function isEnd(value: unknown): value is v.InferOutput<typeof endSchema> {
 }
 
 /** A schema's issue in words, such as 'bytes must be a number'. */
-function faultOf(issue: v.BaseIssue<unknown>): string {
+function describeIssue(issue: v.BaseIssue<unknown>): string {
   const path = v.getDotPath(issue);
   return path === null ? issue.message : `${path} ${issue.message}`;
 }

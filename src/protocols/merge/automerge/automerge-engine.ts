@@ -1,23 +1,23 @@
 import type * as Automerge from '@automerge/automerge/slim';
 import { encodeBody } from '../../../node/wire/frame.ts';
 import {
-  fitted,
+  clampToField,
   MergeEngine,
-  NOTHING,
+  EMPTY_CONTENT,
   type Atom,
-  type Content,
-  type EngineWorld,
+  type FieldContent,
+  type EngineContext,
   type EngineOperation,
   type EditOutcome,
-  type Difference,
+  type FieldDifference,
 } from '../engine.ts';
-import { escaped, escaperOf, forLibrary, StandIns, unescaped, unescapedValue } from '../escaping.ts';
+import { escaped, escaperOf, escapeForLibrary, SurrogatePlaceholders, unescaped, unescapedValue } from '../escaping.ts';
 import {
-  fieldOf,
-  idOf,
-  keyOf,
-  kindOf,
-  knowsId,
+  fieldIdOf,
+  editIdOf,
+  replicaKeyOf,
+  fieldKindOf,
+  hasSeenId,
   type BoardAction,
   type Edit,
   type EditId,
@@ -34,68 +34,76 @@ export type AutomergeLibrary = typeof Automerge;
 
 type DecodedChange = ReturnType<AutomergeLibrary['decodeChange']>;
 
-/** The board: each field by its name. A set is a map of its items. */
-type Draft = { [field: string]: unknown };
+/** The Automerge document: each field under its escaped id. A set is a map of its items. */
+type BoardDocument = { [field: string]: unknown };
 
-/** Another replica's edit. */
-interface Received {
+/** Another replica's edit, with its Automerge change as bytes (`operation`) and decoded. */
+interface ReceivedEdit {
   readonly edit: Edit;
   readonly operation: EngineOperation;
   readonly change: DecodedChange;
 }
 
+/** Automerge's id for the document's root object. */
 const ROOT = '_root';
 
 /**
- * Every change copies the document's root, which has all fields, so a thousand new ones would hold up each classmate for
- * seconds. The limit is for each replica, because all of them must decide alike, in whatever order the edits come.
+ * The most fields that one replica may write in. Every change copies the document's root, which has all fields, so a
+ * thousand new ones would hold up each node for seconds. The limit is for each replica, because all nodes must decide
+ * alike, in whatever order the edits come.
  */
 export const MAX_FIELDS_PER_REPLICA = 64;
 
-/** Automerge finds a text by a path with slashes. Stored boards have slashes in the names of their other fields. */
+/**
+ * Automerge finds a text by a path with slashes, so a text's name must not have any. Other fields keep their slashes,
+ * as in boards that are already stored.
+ */
 const escapedTextName = escaperOf(/\//);
 
 /**
- * Automerge, used as in any application: an operation is its change. For concurrent values, it
- * shows one and keeps both. README.md has AUTOMERGE-1 to AUTOMERGE-8.
+ * The merge engine that runs Automerge, as any application would: an operation is an Automerge change. Of concurrent
+ * values, it keeps all.
+ *
+ * Beside the document, it tracks atoms: for each letter, item, value and increment, the edit that added it. They show
+ * which edits have survived a merge.
  */
 export class AutomergeEngine extends MergeEngine {
   readonly name = 'automerge';
   private readonly automerge: AutomergeLibrary;
   private readonly actor: string;
   /** Null until `doc` is first used. */
-  private opened: Automerge.Doc<Draft> | null = null;
+  private currentDoc: Automerge.Doc<BoardDocument> | null = null;
   /** All accepted changes, from which a corrupted document is rebuilt. */
   private readonly changes: Uint8Array[] = [];
   /** The edits that wrote values and items of sets, by Automerge's operation id. */
-  private readonly writers = new Map<string, EditId>();
+  private readonly editsByOperation = new Map<string, EditId>();
   /** The edit that made each change, by the change's hash. Null for a change that creates a field's object. */
   private readonly editByHash = new Map<string, EditId | null>();
   /**
    * Edits of texts that the document doesn't have yet, or null outside `inTransaction`. Automerge reads a whole text
-   * whenever it receives changes, however few, so it gets all of a message at once.
+   * whenever it receives changes, however few, so it's given all edits of one message at once.
    */
-  private waiting: Received[] | null = null;
+  private deferredEdits: ReceivedEdit[] | null = null;
   /** The atoms of texts, lists and counters, by the field's name in the document. */
   private readonly atoms = new Map<string, Atom[]>();
-  private readonly standIns = new StandIns();
+  private readonly placeholders = new SurrogatePlaceholders();
   /** The fields in which each replica has written. */
   private readonly fieldsByAuthor = new Map<ReplicaKey, Set<string>>();
   /** What the latest edit did to the atoms of its text or list. */
-  private latest: Difference = { removed: [], added: [] };
+  private latestDifference: FieldDifference = { removed: [], added: [] };
 
-  constructor({ self }: Pick<EngineWorld, 'self'>, automerge: AutomergeLibrary) {
+  constructor({ self }: Pick<EngineContext, 'self'>, automerge: AutomergeLibrary) {
     super();
     this.automerge = automerge;
-    this.actor = actorOf(keyOf(self));
+    this.actor = actorIdOf(replicaKeyOf(self));
   }
 
   /**
    * The document is created at its first use, because a broken library can throw here too, and `GuardedEngine` can't
    * catch errors of a constructor.
    */
-  private get doc(): Automerge.Doc<Draft> {
-    return (this.opened ??= this.automerge.init({ actor: this.actor }));
+  private get doc(): Automerge.Doc<BoardDocument> {
+    return (this.currentDoc ??= this.automerge.init({ actor: this.actor }));
   }
 
   override savedBytes(): number {
@@ -103,35 +111,36 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   override dispose(): void {
-    if (this.opened) this.automerge.free(this.opened);
+    if (this.currentDoc) this.automerge.free(this.currentDoc);
   }
 
   override inTransaction<Result>(receive: () => Result): Result {
-    this.waiting = [];
+    this.deferredEdits = [];
     try {
       return receive();
     } finally {
       this.flush();
-      this.waiting = null;
+      this.deferredEdits = null;
     }
   }
 
-  override read(field: string, kind: FieldKind): Content {
+  override read(field: string, kind: FieldKind): FieldContent {
     this.flush();
     const name = escapedName(field, kind);
-    const present = this.doc[name];
-    if (present === undefined) return NOTHING;
-    if (kind === 'value') return this.written(ROOT, name);
+    const stored = this.doc[name];
+    if (stored === undefined) return EMPTY_CONTENT;
+    if (kind === 'value') return this.valuesAt(ROOT, name);
     if (kind === 'set') {
-      const items = Object.keys(present as object).sort();
+      const items = Object.keys(stored as object).sort();
       return {
+        // Each key begins with the prefix that `itemKey` has added.
         contents: items.map((item) => unescaped(item.slice(1))),
-        atoms: items.flatMap((item) => this.written(objectOf(name), item).atoms),
+        atoms: items.flatMap((item) => this.valuesAt(objectIdOf(name), item).atoms),
       };
     }
     const atoms = [...this.atomsOf(name)];
-    if (kind === 'text') return { contents: [this.standIns.restored(present as string, () => atoms)], atoms };
-    const contents = kind === 'list' ? (present as unknown[]).map((item) => unescaped(String(item))) : [present];
+    if (kind === 'text') return { contents: [this.placeholders.restored(stored as string, () => atoms)], atoms };
+    const contents = kind === 'list' ? (stored as unknown[]).map((item) => unescaped(String(item))) : [stored];
     return { contents, atoms };
   }
 
@@ -141,20 +150,24 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    if (kindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
+    if (fieldKindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
     const operation = this.apply(edit);
-    return { operation, ...(operation === null ? { removed: [], added: [] } : this.latest) };
+    return { operation, ...(operation === null ? { removed: [], added: [] } : this.latestDifference) };
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
     const { automerge } = this;
     this.flush();
-    const action = fitted(edit.action, this);
+    const action = clampToField(edit.action, this);
     if (action === null || !this.admitField(edit)) return null;
     this.createFieldObject(action);
     // Automerge only stores whole seconds, and nothing depends on them.
-    const options = { time: Math.floor(edit.wall / 1_000), patchCallback: this.trackAtoms(edit) };
-    this.opened = automerge.change(this.doc, options, (draft) => void perform(automerge, draft, forLibrary(action)));
+    const options = { time: Math.floor(edit.wallClockMs / 1_000), patchCallback: this.trackAtoms(edit) };
+    this.currentDoc = automerge.change(
+      this.doc,
+      options,
+      (draft) => void applyAction(automerge, draft, escapeForLibrary(action)),
+    );
     const change = automerge.getLastLocalChange(this.doc)!;
     this.changes.push(change);
     // A local change depends on all earlier ones, so it's the only head.
@@ -167,78 +180,97 @@ export class AutomergeEngine extends MergeEngine {
     const change = readChange(this.automerge, operation);
     // The author's document already had this object.
     this.createFieldObject(edit.action);
-    if (change === null || !this.isNext(edit, change)) return false;
+    if (change === null || !this.isApplicable(edit, change)) return false;
     const received = { edit, operation, change };
     // A field's first edit is applied at once, because its success decides whether the field is on the board.
-    if (this.waiting && kindOf(edit.action) === 'text' && this.atomsOf(propertyOf(edit.action)).length > 0) {
-      this.waiting.push(received);
+    if (
+      this.deferredEdits &&
+      fieldKindOf(edit.action) === 'text' &&
+      this.atomsOf(documentKeyOf(edit.action)).length > 0
+    ) {
+      this.deferredEdits.push(received);
       this.recordAuthorship(edit, change.hash, () => change);
       return true;
     }
     this.flush();
-    return this.addOne(received);
+    return this.applyReceived(received);
   }
 
-  /** Counts the edit's field among its author's. False if that would be one too many. */
+  /**
+   * Adds the edit's field to those that its author has written in. False if that would exceed `MAX_FIELDS_PER_REPLICA`.
+   */
   private admitField({ author, action }: Edit): boolean {
-    const fields = this.fieldsByAuthor.get(keyOf(author)) ?? new Set<string>();
-    this.fieldsByAuthor.set(keyOf(author), fields);
-    if (fields.size < MAX_FIELDS_PER_REPLICA) fields.add(fieldOf(action));
-    return fields.has(fieldOf(action));
+    const fields = this.fieldsByAuthor.get(replicaKeyOf(author)) ?? new Set<string>();
+    this.fieldsByAuthor.set(replicaKeyOf(author), fields);
+    if (fields.size < MAX_FIELDS_PER_REPLICA) fields.add(fieldIdOf(action));
+    return fields.has(fieldIdOf(action));
   }
 
+  /** Gives the document the edits of texts that have been put off. */
   private flush(): void {
-    const waiting = this.waiting?.splice(0) ?? [];
-    if (waiting.length === 0 || this.addToTexts(waiting)) return;
+    const deferredEdits = this.deferredEdits?.splice(0) ?? [];
+    if (deferredEdits.length === 0 || this.applyTextEdits(deferredEdits)) return;
     // One of the waiting changes is forged. Adding them one by one shows which.
-    for (const { change } of waiting) this.editByHash.delete(change.hash);
-    for (const received of waiting) this.addOne(received);
+    for (const { change } of deferredEdits) this.editByHash.delete(change.hash);
+    for (const received of deferredEdits) this.applyReceived(received);
   }
 
-  private addOne(received: Received): boolean {
+  private applyReceived(received: ReceivedEdit): boolean {
     const { edit, operation, change } = received;
     // A change on which it depends may have been dropped since it came.
-    if (!this.isNext(edit, change)) return false;
-    const isText = kindOf(edit.action) === 'text';
-    if (!(isText ? this.addToTexts([received]) : this.add([operation], this.trackAtoms(edit)))) return false;
+    if (!this.isApplicable(edit, change)) return false;
+    const isText = fieldKindOf(edit.action) === 'text';
+    if (!(isText ? this.applyTextEdits([received]) : this.applyChanges([operation], this.trackAtoms(edit))))
+      return false;
     this.recordAuthorship(edit, change.hash, () => change);
     return true;
   }
 
-  /** Patches don't say which change a new letter is from. The letter's cursor does: it's the id of its operation. */
-  private addToTexts(edits: readonly Received[]): boolean {
+  /**
+   * Applies changes to texts in one go, and updates their atoms. Automerge's patches don't say which change a new
+   * letter is from, so new letters first get a placeholder atom. Then each letter's cursor, which is the id of its
+   * operation, gives the real one.
+   */
+  private applyTextEdits(edits: readonly ReceivedEdit[]): boolean {
     const { automerge } = this;
-    const unknown: Atom = { edit: idOf(edits[0]!.edit), index: 0 };
+    const placeholderAtom: Atom = { edit: editIdOf(edits[0]!.edit), index: 0 };
     const fields = new Set<string>();
-    const isAdded = this.add(
+    const isAdded = this.applyChanges(
       edits.map(({ operation }) => operation),
       (patches) => {
         for (const patch of patches) {
-          const [field, at] = patch.path as [string, number];
+          const [field, position] = patch.path as [string, number];
           fields.add(field);
-          if (patch.action === 'del') this.atomsOf(field).splice(at, patch.length ?? 1);
-          if (patch.action === 'splice') insertInto(this.atomsOf(field), at, patch.value.length, unknown);
+          if (patch.action === 'del') this.atomsOf(field).splice(position, patch.length ?? 1);
+          if (patch.action === 'splice')
+            insertCopies(this.atomsOf(field), position, patch.value.length, placeholderAtom);
         }
       },
     );
     if (!isAdded) return false;
 
-    const letters = new Map(edits.flatMap(lettersOf));
+    const atomsByOperation = new Map(edits.flatMap(atomsByOperationOf));
     for (const field of fields) {
       const atoms = this.atomsOf(field);
-      for (let at = atoms.indexOf(unknown); at !== -1; at = atoms.indexOf(unknown, at + 1))
-        for (const [unit, atom] of (letters.get(automerge.getCursor(this.doc, [field], at)) ?? []).entries())
-          atoms[at + unit] = atom;
+      for (
+        let position = atoms.indexOf(placeholderAtom);
+        position !== -1;
+        position = atoms.indexOf(placeholderAtom, position + 1)
+      )
+        for (const [unit, atom] of (
+          atomsByOperation.get(automerge.getCursor(this.doc, [field], position)) ?? []
+        ).entries())
+          atoms[position + unit] = atom;
     }
     return true;
   }
 
   /** All concurrent values under a key, and who wrote them. */
-  private written(object: string, key: string): Content {
+  private valuesAt(object: string, key: string): FieldContent {
     const values = this.automerge.getBackend(this.doc).getAll(object, key);
     return {
       contents: values.map(([, value]) => unescapedValue(value)),
-      atoms: values.map((value) => ({ edit: this.writers.get(value.at(-1) as string)!, index: 0 })),
+      atoms: values.map((value) => ({ edit: this.editsByOperation.get(value.at(-1) as string)!, index: 0 })),
     };
   }
 
@@ -248,63 +280,66 @@ export class AutomergeEngine extends MergeEngine {
    * Automerge would only show one.
    */
   private createFieldObject(action: BoardAction): void {
-    const field = propertyOf(action);
+    const field = documentKeyOf(action);
     if (this.doc[field] !== undefined || action.do === 'set') return;
-    const creation = creationChangeOf(this.automerge, field, kindOf(action));
-    this.add([creation]);
+    const creation = creationChangeOf(this.automerge, field, fieldKindOf(action));
+    this.applyChanges([creation]);
     this.editByHash.set(this.automerge.decodeChange(creation).hash, null);
   }
 
   /** Adds all of these changes, or none. */
-  private add(fresh: Uint8Array[], patchCallback?: Automerge.PatchCallback<Draft>): boolean {
+  private applyChanges(newChanges: Uint8Array[], patchCallback?: Automerge.PatchCallback<BoardDocument>): boolean {
     const { automerge, changes } = this;
     try {
-      [this.opened] = automerge.applyChanges(this.doc, fresh, patchCallback && { patchCallback });
+      [this.currentDoc] = automerge.applyChanges(this.doc, newChanges, patchCallback && { patchCallback });
     } catch {
       // A change was readable but contradicted its author's other changes, and has corrupted the document. Rebuild the
       // document.
-      [this.opened] = automerge.applyChanges(automerge.init<Draft>({ actor: this.actor }), changes);
+      [this.currentDoc] = automerge.applyChanges(automerge.init<BoardDocument>({ actor: this.actor }), changes);
       return false;
     }
-    for (const change of fresh) changes.push(change);
+    for (const change of newChanges) changes.push(change);
     return true;
   }
 
   /**
-   * Whether this is a new change by its author, only refers to ones that it had seen, and only changes the edit's
-   * field.
+   * Whether a change can be applied: it's new, is by the edit's author, only depends on changes that the author had
+   * seen, and only touches the edit's field.
    */
-  private isNext({ author, action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
-    const field = propertyOf(action);
+  private isApplicable({ author, action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
+    const field = documentKeyOf(action);
     const isInField = ({ obj, key }: DecodedChange['ops'][number]) =>
-      action.do === 'set' || action.do === 'increment' ? obj === ROOT && key === field : obj === objectOf(field);
+      action.do === 'set' || action.do === 'increment' ? obj === ROOT && key === field : obj === objectIdOf(field);
     const isSeen = (dep: string) => {
       const id = this.editByHash.get(dep);
-      return id === null || (id !== undefined && knowsId(seen, id));
+      return id === null || (id !== undefined && hasSeenId(seen, id));
     };
     return (
-      actor === actorOf(keyOf(author)) &&
+      actor === actorIdOf(replicaKeyOf(author)) &&
       deps.every(isSeen) &&
       !this.editByHash.has(hash) &&
       ops.every(isInField) &&
-      (kindOf(action) !== 'text' || ops.every((op) => op.action === 'del' || letterOf(op) !== ''))
+      (fieldKindOf(action) !== 'text' || ops.every((op) => op.action === 'del' || insertedLetterOf(op) !== ''))
     );
   }
 
-  /** Does to a field's atoms what Automerge does to its text or list. */
-  private trackAtoms(edit: Edit): Automerge.PatchCallback<Draft> {
-    const id = idOf(edit);
-    const atoms = this.atomsOf(propertyOf(edit.action));
+  /** Returns a patch callback that does to a field's atoms what Automerge does to its text or list. */
+  private trackAtoms(edit: Edit): Automerge.PatchCallback<BoardDocument> {
+    const id = editIdOf(edit);
+    const atoms = this.atomsOf(documentKeyOf(edit.action));
     const [removed, added]: [Atom[], Atom[]] = [[], []];
-    this.latest = { removed, added };
+    this.latestDifference = { removed, added };
     return (patches) => {
       for (const patch of patches) {
-        const at = Number(patch.path[1]);
-        const fresh = patch.action === 'splice' ? patch.value : patch.action === 'insert' ? patch.values : [];
-        const gone = patch.action === 'del' ? (patch.length ?? 1) : 0;
-        const made = Array.from({ length: fresh.length }, (_, nth) => ({ edit: id, index: added.length + nth }));
-        for (const atom of atoms.splice(at, gone, ...made)) removed.push(atom);
-        added.push(...made);
+        const position = Number(patch.path[1]);
+        const inserted = patch.action === 'splice' ? patch.value : patch.action === 'insert' ? patch.values : [];
+        const removedCount = patch.action === 'del' ? (patch.length ?? 1) : 0;
+        const newAtoms = Array.from({ length: inserted.length }, (_, offset) => ({
+          edit: id,
+          index: added.length + offset,
+        }));
+        for (const atom of atoms.splice(position, removedCount, ...newAtoms)) removed.push(atom);
+        added.push(...newAtoms);
       }
     };
   }
@@ -321,16 +356,16 @@ export class AutomergeEngine extends MergeEngine {
    */
   private recordAuthorship(edit: Edit, hash: string, decode: () => DecodedChange): void {
     const { action } = edit;
-    const id = idOf(edit);
+    const id = editIdOf(edit);
     this.editByHash.set(hash, id);
-    this.standIns.remember(edit);
+    this.placeholders.remember(edit);
     if (action.do === 'set' || action.do === 'add') {
       const { ops, startOp, actor } = decode();
-      for (const nth of ops.keys()) this.writers.set(`${startOp + nth}@${actor}`, id);
+      for (const offset of ops.keys()) this.editsByOperation.set(`${startOp + offset}@${actor}`, id);
     }
     // A counter only stores the sum of its increments, not who made them.
     if (action.do === 'increment') {
-      const atoms = this.atomsOf(propertyOf(action));
+      const atoms = this.atomsOf(documentKeyOf(action));
       atoms.push({ edit: id, index: 0 });
       atoms.sort((a, b) => (a.edit < b.edit ? -1 : 1));
     }
@@ -342,46 +377,51 @@ function escapedName(field: string, kind: FieldKind): string {
 }
 
 /** The name that an action's field has in the document. */
-function propertyOf(action: BoardAction): string {
-  return escapedName(fieldOf(action), kindOf(action));
+function documentKeyOf(action: BoardAction): string {
+  return escapedName(fieldIdOf(action), fieldKindOf(action));
 }
 
 /** What an operation inserts into a text. Empty if it does anything else. */
-function letterOf(op: DecodedChange['ops'][number]): string {
+function insertedLetterOf(op: DecodedChange['ops'][number]): string {
   return op.action === 'set' && 'insert' in op && op.insert && typeof op.value === 'string' ? op.value : '';
 }
 
 /** The atoms of each letter that an edit typed, by the id of its operation: one for each UTF-16 unit. */
-function lettersOf({ edit, change }: Received): [string, Atom[]][] {
-  const id = idOf(edit);
+function atomsByOperationOf({ edit, change }: ReceivedEdit): [string, Atom[]][] {
+  const id = editIdOf(edit);
   let index = 0;
-  return change.ops.map((op, nth) => [
-    `${change.startOp + nth}@${change.actor}`,
-    Array.from({ length: letterOf(op).length }, () => ({ edit: id, index: index++ })),
+  return change.ops.map((op, offset) => [
+    `${change.startOp + offset}@${change.actor}`,
+    Array.from({ length: insertedLetterOf(op).length }, () => ({ edit: id, index: index++ })),
   ]);
 }
 
-/** Like `splice`, which can't take as many arguments as a long text has letters. */
-function insertInto<Item>(list: Item[], at: number, count: number, item: Item): void {
-  const step = 1_000;
-  for (let done = 0; done < count; done += step)
-    list.splice(at, 0, ...new Array<Item>(Math.min(step, count - done)).fill(item));
+/**
+ * Inserts `count` copies of an item, in slices, because `splice` can't take as many arguments as a long text has
+ * letters.
+ */
+function insertCopies<Item>(list: Item[], position: number, count: number, item: Item): void {
+  const sliceLength = 1_000;
+  for (let insertedCount = 0; insertedCount < count; insertedCount += sliceLength)
+    list.splice(position, 0, ...new Array<Item>(Math.min(sliceLength, count - insertedCount)).fill(item));
 }
 
-/** Applies an action to a draft. The action must change something, and its positions must exist (see `fitted`). */
-function perform(automerge: AutomergeLibrary, draft: Draft, action: BoardAction): unknown {
-  const field = propertyOf(action);
+/**
+ * Applies an action to a draft. The action must change something, and its positions must exist (see `clampToField`).
+ */
+function applyAction(automerge: AutomergeLibrary, draft: BoardDocument, action: BoardAction): unknown {
+  const field = documentKeyOf(action);
   // Reading a text from a draft would rebuild all of it.
-  const list = (kindOf(action) === 'list' ? draft[field] : []) as unknown[];
+  const list = (fieldKindOf(action) === 'list' ? draft[field] : []) as unknown[];
   switch (action.do) {
     case 'set':
-      return write(draft, field, asValue(automerge, action.value));
+      return overwrite(draft, field, toAutomergeValue(automerge, action.value));
     case 'increment':
       return (draft[field] as Automerge.Counter).increment(action.by);
     case 'add':
-      return write(draft[field] as Draft, itemKey(action.item), true);
+      return overwrite(draft[field] as BoardDocument, itemKey(action.item), true);
     case 'remove':
-      return delete (draft[field] as Draft)[itemKey(action.item)];
+      return delete (draft[field] as BoardDocument)[itemKey(action.item)];
     case 'type':
       return automerge.splice(draft, [field], action.position, 0, action.text);
     case 'erase':
@@ -407,7 +447,7 @@ function itemKey(item: string): string {
  * Wraps a value, because Automerge would treat plain strings as shared texts, and large numbers as integers that
  * JavaScript can't read.
  */
-function asValue(automerge: AutomergeLibrary, value: Scalar): unknown {
+function toAutomergeValue(automerge: AutomergeLibrary, value: Scalar): unknown {
   if (typeof value === 'string') return new automerge.ImmutableString(value);
   if (typeof value === 'number' && !Number.isSafeInteger(value)) return new automerge.Float64(value);
   return value;
@@ -417,24 +457,28 @@ function asValue(automerge: AutomergeLibrary, value: Scalar): unknown {
  * Deletes the old value first. Otherwise Automerge would ignore a write of the same value, although
  * the author meant it.
  */
-function write(draft: Draft, key: string, value: unknown): void {
+function overwrite(draft: BoardDocument, key: string, value: unknown): void {
   if (draft[key] !== undefined) delete draft[key];
   draft[key] = value;
 }
 
+/**
+ * The change that creates a field's empty object. Its actor and time only depend on the field, so every replica makes
+ * the same bytes.
+ */
 export function creationChangeOf(automerge: AutomergeLibrary, field: string, kind: FieldKind): Uint8Array {
-  const empty = automerge.init<Draft>({ actor: actorOf(field) });
-  const born = automerge.change(empty, { time: 0 }, (doc) => {
+  const empty = automerge.init<BoardDocument>({ actor: actorIdOf(field) });
+  const created = automerge.change(empty, { time: 0 }, (doc) => {
     doc[field] = { value: null, counter: new automerge.Counter(0), set: {}, text: '', list: [] }[kind];
   });
-  const change = automerge.getLastLocalChange(born)!;
-  automerge.free(born);
+  const change = automerge.getLastLocalChange(created)!;
+  automerge.free(created);
   return change;
 }
 
-/** Automerge's id for a field's object. */
-function objectOf(field: string): string {
-  return `1@${actorOf(field)}`;
+/** Automerge's id for a field's object, which is the first operation of the actor in `creationChangeOf`. */
+function objectIdOf(field: string): string {
+  return `1@${actorIdOf(field)}`;
 }
 
 /**
@@ -444,6 +488,7 @@ function objectOf(field: string): string {
 function readChange(automerge: AutomergeLibrary, operation: EngineOperation): DecodedChange | null {
   try {
     const change = automerge.decodeChange(operation);
+    // A change begins with four magic bytes, followed by the first four bytes of its hash.
     const checksum = operation.slice(4, 8);
     return change.hash.startsWith(hex(checksum)) ? change : null;
   } catch {
@@ -451,8 +496,8 @@ function readChange(automerge: AutomergeLibrary, operation: EngineOperation): De
   }
 }
 
-/** @param name of a replica, or of the field whose object it creates */
-function actorOf(name: string): string {
+/** An Automerge actor id, for a replica's key or for the name of the field whose object the actor creates. */
+function actorIdOf(name: string): string {
   return hex(encodeBody(name));
 }
 

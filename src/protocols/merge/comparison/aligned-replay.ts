@@ -2,32 +2,33 @@ import type { HybridTime } from '../../../node/clocks/hybrid.ts';
 import { CrdtEngine } from '../crdt/crdt-engine.ts';
 import type { Atom, EngineName } from '../engine.ts';
 import type { EngineFactory } from '../engines.ts';
-import { fieldOf, MAX_POSITION, type BoardAction, type Edit } from '../edit.ts';
-import { Replay, type Merged } from './replay.ts';
+import { fieldIdOf, MAX_POSITION, type BoardAction, type Edit } from '../edit.ts';
+import { Replay, type MergeResult } from './replay.ts';
 
 type TextAction = Extract<BoardAction, { do: 'type' | 'erase' }>;
 
 /**
- * A replay for engines that lose letters. People type in the CRDT's text, so once an engine's text is shorter, the same
- * position means another place there, perhaps in another paragraph. This replay moves each edit of a text to the letters
- * that its author meant. It assumes that nobody types again what has vanished. README.md has COMPARE-7.
+ * Replays the board's edits through a merge engine that loses letters, such as last write wins. People type in the
+ * CRDT's text, so once an engine's text is shorter, the same position means another place there, perhaps in another
+ * paragraph. This replay moves each edit of a text to the letters that its author meant. It assumes that nobody types
+ * again what has vanished.
  */
 export class AlignedReplay extends Replay {
   /** The same edits replayed through the CRDT, which gives the text that each author saw. */
-  private readonly guide = new Replay(() => new CrdtEngine());
+  private readonly crdtReplay = new Replay(() => new CrdtEngine());
 
   /** Returns the edit as the engine got it. */
-  override add(edit: Edit, hybrid?: HybridTime): Edit {
+  override add(edit: Edit, hybridTime?: HybridTime): Edit {
     const { action } = edit;
     if (action.do !== 'type' && action.do !== 'erase') {
-      super.add(edit, hybrid);
+      super.add(edit, hybridTime);
       return edit;
     }
-    const lettersIn = (replay: Replay) => replay.boardOf(edit).read(fieldOf(action), 'text').atoms;
-    const moved = { ...edit, action: aligned(action, lettersIn(this.guide), lettersIn(this)) };
-    this.guide.add(edit);
-    super.add(moved, hybrid);
-    return moved;
+    const lettersIn = (replay: Replay) => replay.boardOf(edit).read(fieldIdOf(action), 'text').atoms;
+    const alignedEdit = { ...edit, action: alignAction(action, lettersIn(this.crdtReplay), lettersIn(this)) };
+    this.crdtReplay.add(edit);
+    super.add(alignedEdit, hybridTime);
+    return alignedEdit;
   }
 }
 
@@ -35,35 +36,37 @@ export class AlignedReplay extends Replay {
 export const needsAligning = (name: EngineName): boolean => name.startsWith('lww');
 
 /** The right kind of replay for edits that people made in the CRDT's text. */
-export const replayFor = (make: EngineFactory, name: EngineName): Replay =>
-  needsAligning(name) ? new AlignedReplay(make) : new Replay(make);
+export const replayFor = (factory: EngineFactory, name: EngineName): Replay =>
+  needsAligning(name) ? new AlignedReplay(factory) : new Replay(factory);
 
 /**
- * @param seen the letters of the text that the author saw
- * @param held the letters of the engine's text
+ * Translates an action's position from the text that its author saw to the engine's text. Letters are matched by the
+ * edit that typed them, and their index in it.
  */
-function aligned(action: TextAction, seen: readonly Atom[], held: readonly Atom[]): TextAction {
-  const heldEdits = new Set<string>();
-  for (const { edit } of held) heldEdits.add(edit);
+function alignAction(action: TextAction, authorLetters: readonly Atom[], engineLetters: readonly Atom[]): TextAction {
+  const editsInEngine = new Set<string>();
+  for (const { edit } of engineLetters) editsInEngine.add(edit);
   const positionOf = (letter: Atom) =>
-    heldEdits.has(letter.edit)
-      ? held.findIndex(({ edit, index }) => index === letter.index && edit === letter.edit)
+    editsInEngine.has(letter.edit)
+      ? engineLetters.findIndex(({ edit, index }) => index === letter.index && edit === letter.edit)
       : -1;
-  const isHeld = (letter: Atom) => positionOf(letter) >= 0;
+  const isInEngine = (letter: Atom) => positionOf(letter) >= 0;
 
   if (action.do === 'type') {
-    const before = seen.slice(0, action.position).findLast(isHeld);
+    const before = authorLetters.slice(0, action.position).findLast(isInEngine);
     return { ...action, position: before ? positionOf(before) + 1 : 0 };
   }
-  const erased = seen.slice(action.position, action.position + action.count);
-  const ends = [erased.find(isHeld), erased.findLast(isHeld)].flatMap((letter) => (letter ? positionOf(letter) : []));
-  // Erasing past the end does nothing.
+  const erased = authorLetters.slice(action.position, action.position + action.count);
+  const ends = [erased.find(isInEngine), erased.findLast(isInEngine)].flatMap((letter) =>
+    letter ? positionOf(letter) : [],
+  );
+  // The engine has none of the erased letters, so aim past the end, where erasing does nothing.
   if (ends.length === 0) return { ...action, position: MAX_POSITION };
   return { ...action, position: Math.min(...ends), count: Math.max(...ends) - Math.min(...ends) + 1 };
 }
 
 /** How many letters are gone although nobody erased them, on a board that only has texts. */
-export function lostLetters({ engine, keeper }: Merged): number {
+export function countLostLetters({ engine, keeper }: MergeResult): number {
   keeper.ledger(engine.fields());
   return keeper.marks().lostAtoms.length;
 }

@@ -2,26 +2,28 @@ import type { HybridTime } from '../../../node/clocks/hybrid.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import type { MergeEngine } from '../engine.ts';
 import { BoardEngine, type EngineFactory } from '../engines.ts';
-import { keyOf, knows, type Edit, type Replica, type ReplicaKey, type Seen } from '../edit.ts';
+import { replicaKeyOf, hasSeenEdit, type Edit, type Replica, type ReplicaKey, type VersionVector } from '../edit.ts';
 import type { EditRecord, LedgerKeeper } from './ledger.ts';
 
-/** An engine that has got some edits, and what each of them did on its author's board. */
-export interface Merged {
+/** A merge engine after it has received some edits. */
+export interface MergeResult {
   readonly engine: MergeEngine;
+  /** Keeps the engine's ledger, which says of each edit whether it survived the merge. */
   readonly keeper: LedgerKeeper;
+  /** The edits, each with what it did on its author's board. */
   readonly records: readonly EditRecord[];
   /** The size of all operations on the wire, each counted once. */
   readonly sentBytes: number;
   readonly storedBytes: number;
-  /** Why the engine was stopped, or null. Reading it can stop it, so ask for this last. */
+  /** The error that has stopped the engine, or null. Any use of the engine can throw and stop it, so read this last. */
   readonly failure: string | null;
 }
 
-/** The replica that only reads. It never writes, so its id never breaks a tie. */
-export const READER = { node: 'zzzzzzzzzz', incarnation: 1 } as Replica;
+/** The id of the replicas that `Replay.read` makes. They never write, so this id never breaks a tie. */
+export const READER_REPLICA = { node: 'zzzzzzzzzz', incarnation: 1 } as Replica;
 
 interface ReplayedReplica {
-  readonly replica: BoardEngine;
+  readonly boardEngine: BoardEngine;
   /** The edits that it has received. */
   readonly records: EditRecord[];
   /** How many of each author's edits it has, including its own. */
@@ -29,24 +31,25 @@ interface ReplayedReplica {
 }
 
 /**
- * Plays edits again through an engine that their authors didn't have, or in a page that has no board. Each author gets a
- * replica, which receives exactly what the author had seen before each edit. So the result is what the class has got, or
- * would have got, with this engine.
+ * Plays the shared board's edits again through a merge engine that their authors didn't run, or in a page that has no
+ * board. Each author gets a replica, which receives exactly what the author had seen before each edit. So the result is
+ * what the class has got, or would have got, with this engine.
  */
 export class Replay {
-  private readonly make: EngineFactory;
+  private readonly factory: EngineFactory;
   private readonly records: EditRecord[] = [];
-  /** Where each author's edits are among the records. */
-  private readonly indexes = new Map<ReplicaKey, number[]>();
+  /** By author: the indexes of its edits in `records`. */
+  private readonly indexesByAuthor = new Map<ReplicaKey, number[]>();
   private readonly authors = new Map<ReplicaKey, ReplayedReplica>();
   private readonly readers = new Map<string, ReplayedReplica>();
   private readonly now: () => Milliseconds;
-  private wall: Milliseconds = 0;
-  private hybrid: HybridTime | undefined;
+  /** The clock readings of the edit that is being replayed. All replicas' engines read these as their clocks. */
+  private wallClockMs: Milliseconds = 0;
+  private hybridTime: HybridTime | undefined;
 
   /** @param now a clock that never jumps, for measuring what the engine costs */
-  constructor(make: EngineFactory, now: () => Milliseconds = () => 0) {
-    this.make = make;
+  constructor(factory: EngineFactory, now: () => Milliseconds = () => 0) {
+    this.factory = factory;
     this.now = now;
   }
 
@@ -57,124 +60,131 @@ export class Replay {
   /**
    * Edits must come in causal order.
    *
-   * @param hybrid what its author's hybrid clock read. A node's log has that, but an observer doesn't
+   * @param hybridTime what the author's hybrid logical clock read. A node's log has that, but the teacher's page
+   * doesn't
    */
-  add(edit: Edit, hybrid?: HybridTime): void {
-    const author = this.authorOf(edit);
-    this.hybrid = hybrid;
-    const key = keyOf(edit.author);
-    const indexes = this.indexes.get(key) ?? [];
+  add(edit: Edit, hybridTime?: HybridTime): void {
+    const author = this.prepareAuthor(edit);
+    this.hybridTime = hybridTime;
+    const key = replicaKeyOf(edit.author);
+    const indexes = this.indexesByAuthor.get(key) ?? [];
     indexes.push(this.records.length);
-    this.indexes.set(key, indexes);
+    this.indexesByAuthor.set(key, indexes);
     author.counts.set(key, indexes.length);
-    this.records.push({ edit, effects: [author.replica.apply(edit)] });
+    this.records.push({ edit, effects: [author.boardEngine.apply(edit)] });
   }
 
   /** The board of this edit's author: just before `add` is given the edit, or just after. */
   boardOf(edit: Edit): MergeEngine {
-    return this.authorOf(edit).replica.engine;
+    return this.prepareAuthor(edit).boardEngine.engine;
   }
 
   /**
-   * The board of somebody who has these edits, or all if `seen` is null. It's only valid until the next call.
+   * The board of a reader who has these edits, or all if `seen` is null. It's only valid until the next call.
    *
-   * @param name names the reader. A reader that is asked again only has to get what is new
+   * @param readerName the reader's replica is kept under this name, so the next call only has to give it new edits
    */
-  read(seen: Seen | null = null, name = ''): Merged {
-    let reader = this.readers.get(name);
-    if (!reader || (seen !== null && this.isBeyond(reader, seen))) {
-      reader?.replica.engine.dispose();
-      this.readers.set(name, (reader = this.newReplica(READER)));
+  read(seen: VersionVector | null = null, readerName = ''): MergeResult {
+    let reader = this.readers.get(readerName);
+    if (!reader || (seen !== null && this.hasUnseenEdit(reader, seen))) {
+      reader?.boardEngine.engine.dispose();
+      this.readers.set(readerName, (reader = this.newReplica(READER_REPLICA)));
     }
-    for (const record of this.catchUp(reader, seen)) reader.replica.keeper.add(record);
+    for (const record of this.catchUp(reader, seen)) reader.boardEngine.keeper.add(record);
     // If one author's replica has stopped, the reader lacks that author's edits.
-    for (const { replica } of this.authors.values())
-      if (replica.engine.failure !== null) reader.replica.engine.stop(replica.engine.failure);
-    return mergedOf(reader.replica, reader.records);
+    for (const { boardEngine } of this.authors.values())
+      if (boardEngine.engine.failure !== null) reader.boardEngine.engine.stop(boardEngine.engine.failure);
+    return mergeResultOf(reader.boardEngine, reader.records);
   }
 
   /** What the engine would have cost at a node that has got these edits, in this order. */
   costsAt(self: Replica): BoardEngine['costs'] {
-    const own = this.replicaOf(self);
-    this.catchUp(own, null);
-    return own.replica.costs;
+    const ownReplica = this.replicaOf(self);
+    this.catchUp(ownReplica, null);
+    return ownReplica.boardEngine.costs;
   }
 
   dispose(): void {
-    for (const { replica } of [...this.authors.values(), ...this.readers.values()]) replica.engine.dispose();
+    for (const { boardEngine } of [...this.authors.values(), ...this.readers.values()]) boardEngine.engine.dispose();
   }
 
-  private authorOf(edit: Edit): ReplayedReplica {
-    this.wall = edit.wall;
+  /** Sets the wall clock to the edit's, and returns its author's replica, with all edits that the author had seen. */
+  private prepareAuthor(edit: Edit): ReplayedReplica {
+    this.wallClockMs = edit.wallClockMs;
     const author = this.replicaOf(edit.author);
     this.catchUp(author, edit.seen);
     return author;
   }
 
   private replicaOf(author: Replica): ReplayedReplica {
-    const replica = this.authors.get(keyOf(author)) ?? this.newReplica(author);
-    this.authors.set(keyOf(author), replica);
+    const replica = this.authors.get(replicaKeyOf(author)) ?? this.newReplica(author);
+    this.authors.set(replicaKeyOf(author), replica);
     return replica;
   }
 
   private newReplica(self: Replica): ReplayedReplica {
-    const engine = this.make({ self, wallClock: () => this.wall, hybridTime: () => this.hybrid });
-    return { replica: new BoardEngine(engine, this.now), records: [], counts: new Map() };
+    const engine = this.factory({ self, wallClock: () => this.wallClockMs, hybridTime: () => this.hybridTime });
+    return { boardEngine: new BoardEngine(engine, this.now), records: [], counts: new Map() };
   }
 
   /** Whether a replica has an edit that isn't in `seen`. */
-  private isBeyond({ counts }: ReplayedReplica, seen: Seen): boolean {
-    return [...counts].some(([key, count]) => !knows(seen, this.records[this.indexes.get(key)![count - 1]!]!.edit));
+  private hasUnseenEdit({ counts }: ReplayedReplica, seen: VersionVector): boolean {
+    return [...counts].some(
+      ([key, count]) => !hasSeenEdit(seen, this.records[this.indexesByAuthor.get(key)![count - 1]!]!.edit),
+    );
   }
 
   /**
-   * Gives a replica the edits in `seen` that it lacks, or all if `seen` is null, and returns them. It doesn't look at the
-   * others, which pile up for as long as a class is split.
+   * Gives a replica the edits in `seen` that it lacks, or all if `seen` is null, and returns them. It doesn't scan the
+   * edits outside `seen`, which pile up for as long as the class is split.
    */
-  private catchUp({ replica, records, counts }: ReplayedReplica, seen: Seen | null): readonly EditRecord[] {
-    const due: number[] = [];
-    for (const [key, indexes] of this.indexes) {
+  private catchUp(
+    { boardEngine, records, counts }: ReplayedReplica,
+    seen: VersionVector | null,
+  ): readonly EditRecord[] {
+    const dueIndexes: number[] = [];
+    for (const [key, indexes] of this.indexesByAuthor) {
       const lastSeen = seen === null ? Infinity : (seen.get(key) ?? 0);
       let count = counts.get(key) ?? 0;
       while (count < indexes.length && this.records[indexes[count]!]!.edit.number <= lastSeen) {
-        due.push(indexes[count]!);
+        dueIndexes.push(indexes[count]!);
         counts.set(key, ++count);
       }
     }
-    const fresh = due.sort((a, b) => a - b).map((index) => this.records[index]!);
-    replica.inTransaction(() => {
-      for (const record of fresh) {
-        const bytes = record.effects[0]?.bytes;
-        if (bytes) replica.receive(record.edit, bytes);
+    const newRecords = dueIndexes.sort((a, b) => a - b).map((index) => this.records[index]!);
+    boardEngine.inTransaction(() => {
+      for (const record of newRecords) {
+        const operation = record.effects[0]?.operation;
+        if (operation) boardEngine.receive(record.edit, operation);
         records.push(record);
       }
     });
-    return fresh;
+    return newRecords;
   }
 }
 
 /** @param edits in causal order */
-export function replay(make: EngineFactory, edits: readonly Edit[]): Replay {
-  const played = new Replay(make);
-  for (const edit of edits) played.add(edit);
-  return played;
+export function replay(factory: EngineFactory, edits: readonly Edit[]): Replay {
+  const result = new Replay(factory);
+  for (const edit of edits) result.add(edit);
+  return result;
 }
 
-export function mergedOf(replica: BoardEngine, records: readonly EditRecord[]): Merged {
+export function mergeResultOf(boardEngine: BoardEngine, records: readonly EditRecord[]): MergeResult {
   return {
-    engine: replica.engine,
-    keeper: replica.keeper,
+    engine: boardEngine.engine,
+    keeper: boardEngine.keeper,
     records,
     // Libraries save their whole document for this, so it's only done if somebody asks.
     get sentBytes() {
-      const { editBytes, receivedBytes } = replica.costs;
+      const { editBytes, receivedBytes } = boardEngine.costs;
       return editBytes + receivedBytes;
     },
     get storedBytes() {
-      return replica.costs.stateBytes;
+      return boardEngine.costs.stateBytes;
     },
     get failure() {
-      return replica.engine.failure;
+      return boardEngine.engine.failure;
     },
   };
 }

@@ -8,38 +8,38 @@ const MAX_QUOTED_LENGTH = 40;
 /** A smaller skew isn't mentioned, because the clocks in a class always differ by about this much. */
 const MIN_NOTABLE_SKEW_MS: Milliseconds = 500;
 
-const SECONDS_A_DAY = 86_400;
+const SECONDS_PER_DAY = 86_400;
 
 /**
- * Tells a student what happened to an edit.
+ * Tells a student in a sentence what a merge did to an edit, from its entry in an engine's ledger (`ledger.ts`).
  *
- * @param timeOf formats a time of day; in UTC by default
+ * @param formatTime formats a time of day; in UTC by default
  */
-export function sentence(
-  { edit, fate, by, shown, clockOffMs, byClockOffMs }: LedgerEntry,
+export function fateSentence(
+  { edit, fate, cause, wasVisible, clockOffsetMs, causeClockOffsetMs }: LedgerEntry,
   nameOf: (node: NodeId) => string,
-  timeOf: (wall: Milliseconds) => string = utcTime,
+  formatTime: (wallClockMs: Milliseconds) => string = utcTime,
 ): string {
-  const editOf = ({ author, action, wall }: Edit) =>
-    `${nameOf(author.node)}’s ${describeAction(action)} of ${timeOf(wall)}`;
-  const subject = editOf(edit);
+  const describeEdit = ({ author, action, wallClockMs }: Edit) =>
+    `${nameOf(author.node)}’s ${describeAction(action)} of ${formatTime(wallClockMs)}`;
+  const subject = describeEdit(edit);
   const author = nameOf(edit.author.node);
   if (fate === 'visible') return `${subject} ${isRemoval(edit.action) ? 'holds' : 'is on the board'}.`;
   if (fate === 'doubled')
     return `${subject} is on the board twice: two people changed the same thing, neither had seen the other’s change, and both copies were kept.`;
-  if (by === null)
+  if (cause === null)
     return fate === 'lost'
       ? `${subject} is gone, and nobody took it away on purpose.`
       : `${subject} was undone: what it took away is back.`;
-  const other = editOf(by);
-  const otherAuthor = nameOf(by.author.node);
+  const otherEdit = describeEdit(cause);
+  const otherAuthor = nameOf(cause.author.node);
   if (fate === 'resurrected')
-    return `${subject} was undone: what it took away is back with ${other}, which had not seen it.`;
-  if (fate === 'superseded') return `${other} replaced ${subject}, which ${otherAuthor} had seen.`;
-  const why = shown
-    ? `${other} erased ${subject}, which ${otherAuthor} had not seen.`
-    : `${subject} never showed: ${other} counts as later, though ${author} had seen it and wrote after it.`;
-  return why + skewSentence(otherAuthor, byClockOffMs) + skewSentence(author, clockOffMs);
+    return `${subject} was undone: what it took away is back with ${otherEdit}, which had not seen it.`;
+  if (fate === 'superseded') return `${otherEdit} replaced ${subject}, which ${otherAuthor} had seen.`;
+  const lossSentence = wasVisible
+    ? `${otherEdit} erased ${subject}, which ${otherAuthor} had not seen.`
+    : `${subject} never showed: ${otherEdit} counts as later, though ${author} had seen it and wrote after it.`;
+  return lossSentence + skewSentence(otherAuthor, causeClockOffsetMs) + skewSentence(author, clockOffsetMs);
 }
 
 function describeAction(action: BoardAction): string {
@@ -73,15 +73,18 @@ export function clipped(text: string): string {
   return letters.length > MAX_QUOTED_LENGTH ? `${letters.slice(0, MAX_QUOTED_LENGTH).join('')}…` : text;
 }
 
-/** If a clock decided, says how wrong it was. */
-function skewSentence(name: string, offMs: Milliseconds | null): string {
-  if (offMs === null || Math.abs(offMs) < MIN_NOTABLE_SKEW_MS) return '';
-  const seconds = (Math.abs(offMs) / 1_000).toFixed(1);
-  return ` ${name}’s clock was ${seconds} s ${offMs > 0 ? 'ahead' : 'behind'}.`;
+/**
+ * A sentence, with a space before it, on how wrong somebody's clock was. Empty if that's unknown or too little to
+ * matter.
+ */
+function skewSentence(name: string, offsetMs: Milliseconds | null): string {
+  if (offsetMs === null || Math.abs(offsetMs) < MIN_NOTABLE_SKEW_MS) return '';
+  const seconds = (Math.abs(offsetMs) / 1_000).toFixed(1);
+  return ` ${name}’s clock was ${seconds} s ${offsetMs > 0 ? 'ahead' : 'behind'}.`;
 }
 
-function utcTime(wall: Milliseconds): string {
-  const second = ((Math.floor(wall / 1_000) % SECONDS_A_DAY) + SECONDS_A_DAY) % SECONDS_A_DAY;
-  const parts = [Math.floor(second / 3_600), Math.floor(second / 60) % 60, second % 60];
+function utcTime(wallClockMs: Milliseconds): string {
+  const secondOfDay = ((Math.floor(wallClockMs / 1_000) % SECONDS_PER_DAY) + SECONDS_PER_DAY) % SECONDS_PER_DAY;
+  const parts = [Math.floor(secondOfDay / 3_600), Math.floor(secondOfDay / 60) % 60, secondOfDay % 60];
   return parts.map((part) => String(part).padStart(2, '0')).join(':');
 }

@@ -4,25 +4,34 @@ import {
   atomSchema,
   compareAtoms,
   MergeEngine,
-  readerOf,
+  decoderOf,
   type Atom,
-  type Content,
+  type FieldContent,
   type EngineOperation,
   type EditOutcome,
 } from '../engine.ts';
-import { fieldOf, idOf, knowsId, type Edit, type FieldKind, type Seen } from '../edit.ts';
-import { joined } from '../rope.ts';
+import { fieldIdOf, editIdOf, hasSeenId, type Edit, type FieldKind, type VersionVector } from '../edit.ts';
+import { concatChunks } from '../rope.ts';
 import type { Piece } from '../whole-values.ts';
 import { Sequence, relocate } from './sequence.ts';
 
-/** A reference to an atom. Its id isn't checked here, because `perform` only accepts elements that exist. */
+/**
+ * A reference to a letter or an item: the edit that inserted it, and its index in that edit. The id's format isn't
+ * checked here, because `applyChange` only accepts elements that exist.
+ */
 const referenceSchema = v.custom<Atom>(
   (value) => isObject(value) && typeof value['edit'] === 'string' && Number.isInteger(value['index']),
 );
 
+/**
+ * A position in the Fugue tree of `sequence.ts`: a new left or right child of `parent`, or of the root if that's null.
+ */
 export const placeSchema = v.object({ parent: v.nullable(atomSchema), side: v.picklist(['lefts', 'rights']) });
 
-/** An edit may say 'the third item'. The operation names the item that was third on its author's board. */
+/**
+ * This engine's operation. Where an edit says 'the third item', it names the item that was third on the author's board.
+ * It's empty for values, counters and sets, because there the edit says all.
+ */
 const changeSchema = v.strictObject({
   /** Where a text or a list's item is inserted. */
   place: v.optional(v.object({ ...placeSchema.entries, parent: v.nullable(referenceSchema) })),
@@ -30,45 +39,51 @@ const changeSchema = v.strictObject({
   from: v.optional(referenceSchema),
   to: v.optional(referenceSchema),
 });
-type Change = v.InferOutput<typeof changeSchema>;
-const read = readerOf<Change>(changeSchema);
+type CrdtChange = v.InferOutput<typeof changeSchema>;
+const decodeChange = decoderOf<CrdtChange>(changeSchema);
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 
 /**
- * Conflict-free replicated data types (CRDTs): each field has a fitting type, so that concurrent
- * edits all have their effect, and nobody has to choose. A change only removes what its author had
- * seen, so it has the same effect everywhere. README.md has CRDT-1 to CRDT-9.
+ * Our own conflict-free replicated data types (CRDTs): a multi-value register, a counter, an observed-remove set, and
+ * Fugue for texts and lists. Concurrent edits all have their effect. A change only removes what its author had seen, so
+ * it has the same effect everywhere.
  */
 export class CrdtEngine extends MergeEngine {
   readonly name = 'crdt';
-  /** Values, counters and sets, sorted by id. */
+  /** By field id: a register's values, a counter's increments or a set's additions, sorted by the id of their edit. */
   private readonly pieces = new Map<string, readonly Piece[]>();
-  /** Texts and lists. */
+  /** By field id: the texts and lists. */
   private readonly sequences = new Map<string, Sequence>();
 
-  override read(field: string, kind: FieldKind): Content {
+  override read(field: string, kind: FieldKind): FieldContent {
     if (kind !== 'text' && kind !== 'list') {
       const atoms = this.pieces.get(field) ?? [];
       return { atoms, contents: atoms.map(({ content }) => content) };
     }
-    // Only the items of a list can move, so a letter has one place.
+    // Letters never move, so a text needs none of the handling of moved items below.
     if (kind === 'text') {
-      const readings = this.sequences.get(field)?.readings ?? [];
-      return { contents: readings.map(({ text }) => text), atoms: joined(readings.map(({ ids }) => ids)) };
+      const blockTexts = this.sequences.get(field)?.blockTexts ?? [];
+      return { contents: blockTexts.map(({ text }) => text), atoms: concatChunks(blockTexts.map(({ ids }) => ids)) };
     }
     const visible = this.sequences.get(field)?.visible ?? [];
     const contents = visible.map(({ content }) => content);
-    const places = visible.map((element) => (element.item?.places ?? [element]).map(({ id }) => id));
-    return { contents, atoms: places.flat(), rivals: places, hidden: places.flatMap((ofItem) => ofItem.slice(0, -1)) };
+    // Concurrent moves give an item several places in the list. They conflict, and only the last one is displayed.
+    const places = visible.map((element) => (element.movedItem?.places ?? [element]).map(({ id }) => id));
+    return {
+      contents,
+      atoms: places.flat(),
+      conflictGroups: places,
+      hidden: places.flatMap((itemPlaces) => itemPlaces.slice(0, -1)),
+    };
   }
 
-  override everyPlace(field: string): readonly Atom[] {
-    return this.sequences.get(field)?.all.map(({ id }) => id) ?? [];
+  override atomsWithTombstones(field: string): readonly Atom[] {
+    return this.sequences.get(field)?.allElements.map(({ id }) => id) ?? [];
   }
 
-  override get tombstones(): number {
-    return [...this.sequences.values()].reduce((sum, { all, length }) => sum + all.length - length, 0);
+  override get tombstoneCount(): number {
+    return [...this.sequences.values()].reduce((sum, { allElements, length }) => sum + allElements.length - length, 0);
   }
 
   override textLength(field: string): number {
@@ -78,44 +93,44 @@ export class CrdtEngine extends MergeEngine {
   override applyWithDifference(edit: Edit): EditOutcome {
     const { action } = edit;
     if (action.do !== 'type' && action.do !== 'erase') return super.applyWithDifference(edit);
-    const sequence = this.sequenceOf(fieldOf(action));
+    const sequence = this.sequenceOf(fieldIdOf(action));
     const erased = action.do === 'erase' ? sequence.slice(action.position, action.position + action.count) : [];
     const operation = this.apply(edit);
-    const typed = sequence.insertedBy(idOf(edit));
+    const typed = sequence.insertedBy(editIdOf(edit));
     return { operation, removed: erased.map(({ id }) => id), added: typed.map(({ id }) => id) };
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const change = this.changeBy(edit);
+    const change = this.changeFor(edit);
     if (change === null) return null;
-    this.perform(edit, change);
+    this.applyChange(edit, change);
     return encodeBody(change);
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
-    const change = read(operation);
-    return change !== null && this.perform(edit, change);
+    const change = decodeChange(operation);
+    return change !== null && this.applyChange(edit, change);
   }
 
   /** Turns an edit into a change of the current board. Null if there's nothing to do. */
-  private changeBy({ action }: Edit): Change | null {
-    const sequence = this.sequenceOf(fieldOf(action));
+  private changeFor({ action }: Edit): CrdtChange | null {
+    const sequence = this.sequenceOf(fieldIdOf(action));
     switch (action.do) {
       case 'remove':
-        return this.read(fieldOf(action), 'set').contents.includes(action.item) ? {} : null;
+        return this.read(fieldIdOf(action), 'set').contents.includes(action.item) ? {} : null;
       case 'type':
       case 'insert':
         return { place: sequence.placeAt(action.position) };
       case 'erase':
       case 'drop': {
         const count = action.do === 'erase' ? action.count : 1;
-        const gone = sequence.slice(action.position, action.position + count);
-        return gone.length === 0 ? null : { from: gone[0]!.id, to: gone.at(-1)!.id };
+        const removed = sequence.slice(action.position, action.position + count);
+        return removed.length === 0 ? null : { from: removed[0]!.id, to: removed.at(-1)!.id };
       }
       case 'move': {
         const { from, to } = action;
         const [item] = sequence.slice(from, from + 1);
-        // The position after the item is removed.
+        // `to` counts positions without the moved item, but here the item is still in the sequence.
         return item ? { from: item.id, place: sequence.placeAt(to > from ? to + 1 : to) } : null;
       }
       default:
@@ -124,35 +139,36 @@ export class CrdtEngine extends MergeEngine {
   }
 
   /** Applies a change. Returns false if the change refers to something that its author can't have seen. */
-  private perform(edit: Edit, { place, from, to }: Change): boolean {
+  private applyChange(edit: Edit, { place, from, to }: CrdtChange): boolean {
     const { action, seen } = edit;
-    const id = idOf(edit);
-    const field = fieldOf(action);
-    const known = this.pieces.get(field) ?? [];
+    const id = editIdOf(edit);
+    const field = fieldIdOf(action);
+    const pieces = this.pieces.get(field) ?? [];
     const sequence = this.sequenceOf(field);
-    // Another node may or may not have such an edit yet, so the result would depend on the order of arrival.
+    // Reject references to edits that the author hadn't seen. Another node may or may not have such an edit yet, so the
+    // result would depend on the order of arrival.
     if (isUnseen(place?.parent, seen) || isUnseen(from, seen) || isUnseen(to, seen)) return false;
-    if (place && !sequence.has(place)) return false;
+    if (place && !sequence.hasPlace(place)) return false;
     const first = from && sequence.find(from);
     const last = to && sequence.find(to);
     switch (action.do) {
       // A multi-value register keeps all concurrent values.
       case 'set':
-        return this.keep(
+        return this.setPieces(
           field,
-          known.filter(({ edit }) => !knowsId(seen, edit)),
+          pieces.filter(({ edit }) => !hasSeenId(seen, edit)),
           { edit: id, index: 0, content: action.value },
         );
       // A counter is the sum of all increments.
       case 'increment':
-        return this.keep(field, known, { edit: id, index: 0, content: action.by });
+        return this.setPieces(field, pieces, { edit: id, index: 0, content: action.by });
       // An observed-remove set without tombstones: an item is there while it has any additions.
       case 'add':
-        return this.keep(field, known, { edit: id, index: 0, content: action.item });
+        return this.setPieces(field, pieces, { edit: id, index: 0, content: action.item });
       case 'remove':
-        return this.keep(
+        return this.setPieces(
           field,
-          known.filter(({ edit, content }) => content !== action.item || !knowsId(seen, edit)),
+          pieces.filter(({ edit, content }) => content !== action.item || !hasSeenId(seen, edit)),
         );
       case 'type':
       case 'insert':
@@ -171,8 +187,8 @@ export class CrdtEngine extends MergeEngine {
     }
   }
 
-  private keep(field: string, pieces: readonly Piece[], ...fresh: Piece[]): true {
-    this.pieces.set(field, [...pieces, ...fresh].sort(compareAtoms));
+  private setPieces(field: string, pieces: readonly Piece[], ...added: Piece[]): true {
+    this.pieces.set(field, [...pieces, ...added].sort(compareAtoms));
     return true;
   }
 
@@ -183,6 +199,6 @@ export class CrdtEngine extends MergeEngine {
   }
 }
 
-function isUnseen(atom: Atom | null | undefined, seen: Seen): boolean {
-  return !!atom && !knowsId(seen, atom.edit);
+function isUnseen(atom: Atom | null | undefined, seen: VersionVector): boolean {
+  return !!atom && !hasSeenId(seen, atom.edit);
 }

@@ -1,5 +1,10 @@
 import { compareAtoms, type Atom } from '../engine.ts';
-import { knowsId, type EditId, type Seen } from '../edit.ts';
+import { hasSeenId, type EditId, type VersionVector } from '../edit.ts';
+
+/**
+ * The sequence CRDT of texts and lists: Fugue, with Kleppmann's move operation for list items. An element's id is an
+ * `Atom`: the edit that inserted it, and its index among that edit's elements.
+ */
 
 export type ChildSide = 'lefts' | 'rights';
 
@@ -12,33 +17,36 @@ export interface TreePosition {
   readonly side: ChildSide;
 }
 
-/** A letter of a text, or a place in a list. */
-export interface Element {
+/** A letter of a text, or one place of a list item. Moving an item inserts another element for it. */
+export interface SequenceElement {
   readonly id: Atom;
   readonly content: string;
   isVisible: boolean;
-  /** The present places of the item, if it has ever moved. All its elements share this. */
-  item: { places: readonly Element[] } | null;
+  /**
+   * Null unless the item has ever moved. All of its elements then share this object, which lists its present places.
+   */
+  movedItem: { places: readonly SequenceElement[] } | null;
   /** The left and the right children, both sorted by id. */
-  lefts: readonly Element[];
-  rights: readonly Element[];
+  lefts: readonly SequenceElement[];
+  rights: readonly SequenceElement[];
+  /** The block that holds it. */
   block: Block;
 }
 
 /** Shared by all elements without children on a side, because a text has an element for every letter. */
-const NONE: readonly Element[] = [];
+const NO_ELEMENTS: readonly SequenceElement[] = [];
 
 /** Elements that follow each other. A search for a position skips whole blocks, so it never reads a whole text. */
 interface Block {
-  readonly elements: Element[];
+  readonly elements: SequenceElement[];
   /** How many of them are visible. */
-  visible: number;
-  /** What the visible ones read as. Null until somebody reads it, and again after each change. */
-  reading: Reading | null;
+  visibleCount: number;
+  /** Caches the visible elements as text. Null until somebody reads it, and again after each change. */
+  cachedText: BlockText | null;
 }
 
-/** A stretch of a text, with the id of each letter. */
-interface Reading {
+/** The visible text of one block, with the id of each letter. */
+interface BlockText {
   readonly text: string;
   readonly ids: readonly Atom[];
 }
@@ -62,38 +70,38 @@ const MAX_BLOCK_LENGTH = 128;
  * must come in causal order, each once.
  */
 export class Sequence {
-  private readonly root: Pick<Element, ChildSide> = { lefts: NONE, rights: NONE };
+  private readonly root: Pick<SequenceElement, ChildSide> = { lefts: NO_ELEMENTS, rights: NO_ELEMENTS };
   /** The tree from left to right. Only an empty sequence has an empty block. */
-  private readonly blocks: Block[] = [{ elements: [], visible: 0, reading: null }];
-  private readonly byEdit = new Map<EditId, readonly Element[]>();
+  private readonly blocks: Block[] = [{ elements: [], visibleCount: 0, cachedText: null }];
+  private readonly elementsByEdit = new Map<EditId, readonly SequenceElement[]>();
 
-  /** Includes hidden ones. */
-  get all(): readonly Element[] {
+  /** All elements in order, including the hidden ones (tombstones). */
+  get allElements(): readonly SequenceElement[] {
     return this.blocks.flatMap(({ elements }) => elements);
   }
 
-  get visible(): readonly Element[] {
+  get visible(): readonly SequenceElement[] {
     return this.slice(0, Infinity);
   }
 
-  /** The visible text, in stretches. Only those that have changed since the last call are read letter by letter. */
-  get readings(): readonly Reading[] {
-    return this.blocks.map((block) => (block.reading ??= readingOf(block)));
+  /** The visible text, block by block. Only blocks that have changed since the last call are read letter by letter. */
+  get blockTexts(): readonly BlockText[] {
+    return this.blocks.map((block) => (block.cachedText ??= blockTextOf(block)));
   }
 
   /** How many elements are visible. */
   get length(): number {
-    return this.blocks.reduce((sum, { visible }) => sum + visible, 0);
+    return this.blocks.reduce((sum, { visibleCount }) => sum + visibleCount, 0);
   }
 
   /** The visible elements from one position up to another, as in an array. */
-  slice(from: number, to: number): Element[] {
-    const found: Element[] = [];
+  slice(from: number, to: number): SequenceElement[] {
+    const found: SequenceElement[] = [];
     let position = 0;
-    for (const { elements, visible } of this.blocks) {
+    for (const { elements, visibleCount } of this.blocks) {
       if (position >= to) break;
-      if (visible === 0 || position + visible <= from) {
-        position += visible;
+      if (visibleCount === 0 || position + visibleCount <= from) {
+        position += visibleCount;
         continue;
       }
       for (const element of elements) {
@@ -106,28 +114,28 @@ export class Sequence {
     return found;
   }
 
-  insertedBy(editId: EditId): readonly Element[] {
-    return this.byEdit.get(editId) ?? [];
+  insertedBy(editId: EditId): readonly SequenceElement[] {
+    return this.elementsByEdit.get(editId) ?? [];
   }
 
-  find({ edit, index }: Atom): Element | undefined {
+  find({ edit, index }: Atom): SequenceElement | undefined {
     return this.insertedBy(edit)[index];
   }
 
-  /** Removes the elements from one to another, as far as whoever has seen these edits knew them. */
-  remove(first: Element, last: Element, seen: Seen): void {
+  /** Hides the elements from `first` to `last`, but only those that the removal's author had seen. */
+  remove(first: SequenceElement, last: SequenceElement, seen: VersionVector): void {
     const [from, to] = [this.blocks.indexOf(first.block), this.blocks.indexOf(last.block)];
-    // Letters come in runs of one edit, so most needn't be looked up.
-    let known = { edit: '', isSeen: false };
+    // Consecutive letters are mostly from one edit, so the latest lookup in `seen` is remembered.
+    let lastLookup = { edit: '', isSeen: false };
     for (const block of this.blocks.slice(from, to + 1)) {
-      const end = block === last.block ? indexOf(last) + 1 : block.elements.length;
-      for (let index = block === first.block ? indexOf(first) : 0; index < end; index++) {
+      const end = block === last.block ? indexInBlock(last) + 1 : block.elements.length;
+      for (let index = block === first.block ? indexInBlock(first) : 0; index < end; index++) {
         const element = block.elements[index]!;
-        if (element.item !== null) relocate(element, seen);
+        if (element.movedItem !== null) relocate(element, seen);
         else if (element.isVisible) {
           const { edit } = element.id;
-          if (edit !== known.edit) known = { edit, isSeen: knowsId(seen, edit) };
-          if (known.isSeen) setVisible(element, false);
+          if (edit !== lastLookup.edit) lastLookup = { edit, isSeen: hasSeenId(seen, edit) };
+          if (lastLookup.isSeen) setVisible(element, false);
         }
       }
     }
@@ -143,29 +151,41 @@ export class Sequence {
     return { parent: next.id, side: 'lefts' };
   }
 
-  has({ parent, side }: TreePosition): boolean {
+  hasPlace({ parent, side }: TreePosition): boolean {
     return parent === null ? side === 'rights' : this.find(parent) !== undefined;
   }
 
   /** Inserts elements at an existing place, each as the right child of the previous one. */
-  insert(editId: EditId, { parent, side }: TreePosition, contents: readonly string[]): readonly Element[] {
-    const node = parent === null ? undefined : this.find(parent)!;
-    const siblings = (node ?? this.root)[side];
-    const later = siblings.findIndex(({ id }) => compareAtoms(id, { edit: editId, index: 0 }) > 0);
-    const at = later === -1 ? siblings.length : later;
-    const { block, index } = this.gapOfChild(node, side, at > 0 ? siblings[at - 1] : undefined);
+  insert(editId: EditId, { parent, side }: TreePosition, contents: readonly string[]): readonly SequenceElement[] {
+    const parentElement = parent === null ? undefined : this.find(parent)!;
+    const siblings = (parentElement ?? this.root)[side];
+    const laterIndex = siblings.findIndex(({ id }) => compareAtoms(id, { edit: editId, index: 0 }) > 0);
+    const siblingIndex = laterIndex === -1 ? siblings.length : laterIndex;
+    const { block, index } = this.gapOfChild(
+      parentElement,
+      side,
+      siblingIndex > 0 ? siblings[siblingIndex - 1] : undefined,
+    );
 
-    const fresh = contents.map((content, index): Element => {
-      return { id: { edit: editId, index }, content, isVisible: true, item: null, lefts: NONE, rights: NONE, block };
+    const inserted = contents.map((content, index): SequenceElement => {
+      return {
+        id: { edit: editId, index },
+        content,
+        isVisible: true,
+        movedItem: null,
+        lefts: NO_ELEMENTS,
+        rights: NO_ELEMENTS,
+        block,
+      };
     });
-    for (let i = 1; i < fresh.length; i++) fresh[i - 1]!.rights = [fresh[i]!];
-    this.byEdit.set(editId, fresh);
-    (node ?? this.root)[side] = siblings.toSpliced(at, 0, fresh[0]!);
-    block.elements.splice(index, 0, ...fresh);
-    block.visible += fresh.length;
-    block.reading = null;
+    for (let i = 1; i < inserted.length; i++) inserted[i - 1]!.rights = [inserted[i]!];
+    this.elementsByEdit.set(editId, inserted);
+    (parentElement ?? this.root)[side] = siblings.toSpliced(siblingIndex, 0, inserted[0]!);
+    block.elements.splice(index, 0, ...inserted);
+    block.visibleCount += inserted.length;
+    block.cachedText = null;
     while (block.elements.length > MAX_BLOCK_LENGTH) this.split(block);
-    return fresh;
+    return inserted;
   }
 
   /**
@@ -174,52 +194,52 @@ export class Sequence {
    * @param parent undefined for the root
    * @param sibling the child before it on its side, if there is one
    */
-  private gapOfChild(parent: Element | undefined, side: ChildSide, sibling: Element | undefined): Gap {
+  private gapOfChild(parent: SequenceElement | undefined, side: ChildSide, sibling: SequenceElement | undefined): Gap {
     if (sibling) return this.gapAfter(outermost(sibling, 'rights'));
     if (!parent || side === 'rights') return this.gapAfter(parent);
     const next = outermost(parent, 'lefts');
-    return { block: next.block, index: indexOf(next) };
+    return { block: next.block, index: indexInBlock(next) };
   }
 
   /** The gap after an element, or the beginning of the sequence if there's no element. */
-  private gapAfter(element: Element | undefined): Gap {
-    return element ? { block: element.block, index: indexOf(element) + 1 } : { block: this.blocks[0]!, index: 0 };
+  private gapAfter(element: SequenceElement | undefined): Gap {
+    return element ? { block: element.block, index: indexInBlock(element) + 1 } : { block: this.blocks[0]!, index: 0 };
   }
 
   /** Moves the end of a block into a new one. */
   private split(block: Block): void {
     const elements = block.elements.splice(-MAX_BLOCK_LENGTH / 2);
-    const next = { elements, visible: elements.filter(({ isVisible }) => isVisible).length, reading: null };
+    const next = { elements, visibleCount: elements.filter(({ isVisible }) => isVisible).length, cachedText: null };
     for (const element of elements) element.block = next;
-    block.visible -= next.visible;
+    block.visibleCount -= next.visibleCount;
     this.blocks.splice(this.blocks.indexOf(block) + 1, 0, next);
   }
 }
 
-/** The place before the element with this index, or the end of the block. */
+/** A point between two elements: before the block's element with this index, or at the end of the block. */
 interface Gap {
   readonly block: Block;
   readonly index: number;
 }
 
 /** The element's index in its block. */
-function indexOf(element: Element): number {
+function indexInBlock(element: SequenceElement): number {
   return element.block.elements.indexOf(element);
 }
 
-function setVisible(element: Element, isVisible: boolean): void {
-  element.block.visible += Number(isVisible) - Number(element.isVisible);
-  element.block.reading = null;
+function setVisible(element: SequenceElement, isVisible: boolean): void {
+  element.block.visibleCount += Number(isVisible) - Number(element.isVisible);
+  element.block.cachedText = null;
   element.isVisible = isVisible;
 }
 
-function readingOf({ elements }: Block): Reading {
+function blockTextOf({ elements }: Block): BlockText {
   const visible = elements.filter(({ isVisible }) => isVisible);
   return { text: visible.map(({ content }) => content).join(''), ids: visible.map(({ id }) => id) };
 }
 
 /** The first or last element of this subtree, in the order of the sequence. */
-function outermost(node: Element, side: ChildSide): Element {
+function outermost(node: SequenceElement, side: ChildSide): SequenceElement {
   let outer = node;
   for (;;) {
     const next = outer[side].at(side === 'lefts' ? 0 : -1);
@@ -232,17 +252,19 @@ function outermost(node: Element, side: ChildSide): Element {
  * Moves an item to a new place, or drops it (Kleppmann, 2020). If a move were a deletion and an
  * insertion, two people at once would double the item. So each item stores its place, like a
  * register. A change only removes the places that its author had seen, so an item that is moved at
- * the same time stays. Of several places, people see the last.
+ * the same time stays. Of several places, people see the one with the highest id.
+ *
+ * @param newPlaces the element that a move has inserted, or none to drop the item
  */
-export function relocate(element: Element, seen: Seen, fresh = NONE): void {
-  const item = element.item ?? { places: [element] };
-  if (item.places.length === 0 && fresh.length === 0) return;
-  const unseen = item.places.filter(({ id }) => !knowsId(seen, id.edit));
-  for (const place of [...item.places, ...fresh]) {
+export function relocate(element: SequenceElement, seen: VersionVector, newPlaces = NO_ELEMENTS): void {
+  const item = element.movedItem ?? { places: [element] };
+  if (item.places.length === 0 && newPlaces.length === 0) return;
+  const unseen = item.places.filter(({ id }) => !hasSeenId(seen, id.edit));
+  for (const place of [...item.places, ...newPlaces]) {
     setVisible(place, false);
-    place.item = item;
+    place.movedItem = item;
   }
-  item.places = [...unseen, ...fresh].sort((a, b) => compareAtoms(a.id, b.id));
-  const shown = item.places.at(-1);
-  if (shown) setVisible(shown, true);
+  item.places = [...unseen, ...newPlaces].sort((a, b) => compareAtoms(a.id, b.id));
+  const visiblePlace = item.places.at(-1);
+  if (visiblePlace) setVisible(visiblePlace, true);
 }

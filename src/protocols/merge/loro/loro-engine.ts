@@ -2,19 +2,19 @@ import type * as Loro from 'loro-crdt';
 import { crc32, encodeBody } from '../../../node/wire/frame.ts';
 import {
   compareAtoms,
-  fitted,
+  clampToField,
   MergeEngine,
   type Atom,
-  type Content,
-  type EngineWorld,
+  type FieldContent,
+  type EngineContext,
   type EngineOperation,
 } from '../engine.ts';
-import { escaperOf, forLibrary, StandIns, unescaped, unescapedValue } from '../escaping.ts';
+import { escaperOf, escapeForLibrary, SurrogatePlaceholders, unescaped, unescapedValue } from '../escaping.ts';
 import {
-  fieldOf,
-  idOf,
-  keyOf,
-  kindOf,
+  fieldIdOf,
+  editIdOf,
+  replicaKeyOf,
+  fieldKindOf,
   type BoardAction,
   type Edit,
   type EditId,
@@ -25,8 +25,8 @@ import {
 /** Loro is more than a megabyte of WebAssembly. The engine's constructor is given the library, already initialised. */
 export type LoroLibrary = Pick<typeof Loro, 'LoroDoc'>;
 
-/** A value is a map with this one key. A set is a map of its items. */
-const VALUE = 'value';
+/** A `value` field is a Loro map with this one key. A set is a map of its items. */
+const VALUE_KEY = 'value';
 
 /**
  * Loro refuses names with a slash or a zero byte. It also takes a value that begins with '🦜:' for a container's id, so
@@ -35,28 +35,29 @@ const VALUE = 'value';
 const escaped = escaperOf(/[/\0]/, /^\p{Extended_Pictographic}/u);
 
 /**
- * Loro, used as in any application: an operation is its update. README.md has LORO-1 to LORO-4.
+ * The merge engine that runs Loro, as any application would: an operation is a Loro update. Beside the document, it
+ * tracks atoms: for each letter, item, value and increment, the edit that added it.
  *
  * It trusts its updates, because nothing would keep a forged one away from other fields. So it never gets any from
- * another tab: a page replays the class's edits through it (`../replay.ts`).
+ * another tab: a page replays the class's edits through it (`../comparison/replay.ts`).
  */
 export class LoroEngine extends MergeEngine {
   readonly name = 'loro';
   private readonly loro: LoroLibrary;
   private readonly peer: Loro.PeerID;
-  private opened: Loro.LoroDoc | null = null;
+  private currentDoc: Loro.LoroDoc | null = null;
   /** Loro only says which peer wrote a key of a map last. This is that peer's latest edit there, by `writerKey`. */
-  private readonly writers = new Map<string, EditId>();
-  /** The edit behind each place in a list, by the id of its operation. */
-  private readonly places = new Map<string, EditId>();
+  private readonly latestMapWrites = new Map<string, EditId>();
+  /** The edit that inserted or moved a list item, by the id of Loro's operation. */
+  private readonly listEditsByOperation = new Map<string, EditId>();
   /** By field: the letters of a text, and the increments of a counter. */
   private readonly atoms = new Map<string, Atom[]>();
-  private readonly standIns = new StandIns();
+  private readonly placeholders = new SurrogatePlaceholders();
 
-  constructor({ self }: Pick<EngineWorld, 'self'>, loro: LoroLibrary) {
+  constructor({ self }: Pick<EngineContext, 'self'>, loro: LoroLibrary) {
     super();
     this.loro = loro;
-    this.peer = peerOf(self);
+    this.peer = peerIdOf(self);
   }
 
   /**
@@ -64,10 +65,10 @@ export class LoroEngine extends MergeEngine {
    * catch errors of a constructor.
    */
   private get doc(): Loro.LoroDoc {
-    if (this.opened) return this.opened;
-    this.opened = new this.loro.LoroDoc();
-    this.opened.setPeerId(this.peer);
-    return this.opened;
+    if (this.currentDoc) return this.currentDoc;
+    this.currentDoc = new this.loro.LoroDoc();
+    this.currentDoc.setPeerId(this.peer);
+    return this.currentDoc;
   }
 
   override savedBytes(): number {
@@ -75,10 +76,10 @@ export class LoroEngine extends MergeEngine {
   }
 
   override dispose(): void {
-    this.opened?.free();
+    this.currentDoc?.free();
   }
 
-  override read(field: string, kind: FieldKind): Content {
+  override read(field: string, kind: FieldKind): FieldContent {
     const { doc } = this;
     const name = escaped(field);
     switch (kind) {
@@ -86,17 +87,18 @@ export class LoroEngine extends MergeEngine {
       case 'set': {
         const map = doc.getMap(name);
         const keys = map.keys().sort();
-        const writerOf = (key: string) => this.writers.get(writerKey(map.getLastEditor(key)!, field, unescaped(key)))!;
+        const editThatWrote = (key: string) =>
+          this.latestMapWrites.get(writerKey(map.getLastEditor(key)!, field, unescaped(key)))!;
         return {
           contents: keys.map((key) => unescapedValue(map.get(key))),
-          atoms: keys.map((key) => ({ edit: writerOf(key), index: 0 })),
+          atoms: keys.map((key) => ({ edit: editThatWrote(key), index: 0 })),
         };
       }
       case 'counter':
         return { contents: [doc.getCounter(name).value], atoms: this.atomsOf(field).toSorted(compareAtoms) };
       case 'text': {
         const atoms = [...this.atomsOf(field)];
-        return { contents: [this.standIns.restored(doc.getText(name).toString(), () => atoms)], atoms };
+        return { contents: [this.placeholders.restored(doc.getText(name).toString(), () => atoms)], atoms };
       }
       case 'list': {
         const list = doc.getMovableList(name);
@@ -104,7 +106,10 @@ export class LoroEngine extends MergeEngine {
         const ids = contents.map((_, position) => list.getCursor(position)!.pos()!);
         return {
           contents,
-          atoms: ids.map(({ peer, counter }) => ({ edit: this.places.get(`${counter}@${peer}`)!, index: 0 })),
+          atoms: ids.map(({ peer, counter }) => ({
+            edit: this.listEditsByOperation.get(`${counter}@${peer}`)!,
+            index: 0,
+          })),
         };
       }
     }
@@ -115,14 +120,14 @@ export class LoroEngine extends MergeEngine {
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const action = fitted(edit.action, this);
+    const action = clampToField(edit.action, this);
     if (action === null) return null;
-    const from = this.doc.oplogVersion();
+    const versionBefore = this.doc.oplogVersion();
     this.withAuthorship(edit, () => {
-      this.perform(forLibrary(action, escaped));
+      this.applyAction(escapeForLibrary(action, escaped));
       this.doc.commit();
     });
-    return this.doc.export({ mode: 'update', from });
+    return this.doc.export({ mode: 'update', from: versionBefore });
   }
 
   protected override applyRemote(edit: Edit, update: EngineOperation): boolean {
@@ -135,12 +140,12 @@ export class LoroEngine extends MergeEngine {
     }
   }
 
-  private perform(action: BoardAction): unknown {
+  private applyAction(action: BoardAction): unknown {
     const { doc } = this;
-    const name = escaped(fieldOf(action));
+    const name = escaped(fieldIdOf(action));
     switch (action.do) {
       case 'set':
-        return overwrite(doc.getMap(name), VALUE, action.value);
+        return overwrite(doc.getMap(name), VALUE_KEY, action.value);
       case 'increment':
         return doc.getCounter(name).increment(action.by);
       case 'add':
@@ -163,21 +168,21 @@ export class LoroEngine extends MergeEngine {
   /** Runs `change`, and remembers that what it adds to the document is this edit's. */
   private withAuthorship(edit: Edit, change: () => void): void {
     const { action } = edit;
-    const [id, peer, field] = [idOf(edit), peerOf(edit.author), fieldOf(action)];
-    const nextOperation = this.doc.oplogVersion().get(peer) ?? 0;
+    const [id, peer, field] = [editIdOf(edit), peerIdOf(edit.author), fieldIdOf(action)];
+    const nextCounter = this.doc.oplogVersion().get(peer) ?? 0;
     const onText = ({ events }: Loro.LoroEventBatch) => {
       for (const { diff } of events) if (diff.type === 'text') applyDelta(this.atomsOf(field), diff.diff, id);
     };
-    const unsubscribe = kindOf(action) === 'text' ? this.doc.getText(escaped(field)).subscribe(onText) : null;
+    const unsubscribe = fieldKindOf(action) === 'text' ? this.doc.getText(escaped(field)).subscribe(onText) : null;
     try {
       change();
     } finally {
       unsubscribe?.();
     }
-    this.standIns.remember(edit);
-    if (action.do === 'set') this.writers.set(writerKey(peer, field, VALUE), id);
-    if (action.do === 'add') this.writers.set(writerKey(peer, field, action.item), id);
-    if (action.do === 'insert' || action.do === 'move') this.places.set(`${nextOperation}@${peer}`, id);
+    this.placeholders.remember(edit);
+    if (action.do === 'set') this.latestMapWrites.set(writerKey(peer, field, VALUE_KEY), id);
+    if (action.do === 'add') this.latestMapWrites.set(writerKey(peer, field, action.item), id);
+    if (action.do === 'insert' || action.do === 'move') this.listEditsByOperation.set(`${nextCounter}@${peer}`, id);
     if (action.do === 'increment') this.atomsOf(field).push({ edit: id, index: 0 });
   }
 
@@ -191,8 +196,8 @@ export class LoroEngine extends MergeEngine {
 /** Does to a text's atoms what Loro has done to the text. */
 function applyDelta(atoms: Atom[], delta: readonly Loro.Delta<string>[], editId: EditId): void {
   let position = 0;
-  for (const { retain = 0, insert = '', delete: erased = 0 } of delta) {
-    atoms.splice(position, erased, ...insert.split('').map((_, index) => ({ edit: editId, index })));
+  for (const { retain = 0, insert = '', delete: deletedCount = 0 } of delta) {
+    atoms.splice(position, deletedCount, ...insert.split('').map((_, index) => ({ edit: editId, index })));
     position += retain + insert.length;
   }
 }
@@ -211,6 +216,6 @@ function writerKey(peer: Loro.PeerID, field: string, key: string): string {
  * A replica's peer id in Loro. Normally it's random. Here it depends on the replica, so that the same edits always give
  * the same board.
  */
-function peerOf(replica: Replica): Loro.PeerID {
-  return `${crc32(encodeBody(keyOf(replica))) >>> 0}`;
+function peerIdOf(replica: Replica): Loro.PeerID {
+  return `${crc32(encodeBody(replicaKeyOf(replica))) >>> 0}`;
 }

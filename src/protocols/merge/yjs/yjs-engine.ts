@@ -1,22 +1,22 @@
 import * as Y from 'yjs';
 import { crc32, encodeBody } from '../../../node/wire/frame.ts';
 import {
-  fitted,
+  clampToField,
   MergeEngine,
-  NOTHING,
+  EMPTY_CONTENT,
   type Atom,
-  type Content,
-  type EngineWorld,
+  type FieldContent,
+  type EngineContext,
   type EngineOperation,
   type EditOutcome,
 } from '../engine.ts';
-import { escaped, forLibrary, StandIns, unescaped, unescapedValue } from '../escaping.ts';
+import { escaped, escapeForLibrary, SurrogatePlaceholders, unescaped, unescapedValue } from '../escaping.ts';
 import {
-  fieldOf,
-  idOf,
-  keyOf,
-  kindOf,
-  knowsId,
+  fieldIdOf,
+  editIdOf,
+  replicaKeyOf,
+  fieldKindOf,
+  hasSeenId,
   type BoardAction,
   type Edit,
   type FieldKind,
@@ -30,28 +30,32 @@ import {
 const NO_CLIENT = 0;
 
 /** How an application counts, because Yjs has no counter of its own. */
-type Counting =
+type CounterStyle =
   // The usual way: a map in which each client only writes its own sum.
   | 'an entry for each client'
   // The usual mistake: one number that everybody reads, changes and writes back.
   | 'read and write';
 
 /**
- * Yjs, used as in any application: an operation is its update. There's one map for values, and a separate type for each
- * counter, set, text and list. Its arrays can't move an item, so it's deleted and inserted. README.md has YJS-1 to YJS-6.
+ * The merge engine that runs Yjs, as any application would: an operation is a Yjs update. There's one map for values,
+ * and a separate type for each counter, set, text and list. Yjs's arrays can't move an item, so it's deleted and
+ * inserted.
+ *
+ * Beside the document, it tracks atoms: for each letter, item, value and increment, the edit that added it. They show
+ * which edits have survived a merge.
  */
 export class YjsEngine extends MergeEngine {
   readonly name: 'yjs' | 'yjs-read-write';
   private readonly doc = new Y.Doc({ guid: '' });
   private readonly client: number;
-  /** By client: the atoms of its items. Yjs numbers these from 0. */
-  private readonly atoms = new Map<number, Atom[]>();
-  private readonly standIns = new StandIns();
+  /** By client id, and then by the clock with which Yjs numbers that client's insertions from 0: the atom of each. */
+  private readonly atomsByClient = new Map<number, Atom[]>();
+  private readonly placeholders = new SurrogatePlaceholders();
 
-  constructor({ self }: Pick<EngineWorld, 'self'>, counting: Counting = 'an entry for each client') {
+  constructor({ self }: Pick<EngineContext, 'self'>, counterStyle: CounterStyle = 'an entry for each client') {
     super();
-    this.name = counting === 'read and write' ? 'yjs-read-write' : 'yjs';
-    this.client = clientOf(self);
+    this.name = counterStyle === 'read and write' ? 'yjs-read-write' : 'yjs';
+    this.client = clientIdOf(self);
     this.doc.clientID = NO_CLIENT;
   }
 
@@ -59,7 +63,7 @@ export class YjsEngine extends MergeEngine {
     return this.doc.transact(receive);
   }
 
-  override get tombstones(): number {
+  override get tombstoneCount(): number {
     const structs = [...this.doc.store.clients.values()].flat();
     return structs.reduce((sum, { deleted, length }) => sum + (deleted ? length : 0), 0);
   }
@@ -68,21 +72,22 @@ export class YjsEngine extends MergeEngine {
     return Y.encodeStateAsUpdate(this.doc).length;
   }
 
-  override read(field: string, kind: FieldKind): Content {
+  override read(field: string, kind: FieldKind): FieldContent {
     const { doc, values } = this;
     const name = escaped(field);
     switch (kind) {
       case 'value': {
         const newest = values._map.get(name);
-        return newest ? { contents: [unescapedValue(values.get(name))], atoms: this.atomsOf(newest) } : NOTHING;
+        return newest ? { contents: [unescapedValue(values.get(name))], atoms: this.atomsOf(newest) } : EMPTY_CONTENT;
       }
       case 'counter': {
         const entries = [...doc.getMap(name)._map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
-        // A counter that is read and written is one number among the values. The other kind is a map of its own.
+        // With 'read and write', a counter is one number among the values. Otherwise it's a map with a sum for each
+        // client.
         const sums = [values._map.get(name), ...entries].filter((item): item is Y.Item => item?.deleted === false);
         return {
           contents: sums.map(({ content }): unknown => content.getContent().at(-1)),
-          atoms: sums.flatMap((sum) => this.increments(sum)),
+          atoms: sums.flatMap((sum) => this.incrementsIn(sum)),
         };
       }
       case 'set': {
@@ -96,7 +101,7 @@ export class YjsEngine extends MergeEngine {
         const text = doc.getText(name);
         const atoms = () => this.atomsIn(text);
         return {
-          contents: [this.standIns.restored(text.toString(), atoms)],
+          contents: [this.placeholders.restored(text.toString(), atoms)],
           get atoms() {
             return atoms();
           },
@@ -114,37 +119,37 @@ export class YjsEngine extends MergeEngine {
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    if (kindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
+    if (fieldKindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
     const { doc, client } = this;
-    const text = doc.getText(escaped(fieldOf(edit.action)));
+    const text = doc.getText(escaped(fieldIdOf(edit.action)));
     const firstClock = Y.getState(doc.store, client);
     let removed: readonly Atom[] = [];
-    // Afterwards, Yjs merges the deleted items with their deleted neighbours.
+    // The deleted items must be read before the transaction ends, when Yjs merges them with their deleted neighbours.
     const listener = (transaction: Y.Transaction) => {
-      removed = deletedFrom(text, transaction).flatMap((item) => this.atomsOf(item));
+      removed = itemsDeletedFrom(text, transaction).flatMap((item) => this.atomsOf(item));
     };
     doc.on('beforeObserverCalls', listener);
     const operation = this.apply(edit);
     doc.off('beforeObserverCalls', listener);
-    return { operation, removed, added: this.atoms.get(client)?.slice(firstClock) ?? [] };
+    return { operation, removed, added: this.atomsByClient.get(client)?.slice(firstClock) ?? [] };
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const action = fitted(edit.action, this);
+    const action = clampToField(edit.action, this);
     if (action === null) return null;
     this.doc.clientID = this.client;
-    const perform = () => this.perform(forLibrary(action));
-    const update = this.withAuthorship(this.client, edit, () => updateBy(this.doc, perform));
+    const change = () => this.applyAction(escapeForLibrary(action));
+    const update = this.withAuthorship(this.client, edit, () => captureUpdate(this.doc, change));
     this.doc.clientID = NO_CLIENT;
     return update;
   }
 
   protected override applyRemote(edit: Edit, update: EngineOperation): boolean {
     const { doc } = this;
-    const client = clientOf(edit.author);
+    const client = clientIdOf(edit.author);
     const wasSeen = ({ client, clock }: Y.ID) => {
-      const atom = this.atoms.get(client)?.[clock];
-      return atom !== undefined && knowsId(edit.seen, atom.edit);
+      const atom = this.atomsByClient.get(client)?.[clock];
+      return atom !== undefined && hasSeenId(edit.seen, atom.edit);
     };
     if (!isNextUpdate(doc, client, update, wasSeen)) return false;
     this.withAuthorship(client, edit, () => Y.applyUpdate(doc, update));
@@ -155,9 +160,9 @@ export class YjsEngine extends MergeEngine {
     return this.doc.getMap('values');
   }
 
-  private perform(action: BoardAction): unknown {
+  private applyAction(action: BoardAction): unknown {
     const { doc, values } = this;
-    const field = escaped(fieldOf(action));
+    const field = escaped(fieldIdOf(action));
     switch (action.do) {
       case 'set':
         return values.set(field, action.value);
@@ -186,21 +191,23 @@ export class YjsEngine extends MergeEngine {
     }
   }
 
-  private withAuthorship<Result>(client: number, edit: Edit, act: () => Result): Result {
-    const result = act();
-    const id = idOf(edit);
-    const atoms = this.atoms.get(client) ?? [];
-    const count = Y.getState(this.doc.store, client);
-    for (let index = 0; atoms.length < count; index++) atoms.push({ edit: id, index });
-    this.atoms.set(client, atoms);
-    this.standIns.remember(edit);
+  /** Runs `change`, and remembers that what it adds to the document for this client is this edit's. */
+  private withAuthorship<Result>(client: number, edit: Edit, change: () => Result): Result {
+    const result = change();
+    const id = editIdOf(edit);
+    const atoms = this.atomsByClient.get(client) ?? [];
+    const nextClock = Y.getState(this.doc.store, client);
+    for (let index = 0; atoms.length < nextClock; index++) atoms.push({ edit: id, index });
+    this.atomsByClient.set(client, atoms);
+    this.placeholders.remember(edit);
     return result;
   }
 
   private atomsOf({ id, length }: Y.Item): readonly Atom[] {
-    return this.atoms.get(id.client)!.slice(id.clock, id.clock + length);
+    return this.atomsByClient.get(id.client)!.slice(id.clock, id.clock + length);
   }
 
+  /** The atoms of a text or an array, from a walk along Yjs's linked list of items. */
   private atomsIn({ _start }: { readonly _start: Y.Item | null }): readonly Atom[] {
     const atoms: Atom[] = [];
     for (let item = _start; item !== null; item = item.right)
@@ -209,13 +216,13 @@ export class YjsEngine extends MergeEngine {
   }
 
   /**
-   * A sum is read, changed and written, so it includes all increments behind the number that
-   * each write read. Yjs stores which item each write replaced.
+   * The increments that a sum includes. Each write of a sum has read the one that it replaced, and Yjs stores that as
+   * the item's `origin`. So this follows the origins back.
    */
-  private increments(newest: Y.Item): readonly Atom[] {
+  private incrementsIn(newest: Y.Item): readonly Atom[] {
     const atoms: Atom[] = [];
     for (let id: Y.ID | null = newest.lastId; id !== null;) {
-      atoms.push(this.atoms.get(id.client)![id.clock]!);
+      atoms.push(this.atomsByClient.get(id.client)![id.clock]!);
       // Yjs merges consecutive overwritten items of one client.
       const item = Y.getItem(this.doc.store, id) as Y.Item;
       id = id.clock > item.id.clock ? Y.createID(id.client, id.clock - 1) : item.origin;
@@ -225,7 +232,7 @@ export class YjsEngine extends MergeEngine {
 }
 
 /** The items that a transaction has deleted from a text, from left to right. */
-function deletedFrom(text: Y.Text, transaction: Y.Transaction): Y.Item[] {
+function itemsDeletedFrom(text: Y.Text, transaction: Y.Transaction): Y.Item[] {
   const deleted = new Set<Y.Item>();
   Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
     if (struct instanceof Y.Item && struct.parent === text && struct.parentSub === null && struct.countable)
@@ -244,14 +251,14 @@ function deletedFrom(text: Y.Text, transaction: Y.Transaction): Y.Item[] {
 }
 
 /**
- * Runs `act`, and returns the update that it made. It only listens meanwhile, because Yjs would encode even others'
- * updates for a listener.
+ * Runs `change`, and returns the update that it made. The listener is only there meanwhile, because while there is one,
+ * Yjs also encodes every update that it receives.
  */
-function updateBy(doc: Y.Doc, act: () => void): Uint8Array | null {
+function captureUpdate(doc: Y.Doc, change: () => void): Uint8Array | null {
   const updates: Uint8Array[] = [];
   const listener = (update: Uint8Array) => updates.push(update);
   doc.on('update', listener);
-  doc.transact(act);
+  doc.transact(change);
   doc.off('update', listener);
   return updates[0] ?? null;
 }
@@ -261,21 +268,21 @@ function updateBy(doc: Y.Doc, act: () => void): Uint8Array | null {
  * itself throws halfway through unreadable updates, and keeps impossible ones waiting for ever.
  */
 function isNextUpdate(doc: Y.Doc, client: number, update: Uint8Array, wasSeen: (id: Y.ID) => boolean): boolean {
-  let next = Y.getState(doc.store, client);
-  const isKnown = (id: Y.ID) => (id.client === client ? id.clock < next : wasSeen(id));
+  let nextClock = Y.getState(doc.store, client);
+  const isKnown = (id: Y.ID) => (id.client === client ? id.clock < nextClock : wasSeen(id));
   try {
-    const { structs, ds } = Y.decodeUpdate(update);
+    const { structs, ds: deleteSet } = Y.decodeUpdate(update);
     // An edit that changes nothing has no update. But Yjs reads any bytes that begin with two zeros as an empty one.
-    if (structs.length === 0 && ds.clients.size === 0) return false;
+    if (structs.length === 0 && deleteSet.clients.size === 0) return false;
     for (const struct of structs) {
       const { id, length } = struct;
-      if (id.client !== client || id.clock !== next || length < 1 || struct instanceof Y.Skip) return false;
-      const others = struct instanceof Y.Item ? [struct.origin, struct.rightOrigin, struct.parent] : [];
-      if (others.some((other) => other instanceof Y.ID && !isKnown(other))) return false;
-      next += length;
+      if (id.client !== client || id.clock !== nextClock || length < 1 || struct instanceof Y.Skip) return false;
+      const references = struct instanceof Y.Item ? [struct.origin, struct.rightOrigin, struct.parent] : [];
+      if (references.some((reference) => reference instanceof Y.ID && !isKnown(reference))) return false;
+      nextClock += length;
     }
-    return [...ds.clients].every(([of, deleted]) =>
-      deleted.every(({ clock, len }) => len >= 1 && isKnown(Y.createID(of, clock + len - 1))),
+    return [...deleteSet.clients].every(([owner, deleted]) =>
+      deleted.every(({ clock, len }) => len >= 1 && isKnown(Y.createID(owner, clock + len - 1))),
     );
   } catch {
     return false;
@@ -286,6 +293,6 @@ function isNextUpdate(doc: Y.Doc, client: number, update: Uint8Array, wasSeen: (
  * Yjs identifies a replica by a number of 32 bits. If two write to a map at once, the higher number
  * wins. Normally it's random. Here it depends on the replica, so that a lesson replays identically.
  */
-export function clientOf(replica: Replica): number {
-  return crc32(encodeBody(keyOf(replica))) >>> 0;
+export function clientIdOf(replica: Replica): number {
+  return crc32(encodeBody(replicaKeyOf(replica))) >>> 0;
 }

@@ -1,127 +1,138 @@
 import { shortened } from '../../../node/trace/shortened.ts';
-import { checkedValue, type Method, type Reply } from '../../student-code/crdt/calls.ts';
+import { checkedValue, type CrdtMethod, type CrdtReply } from '../../student-code/crdt/calls.ts';
 import { Mistake } from '../../student-code/mistake.ts';
 import type { CrdtAction, CrdtType, CrdtValue } from '../../student-code/crdt/contract.ts';
 
-/** One copy of a student's file, wherever it runs. It throws if the code throws, or never ends. */
-export type CrdtCaller = (type: CrdtType, method: Method, args: string) => Reply;
+/**
+ * Calls a function in one loaded copy of a student's file of CRDTs, with the arguments as a JSON array. It throws if
+ * the code throws, or never ends.
+ */
+export type CrdtCaller = (type: CrdtType, method: CrdtMethod, args: string) => CrdtReply;
 
-/** States with the same JSON are the same object. */
-export interface State {
+/** A result of the student's code, as JSON. Results with the same JSON are the same object, with the same id. */
+export interface InternedState {
   readonly id: number;
   readonly json: string;
 }
 
-/** A call of the code has thrown `cause`, or has broken the contract. */
+/** A call of the student's code has thrown `cause`, or has broken the contract for CRDTs. */
 export class FailedCall extends Error {
-  readonly method: Method;
+  readonly method: CrdtMethod;
   /** The call with its arguments, as a student would write it. */
   readonly call: string;
 
-  constructor(method: Method, args: string, cause: unknown) {
+  constructor(method: CrdtMethod, args: string, cause: unknown) {
     super(`A call of ${method} has failed.`, { cause });
     this.method = method;
     this.call = `${method}(${shortened(args.slice(1, -1))})`;
   }
 }
 
-/** This many calls are repeated to find hidden state: the first ones at once, and the last ones at the end. */
+/**
+ * To find state that the code hides outside its arguments, this many of the first calls are repeated at once, and this
+ * many of the last calls at the end.
+ */
 const REPEATED_CALLS = 200;
 
-/** The grader limits the work and the memory of each copy of the file, so a fresh one takes over after this many calls. */
+/**
+ * The grader limits the work and the memory of each copy of the file, so a fresh copy takes over after this many calls.
+ */
 const CALLS_PER_COPY = 500;
 
 /**
- * The most JSON that all states of one step may take together: over a thousand characters for each tested sequence of
- * events.
+ * The most characters of JSON that all states of one step of the project may take together: over a thousand for each
+ * tested sequence of events.
  */
-const MAX_CHARACTERS = 40_000_000;
+const MAX_TOTAL_JSON_LENGTH = 40_000_000;
 
-/** No story types more than 40 letters, so a value with more JSON than this is wrong anyway. */
+/** No tested sequence of events types more than 40 letters, so a value with more JSON than this is wrong anyway. */
 const MAX_VALUE_LENGTH = 1_000;
 
 /**
- * One type of a student's file, whose results aren't trusted. Pure functions return the same for the same arguments, so
- * results are cached: thousands of stories share few calls. Every method throws a `FailedCall` if the code is at fault.
+ * One of the CRDTs in a student's file, such as the counter, whose results aren't trusted. Its functions must be pure,
+ * so results are cached: thousands of runs share few calls. Every method throws a `FailedCall` if the code is at fault.
  */
 export class CheckedCrdt {
   private readonly type: CrdtType;
   private readonly load: () => CrdtCaller;
-  private code: CrdtCaller;
-  private readonly states = new Map<string, State>();
-  private readonly results = new Map<string, State>();
-  private readonly values = new Map<State, CrdtValue>();
-  private readonly latestCalls: (readonly [method: Method, args: string, json: string])[] = [];
-  private characters = 0;
+  private caller: CrdtCaller;
+  private readonly statesByJson = new Map<string, InternedState>();
+  private readonly resultsByCall = new Map<string, InternedState>();
+  private readonly valuesByState = new Map<InternedState, CrdtValue>();
+  private readonly latestCalls: (readonly [method: CrdtMethod, args: string, json: string])[] = [];
+  private totalJsonLength = 0;
 
-  /** @param load makes a fresh copy of the file, and may end the copies before it */
+  /** @param load loads a fresh copy of the student's file. Earlier copies may stop working then */
   constructor(type: CrdtType, load: () => CrdtCaller) {
     this.type = type;
     this.load = load;
-    this.code = load();
+    this.caller = load();
   }
 
-  start(): State {
-    return this.cached('start', 'start', () => '[]');
+  start(): InternedState {
+    return this.cachedCall('start', 'start', () => '[]');
   }
 
-  edit(state: State, action: CrdtAction, me: string): State {
-    const rest = `${JSON.stringify(action)},"${me}"`;
-    return this.cached(`${state.id} ${rest}`, 'edit', () => `[${state.json},${rest}]`);
+  edit(state: InternedState, action: CrdtAction, me: string): InternedState {
+    const otherArgs = `${JSON.stringify(action)},"${me}"`;
+    return this.cachedCall(`${state.id} ${otherArgs}`, 'edit', () => `[${state.json},${otherArgs}]`);
   }
 
-  merge(mine: State, theirs: State): State {
-    return this.cached(`${mine.id} ${theirs.id}`, 'merge', () => `[${mine.json},${theirs.json}]`);
+  merge(mine: InternedState, theirs: InternedState): InternedState {
+    return this.cachedCall(`${mine.id} ${theirs.id}`, 'merge', () => `[${mine.json},${theirs.json}]`);
   }
 
-  value(state: State): CrdtValue {
-    const known = this.values.get(state);
-    if (known !== undefined) return known;
+  value(state: InternedState): CrdtValue {
+    const cachedResult = this.valuesByState.get(state);
+    if (cachedResult !== undefined) return cachedResult;
     const args = `[${state.json}]`;
-    const { json } = this.cached(`${state.id}`, 'value', () => args);
+    const { json } = this.cachedCall(`${state.id}`, 'value', () => args);
     try {
       if (json.length > MAX_VALUE_LENGTH) throw new Mistake('Your value returned far more than anybody has written.');
       const value = checkedValue(this.type, JSON.parse(json));
-      this.values.set(state, value);
+      this.valuesByState.set(state, value);
       return value;
     } catch (error) {
       throw new FailedCall('value', args, error);
     }
   }
 
-  /** Repeats the latest calls backwards, also in a fresh copy of the file. No other call may follow. */
+  /**
+   * Repeats the latest calls in reverse order, first in this copy of the file and then in a fresh one, and throws if a
+   * result differs. This object can't be used afterwards.
+   */
   assertNoHiddenState(): void {
     const calls = this.latestCalls.toReversed();
-    for (const call of calls) this.assertSameResult(this.code, ...call);
-    const fresh = this.load();
-    for (const call of calls) this.assertSameResult(fresh, ...call);
+    for (const call of calls) this.assertSameResult(this.caller, ...call);
+    const freshCaller = this.load();
+    for (const call of calls) this.assertSameResult(freshCaller, ...call);
   }
 
-  private cached(key: string, method: Method, argsOf: () => string): State {
-    const known = this.results.get(key);
-    if (known) return known;
-    if ((this.results.size + 1) % CALLS_PER_COPY === 0) this.code = this.load();
+  private cachedCall(key: string, method: CrdtMethod, argsOf: () => string): InternedState {
+    const cachedResult = this.resultsByCall.get(key);
+    if (cachedResult) return cachedResult;
+    if ((this.resultsByCall.size + 1) % CALLS_PER_COPY === 0) this.caller = this.load();
     const args = argsOf();
-    const json = this.call(this.code, method, args);
-    if (this.results.size < REPEATED_CALLS) this.assertSameResult(this.code, method, args, json);
+    const json = this.call(this.caller, method, args);
+    if (this.resultsByCall.size < REPEATED_CALLS) this.assertSameResult(this.caller, method, args, json);
     if (this.latestCalls.push([method, args, json]) > REPEATED_CALLS) this.latestCalls.shift();
-    const state = this.states.get(json) ?? this.newState(method, args, json);
-    this.results.set(key, state);
+    const state = this.statesByJson.get(json) ?? this.newState(method, args, json);
+    this.resultsByCall.set(key, state);
     return state;
   }
 
-  private newState(method: Method, args: string, json: string): State {
-    this.characters += json.length;
-    if (this.characters > MAX_CHARACTERS)
+  private newState(method: CrdtMethod, args: string, json: string): InternedState {
+    this.totalJsonLength += json.length;
+    if (this.totalJsonLength > MAX_TOTAL_JSON_LENGTH)
       throw new FailedCall(method, args, new Mistake('Your states are far too large for so few edits.'));
-    const state = { id: this.states.size, json };
-    this.states.set(json, state);
+    const state = { id: this.statesByJson.size, json };
+    this.statesByJson.set(json, state);
     return state;
   }
 
-  private call(code: CrdtCaller, method: Method, args: string): string {
+  private call(caller: CrdtCaller, method: CrdtMethod, args: string): string {
     try {
-      const reply = code(this.type, method, args);
+      const reply = caller(this.type, method, args);
       if ('mistake' in reply) throw new Mistake(reply.mistake);
       return reply.json;
     } catch (error) {
@@ -129,8 +140,8 @@ export class CheckedCrdt {
     }
   }
 
-  private assertSameResult(code: CrdtCaller, method: Method, args: string, json: string): void {
-    if (this.call(code, method, args) === json) return;
+  private assertSameResult(caller: CrdtCaller, method: CrdtMethod, args: string, json: string): void {
+    if (this.call(caller, method, args) === json) return;
     const message = `Your ${method} returned two different results for the same arguments. Is there a variable outside the state? Other nodes never get that, so keep everything in the state.`;
     throw new FailedCall(method, args, new Mistake(message));
   }

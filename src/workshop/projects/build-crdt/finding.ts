@@ -1,72 +1,83 @@
-import { type BoardAction, type Edit, keyOf } from '../../../protocols/merge/edit.ts';
-import { writerId } from '../../../protocols/merge/comparison/scene.ts';
+import { type BoardAction, type Edit, replicaKeyOf } from '../../../protocols/merge/edit.ts';
+import { writerId } from '../../../protocols/merge/comparison/merge-case.ts';
 import { shortened } from '../../../node/trace/shortened.ts';
 import type { CrdtAction, CrdtType } from '../../student-code/crdt/contract.ts';
-import type { StoryEdit } from './meanings.ts';
-import { type CrdtResult, type LetterTrace, resultOf } from './result.ts';
+import type { RunEdit } from './specifications.ts';
+import { type CrdtResult, type LetterIndexes, crdtResultOf } from './result.ts';
 import type { CrdtStep, Law } from './steps.ts';
-import { changedBy, editsKnownTo, quoted, sentenceOf, type Story, type Violation } from './story.ts';
+import { nodesChangedBy, editsKnownTo, formatValue, describeEvent, type CrdtRun, type LawViolation } from './run.ts';
 
-/** A story that breaks a student's CRDT, as plain data that a page can draw. Nodes are indexes of `NODE_NAMES`. */
+/**
+ * A run that breaks a student's CRDT, as plain data that a page can draw. Nodes are indexes of `NODE_NAMES`. The
+ * console returns these fields by these names.
+ */
 export interface CrdtFinding {
-  /** Null if the code stopped, or didn't keep to the contract. */
+  /** The broken law. Null if the code threw, never ended, or didn't keep to the contract. */
   readonly law: Law | null;
-  /** What is wrong after the last event. */
+  /** A sentence that says what is wrong after the last event. */
   readonly says: string;
-  /** The calls that show it, in a sentence. It may be empty. */
+  /** A sentence about the calls that show the mistake. It may be empty. */
   readonly evidence: string;
   /** The line of the student's file at which the code stopped. Null if it didn't stop, or the line is unknown. */
   readonly line: number | null;
-  readonly events: readonly ToldEvent[];
-  /** False if a shorter story may exist. */
+  readonly events: readonly DescribedEvent[];
+  /** False if a shorter run may exist. */
   readonly isShortest: boolean;
-  /** What the nodes that are wrong show in the end, as rows of the comparison. */
+  /** The final value of each node that is wrong, in the form in which the shared board compares its merge engines. */
   readonly results: readonly { readonly node: number; readonly result: CrdtResult }[];
 }
 
-/** An event of a story, put into words. */
-export interface ToldEvent {
+/** An event of a run, put into words. `says` is the sentence that describes it. */
+export interface DescribedEvent {
   readonly says: string;
-  /** The nodes that it has changed, as they are afterwards. */
+  /** The nodes that the event has changed, each with its new value (`shows`) and its new state, as text. */
   readonly nodes: readonly { readonly node: number; readonly shows: string; readonly state: string }[];
 }
 
 export function findingOf(
   { type, depth }: CrdtStep,
-  story: Story,
-  { law, says, evidence, nodes }: Violation,
+  run: CrdtRun,
+  { law, message, evidence, nodes }: LawViolation,
 ): CrdtFinding {
-  const events = toldEvents(story);
+  const events = describeEvents(run);
   const results = nodes.map((node) => {
-    const edits = editsKnownTo(story, node);
-    const value = story.nodes[node]!.shown;
-    const trace = type === 'text' ? traceOf(edits, String(value)) : null;
+    const edits = editsKnownTo(run, node);
+    const value = run.nodes[node]!.shownValue;
+    const letterIndexes = type === 'text' ? letterIndexesOf(edits, String(value)) : null;
     return {
       node,
-      result: resultOf(
+      result: crdtResultOf(
         type,
         edits.map((edit) => boardEditOf(type, edit)),
-        { value, trace },
+        { value, letterIndexes },
       ),
     };
   });
-  return { law, says, evidence, line: null, events, isShortest: events.length <= depth + 1, results };
+  // Every run of up to `depth` events has been played, so a failed run with at most one more is a shortest one.
+  return { law, says: message, evidence, line: null, events, isShortest: events.length <= depth + 1, results };
 }
 
-export function toldEvents(story: Story): ToldEvent[] {
-  if (story.last === null) return [];
-  const { before, event } = story.last;
-  const nodes = changedBy(event).map((node) => {
-    const { shown, state } = story.nodes[node]!;
-    return { node, shows: quoted(shown), state: shortened(state.json) };
+export function describeEvents(run: CrdtRun): DescribedEvent[] {
+  if (run.last === null) return [];
+  const { runBefore, event } = run.last;
+  const nodes = nodesChangedBy(event).map((node) => {
+    const { shownValue, state } = run.nodes[node]!;
+    return { node, shows: formatValue(shownValue), state: shortened(state.json) };
   });
-  return [...toldEvents(before), { says: sentenceOf(before, event), nodes }];
+  return [...describeEvents(runBefore), { says: describeEvent(runBefore, event), nodes }];
 }
 
-function boardEditOf(key: CrdtType, { author, vector, action }: StoryEdit): Edit {
+/** An edit of a run in the format of the shared board's edits, for a field named `key`. */
+function boardEditOf(key: CrdtType, { author, vectorClock, action }: RunEdit): Edit {
   const replicaOf = (node: number) => ({ node: writerId(node), incarnation: 1 });
-  const seen = new Map(vector.map((count, node) => [keyOf(replicaOf(node)), count]));
-  return { author: replicaOf(author), number: vector[author]!, seen, wall: 0, action: boardActionOf(key, action) };
+  const seen = new Map(vectorClock.map((count, node) => [replicaKeyOf(replicaOf(node)), count]));
+  return {
+    author: replicaOf(author),
+    number: vectorClock[author]!,
+    seen,
+    wallClockMs: 0,
+    action: boardActionOf(key, action),
+  };
 }
 
 function boardActionOf(key: string, action: CrdtAction): BoardAction {
@@ -78,19 +89,19 @@ function boardActionOf(key: string, action: CrdtAction): BoardAction {
 }
 
 /**
- * Matches a text's letters to the edits that typed them. Equal letters can't be told apart, so each takes the first
- * such edit that is still unmatched.
+ * Finds, for each letter of a text, the edit that typed it. Equal letters can't be told apart, so each is matched to
+ * the first edit with that letter that is still unmatched.
  */
-function traceOf(edits: readonly StoryEdit[], text: string): LetterTrace {
-  const typed = edits.flatMap(({ action }) => ('letter' in action ? action.letter : []));
-  const taken = new Set<number>();
-  const take = (letter: string) => {
-    const free = typed.findIndex((other, nth) => other === letter && !taken.has(nth));
-    taken.add(free);
-    return free < 0 ? typed.indexOf(letter) : free;
+function letterIndexesOf(edits: readonly RunEdit[], text: string): LetterIndexes {
+  const typedLetters = edits.flatMap(({ action }) => ('letter' in action ? action.letter : []));
+  const matchedIndexes = new Set<number>();
+  const matchLetter = (letter: string) => {
+    const unmatchedIndex = typedLetters.findIndex((other, nth) => other === letter && !matchedIndexes.has(nth));
+    matchedIndexes.add(unmatchedIndex);
+    return unmatchedIndex < 0 ? typedLetters.indexOf(letter) : unmatchedIndex;
   };
-  const erased = edits.flatMap(({ action, before }) =>
-    'do' in action && action.do === 'erase' ? take(String(before).charAt(action.at)) : [],
+  const erased = edits.flatMap(({ action, valueBefore }) =>
+    'do' in action && action.do === 'erase' ? matchLetter(String(valueBefore).charAt(action.at)) : [],
   );
-  return { erased, shown: text.split('').map(take) };
+  return { erased, visible: text.split('').map(matchLetter) };
 }

@@ -1,22 +1,29 @@
-import { type BoardAction, type Edit, keyOf, knows, type ReplicaKey } from '../../../protocols/merge/edit.ts';
-import { checkedValue, jsonOf } from '../../student-code/crdt/calls.ts';
+import {
+  type BoardAction,
+  type Edit,
+  replicaKeyOf,
+  hasSeenEdit,
+  type ReplicaKey,
+} from '../../../protocols/merge/edit.ts';
+import { checkedValue, checkedJson } from '../../student-code/crdt/calls.ts';
 import { Mistake } from '../../student-code/mistake.ts';
 import type { Crdt, CrdtAction, CrdtType, CrdtValue } from '../../student-code/crdt/contract.ts';
 import type { CrdtOutcome } from './result.ts';
 
 /**
- * Plays a class's edits of one field through a student's CRDT. Each edit says what its author had seen, so one program
- * can play all nodes: before each edit, its author merges the states that had reached it.
+ * Replays the edits that a class has made to one field of its shared board through a student's state-based CRDT. Each
+ * edit says what its author had seen, so one program can play all nodes: before each edit, its author merges the states
+ * that had reached it.
  */
 
 export interface ReplayOutcome extends CrdtOutcome {
-  /** Whether two nodes show the same if they get everybody's last state in opposite orders. */
+  /** Whether merging all authors' last states gives the same value in two opposite orders. */
   readonly converges: boolean;
 }
 
 /**
- * The first of the characters that tag letters. From here on, Unicode has more than `MAX_LETTERS` ordinary characters
- * of one UTF-16 unit each.
+ * To tell a text's letters apart, each is replaced with a unique character, its tag. From this one on, Unicode has more
+ * than `MAX_LETTERS` ordinary characters of one UTF-16 unit each.
  */
 const FIRST_TAG = 0x4e00;
 export const MAX_LETTERS = 20_000;
@@ -24,48 +31,50 @@ export const MAX_LETTERS = 20_000;
 type AnyCrdt = Crdt<unknown, CrdtAction>;
 
 /**
- * Throws whatever the code throws.
+ * Replays one field's edits, and throws whatever the student's code throws.
  *
  * @param edits in causal order
  */
 export function replayField(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[]): ReplayOutcome {
-  const letters = edits.reduce((sum, { action }) => sum + (action.do === 'type' ? action.text.length : 0), 0);
-  if (letters > MAX_LETTERS) throw new Mistake('This text is too long to send whole states around.');
-  const { value, converges } = play(crdt, type, edits, (letter) => letter);
-  if (type !== 'text') return { value, converges, trace: null };
-  // A text doesn't say whose letter is whose. So it's played once more, with a character of its own for each letter.
-  let count = 0;
-  const tagged = play(crdt, type, edits, () => String.fromCharCode(FIRST_TAG + count++));
-  const numbersOf = (tags: string) => tags.split('').map((tag) => tag.charCodeAt(0) - FIRST_TAG);
-  const erased = [...new Set(numbersOf(tagged.erased))];
-  return { value, converges, trace: { shown: numbersOf(String(tagged.value)), erased } };
+  const letterCount = edits.reduce((sum, { action }) => sum + (action.do === 'type' ? action.text.length : 0), 0);
+  if (letterCount > MAX_LETTERS) throw new Mistake('This text is too long to send whole states around.');
+  const { value, converges } = replayOnce(crdt, type, edits, (letter) => letter);
+  if (type !== 'text') return { value, converges, letterIndexes: null };
+  // A text doesn't say which edit typed which letter. So it's replayed once more, with a tag for each letter.
+  let tagCount = 0;
+  const taggedOutcome = replayOnce(crdt, type, edits, () => String.fromCharCode(FIRST_TAG + tagCount++));
+  const indexesOf = (tags: string) => tags.split('').map((tag) => tag.charCodeAt(0) - FIRST_TAG);
+  const erased = [...new Set(indexesOf(taggedOutcome.erased))];
+  return { value, converges, letterIndexes: { visible: indexesOf(String(taggedOutcome.value)), erased } };
 }
 
-function play(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], spell: (letter: string) => string) {
+/** @param encodeLetter gives the character that is typed into the CRDT for each letter */
+function replayOnce(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], encodeLetter: (letter: string) => string) {
   const { parents, heads } = historyOf(edits);
   // A long text has thousands of large states, so each is dropped after its last use.
   const lastUse = new Map(edits.flatMap((edit) => parents.get(edit)!.map((parent) => [parent, edit] as const)));
+  /** The JSON of its author's state after each edit. */
   const states = new Map<Edit, string>();
-  const received = (edit: Edit): unknown => JSON.parse(states.get(edit)!);
+  const stateAfter = (edit: Edit): unknown => JSON.parse(states.get(edit)!);
   const valueOf = (state: unknown) => checkedValue(type, crdt.value(state));
-  const mergedInto = (state: unknown, others: readonly Edit[]) =>
-    others.reduce((mine, other) => crdt.merge(mine, received(other)), state);
+  const mergedInto = (state: unknown, otherParents: readonly Edit[]) =>
+    otherParents.reduce((mine, other) => crdt.merge(mine, stateAfter(other)), state);
   let erased = '';
 
   for (const edit of edits) {
-    const own = parents.get(edit)!.find(({ author }) => keyOf(author) === keyOf(edit.author));
-    const others = parents.get(edit)!.filter((parent) => parent !== own);
-    let state = mergedInto(own ? received(own) : crdt.start(), others);
+    const previousEdit = parents.get(edit)!.find(({ author }) => replicaKeyOf(author) === replicaKeyOf(edit.author));
+    const otherParents = parents.get(edit)!.filter((parent) => parent !== previousEdit);
+    let state = mergedInto(previousEdit ? stateAfter(previousEdit) : crdt.start(), otherParents);
     const { action: boardAction } = edit;
-    const shown = valueOf(state);
+    const shownValue = valueOf(state);
     if (boardAction.do === 'erase')
-      erased += String(shown).slice(boardAction.position, boardAction.position + boardAction.count);
-    // Like the names in the checker's stories, this has nothing in it that code might use as a separator.
+      erased += String(shownValue).slice(boardAction.position, boardAction.position + boardAction.count);
+    // Like the names of nodes in `specifications.ts`, this name has no character that code might use as a separator.
     const me = `${edit.author.node}${edit.author.incarnation}`;
-    for (const action of actionsOf(boardAction, shown, spell)) state = crdt.edit(state, action, me);
+    for (const action of actionsOf(boardAction, shownValue, encodeLetter)) state = crdt.edit(state, action, me);
     // Checking for plain JSON is slow, so it's only done for the very first state, and for each author's last one.
     const isChecked = edit === edits[0] || heads.includes(edit);
-    states.set(edit, isChecked ? jsonOf('edit', state) : JSON.stringify(state));
+    states.set(edit, isChecked ? checkedJson('edit', state) : JSON.stringify(state));
     for (const parent of parents.get(edit)!)
       if (lastUse.get(parent) === edit && !heads.includes(parent)) states.delete(parent);
   }
@@ -74,28 +83,33 @@ function play(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], spell: (let
 }
 
 /**
- * `parents`: for each edit, its author's previous one, and the newest edits of others that have arrived since.
- * `heads`: each author's last edit.
+ * The causal graph of these edits. An edit's `parents` are its author's previous edit, and the newest edits of others
+ * that have reached the author since. The `heads` are each author's last edit.
  */
 function historyOf(edits: readonly Edit[]) {
   const byAuthor = new Map<ReplicaKey, Edit[]>();
   const parents = new Map<Edit, readonly Edit[]>();
   for (const edit of edits) {
-    const own = byAuthor.get(keyOf(edit.author)) ?? [];
-    const previous = own.at(-1);
-    const arrived = [...byAuthor.values()]
-      .flatMap((ofAuthor) => ofAuthor.findLast((other) => knows(edit.seen, other)) ?? [])
-      .filter((other) => !previous || !knows(previous.seen, other));
-    const newest = arrived.filter((one) => !arrived.some((other) => other !== one && knows(other.seen, one)));
-    parents.set(edit, previous ? [previous, ...newest] : newest);
-    own.push(edit);
-    byAuthor.set(keyOf(edit.author), own);
+    const earlierEdits = byAuthor.get(replicaKeyOf(edit.author)) ?? [];
+    const previous = earlierEdits.at(-1);
+    const arrivedEdits = [...byAuthor.values()]
+      .flatMap((authorEdits) => authorEdits.findLast((other) => hasSeenEdit(edit.seen, other)) ?? [])
+      .filter((other) => !previous || !hasSeenEdit(previous.seen, other));
+    const newestArrivals = arrivedEdits.filter(
+      (one) => !arrivedEdits.some((other) => other !== one && hasSeenEdit(other.seen, one)),
+    );
+    parents.set(edit, previous ? [previous, ...newestArrivals] : newestArrivals);
+    earlierEdits.push(edit);
+    byAuthor.set(replicaKeyOf(edit.author), earlierEdits);
   }
-  return { parents, heads: [...byAuthor.values()].map((ofAuthor) => ofAuthor.at(-1)!) };
+  return { parents, heads: [...byAuthor.values()].map((authorEdits) => authorEdits.at(-1)!) };
 }
 
-/** As in our own engines, a position past the end means the end, and removing what isn't there does nothing. */
-function actionsOf(action: BoardAction, shown: CrdtValue, spell: (letter: string) => string): CrdtAction[] {
+/**
+ * Turns an edit of the board into actions of the student's CRDT. As on the board, a position past the end means the
+ * end, and removing what isn't there does nothing.
+ */
+function actionsOf(action: BoardAction, shownValue: CrdtValue, encodeLetter: (letter: string) => string): CrdtAction[] {
   switch (action.do) {
     case 'increment':
       return [{ by: action.by }];
@@ -104,13 +118,15 @@ function actionsOf(action: BoardAction, shown: CrdtValue, spell: (letter: string
     case 'add':
       return [{ do: 'add', item: action.item }];
     case 'remove':
-      return [shown].flat().includes(action.item) ? [{ do: 'remove', item: action.item }] : [];
+      return [shownValue].flat().includes(action.item) ? [{ do: 'remove', item: action.item }] : [];
     case 'type': {
-      const from = Math.min(action.position, String(shown).length);
-      return action.text.split('').map((letter, nth) => ({ do: 'type', at: from + nth, letter: spell(letter) }));
+      const startPosition = Math.min(action.position, String(shownValue).length);
+      return action.text
+        .split('')
+        .map((letter, nth) => ({ do: 'type', at: startPosition + nth, letter: encodeLetter(letter) }));
     }
     case 'erase': {
-      const length = Math.min(action.count, String(shown).length - action.position);
+      const length = Math.min(action.count, String(shownValue).length - action.position);
       return Array.from({ length }, () => ({ do: 'erase', at: action.position }));
     }
     default:

@@ -1,32 +1,39 @@
 import {
   type ComparedPart,
   type Fold,
-  interleaved,
+  interleavedPieces,
   type MarkedAtom,
-  partsOf,
+  comparedPartsOf,
   type CompareOptions,
 } from '../../../protocols/merge/comparison/comparison.ts';
-import { type Edit, type FieldKind, idOf, keyOf, knows } from '../../../protocols/merge/edit.ts';
-import type { Mark } from '../../../protocols/merge/comparison/ledger.ts';
+import { type Edit, type FieldKind, editIdOf, replicaKeyOf, hasSeenEdit } from '../../../protocols/merge/edit.ts';
+import type { AtomMark } from '../../../protocols/merge/comparison/ledger.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { CrdtType, CrdtValue } from '../../student-code/crdt/contract.ts';
 
 /**
- * Turns what a student's CRDT shows into a row of the board's comparison. Our engines tell the ledger which edit each
- * letter or item is from. A student's code only shows a value, so this compares that value with the edits.
+ * Judges the value that a student's CRDT shows, for a row of the table in which the shared board compares its merge
+ * engines. Our own engines know which edit each letter or item is from. A student's code only returns a value, so this
+ * file compares that value with the edits. It splits the value into pieces (`MarkedAtom`): single letters, items,
+ * writes or increments, each marked as kept, lost, doubled or resurrected.
  */
 
-/** The kind of field on the board that each type stands for. Students write no list. */
-export const KIND_OF_TYPE = {
+/**
+ * The kind of field on the board that each type of CRDT stands for. The board also has lists, but the project doesn't.
+ */
+export const FIELD_KIND_BY_TYPE = {
   counter: 'counter',
   set: 'set',
   register: 'value',
   text: 'text',
 } as const satisfies Record<CrdtType, FieldKind>;
 
-/** Which letters a text has. They're numbered from 0, in the order of the edits that typed them. */
-export interface LetterTrace {
-  readonly shown: readonly number[];
+/**
+ * Says which typed letters a text consists of. All letters ever typed are numbered from 0, in the order of the edits.
+ */
+export interface LetterIndexes {
+  /** The index of each letter of the text, from left to right. */
+  readonly visible: readonly number[];
   /** The letters that an author has erased. */
   readonly erased: readonly number[];
 }
@@ -34,18 +41,20 @@ export interface LetterTrace {
 /** What a student's code has made of one field's edits. */
 export interface CrdtOutcome {
   readonly value: CrdtValue;
-  /** Only for texts. */
-  readonly trace: LetterTrace | null;
+  /** Null unless the field is a text. */
+  readonly letterIndexes: LetterIndexes | null;
 }
 
+/** `wrong` means that the edits can't have produced the value. `EXPLANATIONS` below says what the others mean. */
 export const CRDT_VERDICTS = ['wrong', 'lost', 'doubled', 'resurrected', 'interleaved', 'chosen', 'kept'] as const;
 
 export interface CrdtResult {
+  /** The value as it's drawn. A `Fold` stands for a stretch that is left out. */
   readonly parts: readonly (ComparedPart | Fold)[];
-  /** Only for counters. */
+  /** A counter's value. Null for other types. */
   readonly total: number | null;
   readonly verdict: (typeof CRDT_VERDICTS)[number];
-  /** The authors of what is lost. */
+  /** The authors of the lost edits. */
   readonly authors: readonly NodeId[];
   readonly explanation: string;
 }
@@ -54,24 +63,24 @@ export interface CrdtResult {
 const MAX_UNEXPLAINED_LENGTH = 200;
 
 /** @param edits of one field, in causal order */
-export function resultOf(
+export function crdtResultOf(
   type: CrdtType,
   edits: readonly Edit[],
-  { value, trace }: CrdtOutcome,
+  { value, letterIndexes }: CrdtOutcome,
   options: CompareOptions = {},
 ): CrdtResult {
   if (type === 'counter') return counterResult(edits, Number(value), options);
   const items = [value].flat().map(String);
   const pieces =
     type === 'text'
-      ? textPieces(edits, String(value), trace)
+      ? textPieces(edits, String(value), letterIndexes)
       : type === 'set'
         ? setPieces(edits, items)
         : registerPieces(edits, String(value));
   if (pieces === null) {
     const text = items.join(', ');
     const shortText = text.length > MAX_UNEXPLAINED_LENGTH ? `${text.slice(0, MAX_UNEXPLAINED_LENGTH)}…` : text;
-    const part = { text: shortText, author: NOBODY, mark: 'kept', isShared: true } as const;
+    const part = { text: shortText, author: NO_AUTHOR, mark: 'kept', isBeforeSplit: true } as const;
     return {
       parts: [part],
       total: null,
@@ -81,17 +90,17 @@ export function resultOf(
     };
   }
   const verdict = verdictOf(type, pieces);
-  const lost = verdict === 'lost' ? pieces.filter(({ mark }) => mark === 'lost') : [];
+  const lostPieces = verdict === 'lost' ? pieces.filter(({ mark }) => mark === 'lost') : [];
   return {
-    parts: partsOf(KIND_OF_TYPE[type], pieces, options),
+    parts: comparedPartsOf(FIELD_KIND_BY_TYPE[type], pieces, options),
     total: null,
     verdict,
-    authors: [...new Set(lost.map(({ author }) => author))],
+    authors: [...new Set(lostPieces.map(({ author }) => author))],
     explanation: EXPLANATIONS[verdict],
   };
 }
 
-const NOBODY = '' as NodeId;
+const NO_AUTHOR = '' as NodeId;
 
 const EXPLANATIONS = {
   lost: 'What is struck out should be there, and is missing.',
@@ -103,15 +112,15 @@ const EXPLANATIONS = {
 };
 
 function verdictOf(type: CrdtType, pieces: readonly MarkedAtom[]): keyof typeof EXPLANATIONS {
-  const has = (wanted: Mark) => pieces.some(({ mark }) => mark === wanted);
-  if (has('lost')) return type === 'register' && has('kept') ? 'chosen' : 'lost';
-  if (has('doubled')) return 'doubled';
-  if (has('resurrected')) return 'resurrected';
-  return type === 'text' && interleaved(pieces).length > 0 ? 'interleaved' : 'kept';
+  const hasMark = (wanted: AtomMark) => pieces.some(({ mark }) => mark === wanted);
+  if (hasMark('lost')) return type === 'register' && hasMark('kept') ? 'chosen' : 'lost';
+  if (hasMark('doubled')) return 'doubled';
+  if (hasMark('resurrected')) return 'resurrected';
+  return type === 'text' && interleavedPieces(pieces).length > 0 ? 'interleaved' : 'kept';
 }
 
-function pieceOf(edit: Edit, text: string, mark: Mark = 'kept', index = 0): MarkedAtom {
-  return { atom: { edit: idOf(edit), index }, edit, author: edit.author.node, text, mark };
+function pieceOf(edit: Edit, text: string, mark: AtomMark = 'kept', index = 0): MarkedAtom {
+  return { atom: { edit: editIdOf(edit), index }, edit, author: edit.author.node, text, mark };
 }
 
 function counterResult(edits: readonly Edit[], total: number, options: CompareOptions): CrdtResult {
@@ -120,78 +129,89 @@ function counterResult(edits: readonly Edit[], total: number, options: CompareOp
   if (total !== sum)
     return { parts: [], total, verdict: 'wrong', authors: [], explanation: `The edits add up to ${sum}.` };
   const byAuthor = pieces.toSorted((a, b) => Number(a.author > b.author) - Number(a.author < b.author));
-  const parts = partsOf('counter', byAuthor, options);
+  const parts = comparedPartsOf('counter', byAuthor, options);
   return { parts, total, verdict: 'kept', authors: [], explanation: 'Every edit counts exactly once.' };
 }
 
-/** The last of these edits from each replica. It has seen all that the replica's earlier ones had. */
+/** Each author's last edit among these. It has seen everything that the author's earlier edits had. */
 function latestOfEach(edits: readonly Edit[]): Edit[] {
-  return [...new Map(edits.map((edit) => [keyOf(edit.author), edit])).values()];
+  return [...new Map(edits.map((edit) => [replicaKeyOf(edit.author), edit])).values()];
 }
 
-/** Null if it shows an item that nobody has added. */
-function setPieces(edits: readonly Edit[], shown: readonly string[]): MarkedAtom[] | null {
-  const byItem = new Map<string, Edit[]>();
+/** Null if the set shows an item that no edit mentions. */
+function setPieces(edits: readonly Edit[], shownItems: readonly string[]): MarkedAtom[] | null {
+  const editsByItem = new Map<string, Edit[]>();
   for (const edit of edits) {
     if (!('item' in edit.action)) continue;
-    const ofItem = byItem.get(edit.action.item) ?? [];
-    ofItem.push(edit);
-    byItem.set(edit.action.item, ofItem);
+    const itemEdits = editsByItem.get(edit.action.item) ?? [];
+    itemEdits.push(edit);
+    editsByItem.set(edit.action.item, itemEdits);
   }
   const counts = new Map<string, number>();
-  for (const item of shown) counts.set(item, (counts.get(item) ?? 0) + 1);
-  if (shown.some((item) => !byItem.has(item))) return null;
-  return [...byItem.keys()].sort().flatMap((item) => {
-    const ofItem = byItem.get(item)!;
-    const latest = (does: string) => latestOfEach(ofItem.filter(({ action }) => action.do === does));
+  for (const item of shownItems) counts.set(item, (counts.get(item) ?? 0) + 1);
+  if (shownItems.some((item) => !editsByItem.has(item))) return null;
+  return [...editsByItem.keys()].sort().flatMap((item) => {
+    const itemEdits = editsByItem.get(item)!;
+    const latest = (verb: string) => latestOfEach(itemEdits.filter(({ action }) => action.do === verb));
     const removals = latest('remove');
-    const staying = latest('add').find((addition) => !removals.some(({ seen }) => knows(seen, addition)));
+    const liveAddition = latest('add').find((addition) => !removals.some(({ seen }) => hasSeenEdit(seen, addition)));
     const count = counts.get(item) ?? 0;
-    if (!staying) return count === 0 ? [] : pieceOf(ofItem[0]!, item, 'resurrected');
-    return pieceOf(staying, item, count === 0 ? 'lost' : count === 1 ? 'kept' : 'doubled');
+    if (!liveAddition) return count === 0 ? [] : pieceOf(itemEdits[0]!, item, 'resurrected');
+    return pieceOf(liveAddition, item, count === 0 ? 'lost' : count === 1 ? 'kept' : 'doubled');
   });
 }
 
-/** Null if it shows a value that nobody has written. */
-function registerPieces(edits: readonly Edit[], shown: string): MarkedAtom[] | null {
+/** Null if the register shows a value that nobody has written. */
+function registerPieces(edits: readonly Edit[], shownValue: string): MarkedAtom[] | null {
   const valueOf = ({ action }: Edit) => (action.do === 'set' ? String(action.value) : '');
   const latest = latestOfEach(edits);
-  const newest = latest.filter((edit) => !latest.some((other) => other !== edit && knows(other.seen, edit)));
-  const pieces = newest.map((edit) => pieceOf(edit, valueOf(edit), valueOf(edit) === shown ? 'kept' : 'lost'));
+  const newestEdits = latest.filter((edit) => !latest.some((other) => other !== edit && hasSeenEdit(other.seen, edit)));
+  const pieces = newestEdits.map((edit) =>
+    pieceOf(edit, valueOf(edit), valueOf(edit) === shownValue ? 'kept' : 'lost'),
+  );
   if (pieces.some(({ mark }) => mark === 'kept')) return pieces;
-  const replaced = edits.findLast((edit) => valueOf(edit) === shown);
-  if (replaced) return [pieceOf(replaced, shown, 'resurrected'), ...pieces];
-  return shown === '' ? pieces : null;
+  const overwrittenEdit = edits.findLast((edit) => valueOf(edit) === shownValue);
+  if (overwrittenEdit) return [pieceOf(overwrittenEdit, shownValue, 'resurrected'), ...pieces];
+  return shownValue === '' ? pieces : null;
 }
 
-/** Null unless the trace spells the text. A lost letter stands after the one that was typed before it. */
-function textPieces(edits: readonly Edit[], text: string, trace: LetterTrace | null): MarkedAtom[] | null {
-  const typed = edits.flatMap((edit) =>
+/** Null unless `letterIndexes` spells the text. A lost letter is placed after the last visible one typed before it. */
+function textPieces(edits: readonly Edit[], text: string, letterIndexes: LetterIndexes | null): MarkedAtom[] | null {
+  const typedPieces = edits.flatMap((edit) =>
     edit.action.do === 'type'
       ? edit.action.text.split('').map((letter, index) => pieceOf(edit, letter, 'kept', index))
       : [],
   );
-  if (trace?.shown.length !== text.length || trace.shown.some((nth, at) => typed[nth]?.text !== text[at])) return null;
-  const erased = new Set(trace.erased);
-  const erasable = edits.reduce((sum, { action }) => sum + (action.do === 'erase' ? action.count : 0), 0);
-  // The trace comes from the student's code. So it can't excuse more than was erased, or make a page draw without end.
-  if (erased.size > erasable || text.length > 2 * typed.length) return null;
+  if (
+    letterIndexes?.visible.length !== text.length ||
+    letterIndexes.visible.some((letterIndex, position) => typedPieces[letterIndex]?.text !== text[position])
+  )
+    return null;
+  const erasedIndexes = new Set(letterIndexes.erased);
+  const erasableCount = edits.reduce((sum, { action }) => sum + (action.do === 'erase' ? action.count : 0), 0);
+  // The student's code can forge the indexes. So they mustn't excuse more missing letters than the edits have erased,
+  // or make a page draw without end.
+  if (erasedIndexes.size > erasableCount || text.length > 2 * typedPieces.length) return null;
 
-  const shown = new Set(trace.shown);
-  const lostAfter = new Map<number, MarkedAtom[]>();
-  let previous = -1;
-  for (const [nth, piece] of typed.entries()) {
-    if (shown.has(nth)) previous = nth;
-    else if (!erased.has(nth)) {
-      if (!lostAfter.has(previous)) lostAfter.set(previous, []);
-      lostAfter.get(previous)!.push({ ...piece, mark: 'lost' });
+  const visibleIndexes = new Set(letterIndexes.visible);
+  /** By the index of the visible letter that they follow, or -1 for the beginning of the text. */
+  const lostPiecesAfter = new Map<number, MarkedAtom[]>();
+  let lastVisibleIndex = -1;
+  for (const [letterIndex, piece] of typedPieces.entries()) {
+    if (visibleIndexes.has(letterIndex)) lastVisibleIndex = letterIndex;
+    else if (!erasedIndexes.has(letterIndex)) {
+      if (!lostPiecesAfter.has(lastVisibleIndex)) lostPiecesAfter.set(lastVisibleIndex, []);
+      lostPiecesAfter.get(lastVisibleIndex)!.push({ ...piece, mark: 'lost' });
     }
   }
-  const drawn = new Set<number>();
-  const pieces = trace.shown.flatMap((nth): MarkedAtom[] => {
-    if (drawn.has(nth)) return [{ ...typed[nth]!, mark: 'doubled' }];
-    drawn.add(nth);
-    return [{ ...typed[nth]!, mark: erased.has(nth) ? 'resurrected' : 'kept' }, ...(lostAfter.get(nth) ?? [])];
+  const drawnIndexes = new Set<number>();
+  const pieces = letterIndexes.visible.flatMap((letterIndex): MarkedAtom[] => {
+    if (drawnIndexes.has(letterIndex)) return [{ ...typedPieces[letterIndex]!, mark: 'doubled' }];
+    drawnIndexes.add(letterIndex);
+    return [
+      { ...typedPieces[letterIndex]!, mark: erasedIndexes.has(letterIndex) ? 'resurrected' : 'kept' },
+      ...(lostPiecesAfter.get(letterIndex) ?? []),
+    ];
   });
-  return [...(lostAfter.get(-1) ?? []), ...pieces];
+  return [...(lostPiecesAfter.get(-1) ?? []), ...pieces];
 }

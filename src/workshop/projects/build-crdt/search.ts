@@ -1,81 +1,87 @@
 import { Random } from '../../../node/runtime/random.ts';
 import { Mistake } from '../../student-code/mistake.ts';
 import { CheckedCrdt, type CrdtCaller, FailedCall } from './checked-crdt.ts';
-import { type CrdtFinding, findingOf, toldEvents } from './finding.ts';
-import { type Meaning, NODE_NAMES } from './meanings.ts';
+import { type CrdtFinding, findingOf, describeEvents } from './finding.ts';
+import { type Specification, NODE_NAMES } from './specifications.ts';
 import { CRDT_STEPS, type CrdtStep } from './steps.ts';
 import {
-  continued,
-  editsAt,
-  emptyStory,
-  eventsAfter,
-  keyOf,
-  MESSAGES,
-  sentenceOf,
-  type Story,
-  type StoryEvent,
-  type Violation,
+  applyEvent,
+  possibleEdits,
+  emptyRun,
+  possibleEvents,
+  runKeyOf,
+  MESSAGE_EVENTS,
+  describeEvent,
+  type CrdtRun,
+  type RunEvent,
+  type LawViolation,
   violationIn,
-} from './story.ts';
+} from './run.ts';
 
 /**
- * Looks for a story that breaks a student's CRDT. It plays all short stories breadth first, so the first one that it
- * finds is a shortest one. Then it plays some long ones by chance, and shrinks what it finds there.
+ * Looks for a run that breaks a student's CRDT, like a bounded model checker. It plays all short runs breadth first, so
+ * the first failure that it finds is a shortest one. Then it plays some long random runs, and shrinks a failing one by
+ * leaving out events (delta debugging). The steps are those of the project ‘Build a CRDT’, numbered from 1.
  */
 
-const LONG_STORIES = 30;
-const LONG_STORY_EVENTS = 40;
+const LONG_RUNS = 30;
+const LONG_RUN_EVENTS = 40;
 
 export interface CheckOptions {
   /** Makes a fresh copy of the student's file. If the first one can't be made, `checkStep` throws that error. */
   readonly load: () => CrdtCaller;
   /** Says what the code has thrown, and in which line. */
   readonly problemOf: (error: unknown) => { readonly message: string; readonly line: number | null };
-  /** Seeds the random choices of the long stories. */
+  /** Seeds the random choices of the long runs. */
   readonly secret?: string;
 }
 
 export interface CheckedStep {
-  readonly stories: number;
+  /** How many runs were played. */
+  readonly runs: number;
   /** Null if the step is passed. */
   readonly finding: CrdtFinding | null;
 }
 
 /**
- * Checks the steps with these numbers, in order. A step's result is null if it needs one that hasn't passed.
+ * Checks the steps with these numbers, in order. A step's result is null if its `requiredStep` hasn't passed.
  *
- * @param open makes the student's file ready for this step
+ * @param prepareStep makes the student's file ready for this step
  */
 export async function* checkSteps(
-  numbers: readonly number[],
-  open: (number: number) => CheckOptions | Promise<CheckOptions>,
+  stepNumbers: readonly number[],
+  prepareStep: (number: number) => CheckOptions | Promise<CheckOptions>,
 ): AsyncGenerator<readonly [number: number, result: CheckedStep | null]> {
-  const passed = new Set<number>();
-  for (const number of numbers) {
+  const passedSteps = new Set<number>();
+  for (const number of stepNumbers) {
     const step = CRDT_STEPS[number - 1]!;
-    const isDue = step.needs === undefined || passed.has(step.needs);
-    const result = isDue ? checkStep(step, await open(number)) : null;
-    if (result?.finding === null) passed.add(number);
+    const isUnlocked = step.requiredStep === undefined || passedSteps.has(step.requiredStep);
+    const result = isUnlocked ? checkStep(step, await prepareStep(number)) : null;
+    if (result?.finding === null) passedSteps.add(number);
     yield [number, result];
   }
 }
 
 export function checkStep(step: CrdtStep, { load, problemOf, secret = '' }: CheckOptions): CheckedStep {
   const crdt = new CheckedCrdt(step.type, load);
-  const search = new Search(crdt);
+  const search = new CrdtSearch(crdt);
   try {
-    const broken = search.playAll(step.meanings, step.depth) ?? search.playLong(step.meanings, secret);
+    const failedRun =
+      search.playShortRuns(step.specifications, step.depth) ?? search.playLongRuns(step.specifications, secret);
     // Hidden state can look like any other bug, so it's ruled out before a law is named.
-    search.current = null;
+    search.currentEvent = null;
     crdt.assertNoHiddenState();
-    return { stories: search.stories, finding: broken && findingOf(step, broken.story, broken.violation) };
+    return { runs: search.runCount, finding: failedRun && findingOf(step, failedRun.run, failedRun.violation) };
   } catch (error) {
     if (!(error instanceof FailedCall)) throw error;
     const { cause, method, call } = error;
     const { message, line } = cause instanceof Mistake ? { message: cause.message, line: null } : problemOf(cause);
-    const { current } = search;
-    const events = current
-      ? [...toldEvents(current.before), { says: sentenceOf(current.before, current.event), nodes: [] }]
+    const { currentEvent } = search;
+    const events = currentEvent
+      ? [
+          ...describeEvents(currentEvent.runBefore),
+          { says: describeEvent(currentEvent.runBefore, currentEvent.event), nodes: [] },
+        ]
       : [];
     const finding: CrdtFinding = {
       law: null,
@@ -89,106 +95,111 @@ export function checkStep(step: CrdtStep, { load, problemOf, secret = '' }: Chec
       isShortest: events.length <= step.depth + 1,
       results: [],
     };
-    return { stories: search.stories, finding };
+    return { runs: search.runCount, finding };
   }
 }
 
-interface BrokenStory {
-  readonly story: Story;
-  readonly violation: Violation;
+interface FailedRun {
+  readonly run: CrdtRun;
+  readonly violation: LawViolation;
 }
 
-/** An event of a long story. It stays possible if events before it are left out. */
-interface Choice {
+/**
+ * The random draws that pick one event of a long run. Unlike the event, they stay valid if earlier events are left out.
+ */
+interface EventDraw {
   /** The node that edits, or null for a message. */
-  readonly editor: number | null;
-  /** Picks one of the possible events, from 0 to 1. */
-  readonly share: number;
+  readonly editingNode: number | null;
+  /** From 0 to 1: how far into the list of possible events the chosen one is. */
+  readonly fraction: number;
 }
 
-class Search {
-  stories = 0;
-  /** The event that is being played, in case the code stops. */
-  current: Story['last'] = null;
+class CrdtSearch {
+  runCount = 0;
+  /** The event that is being played, with the run before it. It explains an error that the student's code throws. */
+  currentEvent: CrdtRun['last'] = null;
   private readonly crdt: CheckedCrdt;
 
   constructor(crdt: CheckedCrdt) {
     this.crdt = crdt;
   }
 
-  playAll(meanings: readonly Meaning[], depth: number): BrokenStory | null {
-    let stories = meanings.map((meaning) => emptyStory(this.crdt, meaning));
-    const violation = violationIn(this.crdt, stories[0]!);
-    if (violation) return { story: stories[0]!, violation };
-    const known = new Map(stories.map((story) => [story.meaning, new Set([keyOf(story)])]));
+  playShortRuns(specifications: readonly Specification[], depth: number): FailedRun | null {
+    let runs = specifications.map((specification) => emptyRun(this.crdt, specification));
+    const violation = violationIn(this.crdt, runs[0]!);
+    if (violation) return { run: runs[0]!, violation };
+    const seenKeys = new Map(runs.map((run) => [run.specification, new Set([runKeyOf(run)])]));
     for (let length = 1; length <= depth; length++) {
-      const longer: Story[] = [];
-      for (const before of stories) {
-        const keys = known.get(before.meaning)!;
-        for (const event of eventsAfter(before)) {
-          this.stories += 1;
-          const { story, violation } = this.play(before, event);
-          if (violation) return { story, violation };
+      const longerRuns: CrdtRun[] = [];
+      for (const runBefore of runs) {
+        const keys = seenKeys.get(runBefore.specification)!;
+        for (const event of possibleEvents(runBefore)) {
+          this.runCount += 1;
+          const { run, violation } = this.play(runBefore, event);
+          if (violation) return { run, violation };
           if (length === depth) continue;
-          const key = keyOf(story);
-          if (!keys.has(key)) longer.push(story);
+          const key = runKeyOf(run);
+          if (!keys.has(key)) longerRuns.push(run);
           keys.add(key);
         }
       }
-      stories = longer;
+      runs = longerRuns;
     }
     return null;
   }
 
-  playLong(meanings: readonly Meaning[], secret: string): BrokenStory | null {
+  playLongRuns(specifications: readonly Specification[], secret: string): FailedRun | null {
     const random = new Random(`crdt ${secret}`);
-    for (let nth = 0; nth < LONG_STORIES; nth++) {
-      this.stories += 1;
-      const meaning = meanings[nth % meanings.length]!;
-      const choices = randomChoices(random);
-      const broken = this.playChoices(meaning, choices);
-      if (broken) return this.shrunk(meaning, choices, broken);
+    for (let nth = 0; nth < LONG_RUNS; nth++) {
+      this.runCount += 1;
+      const specification = specifications[nth % specifications.length]!;
+      const draws = randomDraws(random);
+      const failedRun = this.playDraws(specification, draws);
+      if (failedRun) return this.shrink(specification, draws, failedRun);
     }
     return null;
   }
 
-  private play(before: Story, event: StoryEvent): { readonly story: Story; readonly violation: Violation | null } {
-    this.current = { before, event };
-    const story = continued(this.crdt, before, event);
-    return { story, violation: violationIn(this.crdt, story) };
+  private play(
+    runBefore: CrdtRun,
+    event: RunEvent,
+  ): { readonly run: CrdtRun; readonly violation: LawViolation | null } {
+    this.currentEvent = { runBefore, event };
+    const run = applyEvent(this.crdt, runBefore, event);
+    return { run, violation: violationIn(this.crdt, run) };
   }
 
-  private playChoices(meaning: Meaning, choices: readonly Choice[]): BrokenStory | null {
-    let before = emptyStory(this.crdt, meaning);
-    for (const { editor, share } of choices) {
-      const events = editor === null ? MESSAGES : editsAt(before, editor);
-      const event = events[Math.floor(share * events.length)];
+  private playDraws(specification: Specification, draws: readonly EventDraw[]): FailedRun | null {
+    let runBefore = emptyRun(this.crdt, specification);
+    for (const { editingNode, fraction } of draws) {
+      const events = editingNode === null ? MESSAGE_EVENTS : possibleEdits(runBefore, editingNode);
+      const event = events[Math.floor(fraction * events.length)];
       if (!event) continue;
-      const { story, violation } = this.play(before, event);
-      if (violation) return { story, violation };
-      before = story;
+      const { run, violation } = this.play(runBefore, event);
+      if (violation) return { run, violation };
+      runBefore = run;
     }
     return null;
   }
 
   /** Leaves out events for as long as something still breaks. */
-  private shrunk(meaning: Meaning, choices: readonly Choice[], broken: BrokenStory): BrokenStory {
-    for (const count of [8, 4, 2, 1])
-      for (let from = choices.length - count; from >= 0; from--) {
-        const fewer = choices.toSpliced(from, count);
-        const stillBroken = this.playChoices(meaning, fewer);
-        if (stillBroken) return this.shrunk(meaning, fewer, stillBroken);
+  private shrink(specification: Specification, draws: readonly EventDraw[], failedRun: FailedRun): FailedRun {
+    for (const chunkLength of [8, 4, 2, 1])
+      for (let chunkStart = draws.length - chunkLength; chunkStart >= 0; chunkStart--) {
+        const fewerDraws = draws.toSpliced(chunkStart, chunkLength);
+        const smallerFailedRun = this.playDraws(specification, fewerDraws);
+        if (smallerFailedRun) return this.shrink(specification, fewerDraws, smallerFailedRun);
       }
-    return broken;
+    return failedRun;
   }
 }
 
-/** One node makes most of the edits, so that its counts get high. */
-function randomChoices(random: Random): Choice[] {
+/** Slightly more than half of the events are edits. One node makes most of them, so that its counts get high. */
+function randomDraws(random: Random): EventDraw[] {
   const anyNode = () => random.below(NODE_NAMES.length);
-  const busiest = anyNode();
-  return Array.from({ length: LONG_STORY_EVENTS }, () => {
-    const editor = random.next() < 0.5 ? busiest : anyNode();
-    return { editor: random.next() < 0.55 ? editor : null, share: random.next() };
+  const busiestNode = anyNode();
+  return Array.from({ length: LONG_RUN_EVENTS }, () => {
+    const editingNode = random.next() < 0.5 ? busiestNode : anyNode();
+    return { editingNode: random.next() < 0.55 ? editingNode : null, fraction: random.next() };
   });
 }

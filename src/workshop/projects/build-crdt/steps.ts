@@ -1,22 +1,25 @@
 import type { CrdtType } from '../../student-code/crdt/contract.ts';
-import { counter, equalLetters, type Meaning, register, set, text, wholeWords } from './meanings.ts';
+import { counter, equalLetters, type Specification, register, set, text, wholeWords } from './specifications.ts';
 
-/** What students build in an afternoon. Pages show text between backticks as code. */
+/**
+ * One step of the project ‘Build a CRDT’, which takes students an afternoon. Pages show the parts of these texts that
+ * are between backticks as code.
+ */
 export interface CrdtStep {
   readonly title: string;
   readonly type: CrdtType;
   readonly task: string;
-  /** What `edit` gets as its action, and what `value` returns. */
+  /** Sentences for the student: what their `edit` gets as its action, and what their `value` returns. */
   readonly action: string;
   readonly value: string;
-  /** Each gives away more than the one before. */
+  /** Each hint gives away more than the one before. */
   readonly hints: readonly string[];
-  /** The specifications that `value` is checked against. */
-  readonly meanings: readonly Meaning[];
-  /** Every story with up to this many events is played. Each further event means several times as many stories. */
+  /** The specifications that the student's `value` function is checked against. */
+  readonly specifications: readonly Specification[];
+  /** Every run with up to this many events is played. Each further event means several times as many runs. */
   readonly depth: number;
   /** The number of a step that has to pass first. */
-  readonly needs?: number;
+  readonly requiredStep?: number;
 }
 
 const TEXT_ACTION =
@@ -35,7 +38,7 @@ export const CRDT_STEPS: readonly CrdtStep[] = [
       'If a total only ever grows, the larger one is the newer one. So `merge` goes through the names of both states, and takes `Math.max` for each. A missing entry counts as 0.',
       'Subtracting would make a total shrink. So keep two tables that only grow, `{ added: {}, subtracted: {} }`, and merge each on its own. `value` is the sum of the first minus the sum of the second. This is called a PN-counter.',
     ],
-    meanings: [counter],
+    specifications: [counter],
     depth: 5,
   },
   {
@@ -51,7 +54,7 @@ export const CRDT_STEPS: readonly CrdtStep[] = [
       'No two additions may get the same tag, even on different nodes. Join the node’s name and a number that grows, such as `me + state.added.length`. An item that is there already still gets a new tag.',
       "Try the state `{ added: [{ item: 'milk', tag: 'Dove0' }], removed: ['Dove0'] }`. Removing puts all tags of that item into `removed`. `merge` unites both arrays, and keeps each tag once. `value` lists the items that have a tag which isn’t removed. This is called an observed-remove set.",
     ],
-    meanings: [set],
+    specifications: [set],
     depth: 5,
   },
   {
@@ -65,7 +68,7 @@ export const CRDT_STEPS: readonly CrdtStep[] = [
       'Keep a number beside the value. Each write makes it one higher than it was, and `merge` keeps the write with the higher one. This is a Lamport clock.',
       'Two writes can have the same number. Keep the writer’s name too, and let the higher name win a tie.',
     ],
-    meanings: [register],
+    specifications: [register],
     depth: 6,
   },
   {
@@ -79,7 +82,7 @@ export const CRDT_STEPS: readonly CrdtStep[] = [
       'Let each letter remember the id of the letter that it was typed after. An erased letter has to stay in the state as a tombstone, because others may refer to it. `merge` unites the letters, and the ids of the erased ones.',
       'The letters now form a tree. `value` reads a letter, and then all that were typed after it: the highest time first, and by name if times are equal. `edit` reads the tree in the same way, to find the letter at a position. This is called RGA.',
     ],
-    meanings: [text, equalLetters],
+    specifications: [text, equalLetters],
     depth: 5,
   },
   {
@@ -93,9 +96,9 @@ export const CRDT_STEPS: readonly CrdtStep[] = [
       'Give each letter children on two sides. Read the left children, then the letter, then the right children. Sort the children of one side by their ids.',
       'A new letter becomes a right child of the letter before it, unless that has right children already. Then it becomes a left child of the next letter in the tree, even if that one is erased. This is called Fugue.',
     ],
-    meanings: [wholeWords],
+    specifications: [wholeWords],
     depth: 5,
-    needs: 4,
+    requiredStep: 4,
   },
 ];
 

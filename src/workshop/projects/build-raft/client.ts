@@ -3,30 +3,32 @@ import type { Random } from '../../../node/runtime/random.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { SimulatedNode, SimulatedGroup } from './group.ts';
 
-/** The keys that clients use. With only two, commands often touch the same key. */
+/** The keys that clients read and write. With only two, commands often touch the same key. */
 const KEYS = ['x', 'y'];
+/** Only `flood` writes this key. */
 const UNREAD_KEY = 'z';
 
-const THINK_MS: Milliseconds = 300;
+/** The mean time that a client waits between an answer and its next command. */
+const MEAN_THINK_TIME_MS: Milliseconds = 300;
 
 /** After this long without an answer, a client asks another node. */
 const TIMEOUT_MS: Milliseconds = 1_000;
 
-/** The delay before a retry, if nobody leads. */
-const PAUSE_MS: Milliseconds = 50;
+/** The delay before a retry, after a node has answered that the command isn't done. */
+const RETRY_DELAY_MS: Milliseconds = 50;
 
 /**
- * A client of the store at every node. Each asks for one thing at a time, with the same number until that's done. It dies with
- * its node.
+ * The simulated clients of the key-value store that a student's Raft replicates, one at every node. A client has one
+ * command under way at a time, and retries it with the same number until it's done. It dies when its node crashes.
  */
-export class Clients {
+export class RaftClients {
   /** Once this is true, no client starts another command. */
-  areDone = false;
+  areStopped = false;
   private readonly group: SimulatedGroup;
   private readonly random: Random;
   private readonly commandCounts = new Map<NodeId, number>();
   /** How many clients have been created so far. It makes their names unique. */
-  private incarnations = 0;
+  private clientCount = 0;
 
   constructor(group: SimulatedGroup, random: Random) {
     this.group = group;
@@ -34,17 +36,17 @@ export class Clients {
   }
 
   /**
-   * Many clients at this node ask it for a command each, all at once, and never again. That makes its log long. They
-   * write a key that nobody reads, so no rule depends on what becomes of them.
+   * Makes `count` new clients send this node one command each, all at once and without retries, so that its log gets
+   * long. They write a key that nobody reads, so no rule depends on what becomes of these commands.
    */
   flood(node: SimulatedNode, count: number): void {
-    if (this.areDone || node.state !== 'up') return;
+    if (this.areStopped || node.state !== 'up') return;
     for (let i = 0; i < count; i++) {
       const number = (this.commandCounts.get(node.id) ?? 0) + 1;
       this.commandCounts.set(node.id, number);
-      this.incarnations += 1;
+      this.clientCount += 1;
       const command: Command = {
-        client: `${node.id}.${this.incarnations}`,
+        client: `${node.id}.${this.clientCount}`,
         number,
         does: 'put',
         key: UNREAD_KEY,
@@ -55,18 +57,19 @@ export class Clients {
   }
 
   /** Starts the client of a node that has just started or restarted. */
-  begin(node: SimulatedNode): void {
+  startClient(node: SimulatedNode): void {
     const { group, commandCounts } = this;
-    const random = this.random.fork(`${node.id} ${(this.incarnations += 1)}`);
-    const client = `${node.id}.${this.incarnations}`;
+    const random = this.random.fork(`${node.id} ${(this.clientCount += 1)}`);
+    const client = `${node.id}.${this.clientCount}`;
     const pick = <T>(items: readonly T[]) => items[random.below(items.length)]!;
-    const after = (ms: Milliseconds, act: () => void) => group.time.after(ms, node.inThisIncarnation(act));
+    const after = (ms: Milliseconds, callback: () => void) => group.time.after(ms, node.inThisIncarnation(callback));
 
-    const next = (): void => {
-      if (this.areDone) return;
+    const issueCommand = (): void => {
+      if (this.areStopped) return;
       const number = (commandCounts.get(node.id) ?? 0) + 1;
       commandCounts.set(node.id, number);
       const does = pick(['get', 'append', 'append', 'put'] as const);
+      // A character of the client's name helps a reader to tell the values of different nodes apart.
       const value = does === 'get' ? '' : `${number}${client.at(-3)} `;
       const command: Command = { client, number, does, key: pick(KEYS), value };
       group.options.record(node.id, { kind: 'asks', command });
@@ -74,23 +77,23 @@ export class Clients {
     };
 
     const attempt = (command: Command, target: NodeId): void => {
-      let isOpen = true;
+      let isPending = true;
       const tryAgain = (ms: Milliseconds, target: NodeId) => {
-        if (!isOpen) return;
-        isOpen = false;
+        if (!isPending) return;
+        isPending = false;
         after(ms, () => attempt(command, target));
       };
       const onReply = ({ done, value, leader }: Messages['command'][1]) => {
-        if (!done) return tryAgain(PAUSE_MS, leader ?? pick(group.ids));
-        if (!isOpen) return;
-        isOpen = false;
+        if (!done) return tryAgain(RETRY_DELAY_MS, leader ?? pick(group.ids));
+        if (!isPending) return;
+        isPending = false;
         group.options.record(node.id, { kind: 'is answered', command, value });
-        after(2 * THINK_MS * random.next(), next);
+        after(2 * MEAN_THINK_TIME_MS * random.next(), issueCommand);
       };
       after(TIMEOUT_MS, () => tryAgain(0, pick(group.ids)));
       node.ask(target, 'command', command, onReply);
     };
 
-    after(THINK_MS * random.next(), next);
+    after(MEAN_THINK_TIME_MS * random.next(), issueCommand);
   }
 }

@@ -1,10 +1,15 @@
 import type { Command, Entry } from '../../../protocols/raft/contract.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 
-/** What a student's Raft does, as others see it: what leaves its node, what it saves, and what it applies. */
+/** A run of a student's Raft is recorded as a list of facts, and the rules in `rules.ts` check nothing else. */
+
+/** What can be observed from outside a Raft: what leaves its node, what it saves and applies, and the run's faults. */
 type RaftAction =
-  /** A vote has left the node. One that a crash keeps from leaving may be forgotten. A candidate votes for itself. */
-  | { readonly kind: 'votes'; readonly term: number; readonly for: NodeId }
+  /**
+   * A vote has left the node. A vote that a crash keeps from leaving isn't recorded, since the node may safely forget
+   * it. A candidate's request for votes counts as its vote for itself.
+   */
+  | { readonly kind: 'votes'; readonly term: number; readonly candidate: NodeId }
   /** An `append` has left the node, which shows that it leads that term. */
   | {
       readonly kind: 'leads';
@@ -13,24 +18,33 @@ type RaftAction =
       readonly prevIndex: number;
       readonly entries: readonly Entry[];
     }
-  /** The answer to an `append` has arrived, and it's no. */
-  | { readonly kind: 'is refused'; readonly by: NodeId; readonly prevIndex: number; readonly askedAt: Milliseconds }
+  /** The leader has received a refusal of the `append` that it sent at `askedAt`. */
+  | {
+      readonly kind: 'is refused';
+      readonly follower: NodeId;
+      readonly prevIndex: number;
+      readonly askedAt: Milliseconds;
+    }
+  /** The node has applied a log entry to its state machine. `command` is the command's id, `client/number`. */
   | { readonly kind: 'applies'; readonly index: number; readonly command: string }
+  /** The node has persisted this log. */
   | { readonly kind: 'saves'; readonly log: readonly Entry[] }
   /** This node's client issues a command (`asks`), or gets its result (`is answered`). */
   | { readonly kind: 'asks'; readonly command: Command }
   | { readonly kind: 'is answered'; readonly command: Command; readonly value: string }
   | { readonly kind: 'crashes' | 'restarts' | 'pauses' | 'resumes' }
-  /** From now on, nothing is lost and nobody crashes. */
-  | { readonly kind: 'calm' }
-  /** From now on, no fault begins or ends, and most nodes can talk to each other. */
-  | { readonly kind: 'stays so' }
-  /** The run is over. `messages` is how many were sent since the faults ended. */
-  | { readonly kind: 'end'; readonly messages: number };
+  /** All faults have been healed. From now on, no message is lost and no node crashes. */
+  | { readonly kind: 'faults end' }
+  /** From now on, no fault begins or ends, and a majority of the nodes can talk to each other. */
+  | { readonly kind: 'faults stay' }
+  /** The run is over. `messageCount` is how many messages were sent since the faults ended. */
+  | { readonly kind: 'end'; readonly messageCount: number };
 
 export type RaftFact = RaftAction & {
+  /** The virtual time since the run began. */
   readonly at: Milliseconds;
-  readonly id: NodeId;
+  /** Where it happened. A fact about the whole run names an arbitrary node. */
+  readonly nodeId: NodeId;
   /**
    * The line of the student's code that caused this fact, such as `raft.ts:57`. Null if the run doesn't record lines.
    */

@@ -8,17 +8,18 @@ import { makeNodeId, type Milliseconds, type NodeId } from '../../../node/vocabu
 import type { RecordFact } from './facts.ts';
 
 /**
- * Some nodes that run one Raft, in virtual time: their disks, their links, and whatever goes wrong. There's nothing else,
- * so a run takes a few milliseconds, and `npm run sim` tests the same Raft in a whole class.
+ * A small deterministic simulator for a student's Raft: a few nodes in virtual time, with their disks, their links and
+ * their faults. It's much lighter than the simulator of whole classes in `src/simulator/`, so a run takes a few
+ * milliseconds.
  */
 
 /** A message that has left its sender. Messages are numbered from 0, in the order in which they left. */
-export interface SentMessage {
+export interface RaftMessage {
   readonly number: number;
   readonly from: NodeId;
   readonly to: NodeId;
   readonly type: `${keyof Messages}${'' | '-answer'}`;
-  /** Null for a question. */
+  /** Whether an answer grants the vote, accepts the entries, or says that the command is done. Null for a question. */
   readonly isYes: boolean | null;
   readonly sentAt: Milliseconds;
   /** Null if it was lost. */
@@ -29,49 +30,51 @@ export interface GroupOptions {
   readonly size: number;
   readonly raft: Raft;
   readonly random: Random;
-  /** The share of messages that get lost, and the share that arrive late. */
-  readonly loss: number;
-  readonly late: number;
+  /** The share of messages that get lost, and the share that arrive late, from 0 to 1. */
+  readonly lossShare: number;
+  readonly lateShare: number;
   /**
    * How many different values `host.random` returns while faults last. With few values, nodes often time out together.
    */
-  readonly diceSides: number;
+  readonly randomValueCount: number;
   /** Faults that a person has added to single messages of this run. */
-  readonly changes: readonly MessageAction[];
+  readonly messageFaults: readonly MessageAction[];
+  /** Called with every observable event of the run. */
   readonly record: RecordFact;
   /**
    * Returns the line of the student's code that is running, such as `raft.ts:57`. Finding the line is slow, so it's
    * only done when a failed run is replayed to show to the student. In all other runs, this returns null.
    */
-  readonly lineNow: () => string | null;
+  readonly currentSourceLine: () => string | null;
   /** A node has started, for the first time or again. */
   readonly onStart: (node: SimulatedNode) => void;
 }
 
 /** A message's latency without faults is `FASTEST_MS`, plus a random share of `SPREAD_MS`. */
-const FASTEST_MS: Milliseconds = 2;
-const SPREAD_MS: Milliseconds = 20;
+const MIN_LATENCY_MS: Milliseconds = 2;
+const LATENCY_SPREAD_MS: Milliseconds = 20;
 
 /** The longest extra delay of a late message. It's long enough for another leader to be elected in the meantime. */
-const LATE_MS: Milliseconds = 2_000;
+const MAX_EXTRA_DELAY_MS: Milliseconds = 2_000;
 
+/** The longest time that a write takes to become durable. */
 const MAX_WRITE_MS: Milliseconds = 10;
 
-const linkOf = (from: NodeId, to: NodeId) => `${from} ${to}`;
+const linkKeyOf = (from: NodeId, to: NodeId) => `${from} ${to}`;
 
 export class SimulatedGroup {
   readonly time = new VirtualTime();
   readonly nodes: readonly SimulatedNode[];
   readonly ids: readonly NodeId[];
-  readonly messages: SentMessage[] = [];
-  /** When something was cut off or healed: the links that lose everything from then on. */
-  readonly cuts: { readonly at: Milliseconds; readonly links: ReadonlySet<string> }[] = [];
-  /** Once this is true, no message gets lost or is late. */
-  isCalm = false;
+  readonly messages: RaftMessage[] = [];
+  /** After each partition and each healing: the keys of all links that lose every message from then on. */
+  readonly cutHistory: { readonly at: Milliseconds; readonly links: ReadonlySet<string> }[] = [];
+  /** Once this is true, no new faults begin, and no message is lost or delayed by chance. */
+  isStable = false;
   readonly options: GroupOptions;
   /** For each blocked link, how many faults block it. */
-  private readonly blocked = new Map<string, number>();
-  private readonly draws: { readonly [about in 'fault' | 'latency' | 'lateness']: RandomByLabel };
+  private readonly blockCounts = new Map<string, number>();
+  private readonly randomByLink: { readonly [purpose in 'fault' | 'latency' | 'lateness']: RandomByLabel };
 
   constructor(options: GroupOptions) {
     const { random, size } = options;
@@ -79,7 +82,8 @@ export class SimulatedGroup {
     // Each link has its own generators, so a message that is lost on one link changes nothing on the others. The labels
     // seed the generators, so renaming them would change every run.
     const perLink = (label: string) => new RandomByLabel(random.fork(label));
-    this.draws = { fault: perLink('luck'), latency: perLink('speed'), lateness: perLink('lateness') };
+    this.randomByLink = { fault: perLink('luck'), latency: perLink('speed'), lateness: perLink('lateness') };
+    // An id is made from ten bytes. These ids are the same in every run.
     this.ids = Array.from({ length: size }, (_, i) => makeNodeId(Uint8Array.from({ length: 10 }, () => i + 1)));
     this.nodes = this.ids.map((id) => new SimulatedNode(id, this, random.fork(`node ${id}`)));
   }
@@ -94,62 +98,64 @@ export class SimulatedGroup {
 
   /** Drops all messages on these links for `forMs`. @returns a function that unblocks them earlier */
   block(links: readonly (readonly [from: NodeId, to: NodeId])[], forMs: Milliseconds): () => void {
-    const keys = links.map(([from, to]) => linkOf(from, to));
-    for (const key of keys) this.blocked.set(key, (this.blocked.get(key) ?? 0) + 1);
-    this.noteCuts();
+    const keys = links.map(([from, to]) => linkKeyOf(from, to));
+    for (const key of keys) this.blockCounts.set(key, (this.blockCounts.get(key) ?? 0) + 1);
+    this.recordCuts();
     let isOver = false;
-    const end = () => {
+    const unblock = () => {
       if (isOver) return;
       isOver = true;
       for (const key of keys) {
-        const remainingBlocks = (this.blocked.get(key) ?? 0) - 1;
-        if (remainingBlocks > 0) this.blocked.set(key, remainingBlocks);
-        else this.blocked.delete(key);
+        const remainingBlocks = (this.blockCounts.get(key) ?? 0) - 1;
+        if (remainingBlocks > 0) this.blockCounts.set(key, remainingBlocks);
+        else this.blockCounts.delete(key);
       }
-      this.noteCuts();
+      this.recordCuts();
     };
-    this.time.after(forMs, end);
-    return end;
+    this.time.after(forMs, unblock);
+    return unblock;
   }
 
   /** Ends all faults. */
   heal(): void {
-    this.isCalm = true;
-    this.blocked.clear();
-    this.noteCuts();
+    this.isStable = true;
+    this.blockCounts.clear();
+    this.recordCuts();
     for (const node of this.nodes) {
       node.resume();
       node.start();
     }
   }
 
-  private noteCuts(): void {
-    this.cuts.push({ at: this.time.now(), links: new Set(this.blocked.keys()) });
+  private recordCuts(): void {
+    this.cutHistory.push({ at: this.time.now(), links: new Set(this.blockCounts.keys()) });
   }
 
   /** Delivers a message after a random delay, or loses it. `deliver` returns false if the receiver is down. */
-  carry(from: NodeId, to: NodeId, type: SentMessage['type'], isYes: boolean | null, deliver: () => boolean): void {
-    const { loss, late, changes } = this.options;
-    const link = linkOf(from, to);
-    const faultDraw = this.draws.fault.next(link);
-    const latencyDraw = this.draws.latency.next(link);
-    const latenessDraw = this.draws.lateness.next(link);
+  transmit(from: NodeId, to: NodeId, type: RaftMessage['type'], isYes: boolean | null, deliver: () => boolean): void {
+    const { lossShare, lateShare, messageFaults } = this.options;
+    const link = linkKeyOf(from, to);
+    const faultDraw = this.randomByLink.fault.next(link);
+    const latencyDraw = this.randomByLink.latency.next(link);
+    const latenessDraw = this.randomByLink.lateness.next(link);
     const now = this.time.now();
     const number = this.messages.length;
-    const message: SentMessage = { number, from, to, type, isYes, sentAt: now, arrivesAt: null };
+    const message: RaftMessage = { number, from, to, type, isYes, sentAt: now, arrivesAt: null };
     this.messages.push(message);
-    const faults = faultsAt(number, changes);
-    // A message also counts as lost if it was too late, or met a cut on its way. So `deliver` overrides both.
-    const isDelivered = faults.some((fault) => fault.do === 'deliver');
-    const isLost = this.blocked.has(link) || (!this.isCalm && faultDraw < loss);
-    const isLate = !isDelivered && !this.isCalm && faultDraw < loss + late;
-    const unlostAt = now + FASTEST_MS + SPREAD_MS * latencyDraw;
-    const arrivals = isLost ? [] : [isLate ? unlostAt + LATE_MS * latenessDraw ** 2 : unlostAt];
+    const faults = faultsAt(number, messageFaults);
+    // To a student, a message also looks lost if it was very late, or if its link was cut on its way. So the fault
+    // `deliver` overrides both.
+    const isDeliveryForced = faults.some((fault) => fault.do === 'deliver');
+    const isLost = this.blockCounts.has(link) || (!this.isStable && faultDraw < lossShare);
+    const isLate = !isDeliveryForced && !this.isStable && faultDraw < lossShare + lateShare;
+    // When the message would arrive without any fault.
+    const intactArrival = now + MIN_LATENCY_MS + LATENCY_SPREAD_MS * latencyDraw;
+    const arrivals = isLost ? [] : [isLate ? intactArrival + MAX_EXTRA_DELAY_MS * latenessDraw ** 2 : intactArrival];
     this.injectAt('sender', from, faults);
-    for (const at of arrivalsWith(faults, { arrivals, unlostAt, isStream: false }))
+    for (const at of arrivalsWith(faults, { arrivals, intactArrival, isStream: false }))
       this.time.at(at, () => {
         // The link may have been cut in the meantime.
-        const hasArrived = (isDelivered || !this.blocked.has(link)) && deliver();
+        const hasArrived = (isDeliveryForced || !this.blockCounts.has(link)) && deliver();
         if (!hasArrived || message.arrivesAt !== null) return;
         message.arrivesAt = at;
         this.injectAt('receiver', to, faults);
@@ -168,22 +174,26 @@ export class SimulatedGroup {
 
 type OnAnswer = (body: never) => void;
 
-/** What a node has written, and when that is durable. */
+/** The disk's whole state after one write, and when that write is durable. */
 interface DiskWrite {
-  readonly at: Milliseconds;
+  readonly durableAt: Milliseconds;
   readonly state: Partial<Persisted>;
 }
 
-/** One node, with its computer. It trusts its Raft's calls: `student-code/raft/calls.ts` has checked a student's. */
+/**
+ * One node: its Raft, its disk and its timers. It trusts the Raft's calls, because `student-code/raft/calls.ts` has
+ * already checked a student's.
+ */
 export class SimulatedNode {
   readonly id: NodeId;
   state: 'up' | 'paused' | 'down' = 'down';
   private readonly group: SimulatedGroup;
   private readonly random: Random;
+  /** How often the node has started. */
   private incarnation = 0;
   private handlers: Player = {};
   /** The disk's states after each recent write, oldest first. The first one is durable. */
-  private writes: DiskWrite[] = [{ at: 0, state: {} }];
+  private writes: DiskWrite[] = [{ durableAt: 0, state: {} }];
   /** The callbacks that wait until the node is no longer paused. */
   private backlog: (() => void)[] = [];
   private questionCount = 0;
@@ -201,7 +211,7 @@ export class SimulatedNode {
     this.state = 'up';
     this.incarnation += 1;
     if (incarnation > 0) group.options.record(this.id, { kind: 'restarts' });
-    this.handlers = group.options.raft(this.host());
+    this.handlers = group.options.raft(this.createHost());
     this.handlers.start?.();
     group.options.onStart(this);
   }
@@ -213,9 +223,10 @@ export class SimulatedNode {
     this.state = 'down';
     this.backlog = [];
     this.openQuestions.clear();
-    const durable = writes.filter(({ at }) => at <= group.time.now()).length;
-    const { state } = writes[durable - 1 + this.random.below(writes.length - durable + 1)]!;
-    this.writes = [{ at: 0, state }];
+    const durableCount = writes.filter(({ durableAt }) => durableAt <= group.time.now()).length;
+    // The disk keeps the last durable write, or any later one.
+    const { state } = writes[durableCount - 1 + this.random.below(writes.length - durableCount + 1)]!;
+    this.writes = [{ durableAt: 0, state }];
     group.options.record(this.id, { kind: 'crashes' });
     group.time.after(forMs, () => this.start());
   }
@@ -231,10 +242,10 @@ export class SimulatedNode {
     if (this.state !== 'paused') return;
     this.state = 'up';
     this.group.options.record(this.id, { kind: 'resumes' });
-    for (const act of this.backlog.splice(0)) this.inThisIncarnation(act)();
+    for (const callback of this.backlog.splice(0)) this.inThisIncarnation(callback)();
   }
 
-  /** Asks a node, which may be this one. */
+  /** Sends a request to a node, which may be this one. `onAnswer` is called at most once. */
   ask<M extends keyof Messages>(
     to: NodeId,
     type: M,
@@ -242,26 +253,32 @@ export class SimulatedNode {
     onAnswer: (answer: Messages[M][1]) => void,
   ): void {
     const { group, id } = this;
-    const question = (this.questionCount += 1);
-    this.openQuestions.set(question, onAnswer as OnAnswer);
-    const [incarnation, other, line] = [this.incarnation, group.node(to), group.options.lineNow()];
+    const questionId = (this.questionCount += 1);
+    this.openQuestions.set(questionId, onAnswer as OnAnswer);
+    const [incarnation, receiver, line] = [this.incarnation, group.node(to), group.options.currentSourceLine()];
     const askedAt = group.time.now();
+    // Returns false if this node has crashed since it asked.
     const receiveReply = (answer: Messages[M][1]) => {
       if (incarnation !== this.incarnation || this.state === 'down') return false;
       this.inThisIncarnation(() => {
-        const onReply = this.openQuestions.get(question);
-        this.openQuestions.delete(question);
+        const onReply = this.openQuestions.get(questionId);
+        this.openQuestions.delete(questionId);
         if (onReply && type === 'append' && !(answer as Messages['append'][1]).yes)
-          group.options.record(id, { kind: 'is refused', by: to, prevIndex: (body as Append).prevIndex, askedAt });
+          group.options.record(id, {
+            kind: 'is refused',
+            follower: to,
+            prevIndex: (body as Append).prevIndex,
+            askedAt,
+          });
         onReply?.(answer as never);
       })();
       return true;
     };
-    if (to === id) return void group.time.after(0, () => other.receiveRequest(id, type, body, receiveReply));
+    if (to === id) return void group.time.after(0, () => receiver.receiveRequest(id, type, body, receiveReply));
     this.whenDurable(() => {
-      if (type === 'vote') group.options.record(id, { kind: 'votes', term: (body as Vote).term, for: id }, line);
+      if (type === 'vote') group.options.record(id, { kind: 'votes', term: (body as Vote).term, candidate: id }, line);
       if (type === 'append') group.options.record(id, { kind: 'leads', to, ...(body as Append) }, line);
-      group.carry(id, to, type, null, () => other.receiveRequest(id, type, body, receiveReply));
+      group.transmit(id, to, type, null, () => receiver.receiveRequest(id, type, body, receiveReply));
     });
   }
 
@@ -275,13 +292,13 @@ export class SimulatedNode {
     if (this.state === 'down') return false;
     const { group, id } = this;
     const answer = (result: Messages[M][1]) => {
-      const line = group.options.lineNow();
+      const line = group.options.currentSourceLine();
       if (from === id) return void reply(result);
       this.whenDurable(() => {
         const isYes = 'yes' in result ? result.yes : result.done;
         if (type === 'vote' && isYes)
-          group.options.record(id, { kind: 'votes', term: (body as Vote).term, for: from }, line);
-        group.carry(id, from, `${type}-answer`, isYes, () => reply(result));
+          group.options.record(id, { kind: 'votes', term: (body as Vote).term, candidate: from }, line);
+        group.transmit(id, from, `${type}-answer`, isYes, () => reply(result));
       });
     };
     this.inThisIncarnation(() => this.handlers[type]?.(from, copyOfBody(body) as never, answer))();
@@ -289,28 +306,29 @@ export class SimulatedNode {
   }
 
   /** Wraps a callback, which then waits for the end of a pause, and is dropped after a crash. */
-  inThisIncarnation(act: () => void): () => void {
+  inThisIncarnation(callback: () => void): () => void {
     const { incarnation } = this;
     return () => {
       if (incarnation !== this.incarnation || this.state === 'down') return;
-      if (this.state === 'paused') this.backlog.push(act);
-      else act();
+      if (this.state === 'paused') this.backlog.push(callback);
+      else callback();
     };
   }
 
-  /** Messages leave when everything that was stored before is durable. */
+  /** Calls `send` once everything that the node has persisted so far is durable, unless it crashes first. */
   private whenDurable(send: () => void): void {
     const { incarnation } = this;
     const { time } = this.group;
-    const { at } = this.writes.at(-1)!;
-    if (at <= time.now()) send();
+    const { durableAt } = this.writes.at(-1)!;
+    if (durableAt <= time.now()) send();
     else
-      time.at(at, () => {
+      time.at(durableAt, () => {
         if (incarnation === this.incarnation && this.state !== 'down') send();
       });
   }
 
-  private host(): Host {
+  /** The host is the Raft's only access to time, randomness, the disk and the network. */
+  private createHost(): Host {
     const { group, id, random } = this;
     const { ids, time, options } = group;
     const persisted = copyOfPersisted(this.writes.at(-1)!.state);
@@ -319,7 +337,8 @@ export class SimulatedNode {
       group: ids,
       others: ids.filter((other) => other !== id),
       persisted,
-      random: () => (group.isCalm ? random.next() : random.below(options.diceSides) / options.diceSides),
+      random: () =>
+        group.isStable ? random.next() : random.below(options.randomValueCount) / options.randomValueCount,
       monotonic: time.now,
       after: (ms, callback) => {
         // A pause may hold the callback back after its timer has fired. It can still be cancelled then.
@@ -336,20 +355,20 @@ export class SimulatedNode {
         };
       },
       persist: (changes) => {
-        const { at, state } = this.writes.at(-1)!;
+        const { durableAt: previousDurableAt, state } = this.writes.at(-1)!;
         const newState = { ...state, ...changes, ...(changes.log && { log: [...changes.log] }) };
         Object.assign(persisted, changes);
-        const durableAt = Math.max(at, time.now() + MAX_WRITE_MS * random.next());
+        const durableAt = Math.max(previousDurableAt, time.now() + MAX_WRITE_MS * random.next());
         this.writes = [
-          ...this.writes.filter((_, i, all) => (all[i + 1]?.at ?? Infinity) > time.now()),
-          { at: durableAt, state: newState },
+          ...this.writes.filter((_, i, all) => (all[i + 1]?.durableAt ?? Infinity) > time.now()),
+          { durableAt, state: newState },
         ];
-        if (changes.log) options.record(id, { kind: 'saves', log: newState.log! }, options.lineNow());
+        if (changes.log) options.record(id, { kind: 'saves', log: newState.log! }, options.currentSourceLine());
       },
       ask: (to, type, body, onAnswer) => this.ask(to, type, body, onAnswer),
       report: ({ applied: index, command = '' }) => {
         if (index === undefined) return;
-        options.record(id, { kind: 'applies', index, command }, options.lineNow());
+        options.record(id, { kind: 'applies', index, command }, options.currentSourceLine());
       },
     };
   }

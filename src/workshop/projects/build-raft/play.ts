@@ -2,29 +2,32 @@ import type { Raft } from '../../../protocols/raft/contract.ts';
 import { Random } from '../../../node/runtime/random.ts';
 import type { MessageAction } from '../../../lesson/lab-kit/action.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import { Clients } from './client.ts';
+import { RaftClients } from './client.ts';
 import type { RaftFact, RecordFact } from './facts.ts';
 import { type GroupOptions, SimulatedGroup } from './group.ts';
 import type { BrokenRule } from './rules.ts';
-import type { ProjectStep } from './steps.ts';
-import { stormOver } from './storm.ts';
+import type { RaftStep } from './steps.ts';
+import { startNemesis } from './nemesis.ts';
 
-/** One run of a step: some seconds of faults, and what the rules say about it. */
+/**
+ * Plays one run of a student's Raft, for one step of the project ‘Build Raft’: some seconds of random faults, then a
+ * time without faults. The step's rules check each fact (an observable event) as it's recorded.
+ */
 
-const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva'];
+const NODE_NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva'];
 
 /** How long the faults of a run last. */
-const STORM_MS: Milliseconds = 8_000;
+const FAULTS_MS: Milliseconds = 8_000;
 
 /** A run goes on this long after its faults, so that every node learns what was decided. */
 const SETTLE_MS: Milliseconds = 2_000;
 
 /**
- * How long a run goes on without faults if it checks that the group recovers. That takes long, so only a share of the
- * runs, `CALM_SHARE`, do.
+ * How long a run goes on without faults if it checks that the group recovers (liveness). Such runs are slow, so only a
+ * share of all runs, `RECOVERY_CHECK_SHARE`, do that.
  */
-const CALM_MS: Milliseconds = 9_000;
-const CALM_SHARE = 0.25;
+const RECOVERY_MS: Milliseconds = 9_000;
+const RECOVERY_CHECK_SHARE = 0.25;
 
 /** Clients start no commands for this long before the end, so that the last ones get their answers. */
 const DRAIN_MS: Milliseconds = 6_000;
@@ -37,34 +40,36 @@ const MAX_LATE_SHARE = 0.3;
  * The group size for a seed. Most runs have three nodes: in small groups, more goes wrong at the same time, and they're
  * easier to read.
  */
-const sizeOf = (seed: number) => (seed % 3 === 0 ? 5 : 3);
+const groupSizeOf = (seed: number) => (seed % 3 === 0 ? 5 : 3);
 
+/** How often the run checks, in virtual time, whether a rule was broken, so that it can end early. */
 const CHECK_EVERY_MS: Milliseconds = 100;
 
-export interface ProjectRun {
-  /** Null if no rule was broken. */
-  readonly broken: (BrokenRule & { readonly rule: string }) | null;
+export interface RaftRun {
+  /** The first violation, with its rule's name. Null if there was none. */
+  readonly brokenRule: (BrokenRule & { readonly rule: string }) | null;
   /** Whether it lasted long enough to check that the group recovers. */
   readonly checksRecovery: boolean;
   readonly facts: readonly RaftFact[];
   readonly group: SimulatedGroup;
-  readonly nameOf: (id: NodeId) => string;
+  readonly nameOf: (nodeId: NodeId) => string;
 }
 
 export interface PlayOptions {
   /** Mixed into the seed. With another secret, the same seeds give other runs. */
   readonly secret?: string;
   /** Extra faults at single messages, on top of the random ones. */
-  readonly changes?: readonly MessageAction[];
-  readonly lineNow?: GroupOptions['lineNow'];
+  readonly messageFaults?: readonly MessageAction[];
+  readonly currentSourceLine?: GroupOptions['currentSourceLine'];
 }
 
 /** @throws whatever the code throws */
-export function play(step: ProjectStep, raft: Raft, seed: number, options: PlayOptions = {}): ProjectRun {
-  const { secret = '', changes = [], lineNow = () => null } = options;
+export function playRaftRun(step: RaftStep, raft: Raft, seed: number, options: PlayOptions = {}): RaftRun {
+  const { secret = '', messageFaults = [], currentSourceLine = () => null } = options;
   const random = new Random(`${secret}/${seed}`);
+  // These draws decide how harsh this run is.
   const severity = random.fork('mood');
-  const [lossDraw, lateDraw, diceDraw, calmDraw] = [
+  const [lossDraw, lateDraw, coarsenessDraw, recoveryDraw] = [
     severity.next(),
     severity.next(),
     severity.next(),
@@ -74,70 +79,72 @@ export function play(step: ProjectStep, raft: Raft, seed: number, options: PlayO
   // runs there are.
   const mustRecover = seed === 0;
   const facts: RaftFact[] = [];
-  let broken: ProjectRun['broken'] = null;
-  let sent = 0;
-  const nameOf = (id: NodeId) => NAMES[group.ids.indexOf(id)]!;
+  let brokenRule: RaftRun['brokenRule'] = null;
+  let messageCount = 0;
+  const nameOf = (nodeId: NodeId) => NODE_NAMES[group.ids.indexOf(nodeId)]!;
 
-  const record: RecordFact = (id, action, line = null) => {
-    if (broken !== null) return;
+  const record: RecordFact = (nodeId, action, line = null) => {
+    if (brokenRule !== null) return;
     // A spread would take a tenth of a run's time, because actions have so many shapes.
-    const fact: RaftFact = Object.assign({ id, line, at: group.time.now() }, action);
+    const fact: RaftFact = Object.assign({ nodeId, line, at: group.time.now() }, action);
     facts.push(fact);
-    storm.observe(fact);
+    nemesis.observe(fact);
     for (const [rule, check] of checks) {
-      const found = check(fact);
-      if (found) return void (broken = { ...found, rule });
+      const violation = check(fact);
+      if (violation) return void (brokenRule = { ...violation, rule });
     }
   };
 
   const group: SimulatedGroup = new SimulatedGroup({
-    size: sizeOf(seed),
+    size: groupSizeOf(seed),
     random: random.fork('group'),
     raft,
-    changes,
+    messageFaults,
     record,
-    loss: MAX_LOSS_SHARE * lossDraw ** 2,
-    late: MAX_LATE_SHARE * lateDraw ** 2,
-    diceSides: diceDraw < 0.5 ? 6 : 2 ** 32,
-    lineNow,
-    onStart: (node) => clients?.begin(node),
+    // Squaring makes small shares more common than large ones.
+    lossShare: MAX_LOSS_SHARE * lossDraw ** 2,
+    lateShare: MAX_LATE_SHARE * lateDraw ** 2,
+    // In half of the runs, `host.random` is as coarse as a die, so that nodes time out together and split the vote.
+    randomValueCount: coarsenessDraw < 0.5 ? 6 : 2 ** 32,
+    currentSourceLine,
+    onStart: (node) => clients?.startClient(node),
   });
-  const clients = step.hasClients ? new Clients(group, random.fork('clients')) : null;
+  const clients = step.hasClients ? new RaftClients(group, random.fork('clients')) : null;
   const checks = Object.entries(step.rules).map(([name, rule]) => [name, rule({ nodes: group.ids, nameOf })] as const);
-  const storm = stormOver(group, clients, step.faults, STORM_MS, random.fork('storm'), mustRecover);
-  const checksRecovery = mustRecover || (calmDraw < CALM_SHARE && storm.hasLongLogs !== true);
+  const nemesis = startNemesis(group, clients, step.faults, FAULTS_MS, random.fork('storm'), mustRecover);
+  const checksRecovery = mustRecover || (recoveryDraw < RECOVERY_CHECK_SHARE && nemesis.hasLongLogs !== true);
   group.start();
 
-  const isOver = () => broken !== null;
-  const runUntil = (end: Milliseconds) => {
-    while (!isOver() && group.time.now() < end) group.time.runFor(CHECK_EVERY_MS);
+  const isOver = () => brokenRule !== null;
+  const runUntil = (endMs: Milliseconds) => {
+    while (!isOver() && group.time.now() < endMs) group.time.runFor(CHECK_EVERY_MS);
   };
-  const [first] = group.ids as [NodeId];
-  runUntil(STORM_MS);
-  if (storm.isPermanent) {
-    runUntil(STORM_MS + CALM_MS);
-    if (group.isCalm) record(first, { kind: 'end', messages: 0 });
-    return { broken, facts, group, nameOf, checksRecovery: group.isCalm };
+  const [firstNode] = group.ids as [NodeId];
+  runUntil(FAULTS_MS);
+  if (nemesis.isPermanent) {
+    runUntil(FAULTS_MS + RECOVERY_MS);
+    if (group.isStable) record(firstNode, { kind: 'end', messageCount: 0 });
+    return { brokenRule, facts, group, nameOf, checksRecovery: group.isStable };
   }
   group.heal();
-  if (checksRecovery) record(first, { kind: 'calm' });
-  const sentBeforeCalm = group.messages.length;
-  runUntil(STORM_MS + (checksRecovery ? CALM_MS - DRAIN_MS : 0));
-  if (clients) clients.areDone = true;
-  runUntil(STORM_MS + (checksRecovery ? CALM_MS : SETTLE_MS));
-  sent = group.messages.length - sentBeforeCalm;
-  record(first, { kind: 'end', messages: sent });
-  return { broken, facts, group, nameOf, checksRecovery };
+  if (checksRecovery) record(firstNode, { kind: 'faults end' });
+  const messageCountAtHeal = group.messages.length;
+  runUntil(FAULTS_MS + (checksRecovery ? RECOVERY_MS - DRAIN_MS : 0));
+  if (clients) clients.areStopped = true;
+  runUntil(FAULTS_MS + (checksRecovery ? RECOVERY_MS : SETTLE_MS));
+  messageCount = group.messages.length - messageCountAtHeal;
+  record(firstNode, { kind: 'end', messageCount });
+  return { brokenRule, facts, group, nameOf, checksRecovery };
 }
 
-/** Whether `later` plays the same runs as `step`, and only has more rules. */
-export const onlyAddsRules = (step: ProjectStep, later: ProjectStep): boolean =>
-  later.hasClients === step.hasClients &&
-  later.faults.join() === step.faults.join() &&
-  Object.entries(step.rules).every(([name, rule]) => later.rules[name] === rule);
+/** Whether `laterStep` plays the same runs as `step`, and only has more rules. */
+export const onlyAddsRules = (step: RaftStep, laterStep: RaftStep): boolean =>
+  laterStep.hasClients === step.hasClients &&
+  laterStep.faults.join() === step.faults.join() &&
+  Object.entries(step.rules).every(([name, rule]) => laterStep.rules[name] === rule);
 
-/** Whether a run would also have gone well in a step that only adds rules. That's much faster than playing it again. */
-export function passesAlso({ broken, facts, group, nameOf }: ProjectRun, later: ProjectStep): boolean {
-  const checks = Object.values(later.rules).map((rule) => rule({ nodes: group.ids, nameOf }));
-  return broken === null && facts.every((fact) => checks.every((check) => check(fact) === null));
+/** Whether a run also passes a step that only adds rules. Checking its facts is much faster than playing it again. */
+export function passesAlso({ brokenRule, facts, group, nameOf }: RaftRun, laterStep: RaftStep): boolean {
+  const checks = Object.values(laterStep.rules).map((rule) => rule({ nodes: group.ids, nameOf }));
+  return brokenRule === null && facts.every((fact) => checks.every((check) => check(fact) === null));
 }

@@ -1,110 +1,130 @@
 import type { Raft } from '../../../protocols/raft/contract.ts';
-import type { StoryView } from '../../../room/lesson/story.ts';
-import { play, type PlayOptions, type ProjectRun } from './play.ts';
-import { storyOf } from './story.ts';
-import { STEPS } from './steps.ts';
+import type { Timeline } from '../../../room/activity/timeline.ts';
+import { playRaftRun, type PlayOptions, type RaftRun } from './play.ts';
+import { counterexampleOf } from './counterexample.ts';
+import { RAFT_STEPS } from './steps.ts';
 
-/** Plays a step again and again until somebody's Raft breaks a rule. */
+/**
+ * Searches for a run in which a student's Raft breaks a rule, by playing the project's steps with one seed after
+ * another. Steps are numbered from 1.
+ */
 
-export interface Finding {
+/** A broken rule, as the page and the grader show it. The console returns these fields by these names. */
+export interface RaftFinding {
   readonly rule: string;
+  /** What went wrong, in a sentence or two. */
   readonly says: string;
-  readonly story: StoryView | null;
-  /** For each moment of the story, the line that did it, such as `raft.ts:57`. */
+  readonly counterexample: Timeline | null;
+  /** For each captioned event of the counterexample, the student's line that caused it, such as `raft.ts:57`. */
   readonly lines: readonly (string | null)[];
   /** The seed that reproduces this run. */
   readonly seed: number;
 }
 
 /** After a rule was broken, this many more runs are played, in search of a shorter example. */
-const MORE_RUNS = 12;
+const EXTRA_RUNS = 12;
 
-interface Search {
+interface RaftSearchOptions {
   readonly step: number;
   readonly raft: Raft;
+  /** Mixed into every seed, so that the grader plays other runs than students can. */
   readonly secret?: string;
   /** Which runs to play, in order. */
   readonly seeds: Iterable<number>;
-  readonly lineNow?: NonNullable<PlayOptions['lineNow']>;
+  /** If this is given, the failed run is played once more, to find the source line of each event. */
+  readonly currentSourceLine?: NonNullable<PlayOptions['currentSourceLine']>;
   /** Called before each run. */
   readonly onRun?: (step: number, seed: number) => void;
 }
 
 /** Null if every run kept all rules. */
-export function findBroken({ step, raft, secret = '', seeds, lineNow, onRun = () => {} }: Search): Finding | null {
+export function findViolation({
+  step,
+  raft,
+  secret = '',
+  seeds,
+  currentSourceLine,
+  onRun = () => {},
+}: RaftSearchOptions): RaftFinding | null {
   const playRun = (seed: number, options: PlayOptions = {}) => {
     onRun(step, seed);
-    return play(STEPS[step - 1]!, raft, seed, { secret, ...options });
+    return playRaftRun(RAFT_STEPS[step - 1]!, raft, seed, { secret, ...options });
   };
-  let best: { readonly run: ProjectRun; readonly seed: number } | null = null;
-  let more = MORE_RUNS;
+  let shortest: { readonly run: RaftRun; readonly seed: number } | null = null;
+  let extraRunsLeft = EXTRA_RUNS;
   for (const seed of seeds) {
     const run = playRun(seed);
-    if (best === null && run.broken) best = { run, seed };
-    else if (best !== null) {
-      if (run.broken?.rule === best.run.broken!.rule && lengthOf(run) < lengthOf(best.run)) best = { run, seed };
-      more -= 1;
+    if (shortest === null && run.brokenRule) shortest = { run, seed };
+    else if (shortest !== null) {
+      if (
+        run.brokenRule?.rule === shortest.run.brokenRule!.rule &&
+        counterexampleLength(run) < counterexampleLength(shortest.run)
+      )
+        shortest = { run, seed };
+      extraRunsLeft -= 1;
     }
-    if (more === 0) break;
+    if (extraRunsLeft === 0) break;
   }
-  if (best === null) return null;
-  const { seed } = best;
-  const run = lineNow ? playRun(seed, { lineNow }) : best.run;
-  const { rule, says, moments } = run.broken!;
+  if (shortest === null) return null;
+  const { seed } = shortest;
+  const run = currentSourceLine ? playRun(seed, { currentSourceLine }) : shortest.run;
+  const { rule, message, moments } = run.brokenRule!;
   const lines = moments.toSorted(([a], [b]) => a.at - b.at).map(([{ line }]) => line);
-  return { rule, says, story: storyOf(run), lines, seed };
+  return { rule, says: message, counterexample: counterexampleOf(run), lines, seed };
 }
 
 /** Every step gets this many runs before any gets more, because most bugs show within a few runs. */
 const FIRST_RUNS = 25;
 
-export interface Attempt extends Omit<Search, 'step' | 'seeds'> {
+export interface TryStepsOptions extends Omit<RaftSearchOptions, 'step' | 'seeds'> {
   readonly steps: readonly number[];
   /** How many runs to play for each step. */
   readonly runs: number;
-  /** The run that broke the code last time. It's played first. */
-  readonly again?: { readonly step: number; readonly seed: number } | null;
+  /** The run that failed in the student's previous attempt. It's played first. */
+  readonly lastFailure?: { readonly step: number; readonly seed: number } | null;
 }
 
-export interface Tried {
+/** How a step went in `runs` runs. `finding` is null if they all passed. */
+export interface StepTrial {
   readonly step: number;
   readonly runs: number;
-  readonly finding: Finding | null;
+  readonly finding: RaftFinding | null;
 }
 
-/** Tries steps until one breaks. Later steps would only find the same bug. */
-export function* trySteps({ steps, runs, again = null, ...search }: Attempt): Generator<Tried> {
-  let played = 0;
-  const tryStep = (step: number, seeds: Iterable<number>): Tried => {
-    played = 0;
+/** Yields each step's result, and stops at the first step that fails. Later steps would only find the same bug. */
+export function* trySteps({ steps, runs, lastFailure = null, ...search }: TryStepsOptions): Generator<StepTrial> {
+  let playedCount = 0;
+  const tryStep = (step: number, seeds: Iterable<number>): StepTrial => {
+    playedCount = 0;
     const onRun = (step: number, seed: number) => {
-      played += 1;
+      playedCount += 1;
       search.onRun?.(step, seed);
     };
-    const finding = findBroken({ ...search, step, seeds, onRun });
-    return { step, runs: played, finding };
+    const finding = findViolation({ ...search, step, seeds, onRun });
+    return { step, runs: playedCount, finding };
   };
-  if (again !== null && steps.includes(again.step)) {
-    const tried = tryStep(again.step, [again.seed]);
-    if (tried.finding) return yield tried;
+  if (lastFailure !== null && steps.includes(lastFailure.step)) {
+    const trial = tryStep(lastFailure.step, [lastFailure.seed]);
+    if (trial.finding) return yield trial;
   }
-  const first: Tried[] = [];
+  const firstTrials: StepTrial[] = [];
   try {
     for (const step of steps) {
-      first.push(tryStep(step, Array(Math.min(FIRST_RUNS, runs)).keys()));
-      if (first.at(-1)!.finding) return yield* first;
+      firstTrials.push(tryStep(step, Array(Math.min(FIRST_RUNS, runs)).keys()));
+      if (firstTrials.at(-1)!.finding) return yield* firstTrials;
     }
   } catch (error) {
     // The steps before the one in which the code threw went well.
-    yield* first;
+    yield* firstTrials;
     throw error;
   }
   for (const step of steps) {
-    const tried = tryStep(step, Array(runs).keys());
-    yield tried;
-    if (tried.finding) return;
+    const trial = tryStep(step, Array(runs).keys());
+    yield trial;
+    if (trial.finding) return;
   }
 }
 
-/** How much happened from the first moment to the last. */
-const lengthOf = ({ broken, facts }: ProjectRun): number => facts.length - facts.indexOf(broken!.moments[0]![0]);
+/** The number of facts from the first one that shows the violation to the end of the run. */
+const counterexampleLength = ({ brokenRule, facts }: RaftRun): number =>
+  facts.length - facts.indexOf(brokenRule!.moments[0]![0]);

@@ -1,18 +1,21 @@
 import type { FaultNamed } from '../../../node/network/fault.ts';
-import { ELECTION_RULES, LOG_RULES, type Rules, STORE_RULES } from './rules.ts';
+import { ELECTION_RULES, LOG_RULES, type RaftRules, STORE_RULES } from './rules.ts';
 
-/** What students build in ten weeks. Each step keeps the code of the one before, and checks that again. */
-export interface ProjectStep {
+/**
+ * One step of the project ‘Build Raft’, in which students implement Raft over ten weeks. Each step builds on the code
+ * of the previous step, and checks that step's rules again.
+ */
+export interface RaftStep {
   readonly title: string;
   readonly task: string;
-  /** What its storms draw from. Their partitions may leave some links open, or only block one direction. */
+  /** The kinds of fault that its runs inject. A partition may leave some links open, or only block one direction. */
   readonly faults: readonly FaultNamed<'pause' | 'partition' | 'crash'>['do'][];
-  /** Whether somebody asks for commands. */
+  /** Whether simulated clients send commands. */
   readonly hasClients: boolean;
-  readonly rules: Rules;
+  readonly rules: RaftRules;
 }
 
-export const STEPS: readonly ProjectStep[] = [
+export const RAFT_STEPS: readonly RaftStep[] = [
   {
     title: 'Elect a leader',
     task: 'One node leads, and sends ‘append’ to the others several times a second. If it falls silent, another one takes over. Never two in one term.',

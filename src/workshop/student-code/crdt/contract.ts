@@ -1,6 +1,7 @@
 /**
- * What a student writes: four pure functions on plain JSON. Nodes send each other their whole state, which may be lost,
- * come late, or come twice. `client/pages/write/crdt/download/netsplit.d.ts` says the same to students.
+ * The state-based CRDT that a student writes: four pure functions on plain JSON. Nodes send each other their whole
+ * state, which may be lost, come late, or come twice. `client/pages/write/crdt/download/netsplit.d.ts` declares the
+ * same types for students, so their names are fixed.
  */
 export interface Crdt<State = unknown, Action = never, Value = unknown> {
   start(): State;
@@ -10,9 +11,11 @@ export interface Crdt<State = unknown, Action = never, Value = unknown> {
   value(state: State): Value;
 }
 
+/** `by` is the amount to add, and may be negative. */
 export type CounterAction = { readonly by: number };
 export type SetAction = { readonly do: 'add' | 'remove'; readonly item: string };
 export type RegisterAction = { readonly value: string };
+/** `at` is a position in the text that the editing node shows, from 0. */
 export type TextAction =
   { readonly do: 'type'; readonly at: number; readonly letter: string } | { readonly do: 'erase'; readonly at: number };
 

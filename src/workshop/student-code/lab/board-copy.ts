@@ -1,61 +1,77 @@
 import type { Board } from '../../../protocols/board/board.ts';
 import type { BoardValue } from '../../../protocols/merge/engine.ts';
-import { idOf, type Edit, type EditId } from '../../../protocols/merge/edit.ts';
+import { editIdOf, type Edit, type EditId } from '../../../protocols/merge/edit.ts';
 
-/** The shared board stays outside of the sandbox. A student's code reads a copy, which crosses as JSON. */
+/**
+ * Lets a student's sandboxed code read the class's shared board, which stays outside the sandbox. `boardUpdateOf` runs
+ * on the node and sends JSON, from which `boardCopy` rebuilds the board inside the sandbox.
+ *
+ * The board merges its edits in several engines, such as last write wins and CRDTs. Its ledger says what became of each
+ * edit in each engine.
+ */
 
 const mapValues = <From, To>(record: object, change: (value: From) => To) =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value as From)]));
 
-/** What has changed for a copy that has the first `knownEdits` edits. Null if nothing has. */
-export function boardUpdateOf(board: Board, knownEdits: number) {
-  if (board.records.length === knownEdits) return null;
+/**
+ * What has changed for a copy that has the first `knownEditCount` edits. Null if nothing has. Maps become lists of
+ * pairs, and edits within the ledger become their ids.
+ */
+export function boardUpdateOf(board: Board, knownEditCount: number) {
+  if (board.records.length === knownEditCount) return null;
   return {
-    edits: board.records.slice(Math.max(0, knownEdits)).map(({ edit }) => ({ ...edit, seen: [...edit.seen] })),
+    edits: board.records.slice(Math.max(0, knownEditCount)).map(({ edit }) => ({ ...edit, seen: [...edit.seen] })),
     engines: [...board.ledger()].map(([name, { counts, entries }]) => ({
       name,
       counts,
-      entries: entries.map((entry) => ({ ...entry, edit: idOf(entry.edit), by: entry.by && idOf(entry.by) })),
+      entries: entries.map((entry) => ({
+        ...entry,
+        edit: editIdOf(entry.edit),
+        cause: entry.cause && editIdOf(entry.cause),
+      })),
       value: mapValues(board.engine(name)!.engine.value(), (fields: Map<string, unknown>) => [...fields]),
     })),
   };
 }
 
-type Update = NonNullable<ReturnType<typeof boardUpdateOf>>;
+type BoardUpdate = NonNullable<ReturnType<typeof boardUpdateOf>>;
 
-/** The parts of a board that show its edits, its ledger and its values. */
-export function boardCopy(fetchUpdate: (knownEdits: number) => Update | null, edit: (action: unknown) => unknown) {
+/** Stands in for the board. Each read first fetches what has changed, and `edit` goes straight to the real board. */
+export function boardCopy(
+  fetchUpdate: (knownEditCount: number) => BoardUpdate | null,
+  edit: (action: unknown) => unknown,
+) {
   const edits = new Map<EditId, Edit>();
-  let engines: Update['engines'] | null = null;
-  const refreshed = (): Update['engines'] => {
-    // A board without edits still has engines, so the first fetch asks for an update regardless.
+  let engines: BoardUpdate['engines'] | null = null;
+  const refreshEngines = (): BoardUpdate['engines'] => {
+    // A board without edits still has engines, so the first fetch passes -1, which always gets an update.
     const update = fetchUpdate(engines === null ? -1 : edits.size);
-    for (const edit of update?.edits ?? []) edits.set(idOf(edit), { ...edit, seen: new Map(edit.seen) });
+    for (const edit of update?.edits ?? []) edits.set(editIdOf(edit), { ...edit, seen: new Map(edit.seen) });
     engines = update?.engines ?? engines ?? [];
     return engines;
   };
   return {
     edit,
     get records() {
-      refreshed();
+      refreshEngines();
       return [...edits.values()].map((edit) => ({ edit }));
     },
     get engineNames() {
-      return refreshed().map(({ name }) => name);
+      return refreshEngines().map(({ name }) => name);
     },
     engine(name: string) {
-      const found = refreshed().find((engine) => engine.name === name);
+      const engineCopy = refreshEngines().find((engine) => engine.name === name);
       const toMap = (fields: [string, unknown][]) => new Map(fields);
-      return found && { engine: { value: () => mapValues(found.value, toMap) as unknown as BoardValue } };
+      return engineCopy && { engine: { value: () => mapValues(engineCopy.value, toMap) as unknown as BoardValue } };
     },
     ledger() {
-      const withEdits = (entry: Update['engines'][number]['entries'][number]) => ({
+      const withEdits = (entry: BoardUpdate['engines'][number]['entries'][number]) => ({
         ...entry,
         edit: edits.get(entry.edit),
-        by: entry.by && edits.get(entry.by),
+        cause: entry.cause && edits.get(entry.cause),
       });
       return new Map(
-        refreshed().map(({ name, counts, entries }) => [name, { counts, entries: entries.map(withEdits) }]),
+        refreshEngines().map(({ name, counts, entries }) => [name, { counts, entries: entries.map(withEdits) }]),
       );
     },
   };

@@ -5,37 +5,44 @@ import type { AllServices } from '../../../lesson/lab-kit/services.ts';
 import { ALGORITHMS, DELAYS, FAILURES } from '../../../lesson/lab-kit/system-models.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { checked, checkedDelay, checkedMember } from '../checks.ts';
-import { type Calls, type Connect, type Contract, Dispatcher } from '../dispatcher.ts';
+import { type CallTable, type Connect, type HostContract, Dispatcher } from '../dispatcher.ts';
 import { Mistake } from '../mistake.ts';
 import { boardUpdateOf } from './board-copy.ts';
 import type { LabHostFields } from './host.ts';
 import { checkedAnswer, checkedMessage, schemasOf } from './messages.ts';
 
-/** All that a student's protocol for a lab may ask of its node, with the checks and their messages. */
+/**
+ * The calls that a student's protocol for a lab may make to its node's host. This is the trusted side: each call
+ * arrives from the sandbox with unknown arguments, is checked, and then goes to the real host. A callback arrives as
+ * its id. `host.ts` makes these calls inside the sandbox.
+ */
 
 type Host = LabHost<AnyLabTypes>;
 
-const text = v.string();
-const number = v.number();
-const list = v.array(v.unknown());
-const fields = v.record(text, v.unknown());
-const naming = v.object({ numbered: v.boolean(), lasting: v.optional(v.boolean()) });
-const systemModel = v.object({
+const textSchema = v.string();
+const numberSchema = v.number();
+const listSchema = v.array(v.unknown());
+const fieldsSchema = v.record(textSchema, v.unknown());
+/** For `tree.create`. As in ZooKeeper, a name can be sequential (`numbered`), and persistent (`lasting`). */
+const nameOptionsSchema = v.object({ numbered: v.boolean(), lasting: v.optional(v.boolean()) });
+const systemModelSchema = v.object({
   algorithm: v.picklist(ALGORITHMS),
   delays: v.picklist(DELAYS),
   failures: v.picklist(FAILURES),
 });
 
-const argument = <Output>(call: string, schema: v.GenericSchema<unknown, Output>, value: unknown) =>
-  checked(`host.${call} can’t be called like this.`, schema, value);
+const checkedArgument = <Output>(callName: string, schema: v.GenericSchema<unknown, Output>, value: unknown) =>
+  checked(`host.${callName} can’t be called like this.`, schema, value);
 
-function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): Calls {
+function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): CallTable {
   const { messages } = lab.protocol;
-  const members = (call: string, ids: unknown) => argument(call, list, ids).map((id) => checkedMember(host.group, id));
+  const checkedMembers = (callName: string, ids: unknown) =>
+    checkedArgument(callName, listSchema, ids).map((id) => checkedMember(host.group, id));
+  /** Services, such as the board, are only in the host of a lab that uses them. */
   const service = <Name extends keyof AllServices>(name: Name): AllServices[Name] => {
-    const found = (host as Partial<AllServices>)[name];
-    if (found === undefined) throw new Mistake(`This lab has no host.${name}.`);
-    return found as AllServices[Name];
+    const hostService = (host as Partial<AllServices>)[name];
+    if (hostService === undefined) throw new Mistake(`This lab has no host.${name}.`);
+    return hostService as AllServices[Name];
   };
   return {
     ...dispatcher.basicCalls(host),
@@ -43,83 +50,99 @@ function callsOf(lab: AnyLab, host: Host, dispatcher: Dispatcher): Calls {
 
     send: (to, type, body) => host.send(checkedMember(host.group, to), ...checkedMessage(messages, type, body)),
 
-    callWithRetry(id, to, type, body) {
+    callWithRetry(callbackId, to, type, body) {
       const message = checkedMessage(messages, type, body);
-      dispatcher.cancellable(id, (onEnd) =>
-        host.callWithRetry(members('callWithRetry', to), ...message, (answers) => onEnd([...answers])),
+      dispatcher.startCancellable(callbackId, (onEnd) =>
+        host.callWithRetry(checkedMembers('callWithRetry', to), ...message, (answers) => onEnd([...answers])),
       );
     },
 
-    /** The code hears of each answer, and cancels the call when it has enough. */
-    callUntil(id, to, type, body) {
+    /** The code gets the answers so far whenever one arrives, and cancels the call itself when it has enough. */
+    callUntil(callbackId, to, type, body) {
       const message = checkedMessage(messages, type, body);
-      const onAnswers = dispatcher.callback(id);
+      const onAnswers = dispatcher.remoteCallback(callbackId);
       const isEnough = (answers: ReadonlyMap<NodeId, object>) => {
         onAnswers([...answers]);
         return false;
       };
-      dispatcher.cancellable(id, () => host.callUntil(isEnough, members('callUntil', to), ...message, () => {}));
+      dispatcher.startCancellable(callbackId, () =>
+        host.callUntil(isEnough, checkedMembers('callUntil', to), ...message, () => {}),
+      );
     },
 
-    choose(id, anyQuestion, from, otherwiseId, withinMs) {
-      const question = argument('choose', text, anyQuestion);
+    /**
+     * Asks the node's student to pick one of `candidates`. After `withinMs`, the callback `otherwiseId` picks instead.
+     */
+    choose(callbackId, uncheckedQuestion, candidates, otherwiseId, withinMs) {
+      const question = checkedArgument('choose', textSchema, uncheckedQuestion);
       if (!Object.hasOwn(lab.choices ?? {}, question)) throw new Mistake(`This lab has no question ‘${question}’.`);
-      const otherwise = otherwiseId === undefined ? undefined : dispatcher.callback(otherwiseId);
-      const until = otherwise && { withinMs: checkedDelay('choose', withinMs), otherwise: () => otherwise() ?? null };
-      dispatcher.cancellable(id, (onEnd) => host.choose(question, argument('choose', list, from), onEnd, until));
+      const otherwise = otherwiseId === undefined ? undefined : dispatcher.remoteCallback(otherwiseId);
+      const deadline = otherwise && {
+        withinMs: checkedDelay('choose', withinMs),
+        otherwise: () => otherwise() ?? null,
+      };
+      dispatcher.startCancellable(callbackId, (onEnd) =>
+        host.choose(question, checkedArgument('choose', listSchema, candidates), onEnd, deadline),
+      );
     },
 
-    persist: (changes) => host.persist(argument('persist', fields, changes)),
+    persist: (changes) => host.persist(checkedArgument('persist', fieldsSchema, changes)),
 
-    /** A class would silently go on without a node whose report doesn't fit. */
+    /**
+     * A report is what a node tells the lab about its state. A class would silently ignore one that doesn't fit the
+     * lab's schema, so this throws instead.
+     */
     report: (changes) => host.report(checked('This can’t be reported.', reportSchemaOf(lab), changes)),
 
     wallClock: () => host.wallClock(),
 
-    simulate: (id, model, run) =>
+    simulate: (callbackId, model, run) =>
       service('simulate')(
-        argument('simulate', systemModel, model),
-        argument('simulate', number, run),
-        dispatcher.callback(id),
+        checkedArgument('simulate', systemModelSchema, model),
+        checkedArgument('simulate', numberSchema, run),
+        dispatcher.remoteCallback(callbackId),
       ),
 
-    'tree.create': (id, name, how) =>
+    /** The tree is the class's shared tree of names, like ZooKeeper's. */
+    'tree.create': (callbackId, name, nameOptions) =>
       service('tree').create(
-        argument('tree.create', text, name),
-        argument('tree.create', naming, how),
-        dispatcher.callback(id),
+        checkedArgument('tree.create', textSchema, name),
+        checkedArgument('tree.create', nameOptionsSchema, nameOptions),
+        dispatcher.remoteCallback(callbackId),
       ),
-    'tree.remove': (name) => service('tree').remove(argument('tree.remove', text, name)),
-    'tree.look': (id, name) => service('tree').look(argument('tree.look', text, name), dispatcher.callback(id)),
-    'tree.watch': (id, name, version) =>
+    'tree.remove': (name) => service('tree').remove(checkedArgument('tree.remove', textSchema, name)),
+    'tree.look': (callbackId, name) =>
+      service('tree').look(checkedArgument('tree.look', textSchema, name), dispatcher.remoteCallback(callbackId)),
+    'tree.watch': (callbackId, name, version) =>
       service('tree').watch(
-        argument('tree.watch', text, name),
-        argument('tree.watch', number, version),
-        dispatcher.callback(id),
+        checkedArgument('tree.watch', textSchema, name),
+        checkedArgument('tree.watch', numberSchema, version),
+        dispatcher.remoteCallback(callbackId),
       ),
 
-    'board.read': (knownEdits) => boardUpdateOf(service('board'), argument('board', number, knownEdits)),
-    /** The board checks an edit itself. */
+    'board.read': (knownEditCount) =>
+      boardUpdateOf(service('board'), checkedArgument('board', numberSchema, knownEditCount)),
+    /** The class's shared board checks an edit itself. */
     'board.edit': (action) => service('board').edit(action),
   };
 }
 
-/** In class, these rows run beside the code, because it can't wait for its node. */
-export const signingCalls = (host: Pick<Host, 'sign' | 'hasSigned'>): Calls => ({
-  sign: (signed) => host.sign(argument('sign', text, signed)),
-  hasSigned: (id, signed, signature) =>
+/** These calls have results. In a live class, the code can't wait for its node, so they're run inside the sandbox. */
+export const signingCalls = (host: Pick<Host, 'sign' | 'hasSigned'>): CallTable => ({
+  sign: (signedText) => host.sign(checkedArgument('sign', textSchema, signedText)),
+  hasSigned: (id, signedText, signature) =>
     host.hasSigned(
-      argument('hasSigned', text, id) as NodeId,
-      argument('hasSigned', text, signed),
-      argument('hasSigned', text, signature),
+      checkedArgument('hasSigned', textSchema, id) as NodeId,
+      checkedArgument('hasSigned', textSchema, signedText),
+      checkedArgument('hasSigned', textSchema, signature),
     ),
 });
 
-/** One node's player in one round, which runs a student's code wherever `connect` finds that. */
+/** One node's handlers for one round of a lab. They run a student's code, in the sandbox that `connect` leads to. */
 export function studentPlayer(lab: AnyLab, host: Host, connect: Connect): Player<AnyLabTypes> {
   const { self, group, others, settings, secret, persisted } = host;
   const { messages } = lab.protocol;
-  const contract: Contract = {
+  const contract: HostContract = {
     hostFields: { self, group, others, settings, secret, persisted } satisfies LabHostFields,
     messageTypes: Object.keys(messages),
     callsOf: (dispatcher) => callsOf(lab, host, dispatcher),
@@ -129,10 +152,11 @@ export function studentPlayer(lab: AnyLab, host: Host, connect: Connect): Player
 }
 
 /**
- * The same lab, but all its nodes run a student's protocol. The student decides which messages there are, and what nodes
- * do. The script, the faults, the lane, what may be reported and the measures remain the lab's own.
+ * The same lab, but all its nodes run a student's protocol. The student decides which messages there are, and what
+ * nodes do. Everything else remains the lab's own, such as its script, its faults, what may be reported, and its
+ * measures.
  *
- * @param outline of the student's messages, from `outlineOf`
+ * @param outline the types and field names of the student's messages, from `outlineOf`
  */
 export function studentLab(builtIn: AnyLab, outline: unknown, connectTo: (host: Host) => Connect): AnyLab {
   const create = (host: Host) => studentPlayer(lab, host, connectTo(host));

@@ -1,43 +1,48 @@
 import type { AnyLab, AnyLabTypes, LabHost, Schemas } from '../../../lesson/lab-kit/lab.ts';
 import type { AllServices } from '../../../lesson/lab-kit/services.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { type Globals, PROTOCOL_GLOBALS } from '../globals.ts';
-import { checkCallback, type Program, type Stub } from '../stub.ts';
+import { type StudentGlobals, PROTOCOL_GLOBALS } from '../globals.ts';
+import { checkCallback, type StudentProgram, type Stub } from '../stub.ts';
 import { boardCopy } from './board-copy.ts';
 import { checkedAnswer, checkedMessage } from './messages.ts';
 
-/** The host that a student's protocol for a lab gets, in every place. `calls.ts` checks its calls and carries them out. */
+/**
+ * The host that a student's protocol for a lab gets inside its sandbox: its only access to time, the disk and the
+ * network. Each method sends its call to the node, where `calls.ts` checks it and carries it out.
+ */
 
 type Host = LabHost<AnyLabTypes> & AllServices;
+/** The members of the host that are plain data. `LabHost` explains them. */
 export type LabHostFields = Pick<Host, 'self' | 'group' | 'others' | 'settings' | 'secret' | 'persisted'>;
 
-/** A Map crosses as a list of pairs. */
-type Answers = readonly (readonly [NodeId, object])[];
+/** JSON has no Map, so the answers by node arrive as a list of pairs. */
+type AnswerPairs = readonly (readonly [NodeId, object])[];
 
 /**
- * One node's copy of the protocol.
+ * Loads one node's copy of the student's protocol.
  *
- * @param link runs the lab's files with these globals
+ * @param link runs the lab's files with these globals, and returns the lab that they define
  */
-export function labProgram(link: (globals: Globals) => AnyLab): Program & { readonly messages: Schemas } {
+export function labProgram(link: (globals: StudentGlobals) => AnyLab): StudentProgram & { readonly messages: Schemas } {
   const globals = { ...PROTOCOL_GLOBALS, Math: { ...PROTOCOL_GLOBALS.Math } };
   const { messages, create } = link(globals).protocol;
   return {
     messages,
     create(stub, fields: LabHostFields) {
-      const host = hostOf(stub, messages, fields);
-      // An exercise is short, so it's forgiven for not asking its host.
+      const host = createHost(stub, messages, fields);
+      // Unlike in the Raft project, `Math.random` works here: it's the host's seeded generator, so runs still repeat.
       globals.Math.random = host.random;
       return create(host);
     },
     answer(type, body, post) {
+      // Each type has a schema for its body, and a second one if it's answered.
       const isQuestion = messages[type]?.[1] !== undefined;
       if (isQuestion) post(checkedAnswer(messages, type, body));
     },
   };
 }
 
-function hostOf(stub: Stub, messages: Schemas, fields: LabHostFields): Host {
+function createHost(stub: Stub, messages: Schemas, fields: LabHostFields): Host {
   const { transport } = stub;
   return {
     ...fields,
@@ -47,32 +52,35 @@ function hostOf(stub: Stub, messages: Schemas, fields: LabHostFields): Host {
 
     callWithRetry(to, type, body, onEnd) {
       checkCallback('callWithRetry', onEnd);
-      const id = stub.once('callWithRetry', (answers: Answers) => onEnd(new Map(answers)));
+      const id = stub.registerOnce('callWithRetry', (answers: AnswerPairs) => onEnd(new Map(answers)));
       transport.post('callWithRetry', [id, to, ...checkedMessage(messages, type, body)]);
-      return stub.cancelOf(id);
+      return stub.cancellerOf(id);
     },
 
     callUntil(isEnough, to, type, body, onEnd) {
       for (const callback of [isEnough, onEnd]) checkCallback('callUntil', callback);
-      const id = stub.lasting((soFar: Answers) => {
-        const answers = new Map(soFar);
+      const id = stub.registerCallback((answerPairs: AnswerPairs) => {
+        const answers = new Map(answerPairs);
         if (!isEnough(answers)) return;
         cancel();
         onEnd(answers);
       });
-      const cancel = stub.cancelOf(id);
+      const cancel = stub.cancellerOf(id);
       transport.post('callUntil', [id, to, ...checkedMessage(messages, type, body)]);
       return cancel;
     },
 
-    choose(question, from, onChoice, until) {
-      for (const callback of until ? [onChoice, until.otherwise] : [onChoice]) checkCallback('choose', callback);
-      // A node that can't wait for the result of `otherwise` chooses null, which stands for that result.
-      let byDefault: unknown = null;
-      const id = stub.once('choose', (choice) => onChoice(choice ?? byDefault));
-      const limit = until ? [stub.lasting(() => (byDefault = until.otherwise())), until.withinMs] : [];
-      transport.post('choose', [id, question, from, ...limit]);
-      return stub.cancelOf(id);
+    choose(question, candidates, onChoice, deadline) {
+      for (const callback of deadline ? [onChoice, deadline.otherwise] : [onChoice]) checkCallback('choose', callback);
+      // In a live class, the node can't wait for the result of `otherwise`. It sends null as the choice instead, which
+      // is replaced with that result here.
+      let defaultChoice: unknown = null;
+      const id = stub.registerOnce('choose', (choice) => onChoice(choice ?? defaultChoice));
+      const deadlineArgs = deadline
+        ? [stub.registerCallback(() => (defaultChoice = deadline.otherwise())), deadline.withinMs]
+        : [];
+      transport.post('choose', [id, question, candidates, ...deadlineArgs]);
+      return stub.cancellerOf(id);
     },
 
     persist(changes) {
@@ -84,15 +92,17 @@ function hostOf(stub: Stub, messages: Schemas, fields: LabHostFields): Host {
     wallClock: () => transport.call('wallClock', []) as number,
     sign: (text) => transport.call('sign', [text]) as string,
     hasSigned: (id, text, signature) => transport.call('hasSigned', [id, text, signature]) as boolean,
-    simulate: (model, run, onEnd) => transport.post('simulate', [stub.once('simulate', onEnd), model, run]),
+    simulate: (model, run, onEnd) => transport.post('simulate', [stub.registerOnce('simulate', onEnd), model, run]),
     tree: {
-      create: (name, how, onEnd) => transport.post('tree.create', [stub.once('tree.create', onEnd), name, how]),
+      create: (name, nameOptions, onEnd) =>
+        transport.post('tree.create', [stub.registerOnce('tree.create', onEnd), name, nameOptions]),
       remove: (name) => transport.post('tree.remove', [name]),
-      look: (name, onEnd) => transport.post('tree.look', [stub.once('tree.look', onEnd), name]),
-      watch: (name, version, onEnd) => transport.post('tree.watch', [stub.once('tree.watch', onEnd), name, version]),
+      look: (name, onEnd) => transport.post('tree.look', [stub.registerOnce('tree.look', onEnd), name]),
+      watch: (name, version, onEnd) =>
+        transport.post('tree.watch', [stub.registerOnce('tree.watch', onEnd), name, version]),
     },
     board: boardCopy(
-      (knownEdits) => transport.call('board.read', [knownEdits]) as never,
+      (knownEditCount) => transport.call('board.read', [knownEditCount]) as never,
       (action) => transport.call('board.edit', [action]),
     ) as unknown as Host['board'],
   };

@@ -4,25 +4,31 @@ import { checked, checkedType } from '../checks.ts';
 import { UNREADABLE } from '../mistake.ts';
 
 /**
- * A network silently drops a message that doesn't fit its schema. These checks throw, so that its author notices. They
- * run twice: beside the code with the student's own schemas, which are code too, and in the node with those that it trusts.
+ * Checks the messages of a student's protocol for a lab. A node silently drops a message that doesn't fit its schema,
+ * but these checks throw, so that the student notices. They run twice: in the sandbox with the student's own schemas,
+ * and in the node with schemas that it trusts.
+ *
+ * In `Schemas`, each type of message has the fields of its body, and the fields of its answer if it has one.
  */
 
-export function checkedMessage(messages: Schemas, anyType: unknown, body: unknown): [type: string, body: object] {
-  const type = checkedType(messages, anyType);
+export function checkedMessage(messages: Schemas, uncheckedType: unknown, body: unknown): [type: string, body: object] {
+  const type = checkedType(messages, uncheckedType);
   return [type, checkedBody(`‘${type}’ can’t be sent like this.`, messages[type]![0], body)];
 }
 
 export const checkedAnswer = (messages: Schemas, type: string, body: unknown): object =>
   checkedBody(`‘${type}’ can’t be answered like this.`, messages[type]?.[1] ?? {}, body);
 
-const checkedBody = (problem: string, fields: v.ObjectEntries, body: unknown): object =>
-  checked(problem, v.object(fields), body);
+const checkedBody = (errorPrefix: string, fields: v.ObjectEntries, body: unknown): object =>
+  checked(errorPrefix, v.object(fields), body);
 
-const names = v.array(v.string());
-const outlineSchema = v.array(v.tuple([v.string(), names, v.nullable(names)]));
+const fieldNamesSchema = v.array(v.string());
+const outlineSchema = v.array(v.tuple([v.string(), fieldNamesSchema, v.nullable(fieldNamesSchema)]));
 
-/** As much of the student's schemas as can cross: each type, with the names of its fields and of its answer's. */
+/**
+ * Schemas are code, so they can't leave the sandbox. Their outline can: each type of message, with the names of its
+ * fields and of its answer's fields.
+ */
 export const outlineOf = (messages: Schemas): v.InferOutput<typeof outlineSchema> =>
   Object.entries(messages).map(([type, [body, answer]]) => [
     type,
@@ -32,11 +38,12 @@ export const outlineOf = (messages: Schemas): v.InferOutput<typeof outlineSchema
 
 /** Schemas that accept any value in the fields of an outline. */
 export function schemasOf(outline: unknown): Schemas {
-  const anyValues = (all: readonly string[]) => Object.fromEntries(all.map((name) => [name, v.optional(v.unknown())]));
+  const permissiveFields = (fieldNames: readonly string[]) =>
+    Object.fromEntries(fieldNames.map((name) => [name, v.optional(v.unknown())]));
   return Object.fromEntries(
     checked(UNREADABLE, outlineSchema, outline).map(([type, body, answer]) => [
       type,
-      answer ? [anyValues(body), anyValues(answer)] : [anyValues(body)],
+      answer ? [permissiveFields(body), permissiveFields(answer)] : [permissiveFields(body)],
     ]),
   );
 }

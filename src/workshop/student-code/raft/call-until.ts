@@ -5,11 +5,14 @@ import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 /** Long enough for an answer from a busy node. */
 const RETRY_AFTER_MS: Milliseconds = 500;
 
-/** What students get besides the class's own Raft. */
+/** The host of a student's Raft: the built-in Raft's host, plus a helper for collecting a quorum of answers. */
 export interface StudentHost extends Host {
-  /** Retries every half second, until `enough` returns true or it's cancelled. That may never happen. */
+  /**
+   * Asks all nodes in `to`, and every half second asks again those that haven't answered. It calls `onEnd` once
+   * `isEnough` returns true, which may never happen.
+   */
   callUntil<M extends 'vote' | 'append'>(
-    enough: (answers: ReadonlyMap<NodeId, Messages[M][1]>) => boolean,
+    isEnough: (answers: ReadonlyMap<NodeId, Messages[M][1]>) => boolean,
     to: readonly NodeId[],
     type: M,
     body: Messages[M][0],
@@ -19,22 +22,22 @@ export interface StudentHost extends Host {
 
 export const studentHost = (host: Host): StudentHost => ({
   ...host,
-  callUntil(enough, to, type, body, onEnd) {
+  callUntil(isEnough, to, type, body, onEnd) {
     const answers = new Map<NodeId, never>();
     let isOver = false;
-    let stopWaiting: Cancel = () => {};
+    let cancelRetry: Cancel = () => {};
     const stop = () => {
       isOver = true;
-      stopWaiting();
+      cancelRetry();
     };
     const askAll = () => {
-      stopWaiting = host.after(RETRY_AFTER_MS, askAll);
+      cancelRetry = host.after(RETRY_AFTER_MS, askAll);
       for (const id of to)
         if (!answers.has(id))
           host.ask(id, type, body, (answer) => {
             if (isOver) return;
             answers.set(id, answer as never);
-            if (!enough(answers)) return;
+            if (!isEnough(answers)) return;
             stop();
             onEnd(answers);
           });

@@ -2,33 +2,39 @@ import * as v from 'valibot';
 import type { Host, Persisted, Raft } from '../../../protocols/raft/contract.ts';
 import { entrySchema } from '../../../protocols/raft/messages.ts';
 import { checked, checkedMember, checkedType } from '../checks.ts';
-import { type Calls, type Connect, type Contract, Dispatcher } from '../dispatcher.ts';
+import { type CallTable, type Connect, type HostContract, Dispatcher } from '../dispatcher.ts';
 import { Mistake, UNREADABLE } from '../mistake.ts';
 import type { RaftHostFields } from './host.ts';
 
-/** All that a student's Raft may ask of its node, with the checks and their messages. */
+/**
+ * The calls that a student's Raft may make to its node's host. This is the trusted side: each call arrives from the
+ * sandbox with unknown arguments, is checked, and then goes to the real host. `host.ts` makes these calls inside the
+ * sandbox.
+ */
 
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const entries = v.array(entrySchema);
 
-const QUESTIONS = {
-  vote: v.object({ term: count, lastIndex: count, lastTerm: count }),
-  append: v.object({ term: count, prevIndex: count, prevTerm: count, entries, commit: count }),
+const QUESTION_SCHEMAS = {
+  vote: v.object({ term: countSchema, lastIndex: countSchema, lastTerm: countSchema }),
+  append: v.object({ term: countSchema, prevIndex: countSchema, prevTerm: countSchema, entries, commit: countSchema }),
 };
 
-const yesOrNo = v.object({ term: count, yes: v.boolean() });
-const ANSWERS = {
-  vote: yesOrNo,
-  append: yesOrNo,
+const yesOrNoSchema = v.object({ term: countSchema, yes: v.boolean() });
+const ANSWER_SCHEMAS = {
+  vote: yesOrNoSchema,
+  append: yesOrNoSchema,
   command: v.object({ done: v.boolean(), value: v.string(), leader: v.nullable(v.string()) }),
 };
 
-/** A class's disks keep nothing else, because they're shared with the class's own Raft. */
+/**
+ * Other fields are refused, because in a live class the student's Raft shares the disk's format with the built-in Raft.
+ */
 const changesSchema = v.partial(
-  v.strictObject({ term: count, votedFor: v.nullable(v.string()), log: entries }, 'It isn’t one of these.'),
+  v.strictObject({ term: countSchema, votedFor: v.nullable(v.string()), log: entries }, 'It isn’t one of these.'),
 );
 
-const newsSchema = v.object({
+const reportSchema = v.object({
   leads: v.exactOptional(v.boolean()),
   applied: v.exactOptional(v.number()),
   command: v.exactOptional(v.string()),
@@ -36,44 +42,45 @@ const newsSchema = v.object({
 
 const HOW_TO_REPORT = 'Report an entry like this: host.report({ applied: index, command: `${client}/${number}` }).';
 
-function callsOf(host: Host, dispatcher: Dispatcher): Calls {
+function callsOf(host: Host, dispatcher: Dispatcher): CallTable {
   let log = host.persisted.log ?? [];
   return {
     ...dispatcher.basicCalls(host),
 
-    ask(onAnswer, to, anyType, anyBody) {
-      const type = checkedType(QUESTIONS, anyType);
-      const body = checked<object>(`‘${type}’ can’t be asked like this.`, QUESTIONS[type], anyBody);
-      host.ask(checkedMember(host.group, to), type, body as never, dispatcher.callback(onAnswer));
+    ask(callbackId, to, uncheckedType, uncheckedBody) {
+      const type = checkedType(QUESTION_SCHEMAS, uncheckedType);
+      const body = checked<object>(`‘${type}’ can’t be asked like this.`, QUESTION_SCHEMAS[type], uncheckedBody);
+      host.ask(checkedMember(host.group, to), type, body as never, dispatcher.remoteCallback(callbackId));
     },
 
-    /** The new log is the first `kept` entries of the old one, and then those in `changes`. */
-    persist(anyChanges, kept) {
-      const changes = checked('host.persist takes term, votedFor and log.', changesSchema, anyChanges);
-      if (changes.log) log = [...log.slice(0, checked(UNREADABLE, count, kept)), ...changes.log];
+    /** The new log is the first `keptEntryCount` entries of the old one, and then the entries in `changes.log`. */
+    persist(uncheckedChanges, keptEntryCount) {
+      const changes = checked('host.persist takes term, votedFor and log.', changesSchema, uncheckedChanges);
+      if (changes.log) log = [...log.slice(0, checked(UNREADABLE, countSchema, keptEntryCount)), ...changes.log];
       host.persist((changes.log ? { ...changes, log } : changes) as Partial<Persisted>);
     },
 
-    report(anyNews) {
-      const news = checked(HOW_TO_REPORT, newsSchema, anyNews);
-      const { applied, command = '' } = news;
+    report(uncheckedReport) {
+      const report = checked(HOW_TO_REPORT, reportSchema, uncheckedReport);
+      const { applied, command = '' } = report;
+      // `command` must be an id of the form `client/number`.
       if (applied !== undefined && !(Number.isInteger(applied) && /.\/\d+$/.test(command)))
         throw new Mistake(HOW_TO_REPORT);
-      host.report(news);
+      host.report(report);
     },
   };
 }
 
-/** A Raft whose nodes run a student's code, wherever `connectTo` finds that. */
+/** A Raft whose nodes run a student's code, each in the sandbox that `connectTo` leads to. */
 export function studentRaft(connectTo: (host: Host) => Connect): Raft {
   return (host) => {
     const { self, group, others, persisted } = host;
-    const contract: Contract = {
+    const contract: HostContract = {
       hostFields: { self, group, others, persisted } satisfies RaftHostFields,
-      messageTypes: Object.keys(ANSWERS),
+      messageTypes: Object.keys(ANSWER_SCHEMAS),
       callsOf: (dispatcher) => callsOf(host, dispatcher),
-      checkedAnswer: (type: keyof typeof ANSWERS, body) =>
-        checked<object>(`‘${type}’ can’t be answered like this.`, ANSWERS[type], body),
+      checkedAnswer: (type: keyof typeof ANSWER_SCHEMAS, body) =>
+        checked<object>(`‘${type}’ can’t be answered like this.`, ANSWER_SCHEMAS[type], body),
     };
     return new Dispatcher(contract, connectTo(host)).player;
   };

@@ -10,7 +10,7 @@ export function meshOfApps(nodes: number) {
   const cluster = new Cluster({
     nodes,
     seed: 1,
-    protocols: (node, _incarnation, index) => apps[index]!.begin(node.add(channels)),
+    protocols: (node, _incarnation, index) => apps[index]!.attach(node.add(channels)),
   });
   const pass = (ms: Milliseconds = 200) => cluster.time.runFor(ms);
 

@@ -1,7 +1,7 @@
 import { type PeerId, Repo } from '@automerge/automerge-repo';
 import { runNetworkAdapterTests } from '@automerge/automerge-repo/helpers/tests/network-adapter-tests.js';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { NetsplitNetworkAdapter, readAbout, readMessage, writeMessage } from '#client/apps/network-adapter.ts';
+import { NetsplitNetworkAdapter, readGreeting, readMessage, writeMessage } from '#client/apps/network-adapter.ts';
 import { meshOfApps } from './mesh-of-apps.ts';
 
 type Adapter = NetsplitNetworkAdapter;
@@ -47,5 +47,5 @@ test('APP-2 a message is read as it was written, longer than a frame or empty; w
   const bare = writeMessage(message);
   expect(readMessage(bare)).toStrictEqual(message);
   expect([0, 3, bare.length - 1].map((end) => readMessage(bare.subarray(0, end)))).toEqual(Array(3).fill(null));
-  expect(readAbout(Uint8Array.of(0xc0))).toBe(null);
+  expect(readGreeting(Uint8Array.of(0xc0))).toBe(null);
 });

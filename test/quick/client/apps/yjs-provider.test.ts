@@ -104,7 +104,7 @@ describe('documents', () => {
     const told: boolean[] = [];
     apps[1].provider.on('sync', (synced) => told.push(synced));
     cluster.members[1]!.crash();
-    mesh.channels[1]!.end();
+    mesh.channels[1]!.detach();
     apps[0].text.insert(0, 'a');
     apps[1].text.insert(0, 'b');
     expect(apps[1].provider.peers).toEqual([]);
@@ -116,7 +116,7 @@ describe('documents', () => {
     expect(told).toEqual([false, true]);
   });
 
-  test('APP-5 what was missed is asked for every few seconds', () => {
+  test('what was missed is asked for every few seconds', () => {
     let loses = false;
     const { apps, texts, pass } = documents(2, 'all', (channels) => ({
       channels: {
@@ -182,7 +182,7 @@ describe('documents', () => {
 describe('awareness', () => {
   const ALL = Array(3).fill([0, 1, 2]);
 
-  test('APP-5 goes to all, over others too, and goes with whoever closes', () => {
+  test('goes to all, over others too, and goes with whoever closes', () => {
     const { apps, seen, pass } = documents(3, 'in a row');
     apps[0].awareness.setLocalStateField('cursor', 7);
     pass();
@@ -196,7 +196,7 @@ describe('awareness', () => {
   });
 
   test.each(['all', 'in a row'] as const)(
-    'APP-5 of one whose link closes is removed at once, and is back when it opens again: linked %s',
+    'of one whose link closes is removed at once, and is back when it opens again: linked %s',
     (links) => {
       const { seen, pass, split, cluster } = documents(3, links);
       expect(seen()).toEqual(ALL);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { linkLab } from '#client/sandbox/lab-linker.ts';
-import { type Module, PROTOCOL_GLOBALS } from '#src/workshop/student-code/globals.ts';
+import { type CompiledModule, PROTOCOL_GLOBALS } from '#src/workshop/student-code/globals.ts';
 
 /** What a file in the folder of this lab gets when it imports the path. */
 function imported(lab: string, path: string): object {
   let module = {};
-  const moduleOf = (file: string): Module | undefined => {
+  const moduleOf = (file: string): CompiledModule | undefined => {
     if (file !== 'lab.ts') return undefined;
     return (exports, require) => {
       module = require(path);

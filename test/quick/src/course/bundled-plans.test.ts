@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { labNamed, LABS } from '#src/course/contents.ts';
 import { BUNDLED_PLANS, COURSE, LESSONS, TOPIC_OF } from '#src/course/bundled-plans.ts';
-import { verdictOf } from '#src/lesson/plan/own-question.ts';
+import { resultTextOf } from '#src/lesson/plan/own-question.ts';
 import { minutesOf } from '#src/lesson/plan/plan.ts';
-import { seenBy, UNTOUCHED } from '#src/room/room-state.ts';
-import { NO_LESSON, OWN_QUESTION } from '#src/room/lesson/lesson.ts';
+import { roomStateFor, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
+import { NO_ACTIVITY, OWN_QUESTION } from '#src/room/activity/activity.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 
 /** `long/browser/bundled-plans.test.ts` plays each of them to its end in real tabs. */
@@ -12,13 +12,13 @@ import { testNodeId } from '../../../support/node-ids.ts';
 test('PLAN-3 every lab belongs to a topic, and is in the course', () => {
   const names = LABS.map(({ name }) => name);
   expect([...TOPIC_OF.keys()].sort()).toEqual(names.toSorted());
-  expect(COURSE.steps.flatMap((step) => ('lab' in step ? step.lab : []))).toEqual(names);
+  expect(COURSE.steps.flatMap((item) => ('lab' in item ? item.lab : []))).toEqual(names);
 });
 
 test('PLAN-3 they only use a lab’s named variants, whose marked answers the labs’ own tests check', async () => {
-  for (const step of BUNDLED_PLANS.flatMap(({ plan }) => plan.steps))
-    if ('lab' in step && step.settings)
-      expect(Object.values((await labNamed(step.lab))!.variants), step.lab).toContainEqual(step.settings);
+  for (const item of BUNDLED_PLANS.flatMap(({ plan }) => plan.steps))
+    if ('lab' in item && item.settings)
+      expect(Object.values((await labNamed(item.lab))!.variants), item.lab).toContainEqual(item.settings);
 });
 
 test('the first two lessons fit into 45 minutes, and the chapter into two lectures', () => {
@@ -27,9 +27,9 @@ test('the first two lessons fit into 45 minutes, and the chapter into two lectur
 });
 
 test('PLAN-4 no node gets the solution of a question', () => {
-  const lesson = { ...NO_LESSON, lab: OWN_QUESTION, solution: { right: ['No'], why: 'Messages get lost.' } };
-  const document = { ...UNTOUCHED, choices: { ...UNTOUCHED.choices, lesson } };
-  expect(seenBy(testNodeId(1), document).choices.lesson).toEqual({ ...lesson, solution: null });
+  const activity = { ...NO_ACTIVITY, lab: OWN_QUESTION, solution: { right: ['No'], why: 'Messages get lost.' } };
+  const document = { ...INITIAL_ROOM_STATE, choices: { ...INITIAL_ROOM_STATE.choices, lesson: activity } };
+  expect(roomStateFor(testNodeId(1), document).choices.lesson).toEqual({ ...activity, solution: null });
 });
 
 test.each([
@@ -39,5 +39,5 @@ test.each([
   [[], { Yes: 2, No: 2 }],
   [[], {}],
 ])('a question whose right answers are %j, with the votes %j', (right, counts) => {
-  expect(verdictOf({ right, why: '' }, counts)).toMatchSnapshot();
+  expect(resultTextOf({ right, why: '' }, counts)).toMatchSnapshot();
 });

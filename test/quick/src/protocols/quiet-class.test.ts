@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { addNodeProtocols, applyChoices, type NodeProtocols } from '#src/protocols/node-protocols.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { addNodeProtocols, applyOptions, type NodeProtocols } from '#src/protocols/node-protocols.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 
 /** By then, all clocks are synced, and the partial views of a large class are full. */
@@ -35,7 +35,7 @@ function classOf(nodes: number) {
     delay: () => 5,
     protocols: (node, _incarnation, _index, links) => {
       const program = addNodeProtocols(node, links);
-      applyChoices(program, DEFAULT_CHOICES);
+      applyOptions(program, DEFAULT_OPTIONS);
       return program;
     },
   });

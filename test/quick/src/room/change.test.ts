@@ -3,13 +3,18 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { LinkRule } from '#src/node/network/link-rule.ts';
 import { applyChange } from '#src/room/change.ts';
-import { networkChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
-import { MAX_ROOM_STATE_CHARACTERS, UNTOUCHED, type NetworkChange, type RoomState } from '#src/room/room-state.ts';
+import { roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
+import {
+  MAX_ROOM_STATE_CHARACTERS,
+  INITIAL_ROOM_STATE,
+  type RoomChange,
+  type RoomState,
+} from '#src/room/room-state.ts';
 import type { NodeCondition } from '#src/node/network/node-condition.ts';
-import { DEFAULT_CHOICES, type SomeChoices } from '#src/room/choices.ts';
+import { DEFAULT_OPTIONS, type SomeOptions } from '#src/room/protocol-options.ts';
 import { MAX_RULES } from '#src/node/network/link-rule.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { rule } from '../../../support/relative-error.ts';
 
@@ -22,22 +27,22 @@ const classOf = (ids: readonly NodeId[]): Class => new Map(ids.map((id) => [id, 
 const CLASS = classOf(IDS);
 const without = (...gone: NodeId[]) => classOf(IDS.filter((id) => !gone.includes(id)));
 
-function changed(before: RoomState, change: NetworkChange, nodes = CLASS): RoomState {
+function changed(before: RoomState, change: RoomChange, nodes = CLASS): RoomState {
   const outcome = applyChange(before, change, nodes, before.version + 1_000);
   if (!outcome.ok) throw new Error(`${outcome.code}: ${outcome.message}`);
   return outcome.roomState;
 }
 
-function refusal(before: RoomState, change: NetworkChange, nodes = CLASS) {
+function refusal(before: RoomState, change: RoomChange, nodes = CLASS) {
   const outcome = applyChange(before, change, nodes, 0);
   return outcome.ok ? null : { code: outcome.code, message: outcome.message };
 }
 
-const links = (...rules: LinkRule[]): NetworkChange => ({ do: 'links', rules });
-const node = (condition: NodeCondition): NetworkChange => ({ do: 'node', condition });
-const choose = (choices: SomeChoices): NetworkChange => ({ do: 'choose', choices });
-const cut = (...groups: NodeId[][]): NetworkChange => ({ do: 'partition', groups, style: 'cut' });
-const restore = (editedIn: number, before: RoomState): NetworkChange => {
+const links = (...rules: LinkRule[]): RoomChange => ({ do: 'links', rules });
+const node = (condition: NodeCondition): RoomChange => ({ do: 'node', condition });
+const choose = (choices: SomeOptions): RoomChange => ({ do: 'choose', choices });
+const cut = (...groups: NodeId[][]): RoomChange => ({ do: 'partition', groups, style: 'cut' });
+const restore = (editedIn: number, before: RoomState): RoomChange => {
   const { rules, conditions, choices } = before;
   return { do: 'restore', editedIn, rules, conditions, choices };
 };
@@ -48,16 +53,16 @@ describe('whatever is changed', () => {
     .tuple(id, id, fc.constantFrom({}, { cut: true }, { loss: 0.2 }, { cut: false, latencyMs: 50 }))
     .filter(([from, to]) => from !== to)
     .map(([from, to, faults]): LinkRule => ({ from, to, ...faults }));
-  const someChange: fc.Arbitrary<NetworkChange> = fc.oneof(
+  const someChange: fc.Arbitrary<RoomChange> = fc.oneof(
     fc.array(someRule, { minLength: 1, maxLength: 8 }).map((rules) => links(...rules)),
     fc.array(fc.array(id), { minLength: 1, maxLength: 4 }).map((groups) => cut(...groups)),
-    fc.constant<NetworkChange>({ do: 'heal' }),
+    fc.constant<RoomChange>({ do: 'heal' }),
     fc.tuple(id, fc.constantFrom(0, 20)).map(([of, slowMs]) => node({ id: of, slowMs })),
   );
   /** Any state that a lesson could lead to. */
   const someDocument = fc
     .array(someChange, { maxLength: 6 })
-    .map((all) => all.reduce((before, next) => changed(before, next), UNTOUCHED));
+    .map((all) => all.reduce((before, next) => changed(before, next), INITIAL_ROOM_STATE));
 
   test('NET-1 there is a next version, or none if nothing is another then', () => {
     fc.assert(
@@ -86,20 +91,21 @@ describe('whatever is changed', () => {
         expect([back.rules, back.conditions]).toEqual([before.rules, before.conditions]);
       }),
     );
-    const after = changed(UNTOUCHED, links(rule({ cut: true })));
-    for (const version of [0, 2]) expect(refusal(after, restore(version, UNTOUCHED))!.code).toBe('changed-meanwhile');
+    const after = changed(INITIAL_ROOM_STATE, links(rule({ cut: true })));
+    for (const version of [0, 2])
+      expect(refusal(after, restore(version, INITIAL_ROOM_STATE))!.code).toBe('changed-meanwhile');
   });
 
   test('NET-6 it can be taken back while a lab goes on, and the lab stays where it is', () => {
-    const walled = changed(UNTOUCHED, links(rule({ cut: true })));
-    const lesson = { ...NO_LESSON, turn: 1, lab: 'two-kings' };
-    const later = changed(walled, choose({ lesson }));
+    const walled = changed(INITIAL_ROOM_STATE, links(rule({ cut: true })));
+    const activity = { ...NO_ACTIVITY, turn: 1, lab: 'two-kings' };
+    const later = changed(walled, choose({ lesson: activity }));
     expect(later.version).toBe(2);
-    const back = changed(later, restore(later.editedIn, UNTOUCHED));
-    expect([back.rules, back.choices.lesson]).toEqual([[], lesson]);
+    const back = changed(later, restore(later.editedIn, INITIAL_ROOM_STATE));
+    expect([back.rules, back.choices.lesson]).toEqual([[], activity]);
   });
 
-  test('NET-9 a state has one writing, which passes its schema', () => {
+  test('a state has one writing, which passes its schema', () => {
     fc.assert(
       fc.property(someDocument, (roomState) => {
         expect(v.parse(roomStateSchema, roomState)).toEqual(roomState);
@@ -111,17 +117,17 @@ describe('whatever is changed', () => {
 });
 
 describe('links and nodes', () => {
-  test('NET-2 links keeps all that is said of a direction, in place of what was said, and clears it by nothing', () => {
+  test('links keeps all that is said of a direction, in place of what was said, and clears it by nothing', () => {
     const two = [rule({ loss: 0.5 }), rule({ loss: 0.5 })];
-    const first = changed(UNTOUCHED, links(...two, rule({ cut: true }, 2, 1)));
+    const first = changed(INITIAL_ROOM_STATE, links(...two, rule({ cut: true }, 2, 1)));
     expect(first.rules).toEqual([...two, rule({ cut: true }, 2, 1)]);
     const second = changed(first, links(rule({}), rule({ loss: 0 }, 3, 1)));
     expect(second.rules).toEqual([rule({ cut: true }, 2, 1)]);
   });
 
-  test('NET-3 partition closes and opens links among the nodes it names, and leaves all else', () => {
+  test('partition closes and opens links among the nodes it names, and leaves all else', () => {
     const rules = [rule({ cut: true, loss: 0.1 }), rule({ blackhole: true }, 1, 5)];
-    const before = changed(UNTOUCHED, links(...rules));
+    const before = changed(INITIAL_ROOM_STATE, links(...rules));
     const split = changed(before, cut([a, b], [c]));
     expect(split.rules).toEqual([
       rule({ loss: 0.1 }),
@@ -133,9 +139,9 @@ describe('links and nodes', () => {
     ]);
   });
 
-  test('NET-4 NET-5 node replaces the fields it names, 0 and false clear theirs; heal clears rules alone', () => {
+  test('NET-4 node replaces the fields it names, 0 and false clear theirs; heal clears rules alone', () => {
     const said = (before: RoomState, condition: NodeCondition) => changed(before, node(condition));
-    const first = said(UNTOUCHED, { id: b, slowMs: 20, unplugged: true });
+    const first = said(INITIAL_ROOM_STATE, { id: b, slowMs: 20, unplugged: true });
     const second = said(first, { id: a, wallOffsetMs: -5 });
     const third = said(second, { id: b, unplugged: false, driftPpm: 9 });
     const all = [
@@ -148,20 +154,20 @@ describe('links and nodes', () => {
     expect(said(third, { id: a, wallOffsetMs: 0 }).conditions).toEqual(all.slice(1));
   });
 
-  test.each<[string, NetworkChange]>([
+  test.each<[string, RoomChange]>([
     ['links', links(rule({ cut: true }), rule({ cut: true }, 1, 9))],
     ['partition', cut([a], [b, STRANGER])],
     ['node', node({ id: STRANGER, slowMs: 5 })],
     ['election', choose({ election: { algorithm: 'raft', epoch: 1, by: { id: STRANGER, incarnation: 1 } } })],
     ['refound', { do: 'refound', epoch: 2, by: { id: STRANGER, incarnation: 1 } }],
   ])('NET-7 %s for a node without a seat is refused with its id', (_what, change) => {
-    const { code, message } = refusal(UNTOUCHED, change)!;
+    const { code, message } = refusal(INITIAL_ROOM_STATE, change)!;
     expect([code, message]).toEqual(['unknown-node', expect.stringContaining(STRANGER)]);
   });
 
   test('NET-7 what was said of a node that has left goes with the next change', () => {
     const rules = links(rule({ cut: true }, 1, 5), rule({ loss: 0.1 }, 1, 2));
-    const before = changed(changed(UNTOUCHED, rules), node({ id: e, slowMs: 3 }));
+    const before = changed(changed(INITIAL_ROOM_STATE, rules), node({ id: e, slowMs: 3 }));
     const after = changed(before, node({ id: d, slowMs: 3 }), without(e));
     expect(after.rules).toEqual([rule({ loss: 0.1 }, 1, 2)]);
     expect(after.conditions).toEqual([{ id: d, slowMs: 3 }]);
@@ -175,18 +181,18 @@ describe('links and nodes', () => {
       all.flatMap((from) => all.flatMap((to) => (from === to ? [] : [{ from, to, ...faults }])));
     const rich = { latencyMs: 200, jitterMs: 50, loss: 0.2, lossBurst: 4, bytesPerSecond: 50_000 };
     const halves = cut(all.slice(0, 30), all.slice(30));
-    const slowed = changed(UNTOUCHED, links(...everywhere(rich)), full);
+    const slowed = changed(INITIAL_ROOM_STATE, links(...everywhere(rich)), full);
     const split = changed(slowed, halves, full);
     expect(split.rules).toHaveLength(60 * 59 + 2 * 30 * 30);
-    expect(v.is(networkChangeSchema, restore(split.version, slowed))).toBe(true);
+    expect(v.is(roomChangeSchema, restore(split.version, slowed))).toBe(true);
 
     const tooMany = Array.from({ length: 20 }, (_, i) => everywhere({ loss: i / 20 })).flat();
     expect(tooMany.length).toBeGreaterThan(MAX_RULES);
-    expect(refusal(UNTOUCHED, links(...tooMany), full)!.code).toBe('too-many-rules');
+    expect(refusal(INITIAL_ROOM_STATE, links(...tooMany), full)!.code).toBe('too-many-rules');
     const long = { latencyMs: 200.123456789, jitterMs: 50.123456789, loss: 0.123456789 };
     const longer = everywhere({ ...long, duplicate: 0.123456789, corrupt: 0.123456789 });
     expect(2 * JSON.stringify(longer).length).toBeGreaterThan(MAX_ROOM_STATE_CHARACTERS);
-    expect(refusal(UNTOUCHED, links(...longer, ...longer), full)!.code).toBe('too-many-rules');
+    expect(refusal(INITIAL_ROOM_STATE, links(...longer, ...longer), full)!.code).toBe('too-many-rules');
   });
 });
 
@@ -194,43 +200,43 @@ const BY = { id: a, incarnation: 1 };
 
 describe('choices', () => {
   test('NET-12 what is named is chosen, all else stays, and taken back the old ones hold again', () => {
-    const laid = changed(UNTOUCHED, links(rule({ loss: 0.1 })));
+    const laid = changed(INITIAL_ROOM_STATE, links(rule({ loss: 0.1 })));
     const after = changed(laid, choose({ causal: true }));
-    expect(after.choices).toEqual({ ...DEFAULT_CHOICES, causal: true });
+    expect(after.choices).toEqual({ ...DEFAULT_OPTIONS, causal: true });
     expect(after.rules).toEqual(laid.rules);
     expect(changed(after, choose({ causal: true }))).toBe(after);
-    expect(changed(after, restore(2, laid)).choices).toEqual(DEFAULT_CHOICES);
+    expect(changed(after, restore(2, laid)).choices).toEqual(DEFAULT_OPTIONS);
   });
 
-  test('NET-13 an election that was begun is not taken back: nodes elect by the newest choice', () => {
+  test('an election that was begun is not taken back: nodes elect by the newest choice', () => {
     const election = { algorithm: 'raft', epoch: 2, by: BY } as const;
-    const after = changed(UNTOUCHED, choose({ election, electionSlowness: 4 }));
-    expect(changed(after, restore(1, UNTOUCHED)).choices).toEqual({ ...DEFAULT_CHOICES, election });
+    const after = changed(INITIAL_ROOM_STATE, choose({ election, electionSlowness: 4 }));
+    expect(changed(after, restore(1, INITIAL_ROOM_STATE)).choices).toEqual({ ...DEFAULT_OPTIONS, election });
   });
 
   test('HIDE-4 taking back a change of the network leaves hidden what was hidden since', () => {
-    const split = changed(UNTOUCHED, { do: 'partition', groups: [[a], [b]], style: 'cut' });
+    const split = changed(INITIAL_ROOM_STATE, { do: 'partition', groups: [[a], [b]], style: 'cut' });
     const hidden = { authors: [a], names: [], words: [] };
     const hiding = changed(split, { do: 'choose', choices: { hidden } });
-    const { rules, conditions, choices } = UNTOUCHED;
+    const { rules, conditions, choices } = INITIAL_ROOM_STATE;
     const undone = changed(hiding, { do: 'restore', editedIn: split.editedIn, rules, conditions, choices });
     expect(undone).toMatchObject({ rules: [], choices: { hidden } });
   });
 
-  test('NET-14 a configuration that is given up: another is founded', () => {
-    const before = changed(UNTOUCHED, choose({ electionSlowness: 4 }));
+  test('a configuration that is given up: another is founded', () => {
+    const before = changed(INITIAL_ROOM_STATE, choose({ electionSlowness: 4 }));
     const { choices } = changed(before, { do: 'refound', epoch: 2, by: BY });
     const election = { algorithm: 'raft', epoch: 2, by: BY };
-    expect(choices).toEqual({ ...DEFAULT_CHOICES, electionSlowness: 4, election });
+    expect(choices).toEqual({ ...DEFAULT_OPTIONS, electionSlowness: 4, election });
   });
 });
 
-test('NET-15 a state with an unknown or a missing choice is refused, and so is a change with an unknown one', () => {
-  const { hidden: _hidden, ...fewer } = DEFAULT_CHOICES;
-  const states = [DEFAULT_CHOICES, { ...DEFAULT_CHOICES, unknown: 3 }, fewer].map((choices) => ({
-    ...UNTOUCHED,
+test('a state with an unknown or a missing choice is refused, and so is a change with an unknown one', () => {
+  const { hidden: _hidden, ...fewer } = DEFAULT_OPTIONS;
+  const states = [DEFAULT_OPTIONS, { ...DEFAULT_OPTIONS, unknown: 3 }, fewer].map((choices) => ({
+    ...INITIAL_ROOM_STATE,
     choices,
   }));
   expect(states.map((state) => v.is(roomStateSchema, state))).toEqual([true, false, false]);
-  expect(v.is(networkChangeSchema, { do: 'choose', choices: { unknown: null } })).toBe(false);
+  expect(v.is(roomChangeSchema, { do: 'choose', choices: { unknown: null } })).toBe(false);
 });

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { MAX_HIDDEN, NOTHING_HIDDEN, someChoicesSchema } from '#src/room/choices.ts';
+import { MAX_HIDDEN, NOTHING_HIDDEN, someOptionsSchema } from '#src/room/protocol-options.ts';
 import { roundWithShownNames, shownLetters } from '#src/room/hidden-text.ts';
 import { isHidden, shownName, shownWords } from '#src/room/hidden.ts';
 import { hideAuthor, hideName, hideWords, showAuthor, showWords } from '#src/room/hiding.ts';
@@ -23,7 +23,7 @@ test.each([
   [' stink ', ' ••••• '],
   ['.', '.'],
   ['You are right.', 'You are right.'],
-])('HIDE-3 ‘%s’ is drawn as ‘%s’', (run, shown) => expect(shownLetters(insult, rude, run)).toBe(shown));
+])('‘%s’ is drawn as ‘%s’', (run, shown) => expect(shownLetters(insult, rude, run)).toBe(shown));
 
 test('HIDE-4 showing words again leaves the others hidden, and showing their author leaves nothing', () => {
   const two = hideWords(rude, 'snot')(insult);
@@ -49,11 +49,11 @@ test('HIDE-6 a result loses a hidden name, but neither its keywords nor longer w
   });
 });
 
-test('HIDE-7 a long text is hidden in pieces that a room takes, but not without end', () => {
+test('a long text is hidden in pieces that a room takes, but not without end', () => {
   const long = Array.from({ length: 300 }, (_, nth) => `😀${nth}`).join(' ');
   const hidden = hideWords(rude, long)(NOTHING_HIDDEN);
-  expect(v.is(someChoicesSchema, { hidden })).toBe(true);
+  expect(v.is(someOptionsSchema, { hidden })).toBe(true);
   expect(shownLetters(hidden, rude, long)).toBe(long.replace(/\S/g, '•'));
   const words = Array.from({ length: MAX_HIDDEN + 1 }, (_, nth) => ({ by: rude, text: `${nth}` }));
-  expect(v.is(someChoicesSchema, { hidden: { ...hidden, words } })).toBe(false);
+  expect(v.is(someOptionsSchema, { hidden: { ...hidden, words } })).toBe(false);
 });

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { objectionToPull, PULLS_REMEMBERED_MS } from '#src/room/plugs/pull-rules.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { objectionToPull, PULL_WINDOW_MS } from '#src/room/plugs/pull-rules.ts';
 import { type Pull, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
 import { tries } from '../../../support/tries.ts';
 
-const CHOICES = { ...DEFAULT_CHOICES, studentsMayUnplug: true };
+const CHOICES = { ...DEFAULT_OPTIONS, studentsMayUnplug: true };
 
 /** For half an hour, a gang tries to pull plugs all the time, and opens more tabs. Returns the pulls that it got. */
 function gangUp(random: Random): Pull[] {
   const tabs = Array.from({ length: 2 + random.below(20) }, (_, i) => ({ id: testNodeId(i), joinedAt: 0 }));
   const victims = tabs.slice(0, 1 + random.below(tabs.length));
   const pulls: Pull[] = [];
-  for (let now = 1; now < 3 * PULLS_REMEMBERED_MS; now += random.below(2_000)) {
+  for (let now = 1; now < 3 * PULL_WINDOW_MS; now += random.below(2_000)) {
     if (random.next() < 0.05) tabs.push({ id: testNodeId(tabs.length), joinedAt: now });
     const [puller, { id }] = [tabs[random.below(tabs.length)]!, victims[random.below(victims.length)]!];
     const within = (ms: number) => pulls.filter(({ at }) => now - at < ms);
@@ -23,7 +23,7 @@ function gangUp(random: Random): Pull[] {
       choices: CHOICES,
       classSize: tabs.length,
       current: within(PULL_MS),
-      recent: within(PULLS_REMEMBERED_MS),
+      recent: within(PULL_WINDOW_MS),
     };
     if (objectionToPull(request, now) === null) pulls.push({ id, by: puller.id, byName: 'Mallory', at: now });
   }

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { MAX_TITLE_LENGTH, networkChangeSchema } from '#src/room/room-schemas.ts';
-import { type NetworkChange, UNTOUCHED } from '#src/room/room-state.ts';
+import { MAX_TITLE_LENGTH, roomChangeSchema } from '#src/room/room-schemas.ts';
+import { type RoomChange, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { whatIsWrong } from '#src/room/bad-change.ts';
 import { titleOfChange } from '#src/room/titles/titles.ts';
@@ -16,10 +16,10 @@ const NAMES = new Map([
   [wren, 'Wren'],
 ]);
 const nameOf = (id: NodeId) => NAMES.get(id) ?? id;
-const titleOf = (change: NetworkChange, before = UNTOUCHED) => titleOfChange(change, before, nameOf);
+const titleOf = (change: RoomChange, before = INITIAL_ROOM_STATE) => titleOfChange(change, before, nameOf);
 const ids = (count: number, from = 1) => Array.from({ length: count }, (_, i) => testNodeId(from + i));
 
-test('NET-10 a partition has the sizes of its groups', () => {
+test('a partition has the sizes of its groups', () => {
   const partitions: [NodeId[][], 'cut' | 'blackhole'][] = [
     [[ids(5), [], ids(3, 6)], 'cut'],
     [[ids(5), ids(3, 6)], 'blackhole'],
@@ -38,10 +38,10 @@ test('NET-10 a partition has the sizes of its groups', () => {
   `);
 });
 
-test('NET-10 no name, however long, makes it longer than a title may be, or leaves half a character', () => {
+test('no name, however long, makes it longer than a title may be, or leaves half a character', () => {
   const condition = { id: otter, unplugged: true, driftPpm: 5, slowMs: 5, wallOffsetMs: 5, sendOmission: 1 };
   for (const name of ['🦦'.repeat(12), `x${'🦦'.repeat(11)}`]) {
-    const title = titleOfChange({ do: 'node', condition }, UNTOUCHED, () => name);
+    const title = titleOfChange({ do: 'node', condition }, INITIAL_ROOM_STATE, () => name);
     expect(title.length).toBeLessThanOrEqual(MAX_TITLE_LENGTH);
     expect(title.length).toBeGreaterThan(MAX_TITLE_LENGTH - 3);
     expect(title).not.toMatch(/\p{Surrogate}/u);
@@ -51,12 +51,12 @@ test('NET-10 no name, however long, makes it longer than a title may be, or leav
 const SECOND = { do: 'links', rules: [{ from: otter, to: heron }] };
 const second = (more: object) => ({ ...SECOND, rules: [...SECOND.rules, rule(more)] });
 
-test('NET-11 the sentence names the field, and the place of its rule or group', () => {
+test('the sentence names the field, and the place of its rule or group', () => {
   const mistakes: [v.GenericSchema, object][] = [
-    [networkChangeSchema, second({ latencyMs: -1 })],
-    [networkChangeSchema, second({ latency: 5 })],
-    [networkChangeSchema, second({ from: 'Otter' })],
-    [networkChangeSchema, { do: 'partition', groups: [[otter], ['x']], style: 'cut' }],
+    [roomChangeSchema, second({ latencyMs: -1 })],
+    [roomChangeSchema, second({ latency: 5 })],
+    [roomChangeSchema, second({ from: 'Otter' })],
+    [roomChangeSchema, { do: 'partition', groups: [[otter], ['x']], style: 'cut' }],
     [nodeOrderSchema, { id: wren, do: 'pause', ms: 0 }],
   ];
   const issues = mistakes.map(([schema, said]) => v.safeParse(schema, said, { abortEarly: true }).issues![0]);

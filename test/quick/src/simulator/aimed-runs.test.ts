@@ -4,23 +4,27 @@ import { sourcesOf } from '#client/sandbox/sources.ts';
 import { isChoice } from '#src/lesson/lab-kit/action.ts';
 import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
 import twoGenerals from '#src/course/labs/two-generals/lab.ts';
-import { Search } from '#src/simulator/search/search.ts';
+import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { changed } from '../../../support/student-code/exercises.ts';
 import { ABORT_IS_NOT_FINAL } from '../../../support/student-code/subtle-mistakes.ts';
 
 test('the lane and `recovers` say which faults are fair', () => {
   const kindsIn = (lab: typeof allOrNothing | typeof twoGenerals) =>
-    [...new Set(new Search(lab, lab).aimed.runs.flatMap(({ actions }) => actions.map((action) => action.do)))].sort();
+    [
+      ...new Set(
+        new CounterexampleSearch(lab, lab).aimed.runs.flatMap(({ actions }) => actions.map((action) => action.do)),
+      ),
+    ].sort();
   expect(kindsIn(allOrNothing)).toEqual(['crash', 'decide', 'delay', 'pause']);
   expect(kindsIn(twoGenerals)).toEqual(['decide', 'delay', 'lose', 'pause', 'repeat']);
 });
 
-test('WRITE-9 the search plays people: it finds a bug that takes a reload and a second press of a button', async () => {
+test('the search plays people: it finds a bug that takes a reload and a second press of a button', async () => {
   const builtIn = Object.fromEntries(await sourcesOf('all-or-nothing'));
-  const search = new Search(compileLab(allOrNothing, changed(builtIn, ABORT_IS_NOT_FINAL)), allOrNothing);
+  const search = new CounterexampleSearch(compileLab(allOrNothing, changed(builtIn, ABORT_IS_NOT_FINAL)), allOrNothing);
   for (const [number, { actions }] of search.aimed.runs.entries()) if (actions.some(isChoice)) search.playAimed(number);
   const found = search.shortest(() => null);
-  expect(found).toMatchObject({ isUsual: false });
+  expect(found).toMatchObject({ builtInFailsToo: false });
   expect([found!.property, ...found!.actions]).toMatchInlineSnapshot(`
     [
       "All pay, or nobody does",
@@ -31,7 +35,7 @@ test('WRITE-9 the search plays people: it finds a bug that takes a reload and a 
   expect(found!.actions.length).toBeLessThanOrEqual(3);
 });
 
-test('WRITE-9 nobody presses a button that breaks the protocol’s rules', () => {
-  const choices = new Search(allOrNothing, allOrNothing).calmRuns().flatMap((run) => run.choices);
+test('nobody presses a button that breaks the protocol’s rules', () => {
+  const choices = new CounterexampleSearch(allOrNothing, allOrNothing).calmRuns().flatMap((run) => run.choices);
   expect([...new Set(choices.map(({ question }) => question))]).toEqual(['begin', 'vote']);
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { campaign, ddmin, type Failure, type Simulation } from '#src/simulator/scenarios/campaign.ts';
+import { campaign, ddmin, type FailedSeed, type Simulation } from '#src/simulator/scenarios/campaign.ts';
 import type { TimedFault } from '#src/simulator/fault.ts';
 import type { Scenario, Violation } from '#src/simulator/scenarios/scenario.ts';
 import { gossipScenario } from '#src/simulator/scenarios/gossip.ts';
@@ -27,7 +27,7 @@ describe('one run', () => {
       expect([seed, simulate(gossipScenario, 6, seed).violations]).toEqual([seed, []]);
   });
 
-  test('SIM-15 what a watcher sees is a violation, whatever else holds', () => {
+  test('what a watcher sees is a violation, whatever else holds', () => {
     const wrong: Violation = { rule: 'nobody starts', text: 'somebody did' };
     const scenario: Scenario<null> = {
       name: 'watched',
@@ -52,9 +52,9 @@ const FAULTS = Array.from({ length: 8 }, (_, number) => {
   return { number, fault };
 });
 
-function failuresOf(run: Simulation['run']): Failure[] {
-  const failures: Failure[] = [];
-  const onFailure = (failure: Failure) => failures.push(failure);
+function failuresOf(run: Simulation['run']): FailedSeed[] {
+  const failures: FailedSeed[] = [];
+  const onFailure = (failure: FailedSeed) => failures.push(failure);
   const simulation = { name: 'a test', run };
   campaign({ simulation, nodes: 1, firstSeed: 1, seeds: 1, onFailure });
   return failures;
@@ -92,7 +92,7 @@ describe('many', () => {
     expect(failure!.violations).toEqual([{ rule: 'found', text: 'node 2 lost a write' }]);
   });
 
-  test('SIM-10 a run that is not the same twice is a failure with all its faults', () => {
+  test('a run that is not the same twice is a failure with all its faults', () => {
     let runs = 0;
     const die = () => ({ violations: [], faults: FAULTS, hash: String(runs++), history: [] });
     expect(failuresOf(die)).toMatchObject([{ seed: 1, faults: FAULTS }]);

@@ -9,11 +9,11 @@ import { changed, EXERCISES } from '../../../support/student-code/exercises.ts';
 
 /** Classes whose first node reloads at a random moment of the round, and the steps that never ended. */
 function stuckIn(lab: AnyLab, nodes: number): readonly string[] {
-  const conditions = { nodes, notesLost: 0, actions: [{ do: 'crash', place: 0 }] } as const;
+  const conditions = { nodes, reportLossShare: 0, actions: [{ do: 'crash', place: 0 }] } as const;
   return Object.entries({ 'As it is': {}, ...lab.variants }).flatMap(([round, some]) =>
     Array.from({ length: tries(4, 12) }, (_, seed) => seed).flatMap((seed) => {
-      const { stuckAt } = playRound(lab, { ...startingSettings(lab), ...some }, seed, conditions);
-      return stuckAt === null ? [] : `${round}, seed ${seed}: ${stuckAt}`;
+      const { stuckStep } = playRound(lab, { ...startingSettings(lab), ...some }, seed, conditions);
+      return stuckStep === null ? [] : `${round}, seed ${seed}: ${stuckStep}`;
     }),
   );
 }
@@ -37,9 +37,9 @@ test.each(['the-shared-board', 'eight-fallacies'])(
     const stuck = Array.from({ length: tries(4, 9) }, (_, message) => message).flatMap((message) =>
       (['sender', 'receiver'] as const).flatMap((node) => {
         const faults = [{ message, do: 'crash', node }] as const;
-        const conditions = { nodes: 3, notesLost: 0, isBrief: true, actions: faults };
-        const { stuckAt } = playRound(lab, startingSettings(lab), 1, conditions);
-        return stuckAt === null ? [] : `${node} of message ${message}: ${stuckAt}`;
+        const conditions = { nodes: 3, reportLossShare: 0, isBrief: true, actions: faults };
+        const { stuckStep } = playRound(lab, startingSettings(lab), 1, conditions);
+        return stuckStep === null ? [] : `${node} of message ${message}: ${stuckStep}`;
       }),
     );
     expect(stuck).toEqual([]);
@@ -48,12 +48,12 @@ test.each(['the-shared-board', 'eight-fallacies'])(
 
 test('BOARD-27 a lab on the board ends if a node reloads just when it has said that it has the opening', async () => {
   const lab = (await labToSimulate('one-story'))!;
-  const calm = { nodes: 2, notesLost: 0, isBrief: true };
+  const calm = { nodes: 2, reportLossShare: 0, isBrief: true };
   const stuck = Array.from({ length: tries(32, 96) }, (_, seed) => seed).filter((seed) => {
     const { messages } = playRound(lab, startingSettings(lab), seed, calm);
     const { number } = messages.find(({ type }) => type === 'begin-answer')!;
     const actions = [{ message: number, do: 'crash', node: 'sender' }] as const;
-    return playRound(lab, startingSettings(lab), seed, { ...calm, actions }).stuckAt !== null;
+    return playRound(lab, startingSettings(lab), seed, { ...calm, actions }).stuckStep !== null;
   });
   expect(stuck).toEqual([]);
 });
@@ -69,9 +69,9 @@ test.for([
     late ??= host.group[0];
     return { ...player, start: () => void host.after(late === host.group[0] ? lateMs : 0, () => player.start?.()) };
   };
-  const conditions = { nodes: 12, inTeams: true, notesLost: 0, isBrief: true };
+  const conditions = { nodes: 12, inTeams: true, reportLossShare: 0, isBrief: true };
   const slow = { ...lab, protocol: { ...lab.protocol, create } };
-  const { stuckAt, groups } = playRound(slow, startingSettings(lab), 1, conditions);
+  const { stuckStep, groups } = playRound(slow, startingSettings(lab), 1, conditions);
   const sleepers = groups.flat().filter(({ downAt }) => downAt !== null);
-  expect([stuckAt, sleepers.map(({ reported }) => reported['token'])]).toEqual([null, tokens]);
+  expect([stuckStep, sleepers.map(({ reported }) => reported['token'])]).toEqual([null, tokens]);
 });

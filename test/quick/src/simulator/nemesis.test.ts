@@ -22,7 +22,7 @@ function haunted(...faults: TimedFault[]) {
 }
 
 describe('the nemesis', () => {
-  test('SIM-6 crashes a node, and restarts it with its links, in an incarnation of its own', () => {
+  test('crashes a node, and restarts it with its links, in an incarnation of its own', () => {
     const { cluster, of, types } = haunted({ do: 'crash', at: 100, node: 0, forMs: 500 });
     cluster.time.runFor(400);
     expect([types(0).at(-1), cluster.members[0]!.responsive]).toEqual(['crash', false]);
@@ -35,7 +35,7 @@ describe('the nemesis', () => {
     expect(first.lamport).toBeGreaterThan(last.lamport);
   });
 
-  test('SIM-6 a wiped node finds nothing, and one that two pauses hold runs when both have ended', () => {
+  test('a wiped node finds nothing, and one that two pauses hold runs when both have ended', () => {
     const { cluster, of } = haunted(
       { do: 'crash', at: 100, node: 0, forMs: 500, keepDisk: false },
       { do: 'pause', at: 100, node: 1, ms: 500 },
@@ -46,7 +46,7 @@ describe('the nemesis', () => {
     expect(of(1)).toContainEqual(expect.objectContaining({ type: 'resume', pausedMs: 1_200 }));
   });
 
-  test('SIM-6 a cut closes one link, and opens it again; a swizzle isolates and lets go', () => {
+  test('a cut closes one link, and opens it again; a swizzle isolates and lets go', () => {
     const { cluster } = haunted(
       { do: 'partition', at: 100, groups: [[0], [1]], style: 'cut', forMs: 500 },
       { do: 'swizzle', at: 5_000, nodes: [0, 1], back: [0, 1], stepMs: 5_000 },

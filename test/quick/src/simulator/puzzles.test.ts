@@ -20,7 +20,7 @@ test.each([...PUZZLES])('PUZZLE-1 %s: the solution solves it, and nothing shorte
   expect(playPuzzle(puzzle, lab, solution)!.isSolved).toBe(true);
 });
 
-test('PUZZLE-2 puzzles are listed by their number of moves, under names that fit into a link', () => {
+test('puzzles are listed by their number of moves, under names that fit into a link', () => {
   const moves = [...PUZZLES.values()].map((puzzle) => puzzle.moves);
   expect(moves).toEqual([...moves].sort((a, b) => a - b));
   for (const name of PUZZLES.keys()) expect(name).toMatch(/^[a-z-]{1,40}$/);

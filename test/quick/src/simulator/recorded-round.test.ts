@@ -4,12 +4,12 @@ import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import inspector from '#src/course/labs/fool-the-inspector/lab.ts';
 import howLong from '#src/course/labs/how-long/lab.ts';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { repetitionOf, whatIf } from '#src/simulator/what-if/what-if.ts';
+import { reproduceRound, whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
 
 test('WHATIF-6 a recorded round ends in the same way again, and one message changes it', () => {
   const recorded = recordRound(didItArrive, { ...startingSettings(didItArrive), loss: 0.5 }, 1)!;
-  const { round, told: again } = repetitionOf(didItArrive, JSON.parse(JSON.stringify(recorded)))!;
+  const { round, replay: again } = reproduceRound(didItArrive, JSON.parse(JSON.stringify(recorded)))!;
   expect(again.result).toBe(recorded.result);
   expect(again.messages[0]!.from).toMatch('Student ');
   const endings = again.messages.map(
@@ -21,17 +21,17 @@ test('WHATIF-6 a recorded round ends in the same way again, and one message chan
 
 test.for<AnyLab>([howLong, inspector])('WHATIF-6 $name can be repeated although its timers were late', (lab) => {
   const recorded = recordRound(lab, startingSettings(lab), 1, {}, (event) => ({ ...event, at: 1.005 * event.at }))!;
-  expect(repetitionOf(lab, recorded)?.told.result).toBe(recorded.result);
+  expect(reproduceRound(lab, recorded)?.replay.result).toBe(recorded.result);
 });
 
 test('WHATIF-6 a round with many messages can be repeated although its recording hides when timers fired', () => {
   const recorded = recordRound(inspector, startingSettings(inspector), 0)!;
-  expect(repetitionOf(inspector, recorded)?.told.result).toBe(recorded.result);
+  expect(reproduceRound(inspector, recorded)?.replay.result).toBe(recorded.result);
 });
 
 test('WHATIF-6 a round that would end in another way can’t be repeated', () => {
   const recorded = recordRound(didItArrive, startingSettings(didItArrive), 1)!;
-  expect(repetitionOf(didItArrive, { ...recorded, result: 'The shop sold 40.' })).toBeNull();
+  expect(reproduceRound(didItArrive, { ...recorded, result: 'The shop sold 40.' })).toBeNull();
 });
 
 test.each([
@@ -43,7 +43,9 @@ test.each([
   const choicesIn = (some: object) =>
     Object.values(
       recordRound(allOrNothing, startingSettings(allOrNothing), 1, {}, (event) =>
-        event.type === 'note' && event.kind === 'chose' ? { ...event, detail: { ...event.detail, ...some } } : event,
+        event.type === 'annotation' && event.kind === 'chose'
+          ? { ...event, detail: { ...event.detail, ...some } }
+          : event,
       )!.nodes,
     ).flatMap(({ incarnations }) => incarnations.flatMap(({ choices }) => choices));
   expect(choicesIn({})).not.toEqual([]);

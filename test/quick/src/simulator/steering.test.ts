@@ -3,27 +3,27 @@ import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import allOrNothing from '#src/course/labs/all-or-nothing/lab.ts';
 import oneLockForAll from '#src/course/labs/one-lock-for-all/lab.ts';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { type Conditions, playRound } from '#src/simulator/rounds/lab-round.ts';
-import type { SentMessage } from '#src/simulator/rounds/steering.ts';
+import { type RoundConditions, playRound } from '#src/simulator/rounds/lab-round.ts';
+import type { NumberedMessage } from '#src/simulator/rounds/steering.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 
-function messagesOf(lab: AnyLab, some: object, faults: readonly MessageAction[], more: Partial<Conditions> = {}) {
-  const conditions = { nodes: 4, notesLost: 0, actions: faults, ...more };
+function messagesOf(lab: AnyLab, some: object, faults: readonly MessageAction[], more: Partial<RoundConditions> = {}) {
+  const conditions = { nodes: 4, reportLossShare: 0, actions: faults, ...more };
   return playRound(lab, { ...startingSettings(lab), ...some }, 1, conditions).messages;
 }
 
 const CALM = { loss: 0 };
 const LOSSY = { loss: 0.5 };
 
-const timesOf = (messages: readonly SentMessage[]) => messages.map(({ sentAt, arrivesAt }) => [sentAt, arrivesAt]);
+const timesOf = (messages: readonly NumberedMessage[]) => messages.map(({ sentAt, arrivesAt }) => [sentAt, arrivesAt]);
 /** How long messages took that have nothing to do with this one. */
-const tookElsewhere = (messages: readonly SentMessage[], { from, to }: SentMessage) =>
+const tookElsewhere = (messages: readonly NumberedMessage[], { from, to }: NumberedMessage) =>
   messages
     .filter((one) => ![from, to].every((id) => [one.from, one.to].includes(id)))
     .map(({ type, sentAt, arrivesAt }) => `${type} ${arrivesAt && (arrivesAt - sentAt).toFixed(3)}`)
     .sort();
 
-test('STEER-1 a message that is lost shifts nothing on other links', () => {
+test('a message that is lost shifts nothing on other links', () => {
   const before = messagesOf(didItArrive, LOSSY, []);
   const first = before.find(({ lost }) => lost === null)!;
   const after = messagesOf(didItArrive, LOSSY, [{ message: first.number, do: 'lose' }]);
@@ -32,7 +32,7 @@ test('STEER-1 a message that is lost shifts nothing on other links', () => {
   expect(tookElsewhere(after, first)).toEqual(tookElsewhere(before, first));
 });
 
-test('STEER-2 a message that the lab’s own rules lose can be delivered', () => {
+test('a message that the lab’s own rules lose can be delivered', () => {
   const before = messagesOf(didItArrive, LOSSY, []);
   const { number } = before.find(({ lost }) => lost !== null)!;
   const after = messagesOf(didItArrive, LOSSY, [{ message: number, do: 'deliver' }]);
@@ -42,11 +42,11 @@ test('STEER-2 a message that the lab’s own rules lose can be delivered', () =>
 
 test('STEER-3 a delayed message arrives later, a repeated one twice', () => {
   const arrivals: string[] = [];
-  const [{ arrivesAt }] = messagesOf(didItArrive, CALM, []) as [SentMessage];
+  const [{ arrivesAt }] = messagesOf(didItArrive, CALM, []) as [NumberedMessage];
   const [delayed] = messagesOf(didItArrive, CALM, [{ message: 0, do: 'delay' }]);
   expect(delayed!.arrivesAt).toBeGreaterThan(arrivesAt! + 1_000);
   messagesOf(didItArrive, CALM, [{ message: 0, do: 'repeat' }], {
-    watch: (event) => event.type === 'receive' && arrivals.push(`${event.from} ${event.message}`),
+    onEvent: (event) => event.type === 'receive' && arrivals.push(`${event.from} ${event.message}`),
   });
   expect(arrivals.length - new Set(arrivals).size).toBe(1);
 });
@@ -64,14 +64,14 @@ test.each([
 ] as const)('STEER-5 the %s can %s at a message', (node, name, types) => {
   const seen: string[] = [];
   const messages = messagesOf(didItArrive, CALM, [{ message: 0, do: name, node }], {
-    watch: ({ type, node: id, at }) =>
+    onEvent: ({ type, node: id, at }) =>
       void (at > 0 && (types as readonly string[]).includes(type) && seen.push(`${type} ${id}`)),
   });
   const { from, to } = messages[0]!;
   expect(seen).toEqual(types.map((type) => `${type} ${node === 'sender' ? from : to}`));
 });
 
-test('STEER-6 only the lab’s own messages have numbers', () => {
+test('only the lab’s own messages have numbers', () => {
   const messages = messagesOf(oneLockForAll, {}, []);
   const types = Object.keys(oneLockForAll.protocol.messages).flatMap((type) => [type, `${type}-answer`]);
   for (const { type } of messages) expect(types).toContain(type);

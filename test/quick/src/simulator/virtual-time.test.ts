@@ -22,7 +22,7 @@ describe('time', () => {
     expect(called.at(-1)).toBe('the past at 30');
   });
 
-  test('SIM-2 it is quiet when nothing more is due, and not while something renews itself', () => {
+  test('it is quiet when nothing more is due, and not while something renews itself', () => {
     const time = new VirtualTime();
     time.after(1_000, () => {});
     expect([time.runUntilQuiet(2_000), time.now()]).toEqual([true, 1_000]);

@@ -5,7 +5,7 @@ import { withSystemModels } from '#src/course/system-models/with-system-models.t
 import didItArrive from '#src/course/labs/did-it-arrive/lab.ts';
 import rumours from '#src/course/labs/rumours/lab.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { storySchema } from '#src/room/lesson/story.ts';
+import { timelineSchema } from '#src/room/activity/timeline.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 
 const CALM = { settings: { ...startingSettings(didItArrive), loss: 0 }, nodes: 4, seed: 1, changes: [] };
@@ -21,7 +21,7 @@ test('WHATIF-1 one lost reply changes the ending, and the story shows it', () =>
   expect(after.story!.arrows.find(({ number }) => number === reply.number)).toMatchObject({ arrivesAt: null });
 });
 
-test('WHATIF-2 a story without a lab’s own says what changed, and what a student reads now', () => {
+test('a story without a lab’s own says what changed, and what a student reads now', () => {
   const after = whatIf(didItArrive, { ...CALM, changes: [{ message: 0, do: 'lose' }] }, CALM);
   const { from, to } = after.messages[0]!;
   const said = after.story!.moments.map(({ says }) => says.replaceAll(from, '<sender>').replaceAll(to, '<receiver>'));
@@ -36,7 +36,7 @@ test('WHATIF-2 a story without a lab’s own says what changed, and what a stude
   expect(after.story!.arrows.map(({ number }) => number)).toEqual(between.map(({ number }) => number));
 });
 
-test('WHATIF-3 a change can be undone', () => {
+test('a change can be undone', () => {
   const changed = { ...CALM, changes: [{ message: 0, do: 'lose' as const }] };
   const { result, messages, story } = whatIf(didItArrive, CALM, changed);
   expect({ result, messages }).toEqual({
@@ -46,7 +46,7 @@ test('WHATIF-3 a change can be undone', () => {
   expect(story!.moments[0]!.says).toMatchInlineSnapshot(`"Cleo’s message ‘buy’ to Ada arrived this time."`);
 });
 
-test.each(LABS)('WHATIF-4 the story of $name shows the message that was changed', async ({ load }) => {
+test.each(LABS)('the story of $name shows the message that was changed', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
   const round = { settings: startingSettings(lab), nodes: lab.groups ? 4 : 5, seed: 1, changes: [] };
   const { messages } = whatIf(lab, round);
@@ -55,11 +55,11 @@ test.each(LABS)('WHATIF-4 the story of $name shows the message that was changed'
   if (!message) return;
   const fate = message.lost ? 'deliver' : lab.protocol.lane === 'stream' ? 'delay' : 'lose';
   const { story } = whatIf(lab, { ...round, changes: [{ message: message.number, do: fate }] }, round);
-  expect(v.is(storySchema, story)).toBe(true);
+  expect(v.is(timelineSchema, story)).toBe(true);
   expect(story!.arrows.map(({ number }) => number)).toContain(message.number);
 });
 
-test('WHATIF-5 a node that was paused catches up with the rounds that it has missed', () => {
+test('a node that was paused catches up with the rounds that it has missed', () => {
   const round = { settings: { ...startingSettings(rumours), way: 'tree' }, nodes: 4, seed: 1 };
   const { messages } = whatIf(rumours, { ...round, changes: [] });
   const { number: message } = messages.find(({ type }) => type === 'tell')!;

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { actToJudge, sideOf } from '#src/lesson/board-scene/steps.ts';
-import { OWN_QUESTION } from '#src/room/lesson/lesson.ts';
-import { type RoomState, seenBy } from '#src/room/room-state.ts';
+import { OWN_QUESTION } from '#src/room/activity/activity.ts';
+import { type RoomState, roomStateFor } from '#src/room/room-state.ts';
 import { shownScene } from '#src/room/shown-scene.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { StudentPage } from '../pages/student.ts';
@@ -62,8 +62,9 @@ export class Checker {
     const { world, server, teacher } = this.#room;
     const [first] = world.errors;
     if (first) this.fail('no page reports an error', `${first.where}: ${(first.error as Error)?.stack ?? first.error}`);
-    const lesson = teacher.isLoaded ? teacher.shows.lesson : null;
-    if (lesson?.phase === 'result' && lesson.name !== OWN_QUESTION) this.shownResults.set(lesson.round, lesson.result!);
+    const activity = teacher.isLoaded ? teacher.shows.activity : null;
+    if (activity?.phase === 'result' && activity.name !== OWN_QUESTION)
+      this.shownResults.set(activity.round, activity.result!);
     if (server.roomState !== this.#before) this.#compare(this.#before, server.roomState);
     this.#before = server.roomState;
   }
@@ -87,8 +88,8 @@ export const EVENTUALLY = {
     openWindows(room).some(({ clicker, shows }) => clicker.isBusy || shows.plan?.isBusy) && 'a window is still busy',
 
   'a round ends': ({ server }) => {
-    const { lesson } = server.roomState.choices;
-    return lesson?.phase === 'play' && `${lesson.lab} is still at its step ${lesson.step}`;
+    const { lesson: activity } = server.roomState.choices;
+    return activity?.phase === 'play' && `${activity.lab} is still at its step ${activity.step}`;
   },
 
   'a heal is judged': ({ server }) => {
@@ -97,7 +98,7 @@ export const EVENTUALLY = {
   },
 
   'every phone is in the room': (room) =>
-    openPhones(room).find(({ shows }) => shows.phase.at !== 'inside' || shows.server !== 'connected')?.title,
+    openPhones(room).find(({ shows }) => shows.phase.status !== 'inside' || shows.server !== 'connected')?.title,
 
   'the projector sees every phone': (room) =>
     openPhones(room).find((student) => [undefined, null, 'asleep', 'joining'].includes(room.teacher.stateOf(student)))
@@ -107,16 +108,18 @@ export const EVENTUALLY = {
     const { roomState } = room.server;
     const isSame = (a: object, b: object) => isDeepStrictEqual(a, JSON.parse(JSON.stringify(b)));
     const phone = openPhones(room).find(
-      ({ id, content }) => !isSame(seenBy(id, roomState).choices, content.node.choices),
+      ({ id, content }) => !isSame(roomStateFor(id, roomState).choices, content.node.choices),
     );
-    return (phone ?? openWindows(room).find(({ shows }) => !isSame(roomState.choices, shows.network.choices)))?.title;
+    return (phone ?? openWindows(room).find(({ shows }) => !isSame(roomState.choices, shows.roomState.choices)))?.title;
   },
 
   'every page shows the open lab': (room) => {
-    const { lesson } = room.server.roomState.choices;
-    const wanted = lesson?.lab ? `${lesson.lab} ${lesson.phase}` : null;
+    const { lesson: activity } = room.server.roomState.choices;
+    const wanted = activity?.lab ? `${activity.lab} ${activity.phase}` : null;
     const pages = [...openWindows(room), ...openPhones(room)];
-    const late = pages.find(({ shows }) => (shows.lesson && `${shows.lesson.name} ${shows.lesson.phase}`) !== wanted);
+    const late = pages.find(
+      ({ shows }) => (shows.activity && `${shows.activity.name} ${shows.activity.phase}`) !== wanted,
+    );
     return late && `${late.title} doesn’t show ${wanted}`;
   },
 
@@ -135,15 +138,15 @@ export const EVENTUALLY = {
   'two windows agree': disagreementOfWindows,
 
   'every window knows the simulated students': (room) => {
-    const counts = openWindows(room).map(({ shows }) => shows.nodes.filter((node) => node.isClassmate).length);
+    const counts = openWindows(room).map(({ shows }) => shows.nodes.filter((node) => node.isSimulated).length);
     return new Set(counts).size > 1 && `the windows count ${counts.join(' and ')}`;
   },
 
   'the plan is where the class is': ({ teacher, server }) => {
     const { plan } = teacher.shows;
-    const step = plan?.plan.steps[plan.at];
-    if (step === undefined) return;
-    const planned = 'lab' in step ? step.lab : 'question' in step ? OWN_QUESTION : null;
+    const item = plan?.plan.steps[plan.itemIndex];
+    if (item === undefined) return;
+    const planned = 'lab' in item ? item.lab : 'question' in item ? OWN_QUESTION : null;
     const open = server.roomState.choices.lesson?.lab ?? null;
     return planned !== open && `the plan is at ${planned}, and the class at ${open}`;
   },
@@ -159,12 +162,12 @@ export const openWindows = ({ windows }: VirtualClass): TeacherWindow[] => windo
 
 export const openPhones = ({ students }: VirtualClass): Student[] => students.filter(({ isLoaded }) => isLoaded);
 
-export function positionOf({ shows: { plan, lesson, network } }: TeacherWindow): string {
-  const { choices } = network;
-  const activity = choices.lesson?.lab
-    ? `${choices.lesson.lab}, round ${choices.lesson.number}, ${choices.lesson.phase} ${lesson?.unfolding?.index ?? ''}`
+export function positionOf({ shows: { plan, activity, roomState } }: TeacherWindow): string {
+  const { choices } = roomState;
+  const doing = choices.lesson?.lab
+    ? `${choices.lesson.lab}, round ${choices.lesson.number}, ${choices.lesson.phase} ${activity?.unfolding?.index ?? ''}`
     : `${choices.watching ?? choices.exercise?.kind} ${shownScene(choices)?.step ?? ''}`;
-  return `step ${plan?.at}, ${activity.trim()}`;
+  return `step ${plan?.itemIndex}, ${doing.trim()}`;
 }
 
 export function disagreementOfWindows(room: VirtualClass): Problem {

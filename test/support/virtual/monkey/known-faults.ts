@@ -2,7 +2,7 @@ import type { Invariant } from './invariants.ts';
 
 /**
  * Faults that the product still has. They all come from one cause: each of the teacher's windows leads by itself, from
- * a position that is kept in several places. `slow/class/monkey.test.ts` has the shortest story of each, and
+ * a position that is kept in several places. `slow/class/monkey.test.ts` has the shortest sequence of each, and
  * fails as soon as one is mended. Then delete its line here.
  */
 
@@ -17,7 +17,7 @@ export type Circumstance =
 
 export interface KnownFault {
   readonly name: string;
-  /** Its story breaks the first of these. */
+  /** Its sequence breaks the first of these. */
   readonly breaks: readonly Invariant[];
   /** Without this, the same breach is a new fault. */
   readonly needs: Circumstance;

@@ -10,7 +10,7 @@ import {
   Checker,
 } from './invariants.ts';
 import { type Circumstance, knownFaultOf } from './known-faults.ts';
-import { type Action, PLANS, type Story } from './story.ts';
+import { type Action, PLANS, type ActionSequence } from './action-sequence.ts';
 
 /** A teacher and a class that do anything at any time. Afterwards all is quiet, and everything has to come right. */
 
@@ -41,10 +41,10 @@ const PATIENCE_MS: Milliseconds = 20_000;
 /** Gossip, the board, clocks, the leader, and the table of links. */
 const VIEW_KEYS = ['g', 'm', 'k', 'e', 't'];
 
-export async function play(story: Story): Promise<Run> {
-  const room = await VirtualClass.open(story.seed);
+export async function play(sequence: ActionSequence): Promise<Run> {
+  const room = await VirtualClass.open(sequence.seed);
   try {
-    return await new Monkey(room).play(story);
+    return await new Monkey(room).play(sequence);
   } finally {
     room.world.end();
   }
@@ -66,13 +66,13 @@ class Monkey {
     this.#checker = new Checker(room, (line) => this.#tell(line));
   }
 
-  async play({ students, plan: name, step, actions }: Story): Promise<Run> {
+  async play({ students, plan: name, itemIndex, actions }: ActionSequence): Promise<Run> {
     const { world, teacher } = this.#room;
     for (let seat = 0; seat < students; seat++) this.#scan();
     await this.#pass(3_000);
     const { plan } = PLANS.find((each) => each.name === name)!;
-    await teacher.act(({ session }) => session.plan.use(plan).then(() => session.plan.goTo(step)));
-    this.#tell(`${students} students are at step ${step + 1} of ‘${name}’`);
+    await teacher.act(({ session }) => session.plan.use(plan).then(() => session.plan.goTo(itemIndex)));
+    this.#tell(`${students} students are at step ${itemIndex + 1} of ‘${name}’`);
     await this.#pass(500);
     for (const action of actions) {
       const said = await this.#act(action);
@@ -89,7 +89,7 @@ class Monkey {
     const room = this.#room;
     const { server } = room;
     const oneOf = <Item>(items: readonly Item[]): Item | undefined => items[pick % items.length];
-    const window = oneOf(openWindows(room).filter(({ shows }) => shows.phase.at === 'inside'));
+    const window = oneOf(openWindows(room).filter(({ shows }) => shows.phase.status === 'inside'));
     const student = oneOf(openPhones(room));
     switch (kind) {
       case 'next':
@@ -116,7 +116,7 @@ class Monkey {
       case 'reload phone': {
         const tab = kind === 'reload window' ? window : student;
         if (!tab || !server.isUp) return;
-        if (tab === window && window.shows.network.version > server.roomState.version)
+        if (tab === window && window.shows.roomState.version > server.roomState.version)
           this.#circumstances.add('a reload ahead of the server');
         await tab.close();
         tab.open();
@@ -168,14 +168,14 @@ class Monkey {
   /** Students answer, choose and write by themselves. This is whatever else their page offers. */
   #tap(student: Student, pick: number): Promise<string | undefined> {
     return student.act(({ session }) => {
-      const { lesson, watching, self, isReadyForRumours } = session.snapshot;
-      if (lesson?.phase === 'ask') session.answer(lesson.answers[pick % lesson.answers.length]!);
-      else if (lesson !== null) return undefined;
+      const { activity, watching, self, isReadyForRumours } = session.snapshot;
+      if (activity?.phase === 'ask') session.answer(activity.answers[pick % activity.answers.length]!);
+      else if (activity !== null) return undefined;
       else if (watching === 'gossip' && isReadyForRumours) session.startRumour('Free cake', 'when picked');
       else if (watching === 'clocks') session.sendNote('Lunch?', null);
       else if (self.plugged) session.unplug();
       else session.plug();
-      return `${student.title} taps (${lesson ? 'an answer' : (watching ?? 'the plug')})`;
+      return `${student.title} taps (${activity ? 'an answer' : (watching ?? 'the plug')})`;
     });
   }
 

@@ -1,5 +1,5 @@
 import { TabTimers } from '#client/platform/time/timers.ts';
-import { enliven, pause, type Person } from '#client/session/simulated/behaviour.ts';
+import { startBehaviour, randomPauseMs, type PhoneUser } from '#client/session/simulated/behaviour.ts';
 import { NodeUser } from '#client/session/simulated/node-user.ts';
 import { studentDevice } from '#client/session/connection/device.ts';
 import { consoleOf } from '#client/session/student/console/console.ts';
@@ -12,7 +12,7 @@ import type { RoomCode } from '#src/node/vocabulary.ts';
 const CHOOSING_MS = [500, 2_500] as const;
 
 /** What a student's page runs below its components, and the student who holds it. */
-export class StudentPage extends NodeUser implements Person {
+export class StudentPage extends NodeUser implements PhoneUser {
   readonly node: StudentNode;
   readonly session: StudentSession;
   readonly netsplit: ReturnType<typeof consoleOf>;
@@ -31,13 +31,13 @@ export class StudentPage extends NodeUser implements Person {
   playAlong(seat: number, seed: string): void {
     const timers = new TabTimers();
     const random = new Random(seed);
-    enliven(this, seat, () => this.node.roomConnection.mesh.classSize(), random, timers);
+    startBehaviour(this, seat, () => this.node.roomConnection.mesh.classSize(), random, timers);
     const own = random.fork(`choices ${seat}`);
     const choose = (): void => {
-      const choices = this.session.snapshot.lesson?.choices ?? [];
+      const choices = this.session.snapshot.activity?.choices ?? [];
       const choice = choices.length === 0 ? undefined : choices[own.below(choices.length)];
       if (choice) this.session.decide(choice.question, choice.value);
-      timers.after(pause(CHOOSING_MS, own), choose);
+      timers.after(randomPauseMs(CHOOSING_MS, own), choose);
     };
     choose();
   }

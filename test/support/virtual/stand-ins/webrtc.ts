@@ -8,7 +8,7 @@ import type {
   PeerNetwork,
 } from '#client/platform/webrtc/connection.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import type { Path } from '#src/node/wire/link-messages.ts';
+import type { LinkPath } from '#src/node/wire/link-messages.ts';
 import { latencyFrom, OrderedPath, type Process } from '../process.ts';
 
 /** In place of `data-channels.ts`: two ordered lanes, and datagrams that may overtake each other. */
@@ -74,7 +74,7 @@ class VirtualConnection extends CountedConnection implements Connection {
     for (const end of [this, peer]) end.#later(handshakeMs, () => end.#open());
   }
 
-  path(): Promise<Path | null> {
+  path(): Promise<LinkPath | null> {
     return Promise.resolve(this.hasPath ? 'host' : null);
   }
 
@@ -98,7 +98,7 @@ class VirtualConnection extends CountedConnection implements Connection {
     const { world } = this.#page;
     const [peer, bytes] = [this.#peer!, new Uint8Array(sent)];
     const arrive = (): void => {
-      this.wasTaken(lane, bytes.length);
+      this.acknowledge(lane, bytes.length);
       world.noteDelivery(bytes);
       peer.#later(0, () => peer.#listener.message(lane, bytes));
     };

@@ -171,7 +171,7 @@ class ServerSession {
   #connect(): void {
     this.#socket = this.#server.tabs.accept({
       connected: true,
-      hear: (...message) => this.#emit(message),
+      dispatch: (...message) => this.#emit(message),
       close: () => {
         this.#send(DISCONNECT);
         this.#end();
@@ -205,7 +205,7 @@ class ServerSession {
     this.#isOver = true;
     this.#cancelHeartbeat();
     this.#stopWatchingServer();
-    this.#socket?.lose();
+    this.#socket?.handleClose();
     this.#wire.close();
   }
 }

@@ -1,7 +1,12 @@
 import { needsAligning, replayFor } from '#src/protocols/merge/comparison/aligned-replay.ts';
 import { compare, type Comparison } from '#src/protocols/merge/comparison/comparison.ts';
-import { type Merged, mergedOf, READER, type Replay } from '#src/protocols/merge/comparison/replay.ts';
-import { fieldOf } from '#src/protocols/merge/edit.ts';
+import {
+  type MergeResult,
+  mergeResultOf,
+  READER_REPLICA,
+  type Replay,
+} from '#src/protocols/merge/comparison/replay.ts';
+import { fieldIdOf } from '#src/protocols/merge/edit.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { BoardEngine, type EngineFactory } from '#src/protocols/merge/engines.ts';
 import type { LoggedEdit } from '#src/protocols/board/log.ts';
@@ -9,56 +14,62 @@ import type { EngineCache } from '../../../../session/loading/engine-cache.ts';
 import type { ComparisonRequest, LedgerExcerpt, LedgerRequest } from './requests.ts';
 
 /**
- * Compares the ways of merging on a copy of a node's log. An engine that the board runs gets the real operations, as the
- * board's own has. Any other is replayed at each author's node. That takes long, so it runs in a worker.
+ * Compares merge engines (last write wins, and several CRDTs) on a copy of a node's log of edits. For an engine that
+ * the board runs, the log has the real operations, and a read-only replica applies them. For any other, the edits are
+ * replayed on a simulated replica for each author. That's slow, so it runs in a worker.
  */
 export class LogComparisons {
   readonly #engines: EngineCache;
   #records: LoggedEdit[] = [];
   readonly #replays = new Map<EngineName, Replay>();
-  readonly #readers = new Map<EngineName, { readonly reader: BoardEngine; count: number }>();
+  /** For each engine that the board runs: its read-only replica, and how many of `#records` that has applied. */
+  readonly #readers = new Map<EngineName, { readonly reader: BoardEngine; receivedCount: number }>();
 
-  /** @param engines must have loaded those that a request names */
+  /** @param engines must already have loaded every engine that a request names */
   constructor(engines: EngineCache) {
     this.#engines = engines;
   }
 
-  /** @param from the index of the first of these in the log. From 0 on, they're another board's */
-  add(from: number, records: readonly LoggedEdit[]): void {
-    if (from === 0) this.#clear();
+  /** @param startIndex the index of the first of `records` in the log. 0 starts over, with the log of a new board */
+  add(startIndex: number, records: readonly LoggedEdit[]): void {
+    if (startIndex === 0) this.#clear();
     for (const record of records) this.#records.push(record);
   }
 
-  compare({ engines, running, options }: ComparisonRequest): Comparison {
-    const merged = engines.map((name) => this.#merged(name, running));
-    return compare(merged, this.#merged('crdt', running).engine, options);
+  compare({ engines, runningEngines, options }: ComparisonRequest): Comparison {
+    const merged = engines.map((name) => this.#mergeWith(name, runningEngines));
+    // 'crdt' is Netsplit's own CRDT. It keeps tombstones, so it knows where a letter stood that another engine lost.
+    return compare(merged, this.#mergeWith('crdt', runningEngines).engine, options);
   }
 
-  /** Null if the engine has stopped. */
-  ledger({ engine: name, running, fate, leftOut, limit }: LedgerRequest): LedgerExcerpt | null {
-    const merged = this.#merged(name, running);
+  /** Lists the edits that met one fate, such as being lost, under one engine. Null if that engine has thrown. */
+  ledger({ engine: name, runningEngines, fate, omittedFieldIds, limit }: LedgerRequest): LedgerExcerpt | null {
+    const merged = this.#mergeWith(name, runningEngines);
     const { counts, entries } = merged.keeper.ledger(merged.engine.fields());
     if (merged.failure !== null) return null;
-    const matching = entries.filter((entry) => entry.fate === fate && !leftOut.has(fieldOf(entry.edit.action)));
-    return { counts, newest: matching.slice(-limit).reverse(), more: Math.max(0, matching.length - limit) };
+    const matching = entries.filter(
+      (entry) => entry.fate === fate && !omittedFieldIds.has(fieldIdOf(entry.edit.action)),
+    );
+    return { counts, entries: matching.slice(-limit).reverse(), omittedCount: Math.max(0, matching.length - limit) };
   }
 
-  #merged(name: EngineName, running: readonly EngineName[]): Merged {
-    const make = this.#engines.get(name)!;
-    if (running.includes(name) && !needsAligning(name)) return this.#received(name, make);
-    const replay = this.#replays.get(name) ?? replayFor(make, name);
+  #mergeWith(name: EngineName, running: readonly EngineName[]): MergeResult {
+    const engineFactory = this.#engines.get(name)!;
+    // Last write wins is always replayed: it drops text, so the positions of later edits have to be realigned.
+    if (running.includes(name) && !needsAligning(name)) return this.#mergeRecordedOperations(name, engineFactory);
+    const replay = this.#replays.get(name) ?? replayFor(engineFactory, name);
     this.#replays.set(name, replay);
-    for (const { edit, hybrid } of this.#records.slice(replay.length)) replay.add(edit, hybrid);
+    for (const { edit, hybridTime } of this.#records.slice(replay.length)) replay.add(edit, hybridTime);
     return replay.read();
   }
 
-  #received(name: EngineName, make: EngineFactory): Merged {
-    const newReader = () => new BoardEngine(make({ self: READER, wallClock: () => 0 }), () => 0);
-    const kept = this.#readers.get(name) ?? { reader: newReader(), count: 0 };
-    this.#readers.set(name, kept);
-    kept.reader.receiveAll(this.#records.slice(kept.count));
-    kept.count = this.#records.length;
-    return mergedOf(kept.reader, this.#records);
+  #mergeRecordedOperations(name: EngineName, engineFactory: EngineFactory): MergeResult {
+    const newReader = () => new BoardEngine(engineFactory({ self: READER_REPLICA, wallClock: () => 0 }), () => 0);
+    const cached = this.#readers.get(name) ?? { reader: newReader(), receivedCount: 0 };
+    this.#readers.set(name, cached);
+    cached.reader.receiveAll(this.#records.slice(cached.receivedCount));
+    cached.receivedCount = this.#records.length;
+    return mergeResultOf(cached.reader, this.#records);
   }
 
   #clear(): void {

@@ -1,37 +1,42 @@
 import type { CompareOptions, Comparison } from '#src/protocols/merge/comparison/comparison.ts';
-import type { Fate, Ledger, LedgerEntry } from '#src/protocols/merge/comparison/ledger.ts';
+import type { EditFate, Ledger, LedgerEntry } from '#src/protocols/merge/comparison/ledger.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import type { LoggedEdit } from '#src/protocols/board/log.ts';
 
-/** What a phone's page asks about its board. All of it is plain data, because it's copied to a worker. */
+/**
+ * The calls between a student's page and the worker that compares merge engines on the shared board's log of edits.
+ * Requests and results are plain data, because they're copied between threads.
+ */
 
-interface Request {
-  /** The engines that the board runs. */
-  readonly running: readonly EngineName[];
+interface BoardRequest {
+  /** The engines that the node's board runs itself. The log has their operations, and others must be replayed. */
+  readonly runningEngines: readonly EngineName[];
 }
 
-export interface ComparisonRequest extends Request {
+export interface ComparisonRequest extends BoardRequest {
+  /** The engines to compare. */
   readonly engines: readonly EngineName[];
-  readonly options: Omit<CompareOptions, 'wasShared'>;
+  readonly options: Omit<CompareOptions, 'precedesSplit'>;
 }
 
-export interface LedgerRequest extends Request {
+/** Asks for part of an engine's ledger, which says what became of each edit: its fate, such as 'lost'. */
+export interface LedgerRequest extends BoardRequest {
   readonly engine: EngineName;
-  readonly fate: Fate;
+  readonly fate: EditFate;
   /** The ids of fields whose edits aren't listed. */
-  readonly leftOut: ReadonlySet<string>;
+  readonly omittedFieldIds: ReadonlySet<string>;
   readonly limit: number;
 }
 
 export interface LedgerExcerpt {
   readonly counts: Ledger['counts'];
-  /** The edits with that fate, the newest first. */
-  readonly newest: readonly LedgerEntry[];
-  /** How many are beyond the limit. */
-  readonly more: number;
+  /** The edits with the requested fate, the newest first. */
+  readonly entries: readonly LedgerEntry[];
+  /** How many more such edits are beyond the request's limit. */
+  readonly omittedCount: number;
 }
 
-/** Null until there's an answer. An answer may be from a moment ago, while the next is being worked out. */
+/** Both methods return null until the first result is ready, and then the latest one, which may be slightly stale. */
 export interface Comparisons {
   compare(log: readonly LoggedEdit[], request: ComparisonRequest): Comparison | null;
   ledger(log: readonly LoggedEdit[], request: LedgerRequest): LedgerExcerpt | null;
@@ -39,13 +44,14 @@ export interface Comparisons {
 
 export interface WorkerCalls {
   /** `reply` gets why the engine couldn't be loaded, or null. Its progress comes through `PageCalls`. */
-  load(name: EngineName, isSiteShared: boolean, reply: (failure: string | null) => void): void;
-  add(from: number, records: readonly LoggedEdit[]): void;
+  load(name: EngineName, hasServer: boolean, reply: (failure: string | null) => void): void;
+  /** Appends to the worker's copy of the log. A `startIndex` of 0 replaces that copy. */
+  add(startIndex: number, records: readonly LoggedEdit[]): void;
   compare(request: ComparisonRequest, reply: (comparison: Comparison) => void): void;
   ledger(request: LedgerRequest, reply: (excerpt: LedgerExcerpt | null) => void): void;
 }
 
 export interface PageCalls {
-  /** @param share of the download, from 0 to 1 */
+  /** @param share how much of the engine has been downloaded, from 0 to 1 */
   progress(name: EngineName, share: number): void;
 }

@@ -3,7 +3,7 @@ import type { Comparison } from '#src/protocols/merge/comparison/comparison.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import type { LoggedEdit } from '#src/protocols/board/log.ts';
 import { download } from '../../../../platform/download.ts';
-import { type Caller, callerOf, handleCalls } from '../../../../platform/worker/calls.ts';
+import { type Caller, createCaller, handleCalls } from '../../../../platform/worker/calls.ts';
 import { startModuleWorker } from '../../../../platform/worker/module-worker.ts';
 import { site } from '../../../../route.ts';
 import type { EngineLoader, MissingEngine } from '../../../../views/board/comparison/engines.svelte.ts';
@@ -11,8 +11,8 @@ import workerUrl from './comparisons-worker.ts?worker&url';
 import type { ComparisonRequest, Comparisons, LedgerExcerpt, LedgerRequest } from './requests.ts';
 import type { PageCalls, WorkerCalls } from './requests.ts';
 
-/** So many edits are copied to the worker in one task, so that a long log doesn't hold up a tap. */
-const MAX_COPIED_EDITS = 200;
+/** At most this many edits are copied to the worker in one task, so that a long log doesn't hold up a tap. */
+const MAX_EDITS_PER_COPY = 200;
 
 interface StartedWorker {
   readonly thread: Worker;
@@ -20,24 +20,25 @@ interface StartedWorker {
 }
 
 /** The latest answer to one kind of request, and whether the next is being worked out. */
-class Answers<Answer> {
-  /** `view` says what was asked for, and `version` of which edits and fields. */
-  latest = $state.raw<{ readonly view: string; readonly version: string; readonly answer: Answer } | null>(null);
-  isAsking = false;
+class AnswerCache<Answer> {
+  /** `requestKey` identifies what was asked for, and `version` the edits and fields that the answer covers. */
+  latest = $state.raw<{ readonly requestKey: string; readonly version: string; readonly answer: Answer } | null>(null);
+  isPending = false;
 }
 
 /**
- * Has a worker compare the ways of merging, so that typing never waits for it. The worker starts when somebody first
- * looks, and works on one request of each kind at a time, so it skips what it's too slow for.
+ * Has a worker compare how several merge engines merge the shared board's edits, and make their ledgers (what became of
+ * each edit), so that typing never waits for that. The worker starts when the first engine is asked for. It has one
+ * request of each kind at a time, so it skips the versions that it's too slow for.
  */
 export class WorkerComparisons implements Comparisons, EngineLoader {
-  /** Null for an engine that is ready. */
-  readonly #missing = new SvelteMap<EngineName, MissingEngine | null>();
-  readonly #comparisons = new Answers<Comparison>();
-  readonly #ledgers = new Answers<LedgerExcerpt | null>();
+  /** For each engine that was asked for: its download's progress (`share`) or failure, or null once it's ready. */
+  readonly #missingEngines = new SvelteMap<EngineName, MissingEngine | null>();
+  readonly #comparisons = new AnswerCache<Comparison>();
+  readonly #ledgers = new AnswerCache<LedgerExcerpt | null>();
   #worker: StartedWorker | null = null;
-  /** The log that the worker follows, which of this page's logs that is, and how many of its edits the worker has. */
-  #followed = { log: [] as readonly LoggedEdit[], nth: 0, copied: 0 };
+  /** The log that the worker has a copy of, and how many edits it has got. Each new log raises `generation`. */
+  #followedLog = { log: [] as readonly LoggedEdit[], generation: 0, copiedCount: 0 };
 
   /** Gets the worker's script into the browser's cache, so that it also starts once the server has gone. */
   static fetchAhead(): Promise<void> {
@@ -47,25 +48,25 @@ export class WorkerComparisons implements Comparisons, EngineLoader {
   stop(): void {
     this.#worker?.thread.terminate();
     this.#worker = null;
-    this.#followed = { ...this.#followed, log: [] };
-    this.#comparisons.isAsking = this.#ledgers.isAsking = false;
+    this.#followedLog = { ...this.#followedLog, log: [] };
+    this.#comparisons.isPending = this.#ledgers.isPending = false;
   }
 
   isReady(name: EngineName): boolean {
-    return this.#missing.get(name) === null;
+    return this.#missingEngines.get(name) === null;
   }
 
   whyMissing(name: EngineName): MissingEngine {
-    return this.#missing.get(name) ?? { share: 0 };
+    return this.#missingEngines.get(name) ?? { share: 0 };
   }
 
   loadInBackground(names: readonly EngineName[]): void {
     for (const name of names) {
-      const missing = this.#missing.get(name);
+      const missing = this.#missingEngines.get(name);
       if (missing === null || (missing && 'share' in missing)) continue;
-      this.#missing.set(name, { share: 0 });
-      this.#start().call('load', name, site.isShared, (failed) =>
-        this.#missing.set(name, failed === null ? null : { failed }),
+      this.#missingEngines.set(name, { share: 0 });
+      this.#start().call('load', name, site.hasServer, (failed) =>
+        this.#missingEngines.set(name, failed === null ? null : { failed }),
       );
     }
   }
@@ -73,49 +74,57 @@ export class WorkerComparisons implements Comparisons, EngineLoader {
   compare(log: readonly LoggedEdit[], request: ComparisonRequest): Comparison | null {
     const { engines, options } = request;
     if (engines.length === 0) return null;
-    const view = [engines, options.folds, options.costs].join();
-    return this.#ask(this.#comparisons, log, view, options.only, (call, reply) => call('compare', request, reply));
+    const queryKey = [engines, options.shouldFold, options.withCosts].join();
+    return this.#request(this.#comparisons, log, queryKey, options.fieldIds, (call, reply) =>
+      call('compare', request, reply),
+    );
   }
 
   ledger(log: readonly LoggedEdit[], request: LedgerRequest): LedgerExcerpt | null {
-    const { engine, fate, leftOut } = request;
+    const { engine, fate, omittedFieldIds } = request;
     if (!this.isReady(engine)) return null;
-    return this.#ask(this.#ledgers, log, `${engine} ${fate}`, leftOut, (call, reply) => call('ledger', request, reply));
+    return this.#request(this.#ledgers, log, `${engine} ${fate}`, omittedFieldIds, (call, reply) =>
+      call('ledger', request, reply),
+    );
   }
 
-  /** Whoever reads this is run again when the next answer comes, and so asks for the one after it. */
-  #ask<Answer>(
-    answers: Answers<Answer>,
+  /**
+   * Returns the cached answer, and asks the worker if that's stale. The cache is reactive, so the caller runs again
+   * when an answer comes, and thereby asks for the next one.
+   */
+  #request<Answer>(
+    cache: AnswerCache<Answer>,
     log: readonly LoggedEdit[],
-    wanted: string,
-    fields: ReadonlySet<string> | undefined,
+    queryKey: string,
+    fieldIds: ReadonlySet<string> | undefined,
     send: (call: Caller<WorkerCalls>, reply: (answer: Answer) => void) => void,
   ): Answer | null {
-    if (log !== this.#followed.log) this.#followed = { log, nth: this.#followed.nth + 1, copied: 0 };
-    const view = `${this.#followed.nth} ${wanted}`;
-    const version = [log.length, ...(fields ?? [])].join();
-    const { latest } = answers;
-    if (!answers.isAsking && this.#worker && (latest?.view !== view || latest.version !== version)) {
-      answers.isAsking = true;
+    if (log !== this.#followedLog.log)
+      this.#followedLog = { log, generation: this.#followedLog.generation + 1, copiedCount: 0 };
+    const requestKey = `${this.#followedLog.generation} ${queryKey}`;
+    const version = [log.length, ...(fieldIds ?? [])].join();
+    const { latest } = cache;
+    if (!cache.isPending && this.#worker && (latest?.requestKey !== requestKey || latest.version !== version)) {
+      cache.isPending = true;
       const worker = this.#worker;
       void this.#copyLog(worker.call).then(() =>
         send(worker.call, (answer) => {
-          answers.isAsking = false;
-          answers.latest = { view, version, answer };
+          cache.isPending = false;
+          cache.latest = { requestKey, version, answer };
         }),
       );
     }
-    return latest?.view === view ? latest.answer : null;
+    return latest?.requestKey === requestKey ? latest.answer : null;
   }
 
   async #copyLog(call: Caller<WorkerCalls>): Promise<void> {
     for (;;) {
-      const followed = this.#followed;
-      const { log, copied } = followed;
-      const records = log.slice(copied, copied + MAX_COPIED_EDITS);
-      call('add', copied, records);
-      followed.copied += records.length;
-      if (followed.copied === log.length) return;
+      const followed = this.#followedLog;
+      const { log, copiedCount } = followed;
+      const records = log.slice(copiedCount, copiedCount + MAX_EDITS_PER_COPY);
+      call('add', copiedCount, records);
+      followed.copiedCount += records.length;
+      if (followed.copiedCount === log.length) return;
       await new Promise((resume) => setTimeout(resume));
     }
   }
@@ -123,13 +132,13 @@ export class WorkerComparisons implements Comparisons, EngineLoader {
   #start(): StartedWorker {
     if (this.#worker) return this.#worker;
     const thread = startModuleWorker(workerUrl, 'comparisons');
-    handleCalls<PageCalls>(thread, { progress: (name, share) => void this.#missing.set(name, { share }) });
+    handleCalls<PageCalls>(thread, { progress: (name, share) => void this.#missingEngines.set(name, { share }) });
     // An error without a message is how a browser says that it didn't get the script.
     thread.onerror = ({ message }) => {
       this.stop();
-      for (const name of this.#missing.keys())
-        this.#missing.set(name, { failed: message || 'the server does not answer' });
+      for (const name of this.#missingEngines.keys())
+        this.#missingEngines.set(name, { failed: message || 'the server does not answer' });
     };
-    return (this.#worker = { thread, call: callerOf<WorkerCalls>(thread) });
+    return (this.#worker = { thread, call: createCaller<WorkerCalls>(thread) });
   }
 }

@@ -1,35 +1,42 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { thingEdits, wordsOf } from '#src/lesson/board-scene/edits.ts';
+  import { thingEdits, phraseOf } from '#src/lesson/board-scene/edits.ts';
   import { keptByLastWriteWins } from '#src/lesson/board-scene/judge.ts';
   import { type Naming, quoted } from '#src/lesson/board-scene/words.ts';
-  import { type EditId, idOf } from '#src/protocols/merge/edit.ts';
+  import { type EditId, editIdOf } from '#src/protocols/merge/edit.ts';
   import type { SelfView } from '../../../../session/student/snapshot/student-snapshot.ts';
   import type { OpenBoard } from '../picture.ts';
 
-  /** Tells a student who has come back what became of the things that they added while unplugged. */
+  /**
+   * Part of the board's scene, a demonstration in which each student adds a thing to a shared list. Tells a student who
+   * has plugged in again whether last write wins would have kept what they added while they were unplugged.
+   */
   const { view, self, wording, isShown }: { view: OpenBoard; self: SelfView; wording: Naming; isShown: boolean } =
     $props();
 
-  const things = $derived(thingEdits(view.edits(), 'together'));
-  const own = $derived(things.filter(({ author }) => author.node === self.id));
+  /** The edits that added a thing in the scene's first act, 'together', before the class is split. */
+  const allThingEdits = $derived(thingEdits(view.edits(), 'together'));
+  const ownEdits = $derived(allThingEdits.filter(({ author }) => author.node === self.id));
 
-  /** Whether the plug was out when each of the student's things appeared. A reload forgets it. */
-  let wasAway = $state.raw(new Map<EditId, boolean>());
+  /** For each of the student's edits, whether the node was unplugged when it appeared. A reload forgets this. */
+  let wasUnplugged = $state.raw(new Map<EditId, boolean>());
   $effect(() => {
-    const fresh = own.filter((edit) => !wasAway.has(idOf(edit)));
-    const isAway = untrack(() => !self.plugged);
-    if (fresh.length > 0) wasAway = new Map([...wasAway, ...fresh.map((edit) => [idOf(edit), isAway] as const)]);
+    const newEdits = ownEdits.filter((edit) => !wasUnplugged.has(editIdOf(edit)));
+    const isUnplugged = untrack(() => !self.plugged);
+    if (newEdits.length > 0)
+      wasUnplugged = new Map([...wasUnplugged, ...newEdits.map((edit) => [editIdOf(edit), isUnplugged] as const)]);
   });
 
-  const away = $derived(isShown && self.plugged ? own.filter((edit) => wasAway.get(idOf(edit))) : []);
-  const kept = $derived(away.length > 0 ? keptByLastWriteWins('together', things) : null);
+  const unpluggedEdits = $derived(
+    isShown && self.plugged ? ownEdits.filter((edit) => wasUnplugged.get(editIdOf(edit))) : [],
+  );
+  const keptEditIds = $derived(unpluggedEdits.length > 0 ? keptByLastWriteWins('together', allThingEdits) : null);
 </script>
 
-{#each away as edit (idOf(edit))}
-  {@const isKept = kept!.has(idOf(edit))}
+{#each unpluggedEdits as edit (editIdOf(edit))}
+  {@const isKept = keptEditIds!.has(editIdOf(edit))}
   <p data-testid="own-thing-{isKept ? 'kept' : 'lost'}" role="status">
-    <b>You wrote {quoted(wordsOf(edit), wording)} while unplugged.</b>
+    <b>You wrote {quoted(phraseOf(edit), wording)} while unplugged.</b>
     {isKept ? 'Last write wins kept it.' : 'Last write wins lost it, because somebody saved a list without it later.'} The
     CRDT kept it.
   </p>

@@ -1,6 +1,13 @@
 <script lang="ts">
-  import { ANSWERS, disputeOf, guessesOf, offersFor, thingEdits, wordsOf } from '#src/lesson/board-scene/edits.ts';
-  import { ownStoryOf } from '#src/lesson/board-scene/own-story.ts';
+  import {
+    GUESS_ANSWERS,
+    disputeOf,
+    guessesOf,
+    offersFor,
+    thingEdits,
+    phraseOf,
+  } from '#src/lesson/board-scene/edits.ts';
+  import { ownResultPartsOf } from '#src/lesson/board-scene/own-result.ts';
   import { chipOf, resultPictureOf } from '#src/lesson/board-scene/picture.ts';
   import { CLOCK_AHEAD_MS, isOpen, sideOf, stepOf } from '#src/lesson/board-scene/steps.ts';
   import { questionOf, quoted } from '#src/lesson/board-scene/words.ts';
@@ -12,16 +19,22 @@
   import Button from '../../../../ui/Button.svelte';
   import SceneView from '../../../../views/board/scene/SceneView.svelte';
   import Things from '../../../../views/board/scene/Things.svelte';
-  import { wordingOf } from '../../../../views/board/scene/wording.ts';
+  import { sceneWording } from '../../../../views/board/scene/wording.ts';
   import type { BoardActions, OpenBoard } from '../picture.ts';
   import AfterPlug from './AfterPlug.svelte';
 
-  /** A student's part in the board's scene. What can be touched comes first, so that nothing above it ever grows. */
+  /**
+   * A student's part in the board's scene, a demonstration of merging that the teacher leads step by step. Students add
+   * things to a shared list, are split into a blue and a pink side, predict the merge, and see it. Its acts are
+   * 'together', 'split', 'dispute' (conflicting edits) and 'clock' (the blue side's clocks are ahead).
+   *
+   * Inputs and buttons come first on the page, so that nothing above them grows and moves them.
+   */
   interface Props {
     scene: BoardScene;
     snapshot: StudentSnapshot;
     actions: Pick<StudentActions, 'plug' | 'unplug'>;
-    /** Null until this node has the scene's board. */
+    /** Null until this node has the board's edition (the freshly wiped board) that the scene is played on. */
     view: OpenBoard | null;
     board: Pick<BoardActions, 'edit'>;
   }
@@ -30,11 +43,14 @@
   const { name: step, act, isApart } = $derived(stepOf(scene));
   const side = $derived(sideOf(scene, self.id));
   const edits = $derived(view?.edits() ?? []);
-  const wording = $derived(wordingOf(hidden, (id) => view?.authorOf(id)?.name));
+  /** How to quote students' words and names, without those that the teacher has hidden. */
+  const wording = $derived(sceneWording(hidden, (id) => view?.authorOf(id)?.name));
+  /** The edits that this student may make now. Each is null while it isn't on offer. */
   const offers = $derived(
     offersFor(scene, { id: self.id, edits, isPlugged: self.plugged, classSize: peers.length + 1 }),
   );
-  const disputed = $derived(scene.disputed ? quoted(scene.disputed, wording) : '');
+  /** The thing that the blue side removes and the pink side adds again, in the act 'dispute'. */
+  const disputedText = $derived(scene.disputed ? quoted(scene.disputed, wording) : '');
   const result = $derived(resultPictureOf(scene, wording));
   const isListStep = $derived(step === 'together' || step === 'split' || step === 'blue first' || step === 'pink last');
 
@@ -42,8 +58,8 @@
   /** Why the last edit was refused, and in which step. */
   let refusal = $state<{ readonly step: string; readonly sentence: string | null } | null>(null);
 
-  function edit(all: readonly BoardAction[]): boolean {
-    refusal = { step, sentence: board.edit(all, scene.edition) };
+  function edit(boardActions: readonly BoardAction[]): boolean {
+    refusal = { step, sentence: board.edit(boardActions, scene.edition) };
     return refusal.sentence === null;
   }
 
@@ -57,12 +73,13 @@
     else if (edit(offers.add(text))) input.value = '';
   }
 
+  /** The things that were added in this act, each as a label in the colour of its author's side. */
   const chips = $derived(
     act === 'dispute'
       ? []
-      : thingEdits(edits, act).map((each) => {
-          const place = act === 'together' ? null : sideOf(scene, each.author.node);
-          return chipOf({ ...wordsOf(each), place: place ?? 'together' }, wording);
+      : thingEdits(edits, act).map((thingEdit) => {
+          const place = act === 'together' ? null : sideOf(scene, thingEdit.author.node);
+          return chipOf({ ...phraseOf(thingEdit), place: place ?? 'together' }, wording);
         }),
   );
 
@@ -74,6 +91,7 @@
       return { kind: 'unplugged', sentence: `${imposedFaults.unpluggedBy} has pulled your plug. Write anyway.` };
     if (!self.plugged)
       return { kind: 'unplugged', sentence: 'You’re unplugged. Write anyway: it’s merged when you come back.' };
+    // The steps 'blue first' and 'pink last' begin with the name of the side whose turn it is.
     if (act === 'clock' && !step.startsWith(side!))
       return side === 'pink'
         ? { kind: 'before-turn', sentence: 'Wait: the blue side writes first.' }
@@ -83,10 +101,10 @@
         kind: 'clock-ahead',
         sentence: `Your clock is ${CLOCK_AHEAD_MS / 60_000} minutes ahead. Your side’s new list:`,
       };
-    const thanks = offers.add === null && view !== null ? 'Yours is in. ' : '';
+    const confirmation = offers.add === null && view !== null ? 'Yours is in. ' : '';
     return isApart
-      ? { kind: 'apart', sentence: `${thanks}You only reach the ${side} side. It has added:` }
-      : { kind: 'together', sentence: `${thanks}The class’s list:` };
+      ? { kind: 'apart', sentence: `${confirmation}You only reach the ${side} side. It has added:` }
+      : { kind: 'together', sentence: `${confirmation}The class’s list:` };
   });
 
   const namesOf = (ids: readonly NodeId[]) => listed(ids.map((id) => (id === self.id ? 'you' : wording.nameOf(id))));
@@ -103,7 +121,7 @@
     </Button>
   </header>
 
-  <!-- It's only hidden in other steps, so that a half-typed word is still there at the next chance. -->
+  <!-- In other steps, the form is hidden but not removed, so that a half-typed word is still there afterwards. -->
   <form hidden={!isListStep} onsubmit={add}>
     <h2><label for="thing">{scene.task}</label></h2>
     <div class="beside">
@@ -114,55 +132,55 @@
 
   {#if isListStep}
     <p data-testid="own-list-{listStatus.kind}" role="status">{listStatus.sentence}</p>
-    <Things {chips} self={self.id} />
+    <Things {chips} ownId={self.id} />
   {:else if step === 'predict' || step === 'predict again'}
-    {@const { headline, why } = questionOf(act, disputed)}
-    {@const chosen = guessesOf(edits, act).get(self.id)}
+    {@const { headline, why } = questionOf(act, disputedText)}
+    {@const ownGuess = guessesOf(edits, act).get(self.id)}
     <h2>{headline}</h2>
     <p>{why}</p>
     <div class="answers">
-      {#each ANSWERS[act] as answer, nth (answer)}
+      {#each GUESS_ANSWERS[act] as answer, nth (answer)}
         <Button
-          aria-pressed={nth === chosen}
+          aria-pressed={nth === ownGuess}
           disabled={view === null || offers.guess === null}
-          onclick={() => nth === chosen || edit(offers.guess!.choose(nth))}>{answer}</Button
+          onclick={() => nth === ownGuess || edit(offers.guess!.choose(nth))}>{answer}</Button
         >
       {/each}
     </div>
     <p class="dim" role="status">
-      {chosen === undefined ? 'Choose one.' : isOpen(scene) ? 'You can change it until the sides meet.' : ''}
+      {ownGuess === undefined ? 'Choose one.' : isOpen(scene) ? 'You can change it until the sides meet.' : ''}
     </p>
   {:else if step === 'disagree'}
     {@const { removers, adders, captains } = disputeOf(edits, scene.disputed!.text)}
-    {@const doers = side === 'blue' ? removers : adders}
-    {@const named = captains.filter((id) => sideOf(scene, id) === side)}
+    {@const sideAuthors = side === 'blue' ? removers : adders}
+    {@const sideCaptains = captains.filter((id) => sideOf(scene, id) === side)}
     <h2>You are split again, and the sides disagree.</h2>
     <div class="answers">
       <Button disabled={offers.disagree === null} onclick={() => edit(offers.disagree!)}
-        >{side === 'blue' ? `Remove ${disputed}` : `Add ${disputed} again`}</Button
+        >{side === 'blue' ? `Remove ${disputedText}` : `Add ${disputedText} again`}</Button
       >
-      <Button disabled={view === null || offers.lead === null} onclick={() => edit(offers.lead!)}
+      <Button disabled={view === null || offers.becomeCaptain === null} onclick={() => edit(offers.becomeCaptain!)}
         >Make me captain</Button
       >
     </div>
     <div role="status">
       <p>
-        {doers.length === 0
+        {sideAuthors.length === 0
           ? 'One of you can do it for your side.'
-          : `It was ${side === 'blue' ? 'removed' : 'added again'} by ${namesOf(doers)}.`}
+          : `It was ${side === 'blue' ? 'removed' : 'added again'} by ${namesOf(sideAuthors)}.`}
       </p>
-      {#if named.length > 0}<p>Your side’s captain: {namesOf(named)}.</p>{/if}
+      {#if sideCaptains.length > 0}<p>Your side’s captain: {namesOf(sideCaptains)}.</p>{/if}
     </div>
   {:else if result === null}
     <h2 role="status">The wall is down, and the two sides are meeting again…</h2>
   {:else}
-    {#each ownStoryOf(scene, self.id, edits, wording) as { headline, why }, nth (nth)}
+    {#each ownResultPartsOf(scene, self.id, edits, wording) as { headline, why }, nth (nth)}
       <div class="stack">
         {#if headline}<h2>{headline}</h2>{/if}
         {#if why}<p>{why}</p>{/if}
       </div>
     {/each}
-    <div class="class"><SceneView picture={result} self={self.id} /></div>
+    <div class="class"><SceneView picture={result} ownId={self.id} /></div>
   {/if}
   {#if view}
     {#key scene.edition}<AfterPlug {view} {self} {wording} isShown={step === 'together'} />{/key}

@@ -3,20 +3,20 @@
   import Grid from '../../../../ui/Grid.svelte';
   import NodeDisc from '../../../../views/marks/NodeDisc.svelte';
   import VerdictMark from '../../../../views/marks/VerdictMark.svelte';
-  import { inTable, SELECT_FIRST } from '../../table-limit.ts';
+  import { nodesForTable, SELECT_FIRST_HINT } from '../../table-limit.ts';
   import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
   import { beliefSummary, beliefTable } from './belief-table.ts';
 
-  /** Each row has one node's beliefs about the others. */
+  /** The failure detectors of the whole class, as a table: each row has one node's verdicts on the others. */
   const { classSnapshot, snapshot, selection }: ClassViewProps = $props();
-  const nodes = $derived(inTable(snapshot.nodes, selection.nodes));
-  const table = $derived(beliefTable(nodes, snapshot.beliefs, drawnMesh(classSnapshot.scene).groups));
+  const nodes = $derived(nodesForTable(snapshot.nodes, selection.nodes));
+  const table = $derived(beliefTable(nodes, snapshot.beliefs, drawnMesh(classSnapshot.classMoment).groups));
   const hasMistakes = $derived(table.rows.some(({ cells }) => cells.some((cell) => cell?.isHighlighted)));
 </script>
 
 <section>
   {#if nodes.length === 0}
-    <p>{SELECT_FIRST}</p>
+    <p>{SELECT_FIRST_HINT}</p>
   {:else}
     <p data-testid="belief-summary" role="status">{beliefSummary(table)}</p>
     <p class="tiny dim marks">

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linesOf, verdictOf } from '#client/pages/lobby/check/check-words.ts';
+import { checkLinesOf, overallVerdictOf } from '#client/pages/lobby/check/check-words.ts';
 import { CHECKS } from '../../../../gallery/check-fixtures.ts';
 
 test.each([
@@ -18,7 +18,7 @@ test.each([
   ['no-such-room', '✕'],
 ])('the verdict on ‘%s’ has the mark %s, and says what to do', (state, expected) => {
   const findings = CHECKS.get(state)!;
-  const { mark, text, advice } = verdictOf(findings, linesOf(findings));
+  const { mark, text, advice } = overallVerdictOf(findings, checkLinesOf(findings));
   expect(mark).toBe(expected);
   expect([text, advice]).toMatchSnapshot();
 });
@@ -26,7 +26,7 @@ test.each([
 test('UDP that does not reach the server is of no matter where devices reach each other without it', () => {
   const ready = CHECKS.get('ready')!;
   const findings = { ...ready, udp: false };
-  const lines = linesOf(findings);
-  expect(verdictOf(findings, lines)).toEqual(verdictOf(ready, linesOf(ready)));
+  const lines = checkLinesOf(findings);
+  expect(overallVerdictOf(findings, lines)).toEqual(overallVerdictOf(ready, checkLinesOf(ready)));
   expect(lines.map(({ mark }) => mark)).toEqual(['✓', '–', '–', '✓']);
 });

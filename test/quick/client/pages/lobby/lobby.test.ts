@@ -25,7 +25,7 @@ function lobby(room: Partial<FoundRoom> = {}) {
   const found = { code: CODE, name: 'Class', locked: false, full: false, ended: false, ...room };
   const brought: [RoomCode, object][] = [];
   const actions = {
-    bringClassmates: (room: RoomCode, classmates: object) => void brought.push([room, classmates]),
+    addSimulatedStudents: (room: RoomCode, simulatedSettings: object) => void brought.push([room, simulatedSettings]),
     createRoom: () => Promise.resolve({ ok: true as const, value: { code: CODE, key: KEY } }),
     findRoom: () => Promise.resolve({ ok: true as const, value: found }),
   };
@@ -34,13 +34,13 @@ function lobby(room: Partial<FoundRoom> = {}) {
 
 test('the lobby takes a code in lower case, with spaces and dashes, and says what cannot be one', async () => {
   const { form, gone } = lobby();
-  form.typed = 'k7m0th';
+  form.typedCode = 'k7m0th';
   await form.join();
   expect([gone, form.joinProblem]).toEqual([[], expect.stringContaining('k7m0th')]);
   expect(form.joinProblem).toMatchInlineSnapshot(
     `"“k7m0th” is not a code. A code has six letters and digits, and never 0, 1, 2, 5, 8, B, I, L, O, Q, S or Z."`,
   );
-  form.typed = ' k7m-h ta';
+  form.typedCode = ' k7m-h ta';
   await form.join();
   await form.createRoom();
   expect(gone).toEqual([`/r/${CODE}`, `/r/${CODE}/teach#${KEY}`]);
@@ -52,7 +52,7 @@ test.each([
   [{ full: true }, REFUSALS['room-full']],
 ])('it stays and says why when the room is %o', async (room, sentence) => {
   const { form, gone } = lobby(room);
-  form.typed = CODE;
+  form.typedCode = CODE;
   await form.join();
   expect([gone, form.joinProblem]).toEqual([[], sentence]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { aboutMe } from '#client/pages/student/node/about-me.ts';
+import { ownStatus } from '#client/pages/student/node/about-me.ts';
 import { STUDENTS } from '../../../../gallery/student-fixtures.ts';
 
 test('it names those that it cannot reach, but not those that pulled their own plug', () => {
@@ -7,7 +7,7 @@ test('it names those that it cannot reach, but not those that pulled their own p
   const closed = joined.peers.map((peer) => ({ ...peer, link: 'closed' as const }));
   const [first, second, ...rest] = closed;
   const peers = [first!, { ...second!, plugged: false }, ...joined.peers.slice(-rest.length)];
-  expect(aboutMe({ ...joined, peers }).alarm?.replace(first!.name, '<first>')).toMatchInlineSnapshot(
+  expect(ownStatus({ ...joined, peers }).alarm?.replace(first!.name, '<first>')).toMatchInlineSnapshot(
     `"I cannot reach <first>."`,
   );
 });

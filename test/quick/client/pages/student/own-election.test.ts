@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ownPlugTask } from '#client/pages/student/watch/own-election.ts';
+import { ownPlugTask } from '#client/pages/student/service-views/own-election.ts';
 
 function taskOf(role: string, plugged: boolean, mayUnplug: boolean): string | null {
   const snapshot = { election: { role }, self: { plugged }, imposedFaults: { unplugged: false }, mayUnplug };

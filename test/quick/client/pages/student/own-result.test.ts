@@ -1,21 +1,23 @@
 import { expect, test } from 'vitest';
-import { aboutAnswer, aboutTeam, withYou } from '#client/pages/student/lab/own-result.ts';
+import { answerFeedback, teamScopeHint, withOwnRowMarked } from '#client/pages/student/lab/own-result.ts';
 import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const MORE = 'More than 6';
-const answered = { chosen: MORE, right: [MORE], outcome: MORE, shown: { [MORE]: 3, '6': 2 } };
+const answered = { chosen: MORE, rightAnswers: [MORE], outcome: MORE, answerCounts: { [MORE]: 3, '6': 2 } };
 
 test('if the round ended early, or differently by chance, it isn’t said to confirm the answer', () => {
-  const [early, byChance] = [null, 'Fewer than 6'].map((outcome) => aboutAnswer({ ...answered, outcome, shown: null }));
+  const [early, byChance] = [null, 'Fewer than 6'].map((outcome) =>
+    answerFeedback({ ...answered, outcome, answerCounts: null }),
+  );
   expect(early).toMatchInlineSnapshot(`"You said ‘More than 6’. That’s right, although this round didn’t show it."`);
   expect(byChance).toBe(early);
 });
 
 test('students find their own row in the picture', () => {
   const rows = [1, 2].map((i) => ({ id: testNodeId(i), name: `Node ${i}`, part: null, states: [], rests: [] }));
-  const story = { lastsMs: 1, rows, arrows: [], splits: [], moments: [], others: 0 };
-  expect(withYou(story, testNodeId(2)).rows.map(({ name }) => name)).toMatchInlineSnapshot(`
+  const timeline = { lastsMs: 1, rows, arrows: [], splits: [], moments: [], others: 0 };
+  expect(withOwnRowMarked(timeline, testNodeId(2)).rows.map(({ name }) => name)).toMatchInlineSnapshot(`
     [
       "Node 1",
       "Node 2 (you)",
@@ -37,8 +39,8 @@ test('a phone names its team as the projector does, unless the class plays as on
 });
 
 test('a result only warns of other numbers on the projector if it counts one team', () => {
-  expect(aboutTeam({ team: 'Team 2', result: '26 goals.', isInTeam: true })).toMatchInlineSnapshot(
+  expect(teamScopeHint({ team: 'Team 2', result: '26 goals.', isInTeam: true })).toMatchInlineSnapshot(
     `"These numbers are Team 2’s. If the projector shows another team, its numbers may differ."`,
   );
-  expect(aboutTeam({ team: 'Pair 2', result: '5 of 14 pairs agreed.', isInTeam: false })).toBeNull();
+  expect(teamScopeHint({ team: 'Pair 2', result: '5 of 14 pairs agreed.', isInTeam: false })).toBeNull();
 });

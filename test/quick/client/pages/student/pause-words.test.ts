@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { pauseSentences, type PauseStory } from '#client/pages/student/pause-words.ts';
+import { pauseSentences, type PauseFacts } from '#client/pages/student/pause-words.ts';
 
-test.each<PauseStory>([
+test.each<PauseFacts>([
   { pausedMs: 4_200, verdict: null, hasRefuted: true },
   { pausedMs: 5_000, verdict: 'suspect', hasRefuted: true },
   { pausedMs: 300_000, verdict: 'dead', hasRefuted: false },
-])('WAKE-5 a phone only says what its node knows (%j)', (story) => {
-  expect(pauseSentences(story)).toMatchSnapshot();
+])('WAKE-5 a phone only says what its node knows (%j)', (facts) => {
+  expect(pauseSentences(facts)).toMatchSnapshot();
 });

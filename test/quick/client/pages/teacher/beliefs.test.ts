@@ -13,7 +13,7 @@ type Says = (by: string, of: string) => Verdict | null;
 /** The table for a class whose nodes say this about each other. Otter has crashed by default. */
 function tableOf(says: Says, otter: Partial<ObservedNode> = { state: 'crashed' }, names = NAMES) {
   const nodes = names.map((name, i): ObservedNode => {
-    const node = { id: testNodeId(i), name, incarnation: 1, isClassmate: false, plugged: true, present: true };
+    const node = { id: testNodeId(i), name, incarnation: 1, isSimulated: false, plugged: true, present: true };
     return { ...node, watched: true, state: 'joined', ...(name === 'Otter' && otter) };
   });
   const reports = nodes.map(({ id, name }) => {
@@ -38,7 +38,7 @@ describe('who believes whom dead', () => {
     expect(marks({ watched: false })).toEqual(['·ad', 'a·a', '···']);
   });
 
-  test('BELIEF-3 false beliefs are highlighted, whatever most nodes believe', () => {
+  test('false beliefs are highlighted, whatever most nodes believe', () => {
     const lit = ({ rows }: ReturnType<typeof tableOf>) =>
       rows.filter(({ cells }) => cells.some((cell) => cell?.isHighlighted)).map(({ name }) => name);
     expect(lit(tableOf(otterDies))).toEqual(['Heron']);
@@ -51,8 +51,8 @@ describe('who believes whom dead', () => {
     [{ state: 'paused' }, 'dead', true],
     [{ state: null, watched: false, present: false }, 'alive', true],
     [{ state: null, watched: false, present: true }, 'dead', false],
-  ])('BELIEF-3 of one that is %j, most are mistaken who hold it for %s: %s', (otter, verdict, mistaken) => {
+  ])('of one that is %j, most are mistaken who hold it for %s: %s', (otter, verdict, isMistaken) => {
     const { columns } = tableOf((_, of) => (of === 'Otter' ? verdict : 'alive'), otter);
-    expect(columns.find(({ name }) => name === 'Otter')).toMatchObject({ mistaken });
+    expect(columns.find(({ name }) => name === 'Otter')).toMatchObject({ isMistaken });
   });
 });

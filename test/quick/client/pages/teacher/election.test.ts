@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { replayScene } from '#src/lesson/observer/class-moment.ts';
-import { nextElectionOrder } from '#client/pages/teacher/watch/leader/next-election.ts';
-import { ballotOf, logTable, mostUpToDate } from '#client/pages/teacher/watch/leader/log-table.ts';
-import { storeTable } from '#client/pages/teacher/watch/leader/store-table.ts';
-import { tickerLines } from '#client/views/stage/raft-checks/election-problems.ts';
-import { MAX_EPOCH } from '#src/room/versioned-choice.ts';
+import { replayMoment } from '#src/lesson/observer/class-moment.ts';
+import { nextElectionOrder } from '#client/pages/teacher/service-views/leader/next-election.ts';
+import { latestBallot, logTable, mostUpToDate } from '#client/pages/teacher/service-views/leader/log-table.ts';
+import { storeTable } from '#client/pages/teacher/service-views/leader/store-table.ts';
+import { problemLines } from '#client/views/stage/raft-checks/election-problems.ts';
+import { MAX_EPOCH } from '#src/room/founding.ts';
 import { ElectionWatch } from '#client/views/stage/raft-checks/election-watch.ts';
 import { partition } from '#src/node/network/link-rule.ts';
 import { addRaftStore } from '#src/protocols/store/client.ts';
@@ -35,7 +35,7 @@ test('of a real class, the logs, the copies of the store and the votes are told 
     time.runFor(1_000);
   };
   cluster.linkAll();
-  members[0]!.node.step(() => members[0]!.protocols.elections.found());
+  members[0]!.node.step(() => members[0]!.protocols.elections.foundConfiguration());
   time.runFor(5_000);
 
   put('Noor');
@@ -43,7 +43,7 @@ test('of a real class, the logs, the copies of the store and the votes are told 
   expect(logs().summary.replace(`N${first}`, '<leader>')).toMatchInlineSnapshot(
     `"<leader> leads. Of 5 voters 3 decide."`,
   );
-  expect(copies()).toMatchObject({ keys: ['captain'], summary: '', hiddenKeys: 0 });
+  expect(copies()).toMatchObject({ keys: ['captain'], summary: '', omittedKeyCount: 0 });
 
   const behind = nodes[(first + 1) % 5]!;
   const others = nodes.filter((node) => node !== behind).map(({ id }) => id);
@@ -56,7 +56,7 @@ test('of a real class, the logs, the copies of the store and the votes are told 
   cluster.setRules([]);
   members[first]!.crash();
   time.runFor(3_000);
-  const { needed, candidates } = ballotOf(logs().rows, traceIndex.elections, time.now())!;
+  const { needed, candidates } = latestBallot(logs().rows, traceIndex.elections, time.now())!;
   const elected = candidates.find(({ isElected }) => isElected)!;
   expect([needed, elected.name, elected.voters[0]]).toEqual([2, `N${leader()}`, `N${leader()}`]);
   expect(elected.voters.length).toBeGreaterThanOrEqual(needed);
@@ -73,7 +73,7 @@ class Members extends TraceBuilder {
 
   says(node: typeof A, kind: string, detail: Record<string, string | number | null>): this {
     const configuration = `${this.epoch}.${A}.1`;
-    return this.note(node, this.events.length, 'election', kind, { configuration, ...detail });
+    return this.annotate(node, this.events.length, 'election', kind, { configuration, ...detail });
   }
 
   /** Its log has this many entries, all of one term. */
@@ -133,7 +133,7 @@ describe('the logs of a class side by side', () => {
 
   test('decide who forms the next configuration: whoever knows most, so that an election loses nothing', () => {
     const told = new Members().has(A, 4, 1).has(B, 9, 1, 'leader').has(C, 4, 1);
-    const { nodes } = replayScene(told.traceIndex(), new Map(), told.events.length);
+    const { nodes } = replayMoment(told.traceIndex(), new Map(), told.events.length);
     expect(nextElectionOrder(nodes, mostUpToDate(told.logs()), null)).toMatchObject({
       epoch: 1,
       by: { id: B },
@@ -167,12 +167,12 @@ test.each([
 ])('of two that lead in terms 2 and %i the page says it', (term, isAlarm) => {
   const told = new TraceBuilder();
   const role = { configuration: 'g', diskIncarnation: 1, algorithm: 'raft', role: 'leader', leader: null };
-  told.note(A, 0, 'election', 'role', { ...role, term: 2 });
-  told.note(B, 1_000, 'election', 'role', { ...role, term });
+  told.annotate(A, 0, 'election', 'role', { ...role, term: 2 });
+  told.annotate(B, 1_000, 'election', 'role', { ...role, term });
   const watch = new ElectionWatch(told.traceIndex());
   watch.start();
   const nameOf = (id: string) => NODES.find((node) => node.id === id)!.name;
-  const linesAt = (now: number) => tickerLines(replayScene(told.traceIndex(), new Map(), now), watch, nameOf);
+  const linesAt = (now: number) => problemLines(replayMoment(told.traceIndex(), new Map(), now), watch, nameOf);
   expect(linesAt(500)).toEqual([]);
   expect(linesAt(5_000)).toMatchObject([{ isAlarm, since: 1_000, events: [{ node: A }, { node: B }] }]);
   expect(linesAt(5_000).map(({ text, rule }) => ({ text, rule }))).toMatchSnapshot();

@@ -21,10 +21,10 @@ test('MESH-8 a change is sent at once, with the one under way, and shown until t
   const { sent, answers, edits: made } = edits();
   const both = [made.set({ loss: 0.3 }), made.set({ latencyMs: 20 })];
   expect(sent).toEqual([{ loss: 0.3 }, { loss: 0.3, latencyMs: 20 }]);
-  expect(made.shown).toEqual({ loss: 0.3, latencyMs: 20 });
+  expect(made.current).toEqual({ loss: 0.3, latencyMs: 20 });
   for (const answer of answers) answer(null);
   await Promise.all(both);
-  expect(made.shown).toEqual({ loss: 0.1 });
+  expect(made.current).toEqual({ loss: 0.1 });
 });
 
 test('MESH-8 what is refused stays as it was set, and does not keep the next one from being made', async () => {
@@ -32,7 +32,7 @@ test('MESH-8 what is refused stays as it was set, and does not keep the next one
   const refused = made.set({ loss: 9 });
   answers[0]!('Too much.');
   await refused;
-  expect([made.problem, made.shown]).toEqual(['Too much.', { loss: 9 }]);
+  expect([made.problem, made.current]).toEqual(['Too much.', { loss: 9 }]);
   void made.set({ latencyMs: 20 });
   expect([made.problem, sent.at(-1)]).toEqual([null, { latencyMs: 20 }]);
 });

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { carryOut, type NetworkActions, type NetworkStep } from '#client/pages/teacher/network/network-steps.ts';
+import { sendInOrder, type RoomActions, type ChangeOrOrder } from '#client/pages/teacher/network/network-changes.ts';
 import { canApply, type PresetId, PRESETS, type PresetTarget } from '#client/pages/teacher/network/presets.ts';
-import { networkChangeSchema } from '#src/room/room-schemas.ts';
+import { roomChangeSchema } from '#src/room/room-schemas.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
@@ -19,7 +19,7 @@ test.each<[PresetId, Partial<PresetTarget>, string]>([
   ['minority', { nodes: [c] }, '20 13456'],
   ['minority', { nodes: [c, a] }, '20 13456'],
 ])('MESH-9 the preset %s splits the class as it says', (id, change, sides) => {
-  const [step] = PRESETS.find((preset) => preset.id === id)!.steps(target(change));
+  const [step] = PRESETS.find((preset) => preset.id === id)!.changesFor(target(change));
   if (step?.do !== 'partition') throw new Error('no partition');
   const groups = step.groups.map((group) => group.map((each) => ids.indexOf(each)).join(''));
   expect(groups.join(' ')).toBe(sides);
@@ -27,7 +27,7 @@ test.each<[PresetId, Partial<PresetTarget>, string]>([
 
 test('MESH-9 one way silences the way back alone, and keeps what lay upon it', () => {
   const oneWay = PRESETS.find(({ id }) => id === 'one-way')!;
-  expect(oneWay.steps(target({ direction: { from: a, to: b } }))).toEqual([
+  expect(oneWay.changesFor(target({ direction: { from: a, to: b } }))).toEqual([
     { do: 'links', rules: [{ from: b, to: a, latencyMs: 200, blackhole: true }] },
   ]);
 });
@@ -35,9 +35,9 @@ test('MESH-9 one way silences the way back alone, and keeps what lay upon it', (
 test('MESH-9 presets ask for what they need, and for nothing that the server would refuse', () => {
   for (const preset of PRESETS) expect(canApply(preset, target({}))).toBe(preset.needs === 'nothing');
   const full = target({ nodes: [a, b], direction: { from: a, to: b } });
-  for (const step of PRESETS.flatMap((preset) => preset.steps(full)))
+  for (const step of PRESETS.flatMap((preset) => preset.changesFor(full)))
     if (step.do === 'act') v.parse(nodeOrderSchema, step.act);
-    else v.parse(networkChangeSchema, step);
+    else v.parse(roomChangeSchema, step);
 });
 
 test('steps end with the first that is refused, and give its sentence', async () => {
@@ -47,10 +47,10 @@ test('steps end with the first that is refused, and give its sentence', async ()
     return Promise.resolve(says);
   };
   const actions = { act: answer('act', null), change: answer('change', 'No.') };
-  const steps: NetworkStep[] = [
+  const steps: ChangeOrOrder[] = [
     { do: 'act', act: { do: 'crash', id: a } },
     { do: 'links', rules: [] },
   ];
-  expect(await carryOut([...steps, ...steps], actions as unknown as NetworkActions)).toBe('No.');
+  expect(await sendInOrder([...steps, ...steps], actions as unknown as RoomActions)).toBe('No.');
   expect(asked).toEqual(['act', 'change']);
 });

@@ -4,7 +4,7 @@ import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
 import { DESCRIPTION_FILES, sourcesOf } from '#client/sandbox/sources.ts';
 import { hostCompletion } from '#client/pages/write/editor/completion.ts';
-import { crdtHelp, type EditorHelp, labHelp, raftHelp } from '#client/pages/write/editor/contracts.ts';
+import { crdtHelp, type EditorHelp, labHelp, raftHelp } from '#client/pages/write/editor/editor-help.ts';
 
 const raft = raftHelp();
 
@@ -22,7 +22,7 @@ async function opened(lab: string) {
 }
 
 test.each(['host.', 'this.host.', 'this.#host.', 'f(host?.', '[...host.', 'host\n  .', '`${host.'])(
-  'WRITE-10 after %j, Build Raft offers the members of its host',
+  'after %j, Build Raft offers the members of its host',
   (code) => {
     expect(offered(raft, code).join(' ')).toBe(
       'self group others random monotonic after persisted persist ask callUntil report',
@@ -31,11 +31,11 @@ test.each(['host.', 'this.host.', 'this.#host.', 'f(host?.', '[...host.', 'host\
 );
 
 test.each(['ghost.', 'other.host.', '// host.', "'host.", 'host', 'host.random.', 'host.nothing.'])(
-  'WRITE-10 after %j, it offers nothing',
+  'after %j, it offers nothing',
   (code) => expect(offered(raft, code)).toEqual([]),
 );
 
-test('WRITE-10 a completion replaces what has been typed, and has the signature and the comment of the contract', () => {
+test('a completion replaces what has been typed, and has the signature and the comment of the contract', () => {
   expect(completionsOf(raft, 'host.persisted.vo')).toMatchObject({
     from: 'host.persisted.'.length,
     options: [{ label: 'term' }, { label: 'votedFor', detail: ': NodeId | null' }, { label: 'log' }],
@@ -52,16 +52,16 @@ test('WRITE-10 a completion replaces what has been typed, and has the signature 
   );
 });
 
-test('WRITE-10 a lab’s host only has the services that the lab uses, and no private members of them', async () => {
+test('a lab’s host only has the services that the lab uses, and no private members of them', async () => {
   const [plain, both] = [await opened('did-it-arrive'), await opened('the-last-seat')];
   const usual = offered(plain, 'host.');
   expect(offered(both, 'host.').filter((name) => !usual.includes(name))).toEqual(['board', 'tree']);
   expect(offered(both, 'host.tree.')).toEqual(['create', 'remove', 'look', 'watch']);
   expect(offered(both, 'host.board.')).toContain('edit');
-  expect(offered(both, 'host.board.')).not.toContain('signOwn');
+  expect(offered(both, 'host.board.')).not.toContain('signOwnEdits');
 });
 
-test('WRITE-10 it follows a student’s changes to the lab’s types, even if they are circular or unfinished', () => {
+test('it follows a student’s changes to the lab’s types, even if they are circular or unfinished', () => {
   const saved = (text: string) =>
     offered(
       labHelp(() => [text]),
@@ -72,7 +72,7 @@ test('WRITE-10 it follows a student’s changes to the lab’s types, even if th
   expect(saved('type LabTypes = { persisted: Partial<')).toEqual([]);
 });
 
-test('WRITE-10 each editor has its contract to read, the most important part first', async () => {
+test('each editor has its contract to read, the most important part first', async () => {
   const lab = await opened('sleeping-holder');
   const namesIn = (help: EditorHelp) => help.reference().map(({ name }) => name);
   expect(namesIn(raft).slice(0, 3)).toEqual(['Host', 'Player', 'Messages']);

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Workbench } from '#client/pages/write/lab/workbench.svelte.ts';
+import { LabWorkbench } from '#client/pages/write/lab/workbench.svelte.ts';
 import { codeInUse } from '#client/sandbox/own-code.ts';
 import { WebStorage } from '../../../../support/virtual/globals.ts';
 
@@ -12,12 +12,12 @@ test('WRITE-12 code in another format is only used once its student has brought 
   onTestFinished(() => void vi.unstubAllGlobals());
   const changed = { 'saga.ts': '// Mine.' };
   localStorage.setItem(`netsplit.code.${LAB}`, JSON.stringify({ changed, hadBug: false, isUsed: true }));
-  const bench = new Workbench(LAB);
-  await bench.load();
-  expect([bench.changed, codeInUse(LAB)]).toEqual([{}, null]);
-  expect(bench.storageProblem).toMatch(/^You saved your code in another version of Netsplit/);
+  const workbench = new LabWorkbench(LAB);
+  await workbench.load();
+  expect([workbench.changedFiles, codeInUse(LAB)]).toEqual([{}, null]);
+  expect(workbench.storageProblem).toMatch(/^You saved your code in another version of Netsplit/);
 
-  bench.restore();
-  bench.use(true);
-  expect([codeInUse(LAB), bench.storageProblem]).toEqual([changed, null]);
+  workbench.restore();
+  workbench.setUsed(true);
+  expect([codeInUse(LAB), workbench.storageProblem]).toEqual([changed, null]);
 });

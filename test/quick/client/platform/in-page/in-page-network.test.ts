@@ -34,7 +34,7 @@ function networksOn(threads: number): [PeerNetwork, PeerNetwork] {
   const page = new InPageNetwork(nextTask);
   const worker = threads === 1 ? page : new InPageNetwork(nextTask);
   if (worker !== page) join(page, worker);
-  return [page.before(NO_WEBRTC), worker.before(NO_WEBRTC)];
+  return [page.withFallback(NO_WEBRTC), worker.withFallback(NO_WEBRTC)];
 }
 
 /** An open connection from A to B, and what B hears from now on. */
@@ -95,7 +95,7 @@ describe.each([1, 2])('on %i threads', (threads) => {
     expect(isInMemory(ofA)).toBe(false);
   });
 
-  test('INPAGE-3 the lanes hold as much as data channels do, and have room again once it’s taken', async () => {
+  test('the lanes hold as much as data channels do, and have room again once it’s taken', async () => {
     const { caller } = await connected(networksOn(threads));
     const sendMore = () => [caller.sendStream([new Uint8Array(1)]), caller.sendDatagram(new Uint8Array(1))];
     caller.sendStream([new Uint8Array(MAX_STREAM_BACKLOG_BYTES - 1)]);
@@ -110,7 +110,7 @@ describe.each([1, 2])('on %i threads', (threads) => {
     expect([sendMore(), caller.managementBacklogBytes]).toEqual([['sent', 'sent'], 0]);
   });
 
-  test('INPAGE-3 a datagram overtakes the stream, and closing overtakes nothing', async () => {
+  test('a datagram overtakes the stream, and closing overtakes nothing', async () => {
     const { caller, heard } = await connected(networksOn(threads));
     caller.sendStream([new Uint8Array(1)]);
     caller.sendManagement(new Uint8Array(2));
@@ -123,20 +123,20 @@ describe.each([1, 2])('on %i threads', (threads) => {
 
 test('INPAGE-1 a worker learns of the tabs that were in the page before it started', async () => {
   const [page, worker] = [new InPageNetwork(nextTask), new InPageNetwork(nextTask)];
-  page.before(NO_WEBRTC).attach(B);
+  page.withFallback(NO_WEBRTC).attach(B);
   join(page, worker);
   await settle();
-  expect(isInMemory(worker.before(NO_WEBRTC))).toBe(true);
+  expect(isInMemory(worker.withFallback(NO_WEBRTC))).toBe(true);
 });
 
 test('INPAGE-1 a new worker replaces the last one: its tabs are forgotten, and packets for them are dropped', async () => {
   const [page, first] = [new InPageNetwork(nextTask), new InPageNetwork(nextTask)];
   join(page, first);
-  const { caller } = await connected([page.before(NO_WEBRTC), first.before(NO_WEBRTC)]);
+  const { caller } = await connected([page.withFallback(NO_WEBRTC), first.withFallback(NO_WEBRTC)]);
   const posted = vi.spyOn(join(page, new InPageNetwork(nextTask)), 'postMessage');
   caller.close();
   await settle();
-  expect([posted.mock.calls.length, isInMemory(page.before(NO_WEBRTC))]).toEqual([0, false]);
+  expect([posted.mock.calls.length, isInMemory(page.withFallback(NO_WEBRTC))]).toEqual([0, false]);
 });
 
 test('INPAGE-1 an offer of WebRTC fails the attempt, so that the next one can be made in memory', () => {
@@ -156,7 +156,7 @@ test('INPAGE-2 a call that is closed at once makes no offer afterwards', async (
   expect(heard).toEqual(['closed-here']);
 });
 
-test('INPAGE-4 nothing arrives within a send, and slow receivers leave the thread time for other tasks', async () => {
+test('nothing arrives within a send, and slow receivers leave the thread time for other tasks', async () => {
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
   onTestFinished(() => clock.mockRestore());

@@ -14,7 +14,7 @@ afterEach(() => {
 async function open() {
   const shared = new SharedDisk(expect.getState().currentTestName!, new VirtualTime());
   const lost: string[] = [];
-  const partOf = (index: number) => shared.partOf(testNodeId(index), () => lost.push(`node ${index}`));
+  const partOf = (index: number) => shared.openPart(testNodeId(index), () => lost.push(`node ${index}`));
   return { a: await partOf(0), b: await partOf(1), partOf, lost };
 }
 
@@ -23,7 +23,7 @@ const write = (part: DiskPart, key: string, value: Json | undefined) =>
 
 const entriesOf = (part: DiskPart) => [...part.load()].map(([key, value]) => `${key}=${JSON.stringify(value)}`);
 
-test('SHARED-1 after a reload each node finds its own entries, in the order of their first writes', async () => {
+test('after a reload each node finds its own entries, in the order of their first writes', async () => {
   const before = await open();
   await Promise.all([
     write(before.a, 'two words', 1),
@@ -36,7 +36,7 @@ test('SHARED-1 after a reload each node finds its own entries, in the order of t
   expect([entriesOf(a), entriesOf(b)]).toEqual([['two words=5', 'a=3'], ['a=4']]);
 });
 
-test('SHARED-1 amnesia empties one node’s disk for good, and no other', async () => {
+test('amnesia empties one node’s disk for good, and no other', async () => {
   const { a, b } = await open();
   await Promise.all([write(a, 'key', 1), write(b, 'key', 2)]);
   await a.reset(false);
@@ -44,7 +44,7 @@ test('SHARED-1 amnesia empties one node’s disk for good, and no other', async 
   expect([a, b, reloaded.a, reloaded.b].map(entriesOf)).toEqual([[], ['key=2'], [], ['key=2']]);
 });
 
-test('SHARED-1 the writes of many nodes share a transaction', async () => {
+test('the writes of many nodes share a transaction', async () => {
   const { partOf } = await open();
   const parts = await Promise.all(Array.from({ length: 20 }, (_, index) => partOf(2 + index)));
   const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');

@@ -8,7 +8,7 @@ test('a few calls are made at a time, in their order; whoever has left the queue
     () => 0,
   );
   const begun: string[] = [];
-  const [leaveA, , leaveC] = [...'abcde'].map((name) => pacer.enter(() => begun.push(name)));
+  const [leaveA, , leaveC] = [...'abcde'].map((name) => pacer.request(() => begun.push(name)));
   expect(begun).toEqual(['a', 'b']);
   leaveC!();
   leaveA!();
@@ -23,7 +23,7 @@ test('slow calls let fewer in, down to two; brisk ones let more in again, up to 
     () => now,
   );
   const inside: number[] = [];
-  const leaves = Array.from({ length: 100 }, (_, call) => pacer.enter(() => inside.push(call)));
+  const leaves = Array.from({ length: 100 }, (_, call) => pacer.request(() => inside.push(call)));
   /** The oldest call ends after this long. @returns how many are inside then */
   const done = (tookMs: number): number => {
     now += tookMs;

@@ -1,18 +1,18 @@
 import { describe, expect, test, vi } from 'vitest';
 import { InPageNetwork } from '#client/platform/in-page/in-page-network.ts';
-import { MAX_NAMES_KEPT, Mesh, type MeshOptions } from '#client/platform/webrtc/mesh.ts';
+import { MAX_FORMER_NAMES, Mesh, type MeshOptions } from '#client/platform/webrtc/mesh.ts';
 import { LinkRules } from '#src/node/network/link-rule.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import type { Member, Relay, Signal } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember, RelayRequest, Signal } from '#src/node/wire/signaling-messages.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { NO_WEBRTC } from '../../../../support/meshes.ts';
 
 /** Longer than any node waits for a call. */
 const LONG_MS = 10_000;
 
-function member(index: number, change: Partial<Member> = {}): Member {
+function member(index: number, change: Partial<RoomMember> = {}): RoomMember {
   const id = testNodeId(index);
   return { id, name: id, role: 'node', incarnation: 1, plugged: true, present: true, ...change };
 }
@@ -26,7 +26,7 @@ const browser = { isFull: false };
 class Room {
   readonly time = new VirtualTime();
   readonly server = { connected: true };
-  readonly network = new InPageNetwork(() => Promise.resolve()).before(NO_WEBRTC);
+  readonly network = new InPageNetwork(() => Promise.resolve()).withFallback(NO_WEBRTC);
   readonly meshes: Mesh[] = [];
   /** What each node has been notified of. */
   readonly heard: string[][] = [];
@@ -68,14 +68,14 @@ class Room {
     return this.meshes.findIndex((mesh) => mesh.self === id);
   }
 
-  #enter(self: Member, willChoose: MeshOptions['willChoose'] & {}): void {
+  #enter(self: RoomMember, willChoose: MeshOptions['willChoose'] & {}): void {
     const { server, time, network } = this;
     network.attach(self.id);
     const post = {
       get connected() {
         return server.connected;
       },
-      signal: ({ to, nonce, signal }: Relay) => {
+      signal: ({ to, nonce, signal }: RelayRequest) => {
         this.signals.push(signal.type);
         const target = this.meshes[this.#indexOf(to)];
         const pass = () => target?.receiveSignal('server', self.id, nonce, signal);
@@ -120,7 +120,7 @@ test('LINKS-12 only whom the server calls a teacher is obeyed, whatever others s
   await room.runFor(200);
   const [node, other] = room.meshes as [Mesh, Mesh];
   const say = async (what: string) => {
-    other.link(node.self)!.sendManagement({ type: 'teach', what });
+    other.link(node.self)!.sendManagement({ type: 'teach', body: what });
     await room.runFor(50);
     return room.heard[0]!.includes(`taught ${what}`);
   };
@@ -131,7 +131,7 @@ test('LINKS-12 only whom the server calls a teacher is obeyed, whatever others s
   expect(await say('two')).toBe(true);
 });
 
-test('LINKS-18 calls to a hundred who never answer don’t keep a tab waiting that asks for one', async () => {
+test('calls to a hundred who never answer don’t keep a tab waiting that asks for one', async () => {
   const room = new Room(2);
   room.obey(cut(0, 1));
   for (let i = 2; i < 102; i++) {
@@ -143,7 +143,7 @@ test('LINKS-18 calls to a hundred who never answer don’t keep a tab waiting th
   expect(room.links()).toEqual([[1], [0]]);
 });
 
-test('LINKS-30 with a third of the class asleep, two who are awake are linked within three seconds', async () => {
+test('with a third of the class asleep, two who are awake are linked within three seconds', async () => {
   const room = new Room(2);
   const caller = room.meshes.find((mesh) => mesh.link(mesh.members()[0]!.id)!.isCaller)!;
   const others = Array.from({ length: 26 }, (_, index) => member(index + 2));
@@ -174,7 +174,7 @@ describe('LINKS-14 a call that a neighbour passes on', () => {
     const pass = (by: NodeId, signed: NodeId, nonce: string, signal: Signal) => {
       const text = [TEST_ROOM, from, mesh.self, nonce, signal.type, 'sdp' in signal ? signal.sdp : ''].join(' ');
       const proof = simulatedSigner(signed).sign(text);
-      mesh.management(mesh.link(by)!, { type: 'introduced', from, nonce, signal, proof });
+      mesh.onManagement(mesh.link(by)!, { type: 'introduced', from, nonce, signal, proof });
     };
     return { room, mesh, relay: relay.self, from, pass };
   };
@@ -215,7 +215,7 @@ test('LINKS-15 a tab that keeps calling is heard ten times in ten seconds', asyn
   expect(mesh.counters.staleSignals).toBeGreaterThanOrEqual(90);
 });
 
-test('LINKS-13 a browser that makes no more connections is asked again until it does', async () => {
+test('a browser that makes no more connections is asked again until it does', async () => {
   browser.isFull = true;
   const room = new Room(3);
   await room.runFor(LONG_MS);
@@ -244,7 +244,7 @@ describe('links that nodes choose', () => {
     expect(room.links()).toEqual([[1], [0], []]);
   });
 
-  test('LINKS-3 LINKS-5 it stays while either end wants it, then closes, which nodes hear later', async () => {
+  test('LINKS-5 it stays while either end wants it, then closes, which nodes hear later', async () => {
     const room = new Room(2);
     for (const index of [0, 1]) room.choose(index, [0, 1]);
     await room.runFor(200);
@@ -262,7 +262,7 @@ describe('links that nodes choose', () => {
     expect(room.signals.length).toBe(before);
   });
 
-  test('LINKS-4 a link that breaks is made again by whoever wants it, and by nobody else', async () => {
+  test('a link that breaks is made again by whoever wants it, and by nobody else', async () => {
     const room = new Room(2);
     room.choose(0, []);
     room.choose(1, [0]);
@@ -334,7 +334,7 @@ describe('links that nodes choose', () => {
     expect(room.links()).toEqual([[1], [0]]);
   });
 
-  test('LINKS-10 whose node will choose calls nobody before it has, and answers who calls', async () => {
+  test('whose node will choose calls nobody before it has, and answers who calls', async () => {
     const room = new Room(4, 0, (classSize) => classSize === 4);
     await room.runFor(LONG_MS);
     expect(room.links()).toEqual([[], [], [], []]);
@@ -348,7 +348,7 @@ describe('links that nodes choose', () => {
     ['knocked', 0, 1, false],
     ['called', 1, 0, true],
   ])(
-    'LINKS-11 who has %s and wants it no longer says so; it is made only if the other wants it',
+    'who has %s and wants it no longer says so; it is made only if the other wants it',
     async (_how, one, other, isWanted) => {
       const room = new Room(2);
       for (const index of [0, 1]) room.choose(index, []);
@@ -377,7 +377,7 @@ describe('links that nodes choose', () => {
     return room;
   }
 
-  test('LINKS-11 if the caller gives up just as the other begins to want the link, nobody waits for a timeout', async () => {
+  test('if the caller gives up just as the other begins to want the link, nobody waits for a timeout', async () => {
     const room = await unlinked();
     room.held = [];
     room.choose(1, [0]);
@@ -394,7 +394,7 @@ describe('links that nodes choose', () => {
     expect(room.links()).toEqual([[1], [0]]);
   });
 
-  test('LINKS-11 a never-mind doesn’t overtake the offer that answers a knock', async () => {
+  test('a never-mind doesn’t overtake the offer that answers a knock', async () => {
     const room = await unlinked();
     room.held = [];
     room.choose(0, [1]);
@@ -443,7 +443,7 @@ describe('what a tab believes of the others', () => {
     const [mesh] = room.meshes;
     const [self, other] = [testNodeId(0), testNodeId(1)];
     const link = mesh!.link(other)!;
-    const says = (...members: Member[]) => mesh!.management(link, { type: 'roster', members });
+    const says = (...members: RoomMember[]) => mesh!.onManagement(link, { type: 'roster', members });
     says(member(1, { role: 'observer', name: 'Otter', plugged: false }), member(7));
     expect(mesh!.members()).toEqual([member(1, { plugged: false, teaches: false })]);
     room.server.connected = false;
@@ -467,7 +467,7 @@ describe('what a tab believes of the others', () => {
     room.server.connected = false;
     const withTicketOf = (owner: number) => ({ ticket: ticketOf(testNodeId(owner)) });
     for (const invented of [member(7), member(7, withTicketOf(1)), member(8, withTicketOf(8))])
-      mesh.management(mesh.link(testNodeId(1))!, { type: 'roster', members: [invented] });
+      mesh.onManagement(mesh.link(testNodeId(1))!, { type: 'roster', members: [invented] });
     expect(mesh.members()).toEqual([member(1)]);
   });
 
@@ -476,7 +476,7 @@ describe('what a tab believes of the others', () => {
     const [mesh] = room.meshes as [Mesh];
     room.server.connected = false;
     const rumour = member(7, { ticket: ticketOf(testNodeId(7)), incarnation: 9_000_000, plugged: false });
-    mesh.management(mesh.link(testNodeId(1))!, { type: 'roster', members: [rumour] });
+    mesh.onManagement(mesh.link(testNodeId(1))!, { type: 'roster', members: [rumour] });
     mesh.updateMember(member(7, { incarnation: 2 }));
     expect(mesh.member(testNodeId(7))).toEqual(member(7, { incarnation: 2 }));
   });
@@ -485,7 +485,7 @@ describe('what a tab believes of the others', () => {
     const room = new Room(1, 1);
     await room.runFor(200);
     const [node, observer] = room.meshes as [Mesh, Mesh];
-    const sayGoodbye = () => observer.management(observer.link(node.self)!, { type: 'bye', reason: 'leaving' });
+    const sayGoodbye = () => observer.onManagement(observer.link(node.self)!, { type: 'bye', reason: 'leaving' });
     sayGoodbye();
     expect(observer.members()).toHaveLength(1);
     room.server.connected = false;
@@ -495,12 +495,12 @@ describe('what a tab believes of the others', () => {
 
   test('a bye of an earlier incarnation does not end the present one; the names of those who left are known, of so many', () => {
     const [mesh] = new Room(1).meshes;
-    for (let index = 1; index <= MAX_NAMES_KEPT + 1; index++) {
+    for (let index = 1; index <= MAX_FORMER_NAMES + 1; index++) {
       mesh!.updateMember(member(index, { name: `N${index}`, incarnation: 2 }));
       const link = mesh!.link(testNodeId(index))!;
       for (link.incarnation = 1; link.incarnation <= 2; link.incarnation++) {
         expect(mesh!.members()).toHaveLength(1);
-        mesh!.management(link, { type: 'bye', reason: 'leaving' });
+        mesh!.onManagement(link, { type: 'bye', reason: 'leaving' });
       }
     }
     expect(mesh!.members()).toEqual([]);
@@ -616,7 +616,7 @@ describe('LINKS-26 a probe', () => {
   });
 });
 
-test.each([0, 1])('LINKS-27 end %i replaces a link at once, although calls to sleepers are under way', async (end) => {
+test.each([0, 1])('end %i replaces a link at once, although calls to sleepers are under way', async (end) => {
   const room = new Room(2);
   await room.runFor(200);
   for (let i = 2; i < 42; i++) {

@@ -40,7 +40,7 @@ afterEach(async () => {
 
 const call = (configuration: RTCConfiguration = {}) => new DataChannels(true, configuration, listenerInto([]));
 
-test('LINKS-28 connections gather in turn, and one that finds nothing only holds up the next for a moment', async () => {
+test('connections gather in turn, and one that finds nothing only holds up the next for a moment', async () => {
   const gathering = async (afterMs: number) => {
     await vi.advanceTimersByTimeAsync(afterMs);
     return SafariConnection.made.map(({ isGathering }) => isGathering);
@@ -52,7 +52,7 @@ test('LINKS-28 connections gather in turn, and one that finds nothing only holds
   expect(await gathering(MAX_TURN_MS)).toEqual([true, true, true]);
 });
 
-test('LINKS-29 a browser that throws on a TURN address with a transport gets it without', () => {
+test('a browser that throws on a TURN address with a transport gets it without', () => {
   const login = { username: 'Otter', credential: 'secret' };
   call({ iceServers: [{ urls: 'turn:10.0.0.1:3478?transport=udp', ...login }], iceTransportPolicy: 'relay' });
   expect(SafariConnection.made.map(({ configuration }) => configuration)).toMatchObject([

@@ -26,7 +26,7 @@ function bothEnds() {
   return { ...ends, inPage };
 }
 
-test('WORKER-1 the worker hears all that the page’s connection reports, in order', async () => {
+test('the worker hears all that the page’s connection reports, in order', async () => {
   const { heard, inPage, settle } = bothEnds();
   inPage.listener.signal({ type: 'offer', sdp: '' });
   inPage.listener.trying();
@@ -37,7 +37,7 @@ test('WORKER-1 the worker hears all that the page’s connection reports, in ord
   expect(heard).toEqual(['offer', 'trying', 'open', 'stream 3', 'unreachable']);
 });
 
-test('WORKER-1 it learns of a path before the lanes open, so that it doesn’t try the relay', async () => {
+test('it learns of a path before the lanes open, so that it doesn’t try the relay', async () => {
   const { remote, inPage, settle } = bothEnds();
   remote.signal({ type: 'answer', sdp: '' });
   await settle();
@@ -47,7 +47,7 @@ test('WORKER-1 it learns of a path before the lanes open, so that it doesn’t t
   expect([remote.hasPath, await remote.path()]).toEqual([true, 'host']);
 });
 
-test('WORKER-1 it only sends while it’s open, and closing reaches the page', async () => {
+test('it only sends while it’s open, and closing reaches the page', async () => {
   const { remote, heard, inPage, settle } = bothEnds();
   const outcomes = [remote.sendDatagram(Uint8Array.of(1))];
   inPage.listener.open();
@@ -60,7 +60,7 @@ test('WORKER-1 it only sends while it’s open, and closing reaches the page', a
   expect([inPage.datagrams, heard]).toEqual([[Uint8Array.of(2)], ['open', 'closed-here']]);
 });
 
-test('WORKER-1 if the browser makes no more connections, the attempt fails', async () => {
+test('if the browser makes no more connections, the attempt fails', async () => {
   const { pagePort, time, heard, settle } = workersEnd();
   serveConnection(pagePort, time, () => {
     throw new Error('this browser makes no more connections');
@@ -69,7 +69,7 @@ test('WORKER-1 if the browser makes no more connections, the attempt fails', asy
   expect(heard).toEqual(['failed']);
 });
 
-test('WORKER-2 bytes count as waiting until they have left the page, and an idle connection has no timer', async () => {
+test('bytes count as waiting until they have left the page, and an idle connection has no timer', async () => {
   const { remote, inPage, time, settle } = bothEnds();
   const state = () => [remote.sendStream([new Uint8Array(1)]), remote.managementBacklogBytes];
   inPage.listener.open();

@@ -70,18 +70,18 @@ async function fatesOf(...models: Assumptions[]): Promise<string[]> {
   return fates;
 }
 
-test('TASK-1 a task that throws comes back as its error, and the same worker does the next', async () => {
+test('a task that throws comes back as its error, and the same worker does the next', async () => {
   expect(await fatesOf(NO_MODEL, MODEL)).toEqual([expect.stringContaining('TypeError'), 'done']);
   expect(workers).toHaveLength(1);
 });
 
-test('TASK-2 a task waits until the worker’s script can be fetched', async () => {
+test('a task waits until the worker’s script can be fetched', async () => {
   failures.push({}, {});
   expect(await fatesOf(MODEL)).toEqual(['done']);
   expect(workers).toHaveLength(3);
 });
 
-test('TASK-3 a worker that throws as it starts fails its tasks, and a later one gets a new worker', async () => {
+test('a worker that throws as it starts fails its tasks, and a later one gets a new worker', async () => {
   failures.push({ message: 'planted' });
   expect(await fatesOf(MODEL, MODEL)).toEqual(['Error: planted', 'Error: planted']);
   expect(await fatesOf(MODEL)).toEqual(['done']);

@@ -23,7 +23,7 @@ beforeEach(() => {
 
 function recording(options: Partial<RecordingOptions> = {}): Recording {
   const openStore = () => Promise.resolve(store);
-  return new Recording({ timers: time, trueTime: time.now, openStore, changed() {}, ...options });
+  return new Recording({ timers: time, trueTime: time.now, openStore, onChange() {}, ...options });
 }
 
 /** A recording that has started and saved these events. */
@@ -33,7 +33,7 @@ async function recorded(
 ): Promise<Recording> {
   const made = recording(options);
   await made.start(room, TEACHER);
-  for (const event of events) made.event(event);
+  for (const event of events) made.addEvent(event);
   await made.save();
   return made;
 }
@@ -47,7 +47,7 @@ async function read(from: Recording) {
 describe('a recording', () => {
   test('REC-1 what is exported is a trace file of all that happened, and opens as the same traceIndex', async () => {
     const sut = await recorded(EVENTS);
-    sut.name(A, 'Fox');
+    sut.setName(A, 'Fox');
     const opened = await importTrace((await sut.export()).file);
     if (!opened.ok) throw new Error(opened.problem);
     const all = (of: typeof opened.traceIndex) => of.between(-1, Infinity);
@@ -57,26 +57,26 @@ describe('a recording', () => {
 
   test('REC-1 it saves by itself, with what nodes say of their telling', async () => {
     const sut = await recorded([]);
-    sut.event(EVENTS[0]!);
+    sut.addEvent(EVENTS[0]!);
     const told = { at: 9, level: 0, events: 1, lost: 0, leftOut: new Map() };
     for (const [at, level] of [9, 10, 11].map((at) => [at, at === 11 ? 3 : 0] as const))
-      sut.account(A, { ...told, at, level });
+      sut.addSummary(A, { ...told, at, level });
     time.runFor(5_000);
     await sut.save();
     expect(sut.view().events).toBe(1);
-    const accounts = (await read(sut)).told.map(({ told }) => [told.at, told.events]);
+    const accounts = (await read(sut)).summaries.map(({ summary }) => [summary.at, summary.events]);
     expect(accounts.join(' ')).toBe('10,2 11,1');
   });
 
   test('REC-1 a save that throws doesn’t keep later events from being saved', async () => {
-    const changed = vi.fn();
-    const sut = await recorded([], { changed });
-    sut.event(EVENTS[0]!);
-    changed.mockImplementationOnce(() => {
+    const onChange = vi.fn();
+    const sut = await recorded([], { onChange });
+    sut.addEvent(EVENTS[0]!);
+    onChange.mockImplementationOnce(() => {
       throw new Error('a bug in the page');
     });
     await expect(sut.save()).rejects.toThrow('a bug in the page');
-    sut.event(EVENTS[1]!);
+    sut.addEvent(EVENTS[1]!);
     expect((await read(sut)).events).toEqual(EVENTS.slice(0, 2));
   });
 
@@ -85,7 +85,7 @@ describe('a recording', () => {
     await (await recorded(EVENTS.slice(0, half))).stop();
     const sut = recording();
     // Even before the device has answered.
-    for (const event of EVENTS.slice(half - 20)) sut.event(event);
+    for (const event of EVENTS.slice(half - 20)) sut.addEvent(event);
     await sut.start(TEST_ROOM, TEACHER);
     expect((await read(sut)).events).toEqual(EVENTS);
   });
@@ -121,7 +121,7 @@ describe('a recording', () => {
       await recorded([EVENTS[0]!], { room });
     }
     const { bytes } = (await store.list())[0]!;
-    const limits = { storedBytes: bytes * 4, events: 100 };
+    const limits = { maxBytes: bytes * 4, maxEvents: 100 };
     const sut = await recorded([EVENTS[1]!, EVENTS[2]!], { limits });
     const rooms = (await store.list()).map(({ room }) => room);
     expect(rooms).not.toContain(OTHER_ROOM);
@@ -132,9 +132,9 @@ describe('a recording', () => {
   });
 
   test('REC-3 then its own oldest part, and it says so', async () => {
-    const sut = await recorded([], { limits: { storedBytes: 1e9, events: 10 } });
+    const sut = await recorded([], { limits: { maxBytes: 1e9, maxEvents: 10 } });
     for (let i = 0; i < 24; i += 4) {
-      for (const event of EVENTS.slice(i, i + 4)) sut.event(event);
+      for (const event of EVENTS.slice(i, i + 4)) sut.addEvent(event);
       await sut.save();
     }
     expect((await read(sut)).events).toEqual(EVENTS.slice(16, 24));
@@ -167,7 +167,7 @@ describe('a recording', () => {
       return append(...all);
     };
     const saved = async (event: TraceEvent) => {
-      sut.event(event);
+      sut.addEvent(event);
       await sut.save();
       const left = (await store.list()).map((info) => info.room);
       return [sut.view().events, left.join(' ')];
@@ -185,9 +185,9 @@ describe('a recording', () => {
 
 const HEAD = { room: TEST_ROOM, exportedAt: 1, names: {} };
 
-test('REC-5 a file is read in slices, letters that are cut in two included, and says how far it is', async () => {
+test('a file is read in slices, letters that are cut in two included, and says how far it is', async () => {
   const trace = new TraceBuilder();
-  for (let i = 0; i < 100; i++) trace.note(A, 1, 'p', 'k', { text: '…'.repeat(1_000) });
+  for (let i = 0; i < 100; i++) trace.annotate(A, 1, 'p', 'k', { text: '…'.repeat(1_000) });
   const { events } = trace.did(A, 2, { type: 'stop' });
   const shares: number[] = [];
   const file = new Blob([...writeTraceFile(HEAD, events)]);
@@ -196,7 +196,7 @@ test('REC-5 a file is read in slices, letters that are cut in two included, and 
   expect([shares.length > 4, shares.at(-1)]).toEqual([true, 1]);
 });
 
-test('REC-5 a file that is none, or only a part of one, is refused with a sentence', async () => {
+test('a file that is none, or only a part of one, is refused with a sentence', async () => {
   const text = [...writeTraceFile(HEAD, EVENTS)].join('');
   const problems = ['PNG', text.slice(0, text.length >> 1)].map(async (content) => {
     const opened = await importTrace(new Blob([content]));

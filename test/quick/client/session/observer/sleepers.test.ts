@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { CHECK_EVERY_MS, Sleepers } from '#src/lesson/observer/sleepers.ts';
 import { Heartbeats } from '#client/session/student/reporting/heartbeat.ts';
-import { availabilityOf } from '#client/session/teacher/lesson/class-presence.ts';
+import { availabilityOf } from '#client/session/teacher/activity/class-presence.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
@@ -12,13 +12,13 @@ function watchedPhone() {
   const time = new VirtualTime();
   const phone = { id, incarnation: 1, isLinked: true, isHidden: false, isRunning: true, onChange: () => {} };
   const timers = { now: time.now, after: time.after.bind(time), start() {}, stop() {} };
-  const sleepers = new Sleepers({ timers, nodes: () => [phone], changed() {} });
+  const sleepers = new Sleepers({ timers, nodes: () => [phone], onChange() {} });
   const onVisibilityChange = (listener: () => void) => {
     phone.onChange = listener;
     return () => {};
   };
   new Heartbeats({ timers, mayBeSuspended: () => phone.isHidden, onVisibilityChange }, ({ isHidden }) => {
-    if (phone.isRunning) sleepers.heard(id, phone.incarnation, isHidden);
+    if (phone.isRunning) sleepers.onMessage(id, phone.incarnation, isHidden);
   }).start();
   sleepers.start();
   time.runFor(20_000);
@@ -37,12 +37,12 @@ test('SLEEP-1 a phone that says it’s hidden is asleep at once, also without a 
   time.runFor(10_000);
   expect(depth()).toBe('hidden');
   Object.assign(phone, { isRunning: false, isLinked: false });
-  sleepers.disconnected(id);
+  sleepers.onDisconnected(id);
   time.runFor(80_000);
   expect(depth()).toBe('suspended');
   Object.assign(phone, { isRunning: true, isLinked: true });
   hide(false);
-  expect([depth(), sleepers.ended]).toEqual([null, [{ id, lengthMs: 90_000, wasAnnounced: true }]]);
+  expect([depth(), sleepers.endedSleeps]).toEqual([null, [{ id, lengthMs: 90_000, wasAnnounced: true }]]);
 });
 
 test('SLEEP-2 a page that falls silent is asleep within five seconds', () => {
@@ -54,10 +54,10 @@ test('SLEEP-2 a page that falls silent is asleep within five seconds', () => {
   expect(depth()).toBe('suspended');
 });
 
-describe('SLEEP-3 silence isn’t taken for sleep', () => {
+describe('silence isn’t taken for sleep', () => {
   type Watched = ReturnType<typeof watchedPhone>;
   test.each<[string, (watched: Watched) => unknown]>([
-    ['if the server has lost the page', ({ sleepers }) => sleepers.disconnected(id)],
+    ['if the server has lost the page', ({ sleepers }) => sleepers.onDisconnected(id)],
     ['without a link', ({ phone }) => (phone.isLinked = false)],
     ['once the page has been reloaded', ({ phone }) => (phone.incarnation = 2)],
   ])('%s', (_when, happen) => {
@@ -70,16 +70,16 @@ describe('SLEEP-3 silence isn’t taken for sleep', () => {
   });
 });
 
-test('SLEEP-4 a page that was held up itself doesn’t find the others asleep', () => {
+test('a page that was held up itself doesn’t find the others asleep', () => {
   const clock = { now: 0, check: () => {} };
   const after = (_ms: number, callback: () => void) => {
     clock.check = callback;
     return () => {};
   };
   const nodes = () => [{ id, incarnation: 1, isLinked: true }];
-  const sleepers = new Sleepers({ timers: { now: () => clock.now, after }, nodes, changed() {} });
+  const sleepers = new Sleepers({ timers: { now: () => clock.now, after }, nodes, onChange() {} });
   sleepers.start();
-  sleepers.heard(id, 1, false);
+  sleepers.onMessage(id, 1, false);
   clock.now += 60_000;
   clock.check();
   expect(sleepers.depthOf(id)).toBeNull();

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { MAX_GAP_MS, Publisher, TICK_MS } from '#client/session/publishing/publisher.ts';
+import { MAX_GAP_MS, Publisher, REFRESH_EVERY_MS } from '#client/session/publishing/publisher.ts';
 
 const FRAME_MS = 16;
 
@@ -14,19 +14,22 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test.each(['soon', 'publishNextFrame', 'start'] as const)('a stopped publisher stays stopped after %s()', (method) => {
-  const draw = vi.fn();
-  const publisher = new Publisher(draw);
-  publisher.start();
-  vi.advanceTimersByTime(TICK_MS);
-  publisher.stop();
+test.each(['publishSoon', 'publishNextFrame', 'start'] as const)(
+  'a stopped publisher stays stopped after %s()',
+  (method) => {
+    const draw = vi.fn();
+    const publisher = new Publisher(draw);
+    publisher.start();
+    vi.advanceTimersByTime(REFRESH_EVERY_MS);
+    publisher.stop();
 
-  publisher[method]();
-  vi.advanceTimersByTime(10 * TICK_MS);
+    publisher[method]();
+    vi.advanceTimersByTime(10 * REFRESH_EVERY_MS);
 
-  expect(draw).toHaveBeenCalledOnce();
-  expect(vi.getTimerCount()).toBe(0);
-});
+    expect(draw).toHaveBeenCalledOnce();
+    expect(vi.getTimerCount()).toBe(0);
+  },
+);
 
 test.each([
   { firstMs: 100, thenMs: 1_000 },
@@ -34,10 +37,10 @@ test.each([
 ])('a redraw can be moved from $firstMs ms to $thenMs ms', ({ firstMs, thenMs }) => {
   const draw = vi.fn();
   const publisher = new Publisher(draw);
-  publisher.soon(firstMs);
+  publisher.publishSoon(firstMs);
 
   publisher.reschedule(thenMs);
-  publisher.soon();
+  publisher.publishSoon();
 
   vi.advanceTimersByTime(thenMs);
   expect(draw).not.toHaveBeenCalled();

@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { MAX_FILE_BYTES, MAX_LESSON_CHANGES, MAX_NODES } from '#client/session/replay/import-trace.ts';
+import { MAX_FILE_BYTES, MAX_ACTIVITY_CHANGES, MAX_FILE_NODES } from '#client/session/replay/import-trace.ts';
 import { ReplaySession } from '#client/session/replay/replay.svelte.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { endLine, eventLine, headLine, lessonLine } from '#src/node/trace/file/trace-file.ts';
+import { endLine, eventLine, headLine, activityLine } from '#src/node/trace/file/trace-file.ts';
 import { mutate } from '../../../../support/attacks/mutations.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -15,7 +15,14 @@ import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
 const [A, B] = [testNodeId(0), testNodeId(1)];
 const EVENTS = new TraceBuilder().did(A, 100, { type: 'start' }).did(B, 200, { type: 'start' }).events;
 const SETTINGS = startingSettings((await labNamed('two-generals'))!);
-const LESSON = { ...NO_LESSON, lab: 'two-generals', phase: 'result', settings: SETTINGS, size: 2, groups: [[A, B]] };
+const ACTIVITY = {
+  ...NO_ACTIVITY,
+  lab: 'two-generals',
+  phase: 'result',
+  settings: SETTINGS,
+  size: 2,
+  groups: [[A, B]],
+};
 
 const reportError = vi.fn();
 beforeEach(() => void vi.stubGlobal('reportError', reportError.mockClear()));
@@ -23,14 +30,14 @@ beforeEach(() => void vi.stubGlobal('reportError', reportError.mockClear()));
 interface Parts {
   readonly head?: object;
   readonly events?: readonly TraceEvent[];
-  readonly lessons?: readonly unknown[];
+  readonly activities?: readonly unknown[];
 }
 
-function fileOf({ head, events = EVENTS, lessons = [LESSON] }: Parts): File {
+function fileOf({ head, events = EVENTS, activities = [ACTIVITY] }: Parts): File {
   const lines = [
     headLine({ room: TEST_ROOM, exportedAt: 0, names: {}, ...head }),
     ...events.map(eventLine),
-    ...lessons.map((lesson) => lessonLine({ at: 100, is: { lesson, classmates: [] } })),
+    ...activities.map((activity) => activityLine({ at: 100, state: { activity, simulatedIds: [] } })),
     endLine(events.length, 0),
   ];
   return new File([lines.join('')], 'lesson.ndjson');
@@ -40,14 +47,14 @@ async function open(file: File) {
   const session = new ReplaySession();
   await session.open(file);
   const { state, problem } = session;
-  return { at: state.at, problem, opened: state.at === 'open' ? state.opened : null };
+  return { at: state.status, problem, opened: state.status === 'open' ? state.recording : null };
 }
 
 const startOf = (node: number, at = 100) => ({ ...EVENTS[0]!, node: testNodeId(node), at });
 
 test('REC-6 an honest recording opens without a word', async () => {
   const { problem, opened } = await open(fileOf({}));
-  expect([problem, opened!.moment().lesson?.name]).toEqual([null, 'two-generals']);
+  expect([problem, opened!.currentFrame().activity?.name]).toEqual([null, 'two-generals']);
 });
 
 describe('REC-6 a recording that no lesson can have left is refused with a reason', () => {
@@ -55,8 +62,8 @@ describe('REC-6 a recording that no lesson can have left is refused with a reaso
     ['a date beyond the calendar', { head: { exportedAt: 1e300 } }],
     ['an event at the end of time', { events: [startOf(0, Infinity)] }],
     ['an event before all time', { events: [startOf(0, -1e17)] }],
-    ['too many nodes', { events: Array.from({ length: MAX_NODES + 1 }, (_, i) => startOf(i)) }],
-    ['too many lessons', { lessons: Array(MAX_LESSON_CHANGES + 1).fill(null) }],
+    ['too many nodes', { events: Array.from({ length: MAX_FILE_NODES + 1 }, (_, i) => startOf(i)) }],
+    ['too many lessons', { activities: Array(MAX_ACTIVITY_CHANGES + 1).fill(null) }],
   ])('%s', async (_, parts) => {
     const { at, problem } = await open(fileOf(parts));
     expect(at).toBe('empty');
@@ -98,9 +105,9 @@ describe('REC-7 a lab that can’t be shown is left out, and the page says so', 
     ['a node that plays twice', { groups: [[A, A]] }],
     ['more players than a room has', { groups: Array.from({ length: 100 }, (_, i) => [i, i + 100].map(testNodeId)) }],
   ])('%s', async (_, change) => {
-    const { problem, opened } = await open(fileOf({ lessons: [LESSON, { ...LESSON, ...change }] }));
+    const { problem, opened } = await open(fileOf({ activities: [ACTIVITY, { ...ACTIVITY, ...change }] }));
     expect(problem).toMatchSnapshot();
-    expect(opened!.moment()).toMatchObject({ lesson: null, scene: { nodes: [{ id: A }, { id: B }] } });
+    expect(opened!.currentFrame()).toMatchObject({ activity: null, classMoment: { nodes: [{ id: A }, { id: B }] } });
   });
 
   test('whatever is changed in a lesson’s settings and teams, the recording opens and plays', async () => {
@@ -113,9 +120,9 @@ describe('REC-7 a lab that can’t be shown is left out, and the page says so', 
     for (let seed = 1; seed <= tries(100, 20_000); seed++) {
       const random = new Random(seed);
       const changes = [inTeams, ownQuestion].map((part) => mutate(part, [A, B], random) as object);
-      const lessons = changes.map((change) => ({ ...LESSON, ...change }));
-      const { opened } = await open(fileOf({ lessons }));
-      expect(opened?.moment().scene.nodes, `seed ${seed}`).toHaveLength(2);
+      const activities = changes.map((change) => ({ ...ACTIVITY, ...change }));
+      const { opened } = await open(fileOf({ activities }));
+      expect(opened?.currentFrame().classMoment.nodes, `seed ${seed}`).toHaveLength(2);
     }
   });
 });
@@ -125,12 +132,16 @@ test('REC-8 a recording’s names, texts and lists are cut to what a page can dr
   const under = { node: { unpluggedBy: tower }, links: Array(10_000).fill({ to: B, rule: {} }) };
   const { events } = new TraceBuilder()
     .did(A, 100, { type: 'order', title: 'x'.repeat(500_000), version: 1, under })
-    .note(A, 100, tower, 'edit', { text: tower })
-    .note(A, 100, 'x'.repeat(100_000), 'told', { text: 'x'.repeat(500_000) });
+    .annotate(A, 100, tower, 'edit', { text: tower })
+    .annotate(A, 100, 'x'.repeat(100_000), 'told', { text: 'x'.repeat(500_000) });
   const { opened } = await open(fileOf({ head: { names: { [A]: tower } }, events }));
-  const { nodes, order } = opened!.moment().scene;
+  const { nodes, latestChange } = opened!.currentFrame().classMoment;
   const low = tower.slice(0, 7);
-  expect([nodes[0]!.name, nodes[0]!.condition['unpluggedBy'], order!.title.length]).toEqual([`${low}…`, low, 300]);
-  expect(opened!.traceIndex.notesOf(low)).toMatchObject([{ detail: { text: tower } }]);
+  expect([nodes[0]!.name, nodes[0]!.condition['unpluggedBy'], latestChange!.title.length]).toEqual([
+    `${low}…`,
+    low,
+    300,
+  ]);
+  expect(opened!.traceIndex.annotationsOf(low)).toMatchObject([{ detail: { text: tower } }]);
   expect(JSON.stringify(opened!.traceIndex.between(0, 100)).length).toBeLessThan(50_000);
 });

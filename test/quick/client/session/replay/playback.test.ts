@@ -15,10 +15,10 @@ beforeEach(() => {
 /** The position after this long, and whether it plays. */
 function after(ms: number): [number, boolean] {
   now += ms;
-  return [playback.position, playback.playing];
+  return [playback.position, playback.isPlaying];
 }
 
-test('PLAY-1 it moves with time while it plays, at its speed, to the end and again', () => {
+test('it moves with time while it plays, at its speed, to the end and again', () => {
   expect(after(50)).toEqual([100, false]);
   playback.play();
   expect(after(50)).toEqual([150, true]);
@@ -34,7 +34,7 @@ test('PLAY-1 it moves with time while it plays, at its speed, to the end and aga
   expect(after(40)).toEqual([110, true]);
 });
 
-test('PLAY-2 it can be put anywhere within, and goes on from there', () => {
+test('it can be put anywhere within, and goes on from there', () => {
   playback.play();
   playback.seek(900);
   expect(after(10)).toEqual([910, true]);
@@ -44,12 +44,12 @@ test('PLAY-2 it can be put anywhere within, and goes on from there', () => {
   expect(playback.position).toBe(100);
 });
 
-test('PLAY-3 it steps from event to event, and stands there', () => {
+test('it steps from event to event, and stands there', () => {
   playback.play();
   const steps = ([1, 1, 1, 1, -1, -1, -1, -1] as const).map((direction) => {
     playback.step(direction);
     return playback.position;
   });
   expect(steps).toEqual([200, 450, 1_100, 1_100, 450, 200, 100, 100]);
-  expect(playback.playing).toBe(false);
+  expect(playback.isPlaying).toBe(false);
 });

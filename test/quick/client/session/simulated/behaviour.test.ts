@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { enliven, enlivenClass, PAUSES, type Person, type Screen } from '#client/session/simulated/behaviour.ts';
+import {
+  startBehaviour,
+  startClassBehaviour,
+  PAUSES_MS,
+  type PhoneUser,
+  type StudentScreen,
+} from '#client/session/simulated/behaviour.ts';
 import type { Habit } from '#src/lesson/observer/observed.ts';
 import { habitOf } from '#client/session/simulated/habits.ts';
 import { SENTENCES, SILLY_SENTENCES } from '#client/session/simulated/words.ts';
@@ -26,33 +32,33 @@ class Class {
   /** The seats whose pages show nothing. */
   readonly away = new Set<number>();
   text = '';
-  #screen: Screen;
+  #screen: StudentScreen;
   readonly #cancels: (() => void)[];
 
-  constructor(size: number, screen: Partial<Screen>, { seed = 1, habit = null as Habit | null } = {}) {
+  constructor(size: number, screen: Partial<StudentScreen>, { seed = 1, habit = null as Habit | null } = {}) {
     this.#screen = {
       watching: null,
       question: null,
       boardEdition: null,
       scene: null,
       isSplit: false,
-      rumour: null,
+      rumourKey: null,
       leader: null,
       mayPullPlugs: false,
-      isPlugOut: false,
-      others: Array.from({ length: size }, (_, seat) => testNodeId(seat)),
+      isAnyPlugOut: false,
+      otherNodeIds: Array.from({ length: size }, (_, seat) => testNodeId(seat)),
       ...screen,
     };
     const people = Array.from({ length: size }, (_, seat) => this.#person(seat, habit));
     const random = new Random(seed);
     this.#cancels = [
-      ...people.map((person, seat) => enliven(person, seat, () => size, random, this.time)),
-      enlivenClass(() => people, random, this.time),
+      ...people.map((person, seat) => startBehaviour(person, seat, () => size, random, this.time)),
+      startClassBehaviour(() => people, random, this.time),
     ];
   }
 
   /** Changes the screen, lets time pass, and returns what they have done meanwhile. */
-  run(ms: number, change: Partial<Screen> = {}): Act[] {
+  run(ms: number, change: Partial<StudentScreen> = {}): Act[] {
     const before = this.acts.length;
     this.#screen = { ...this.#screen, ...change };
     this.time.runFor(ms);
@@ -63,15 +69,15 @@ class Class {
     for (const cancel of this.#cancels) cancel();
   }
 
-  #person(seat: number, habit: Habit | null): Person {
+  #person(seat: number, habit: Habit | null): PhoneUser {
     const id = testNodeId(seat);
-    const others = this.#screen.others.filter((other) => other !== id);
+    const otherNodeIds = this.#screen.otherNodeIds.filter((other) => other !== id);
     const act = (kind: string, what = '') => void this.acts.push({ atMs: this.time.now(), seat, kind, what });
-    const change = (screen: Partial<Screen>) => (this.#screen = { ...this.#screen, ...screen });
+    const change = (screen: Partial<StudentScreen>) => (this.#screen = { ...this.#screen, ...screen });
     return {
       id,
       habit,
-      screen: () => (this.away.has(seat) ? null : { ...this.#screen, others }),
+      screen: () => (this.away.has(seat) ? null : { ...this.#screen, otherNodeIds }),
       textKey: () => 'note',
       text: () => this.text,
       answer: (text) => act('answer', text),
@@ -85,12 +91,12 @@ class Class {
       },
       startRumour: (text) => {
         act('rumour', text);
-        change({ rumour: `${this.acts.length}` });
+        change({ rumourKey: `${this.acts.length}` });
       },
       sendNote: (_text, to) => act('note', to),
       pullPlug: (victim) => {
         act('pull', victim);
-        change({ isPlugOut: true });
+        change({ isAnyPlugOut: true });
       },
       sleep: () => {
         act('sleep');
@@ -135,7 +141,7 @@ test('ALIVE-2 the same seed gives the same lesson, and another seed another', ()
   expect(lesson(1)).not.toEqual(lesson(2));
 });
 
-describe('ALIVE-3 a question', () => {
+describe('a question', () => {
   test('is answered once by each in each round, by some rightly and by some wrongly', () => {
     const students = new Class(28, {});
     for (const round of [1, 2]) {
@@ -161,21 +167,21 @@ test('ALIVE-4 in the board’s scene, each does once what a step offers, and no 
   const students = new Class(28, { watching: 'board' });
   const added: string[] = [];
   const add = (item: string) => [{ do: 'insert', key: 'things', position: added.push(item), item } as const];
-  for (const moment of ['together', 'split', 'clock']) {
-    const offers = () => ({ add, guess: null, disagree: null, lead: null });
-    const acts = students.run(MINUTE_MS, { scene: { moment, hasWall: false, offers } });
+  for (const stepKey of ['together', 'split', 'clock']) {
+    const offers = () => ({ add, guess: null, disagree: null, becomeCaptain: null });
+    const acts = students.run(MINUTE_MS, { scene: { stepKey, hasWall: false, offers } });
     expect(seatsOf(only('insert', acts))).toHaveLength(28);
   }
   expect([added.length, new Set(added).size]).toEqual([3 * 28, 3 * 28]);
 });
 
-describe('ALIVE-9', () => {
+describe('in the board’s scene', () => {
   const add = (item: string) => [{ do: 'insert', key: 'things', position: 0, item } as const];
-  const offers = () => ({ add, guess: null, disagree: null, lead: null });
+  const offers = () => ({ add, guess: null, disagree: null, becomeCaptain: null });
   /** When they add their things, from the start of a step. */
-  const timesIn = (students: Class, moment: string, hasWall: boolean) => {
+  const timesIn = (students: Class, stepKey: string, hasWall: boolean) => {
     const startedAt = students.time.now();
-    return students.run(MINUTE_MS, { scene: { moment, hasWall, offers } }).map(({ atMs }) => atMs - startedAt);
+    return students.run(MINUTE_MS, { scene: { stepKey, hasWall, offers } }).map(({ atMs }) => atMs - startedAt);
   };
 
   test('in the board’s scene, no two write at the same moment', () => {
@@ -239,7 +245,7 @@ describe('ALIVE-4 on the board', () => {
   });
 });
 
-describe('ALIVE-5', () => {
+describe('in free play', () => {
   test('a few pass notes to each other, so that many notes are answers', () => {
     const notes = only('note', new Class(28, { watching: 'clocks' }).run(2 * MINUTE_MS));
     expect(seatsOf(notes)).toHaveLength(5);
@@ -248,7 +254,7 @@ describe('ALIVE-5', () => {
   });
 
   test('a single one writes its notes to a real student', () => {
-    const notes = new Class(1, { watching: 'clocks', others: [REAL_STUDENT] }).run(MINUTE_MS);
+    const notes = new Class(1, { watching: 'clocks', otherNodeIds: [REAL_STUDENT] }).run(MINUTE_MS);
     expect(notes[0]).toMatchObject({ kind: 'note', what: REAL_STUDENT });
   });
 
@@ -265,21 +271,21 @@ describe('ALIVE-5', () => {
 
 describe('ALIVE-6 a real student', () => {
   test('has time to start the first rumour, and each next one', () => {
-    const students = new Class(6, { watching: 'gossip', others: [REAL_STUDENT] });
-    for (const rumour of [null, 'a', 'b', 'c', 'd']) expect(students.run(20_000, { rumour })).toEqual([]);
+    const students = new Class(6, { watching: 'gossip', otherNodeIds: [REAL_STUDENT] });
+    for (const rumourKey of [null, 'a', 'b', 'c', 'd']) expect(students.run(20_000, { rumourKey })).toEqual([]);
     expect(kindsOf(students.run(MINUTE_MS))).toContain('rumour');
   });
 
   test('is never unplugged by them, even as the leader', () => {
-    const students = new Class(2, { mayPullPlugs: true, leader: REAL_STUDENT, others: [REAL_STUDENT] });
-    for (let pull = 0; pull < 10; pull++) students.run(MINUTE_MS, { isPlugOut: false });
+    const students = new Class(2, { mayPullPlugs: true, leader: REAL_STUDENT, otherNodeIds: [REAL_STUDENT] });
+    for (let pull = 0; pull < 10; pull++) students.run(MINUTE_MS, { isAnyPlugOut: false });
     expect(students.acts.map(({ seat, what }) => what === testNodeId(1 - seat))).toEqual(Array(10).fill(true));
   });
 
   test('who pulls a plug first keeps them from pulling another', () => {
     const students = new Class(6, { mayPullPlugs: true });
     students.run(10_000);
-    expect(students.run(5 * MINUTE_MS, { isPlugOut: true })).toEqual([]);
+    expect(students.run(5 * MINUTE_MS, { isAnyPlugOut: true })).toEqual([]);
   });
 });
 
@@ -317,7 +323,7 @@ describe('ALIVE-8', () => {
   test('a student reloads, but never to undo the teacher’s crash or pause', () => {
     const students = new Class(2, {}, { habit: 'reloads' });
     students.away.add(0);
-    expect(seatsOf(only('reload', students.run(PAUSES.betweenReloads[1])))).toEqual([1]);
+    expect(seatsOf(only('reload', students.run(PAUSES_MS.betweenReloads[1])))).toEqual([1]);
   });
 
   test('a student who never answers doesn’t write, gossip or pull plugs either', () => {
@@ -332,7 +338,7 @@ describe('ALIVE-8', () => {
 
   test('a student erases everything, once on each board', () => {
     const students = new Class(1, BOARD, { habit: 'erases everything' });
-    const textAfter = (change: Partial<Screen>) => {
+    const textAfter = (change: Partial<StudentScreen>) => {
       students.text = 'Ours. ';
       students.run(2 * MINUTE_MS, change);
       return students.text;

@@ -6,7 +6,7 @@ import { FakeConnection, listenerInto } from '../../../../support/fake-connectio
 import { NO_WEBRTC } from '../../../../support/meshes.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
-test('MATES-2 a frozen tab hears no timer, link or server, and hears them all in order when it thaws', () => {
+test('a frozen tab hears no timer, link or server, and hears them all in order when it thaws', () => {
   const [freezer, time] = [new Freezer(), new VirtualTime()];
   const heard: string[] = [];
   const network = freezer.gateNetwork({
@@ -31,7 +31,7 @@ test('MATES-2 a frozen tab hears no timer, link or server, and hears them all in
   expect(heard).toEqual(['open', 'timer', 'roster', 'stream 1', 'closed-there', 'awake']);
 });
 
-test('MATES-2 a timer that came due in the sleep doesn’t fire if an earlier event cancels it', () => {
+test('a timer that came due in the sleep doesn’t fire if an earlier event cancels it', () => {
   const [freezer, time, timeout] = [new Freezer(), new VirtualTime(), vi.fn()];
   const cancel = freezer.after(time, 10, timeout);
   freezer.freeze();
@@ -41,7 +41,7 @@ test('MATES-2 a timer that came due in the sleep doesn’t fire if an earlier ev
   expect(timeout).not.toHaveBeenCalled();
 });
 
-test('MATES-2 an event that throws is reported, and the next ones still come', () => {
+test('an event that throws is reported, and the next ones still come', () => {
   const [freezer, reported, next] = [new Freezer(), vi.fn(), vi.fn()];
   vi.stubGlobal('reportError', reported);
   onTestFinished(() => void vi.unstubAllGlobals());
@@ -54,7 +54,7 @@ test('MATES-2 an event that throws is reported, and the next ones still come', (
   expect([reported.mock.calls, next.mock.calls.length]).toEqual([[[new Error('a bug')]], 1]);
 });
 
-test('MATES-2 if too much waits, the tab wakes up and loses nothing', () => {
+test('if too much waits, the tab wakes up and loses nothing', () => {
   const freezer = new Freezer();
   let count = 0;
   const hear = freezer.gated(() => count++);

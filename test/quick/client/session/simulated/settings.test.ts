@@ -1,11 +1,16 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { checkedSettings, loadClassmates, NO_CLASSMATES, saveClassmates } from '#client/session/simulated/settings.ts';
+import {
+  checkedSettings,
+  loadSimulatedSettings,
+  NO_SIMULATED_STUDENTS,
+  saveSimulatedSettings,
+} from '#client/session/simulated/settings.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { TEST_ROOM } from '../../../../support/node-ids.ts';
 
 test.each([{ count: 0 }, { count: 100, alive: true, habits: true, seed: 'Monday' }, { count: 12, webrtc: true }])(
   'MATES-1 %j is accepted',
-  (changes) => expect(checkedSettings({ ...NO_CLASSMATES, ...changes })).toMatchObject(changes),
+  (changes) => expect(checkedSettings({ ...NO_SIMULATED_STUDENTS, ...changes })).toMatchObject(changes),
 );
 
 test.each([
@@ -18,7 +23,7 @@ test.each([
   { seed: null },
   { habit: true },
 ])('MATES-1 %j is refused, with the reason', (changes) => {
-  const check = () => checkedSettings({ ...NO_CLASSMATES, ...changes });
+  const check = () => checkedSettings({ ...NO_SIMULATED_STUDENTS, ...changes });
   expect(check).toThrow(RangeError);
   expect(check).toThrowErrorMatchingSnapshot();
 });
@@ -30,10 +35,10 @@ test('MATES-1 a reloaded page finds the settings of its own room, unless they’
     setItem: (_key: string, value: string) => (stored = value),
   });
   onTestFinished(() => void vi.unstubAllGlobals());
-  expect(loadClassmates(TEST_ROOM)).toBeNull();
-  saveClassmates(TEST_ROOM, { count: 28, alive: true });
-  expect(loadClassmates(TEST_ROOM)).toEqual({ ...NO_CLASSMATES, count: 28, alive: true });
-  expect(loadClassmates('XXXXXX' as RoomCode)).toBeNull();
-  saveClassmates(TEST_ROOM, { count: 1_000 });
-  expect(loadClassmates(TEST_ROOM)).toBeNull();
+  expect(loadSimulatedSettings(TEST_ROOM)).toBeNull();
+  saveSimulatedSettings(TEST_ROOM, { count: 28, alive: true });
+  expect(loadSimulatedSettings(TEST_ROOM)).toEqual({ ...NO_SIMULATED_STUDENTS, count: 28, alive: true });
+  expect(loadSimulatedSettings('XXXXXX' as RoomCode)).toBeNull();
+  saveSimulatedSettings(TEST_ROOM, { count: 1_000 });
+  expect(loadSimulatedSettings(TEST_ROOM)).toBeNull();
 });

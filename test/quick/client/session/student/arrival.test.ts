@@ -1,22 +1,22 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { arrive } from '#client/session/student/arrival.ts';
-import { anotherName, type JoinPhase, type ServerView } from '#client/session/connection/room-connection.ts';
+import { whenReadyToDraw } from '#client/session/student/arrival.ts';
+import { renameIfTaken, type JoinPhase, type ServerStatus } from '#client/session/connection/room-connection.ts';
 import type { NodeChange } from '#client/session/student/student-node.ts';
 import type { IdentityHolder } from '#client/platform/identity/identity.ts';
 import type { PeerView } from '#client/session/student/snapshot/peer-view.ts';
-import type { Member } from '#src/node/wire/signaling-messages.ts';
+import type { RoomMember } from '#src/node/wire/signaling-messages.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** A tab that has joined its room and waits for its links. */
 function tab(...links: PeerView['link'][]) {
-  const roomConnection = { phase: { at: 'inside' } as JoinPhase, server: 'connected' as ServerView };
+  const roomConnection = { phase: { status: 'inside' } as JoinPhase, server: 'connected' as ServerStatus };
   const told: string[] = [];
   const listeners = new Set<(what: NodeChange) => void>();
   let hasArrived = false;
   let touch = () => {};
-  const touched = new Promise<void>((resolve) => (touch = resolve));
+  const whenTouched = new Promise<void>((resolve) => (touch = resolve));
   const studentNode = {
     roomConnection,
     peers: () => links.map((link) => ({ link })),
@@ -25,16 +25,16 @@ function tab(...links: PeerView['link'][]) {
       return () => listeners.delete(listener);
     },
   };
-  const progress = (open: number, of: number) => void told.push(`${open}/${of}`);
-  const linked = vi.fn<() => void>();
-  void arrive(studentNode, { progress, linked, touched }).then(() => (hasArrived = true));
+  const onProgress = (open: number, of: number) => void told.push(`${open}/${of}`);
+  const onLinked = vi.fn<() => void>();
+  void whenReadyToDraw(studentNode, { onProgress, onLinked, whenTouched }).then(() => (hasArrived = true));
   /** Reports a change, then lets time pass. @returns whether the page may follow */
   const after = async (ms: number, changed: NodeChange | null = 'all') => {
     if (changed) for (const listener of listeners) listener(changed);
     await vi.advanceTimersByTimeAsync(ms);
     return hasArrived;
   };
-  return { links, roomConnection, told, linked, touch, after };
+  return { links, roomConnection, told, linked: onLinked, touch, after };
 }
 
 test('the page follows when all links stand and nobody else turns up, or when one is stuck', async () => {
@@ -81,7 +81,7 @@ test('while links climb it waits, but not for ever, and says now and then how ma
 
 test('why a tab is not in its room is said at once', async () => {
   const { roomConnection, after } = tab();
-  roomConnection.phase = { at: 'entering' };
+  roomConnection.phase = { status: 'entering' };
   expect(await after(2_000)).toBe(false);
   roomConnection.server = 'gone';
   expect(await after(100)).toBe(true);
@@ -89,8 +89,8 @@ test('why a tab is not in its room is said at once', async () => {
 
 test('a tab that finds its animal taken picks another, unless its student chose it', () => {
   const rename = (taken: string, chosenName?: string) => {
-    const holder = { identity: { chosenName }, setGivenName: vi.fn() } as unknown as IdentityHolder;
-    return anotherName(holder, { name: 'Otter' } as Member, [{ name: taken } as Member]);
+    const holder = { identity: { chosenName }, setDefaultName: vi.fn() } as unknown as IdentityHolder;
+    return renameIfTaken(holder, { name: 'Otter' } as RoomMember, [{ name: taken } as RoomMember]);
   };
   expect(rename('Otter')).toMatch(/^(?!Otter$)/);
   expect(rename('Heron')).toBe(null);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MAX_IN_ONE_TEXT, teamTextsOf } from '#client/session/student/board/board-teams.ts';
+import { MAX_WRITERS_PER_TEXT, teamTextsOf } from '#client/session/student/board/board-teams.ts';
 import { simulatedPair } from '#client/session/teacher/simulated-edits.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
@@ -14,9 +14,9 @@ function sizesOf(texts: ReadonlyMap<NodeId, string>): number[] {
 }
 
 test('VIEW-17 up to eight share the usual text, and more are in teams of three to five', () => {
-  expect([...teamTextsOf(classOf(MAX_IN_ONE_TEXT)).values()]).toEqual(Array(8).fill('note'));
+  expect([...teamTextsOf(classOf(MAX_WRITERS_PER_TEXT)).values()]).toEqual(Array(8).fill('note'));
   expect(sizesOf(teamTextsOf(classOf(28)))).toEqual(Array(7).fill(4));
-  for (let size = MAX_IN_ONE_TEXT + 1; size <= 100; size++) {
+  for (let size = MAX_WRITERS_PER_TEXT + 1; size <= 100; size++) {
     const texts = teamTextsOf(classOf(size));
     expect([texts.size, sizesOf(texts).filter((each) => each < 3 || each > 5)]).toEqual([size, []]);
   }
@@ -42,7 +42,7 @@ test('VIEW-17 all pages agree, a first word moves nobody, and writers stay whoev
 });
 
 test('VIEW-17 simulated students who are told to write do so in their team’s text, and in pairs', () => {
-  const nodes = shuffled(classOf(28), new Random(1).next).map((id) => ({ id, isClassmate: true }));
+  const nodes = shuffled(classOf(28), new Random(1).next).map((id) => ({ id, isSimulated: true }));
   const texts = teamTextsOf(classOf(28));
   const pair = simulatedPair(nodes, nodes, 3);
   expect(pair.map(({ key }) => key)).toEqual([texts.get(pair[1]!.id), texts.get(pair[0]!.id)]);

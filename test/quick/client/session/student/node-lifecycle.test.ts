@@ -4,7 +4,7 @@ import type { DurableDisk } from '#client/session/connection/device.ts';
 import { NodeLifecycle } from '#client/session/student/node-lifecycle.ts';
 import { TeacherOrders } from '#client/session/student/teacher-orders.ts';
 import { MemoryNetwork } from '#src/node/network/memory-network.ts';
-import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE, type RoomState } from '#src/room/room-state.ts';
 import type { NodeOrder } from '#src/node/network/node-condition.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import { Random } from '#src/node/runtime/random.ts';
@@ -67,18 +67,18 @@ function tabWithTeacher(trouble?: DiskProblem) {
   const teacherOrders = new TeacherOrders({
     transport,
     lifecycle,
-    lesson: null,
+    activity: null,
     roomConnection: { mesh: { applyRules() {} }, timers: time },
     studentFaults: { applyRoomState() {}, addTo: (faults) => faults },
     startRumour: () => null,
     sendNote: () => null,
     updatePlug: () => {},
-    choose: () => {},
-    edit: (actions) => (actions.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
+    setOptions: () => {},
+    editBoard: (actions) => (actions.length > 0 ? Promise.resolve(null) : 'Nothing to do.'),
     nameOf: () => 'Heron',
   });
-  const take = (change: Partial<RoomState>) => teacherOrders.applyRoomState({ ...UNTOUCHED, ...change });
-  const act = (told: object) => teacherOrders.act({ id: SELF, ...told } as NodeOrder);
+  const take = (change: Partial<RoomState>) => teacherOrders.applyRoomState({ ...INITIAL_ROOM_STATE, ...change });
+  const act = (told: object) => teacherOrders.carryOut({ id: SELF, ...told } as NodeOrder);
   const orders = () => events.filter(({ type }) => type === 'order');
   /** What has happened to the node, with orders by their titles. */
   const told = () =>
@@ -199,7 +199,7 @@ describe('a tab under the teacher’s network', () => {
     lifecycle.protocols!.host.after(1_000, () => (rangAt = time.now()));
     const clocks = { wallOffsetMs: 5_000, driftPpm: 100_000 };
     take({ version: 5, conditions: [{ id: SELF, ...clocks }] });
-    expect(lifecycle.wall.error).toBeGreaterThanOrEqual(5_000);
+    expect(lifecycle.wallClock.error).toBeGreaterThanOrEqual(5_000);
     time.runFor(2_000);
     // A clock that runs 10% too fast shows 1,000 ms after 909.
     expect(rangAt - startedAt).toBeCloseTo(1_000 / 1.1, 3);

@@ -9,7 +9,7 @@ function seen(state: MemberState | null, { present = true, cut = false } = {}) {
   const [id, other] = [testNodeId(1), testNodeId(2)];
   const held = new Peer(id, 'others told of it', 0, 0);
   held.state = state ?? 'alive';
-  held.by = [other];
+  held.accusers = [other];
   const member = { id, name: 'Owl', role: 'node', incarnation: 1, plugged: true, present } as const;
   return viewPeer(member, undefined, cut ? 'teacher' : null, state === null ? undefined : held.view(0), () => 'Heron');
 }

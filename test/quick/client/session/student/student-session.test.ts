@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { MAX_GAP_MS } from '#client/session/publishing/publisher.ts';
 import { StudentSession } from '#client/session/student/snapshot/student.svelte.ts';
 import type { NodeChange, StudentNode } from '#client/session/student/student-node.ts';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 
 const FRAME_MS = 16;
 
@@ -22,14 +22,14 @@ afterEach(() => {
 
 /** The page of a node that has joined its room. It was last drawn a second ago. */
 function drawnPage() {
-  const mesh = { openingLinks: 0 };
+  const mesh = { openingLinkCount: 0 };
   let notify: (change: NodeChange) => void = () => {};
   const studentNode = {
-    roomConnection: { mesh, self: { id: 'self' }, phase: { at: 'inside' } },
-    lifecycle: { disk: { state: 'ready' }, wall: { now: Date.now } },
+    roomConnection: { mesh, self: { id: 'self' }, phase: { status: 'inside' } },
+    lifecycle: { disk: { state: 'ready' }, wallClock: { now: Date.now } },
     teacherOrders: { condition: {} },
     studentFaults: {},
-    choices: DEFAULT_CHOICES,
+    choices: DEFAULT_OPTIONS,
     deliveries: [],
     peers: () => [],
     nameOf: () => 'Koala',
@@ -45,7 +45,7 @@ function drawnPage() {
   vi.advanceTimersByTime(1_000);
   return {
     change(openingLinks: number, change: NodeChange = 'all'): void {
-      mesh.openingLinks = openingLinks;
+      mesh.openingLinkCount = openingLinks;
       notify(change);
     },
     isDrawnWithin(ms: number): boolean {

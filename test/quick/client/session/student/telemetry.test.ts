@@ -4,17 +4,23 @@ import { Telemetry, SEND_EVERY_MS, type LinkLoad } from '#client/session/student
 import { TOTAL_EVENTS_PER_SECOND, EventCollector } from '#client/session/observer/event-collector.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { describeEvent } from '#src/node/trace/describe-event.ts';
-import type { Happening, TraceEvent } from '#src/node/trace/event.ts';
+import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
 import { eventSchema } from '#src/node/trace/event-schema.ts';
 import { MAX_RECORDED_EVENTS, Recorder } from '#src/node/trace/recorder.ts';
 import { isMessageEvent } from '#src/node/trace/batch-summary.ts';
-import { tickOf } from '#src/node/trace/timeline.ts';
+import { tickOf } from '#src/node/trace/node-history.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
-import { keyOf, MAX_TYPED_LENGTH } from '#src/protocols/merge/edit.ts';
-import { editDetail, hasDetail, MAX_OFFER_BYTES, OFFER_NOTE, readBoardNote } from '#src/protocols/board/notes.ts';
+import { replicaKeyOf, MAX_TYPED_LENGTH } from '#src/protocols/merge/edit.ts';
+import {
+  editAnnotationDetail,
+  seenAnnotationDetail,
+  MAX_OFFER_BYTES,
+  OFFER_KIND,
+  readBoardAnnotation,
+} from '#src/protocols/board/annotations.ts';
 
 const TEACHER = testNodeId(99);
 
@@ -34,7 +40,7 @@ beforeEach(() => {
   seen = [];
   watching = new EventCollector({
     trueTime: time.now,
-    linked: () => [...tabs.keys()],
+    linkedNodes: () => [...tabs.keys()],
     subscribe: (node, watch) => {
       const eventsPerSecond = watch.eventsPerSecond / 10;
       tabs.get(node)!.telemetry.subscribe(TEACHER, { ...watch, eventsPerSecond });
@@ -75,7 +81,7 @@ class Tab {
     });
   }
 
-  did(happening: Happening): void {
+  did(happening: EventBody): void {
     told.did(this.node, time.now() + this.aheadMs, happening);
     this.recorder.record(told.events.at(-1)!);
   }
@@ -92,7 +98,7 @@ class Tab {
 
 function link(...linked: Tab[]): void {
   for (const tab of linked) tabs.set(tab.node, tab);
-  for (const { node } of linked) watching.linked(node);
+  for (const { node } of linked) watching.onLinked(node);
 }
 
 const settle = () => time.runFor(2 * SEND_EVERY_MS);
@@ -100,7 +106,7 @@ const eventsOf = ({ node }: Tab) => watching.traceIndex.causality.eventsOf(node)
 const ticks = (tab: Tab) => eventsOf(tab).map(tickOf);
 const accountOf = ({ node }: Tab) => watching.traceIndex.accounts().get(node);
 
-test('TELL-1 TELL-2 nothing is told to nobody; then all that happens, and of what was before all but messages', () => {
+test('TELL-2 nothing is told to nobody; then all that happens, and of what was before all but messages', () => {
   const a = new Tab(0);
   a.did({ type: 'start' });
   a.sends(testNodeId(1), 3);
@@ -138,7 +144,7 @@ test('TELL-3 after a link was lost it goes on where it was', () => {
   a.sends(testNodeId(1), 4);
   settle();
   a.way = 'clear';
-  watching.linked(a.node);
+  watching.onLinked(a.node);
   settle();
   expect([ticks(a), accountOf(a)!.told]).toEqual([[1, 2, 3, 4, 5, 6, 7], 7]);
 });
@@ -150,7 +156,7 @@ test('TELL-4 TELL-5 beyond the budget both ends keep the same half of the messag
   for (let message = 1; message <= messages; message++) {
     a.sends(b.node);
     b.receives(a.node, message);
-    if (message % 100 === 0) a.did({ type: 'note', protocol: 'p', kind: 'k', detail: {} });
+    if (message % 100 === 0) a.did({ type: 'annotation', protocol: 'p', kind: 'k', detail: {} });
   }
   settle();
   const [sends, receipts] = [a, b].map((tab) => eventsOf(tab).filter(isMessageEvent).length);
@@ -205,7 +211,7 @@ test('TELL-6 garbage is counted and changes nothing, nor does an event that come
   const a = new Tab(0);
   link(a);
   watching.receiveBatch(a.node, Uint8Array.of(1, 2, 3));
-  expect([watching.unreadable(a.node), watching.traceIndex.size]).toEqual([1, 0]);
+  expect([watching.unreadableBatchCount(a.node), watching.traceIndex.size]).toEqual([1, 0]);
   a.sends(TEACHER, 3);
   settle();
   a.telemetry.subscribe(TEACHER, { type: 'watch', eventsPerSecond: 100, after: 1 });
@@ -217,8 +223,8 @@ test('TELL-6 of a text that would freeze a page, only the beginning is taken', (
   const a = new Tab(0);
   const long = 'x'.repeat(15_000);
   link(a);
-  a.did({ type: 'note', protocol: long, kind: 'told', detail: {} });
-  a.did({ type: 'note', protocol: 'board', kind: 'shows', detail: { field: long } });
+  a.did({ type: 'annotation', protocol: long, kind: 'told', detail: {} });
+  a.did({ type: 'annotation', protocol: 'board', kind: 'shows', detail: { field: long } });
   a.did({ type: 'order', title: long, version: 1, under: { links: [], node: { latencyMs: long } } });
   settle();
   expect(seen).toHaveLength(3);
@@ -230,10 +236,10 @@ test('TELL-9 a student who looks on gets no answers, choices and reports of a la
   const tellAll = (tab: Tab) => {
     link(tab);
     for (const kind of ['answered', 'told', 'own code'])
-      tab.did({ type: 'note', protocol: 'traitors', kind, detail: { round: 1 } });
-    tab.did({ type: 'note', protocol: 'election', kind: 'role', detail: {} });
+      tab.did({ type: 'annotation', protocol: 'traitors', kind, detail: { round: 1 } });
+    tab.did({ type: 'annotation', protocol: 'election', kind: 'role', detail: {} });
     settle();
-    return eventsOf(tab).map((event) => event.type === 'note' && event.kind);
+    return eventsOf(tab).map((event) => event.type === 'annotation' && event.kind);
   };
   expect(tellAll(new Tab(0))).toEqual(['answered', 'told', 'own code', 'role']);
   expect(tellAll(Object.assign(new Tab(1), { isWatchedByTeacher: false }))).toEqual(['role']);
@@ -243,7 +249,7 @@ test('TELL-9 only the teacher’s page gets a CRDT that a student offers, and it
   const code = 'x'.repeat(MAX_OFFER_BYTES);
   const offer = (tab: Tab) => {
     link(tab);
-    tab.did({ type: 'note', protocol: 'board', kind: OFFER_NOTE, detail: { code } });
+    tab.did({ type: 'annotation', protocol: 'board', kind: OFFER_KIND, detail: { code } });
     settle();
     return eventsOf(tab);
   };
@@ -254,21 +260,25 @@ test('TELL-9 only the teacher’s page gets a CRDT that a student offers, and it
 test('WATCHED-1 the longest edit of a board arrives whole, and so does what a node has of a hundred authors', () => {
   const tab = new Tab(0);
   const author = { node: tab.node, incarnation: 1 };
-  const seen = new Map(Array.from({ length: 100 }, (_, nth) => [keyOf({ node: testNodeId(nth), incarnation: 1 }), 1]));
+  const seen = new Map(
+    Array.from({ length: 100 }, (_, nth) => [replicaKeyOf({ node: testNodeId(nth), incarnation: 1 }), 1]),
+  );
   const action = { do: 'type', key: 'note', position: 0, text: '\ud83d'.repeat(MAX_TYPED_LENGTH) } as const;
-  const edit = { author, number: 1, seen, wall: 0, action };
+  const edit = { author, number: 1, seen, wallClockMs: 0, action };
   link(tab);
-  tab.did({ type: 'note', protocol: 'board', kind: 'edit', detail: editDetail(0, edit, 0) });
-  tab.did({ type: 'note', protocol: 'board', kind: 'has', detail: hasDetail(0, seen) });
+  tab.did({ type: 'annotation', protocol: 'board', kind: 'edit', detail: editAnnotationDetail(0, edit, 0) });
+  tab.did({ type: 'annotation', protocol: 'board', kind: 'has', detail: seenAnnotationDetail(0, seen) });
   settle();
-  const notes = eventsOf(tab).flatMap((event) => (event.type === 'note' ? [readBoardNote(event)] : []));
-  expect(notes).toMatchObject([{ edit }, { seen }]);
+  const annotations = eventsOf(tab).flatMap((event) =>
+    event.type === 'annotation' ? [readBoardAnnotation(event)] : [],
+  );
+  expect(annotations).toMatchObject([{ edit }, { seen }]);
 });
 
 test('TELL-2 a teacher’s page that comes late gets the last round, though the recorder has dropped it', () => {
   const a = new Tab(0, 5);
   for (const detail of [{ round: 1 }, { round: 1 }, { round: 2 }, { round: 2 }])
-    a.did({ type: 'note', protocol: 'traitors', kind: 'told', detail });
+    a.did({ type: 'annotation', protocol: 'traitors', kind: 'told', detail });
   a.sends(testNodeId(1), 9);
   link(a);
   settle();
@@ -281,7 +291,7 @@ function report(node: NodeId, happenings: number, some: Partial<TraceEvent> = {}
   let sequence = (before?.told ?? 0) + (before?.lost ?? 0);
   let events = Array.from({ length: happenings }, (): TraceEvent => {
     const vector = { ...some.vector, [node]: ++sequence };
-    const stamp = { node, incarnation: 1, sequence, lamport: 1, at: time.now(), wall: 0, monotonic: 0 };
+    const stamp = { node, incarnation: 1, sequence, lamport: 1, at: time.now(), wallClockMs: 0, monotonic: 0 };
     return { ...stamp, type: 'up' as const, peer: TEACHER, ...(some as object), vector };
   });
   while (events.length > 0) {
@@ -314,7 +324,7 @@ test('TELL-10 an event fits into the recording, whatever its clocks claim', () =
   time.runFor(1_000);
   const vector = Object.fromEntries(Array.from({ length: 200 }, (_, i) => [testNodeId(10 + i), 1]));
   for (const wrong of [Infinity, -Infinity, 1e300])
-    report(a.node, 1, { vector, at: wrong, wall: wrong, monotonic: wrong });
+    report(a.node, 1, { vector, at: wrong, wallClockMs: wrong, monotonic: wrong });
   expect(seen).toHaveLength(3);
   for (const event of seen) {
     expect(v.is(eventSchema, JSON.parse(JSON.stringify(event)))).toBe(true);
@@ -340,11 +350,11 @@ test('TELL-7 of machines whose clocks differ no message seems to arrive before i
   for (const { sentAt, arrivesAt } of flights) expect(arrivesAt! - sentAt).toBeCloseTo(8, 1);
 });
 
-test('TELL-8 it is known that word is missing of what had happened before something that was told', () => {
+test('it is known that word is missing of what had happened before something that was told', () => {
   const [a, b] = [new Tab(0), new Tab(1)];
   a.latencyMs = 2_000;
   link(a, b);
-  a.did({ type: 'note', protocol: 'p', kind: 'undone', detail: {} });
+  a.did({ type: 'annotation', protocol: 'p', kind: 'undone', detail: {} });
   a.sends(b.node);
   b.receives(a.node, 1);
   settle();

@@ -27,10 +27,10 @@ test('a report adds up what the devices have said', () => {
       { ...safari, linkedAfterMs: 7_000, problems: [{ kind: 'unreachable', count: 1 }] },
       { ...safari, version: 18, linkedAfterMs: 1_200, problems: [{ kind: 'TypeError', count: 1 }] },
     ],
-    unheard: 1,
+    unreportedCount: 1,
     paths: ['host', 'relay', 'host'],
     sleeps: [{ lengthMs: 40_000, wasAnnounced: false }],
-    asleepNow: 2,
+    asleepCount: 2,
   });
   expect(text).toMatchInlineSnapshot(`
     "Netsplit: a report from a lesson over plain http

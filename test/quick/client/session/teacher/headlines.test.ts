@@ -3,7 +3,7 @@ import { resultOf } from '#src/lesson/observer/lead-view.ts';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { type AnyLab, type AnyLabTypes, anyOf, type Groups, startingSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
-import { type Lesson, type Measurement, NO_LESSON } from '#src/room/lesson/lesson.ts';
+import { type Activity, type Measurement, NO_ACTIVITY } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../../support/tries.ts';
 
@@ -159,7 +159,10 @@ type Way = (typeof WAYS)[number];
 
 /** The same lab, if people choose anything, or if the teacher ends it before a certain step. */
 function played(lab: AnyLab, way: Way, step: number): AnyLab {
-  const choices = Object.entries(lab.choices ?? {}).map(([name, choice]) => [name, { ...choice, classmate: anyOf }]);
+  const choices = Object.entries(lab.choices ?? {}).map(([name, choice]) => [
+    name,
+    { ...choice, simulatedChoice: anyOf },
+  ]);
   if (way === 'people decide') return { ...lab, choices: Object.fromEntries(choices) };
   if (way !== 'ended early') return lab;
   return { ...lab, script: (settings) => lab.script(settings).slice(0, step % lab.script(settings).length) };
@@ -183,15 +186,15 @@ test.each(LABS)('the headline and the table of $name count the same', async ({ n
     const settings = { ...startingSettings(lab), ...some };
     const { groups } = playRound(played(lab, way, i), settings, i, {
       nodes: Math.max(size, MIN_NODES, sumOf(lab.groups?.(settings) ?? [])),
-      notesLost: 0,
+      reportLossShare: 0,
       isBrief: true,
       actions: way === 'somebody leaves' ? [{ do: 'leave', place: -1 }] : [],
     });
     if (groups.length === 0) return;
     const [first, ...others] = groups;
     const seen = way === 'own code' ? [first!.map((one) => ({ ...one, ownCode: '{}' })), ...others] : groups;
-    const lesson = { ...NO_LESSON, settings: settings as Lesson['settings'] };
-    const { result, measures, own } = resultOf(lab, lesson, seen as unknown as Groups<AnyLabTypes>, false);
+    const activity = { ...NO_ACTIVITY, settings: settings as Activity['settings'] };
+    const { result, measures, own } = resultOf(lab, activity, seen as unknown as Groups<AnyLabTypes>, false);
     const where = `‘${variant}’ with ${size}, ${way}`;
     for (const text of [result!, ...Object.values(own)])
       if (/undefined|NaN|Infinity|null/.test(text)) problems.push(`${where}: ${text}`);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { type NodeFields, nodeOrders } from '#client/session/teacher/console-teacher.ts';
+import { type NodeFields, parseNodeFields } from '#client/session/teacher/console-teacher.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const id = testNodeId(1);
 
 test('netsplit.teacher.node does what its fields say in their order; what stands is one change', () => {
   const standing = { slowMs: 5, driftPpm: 9 };
-  expect(nodeOrders(id, { crash: true, ...standing, restart: true, pauseMs: 3 })).toEqual([
+  expect(parseNodeFields(id, { crash: true, ...standing, restart: true, pauseMs: 3 })).toEqual([
     { act: { id, do: 'crash' } },
     { condition: { id, ...standing } },
     { act: { id, do: 'restart', keepDisk: true } },
@@ -21,7 +21,7 @@ test.each<[object, string]>([
   [{ crash: 'yes' }, 'crash'],
   [{ restart: null }, 'keepDisk'],
 ])('it refuses all if a part of it cannot be: %j', (fields, wrongField) => {
-  const refusal = nodeOrders(id, { slowMs: 5, ...fields } as NodeFields);
+  const refusal = parseNodeFields(id, { slowMs: 5, ...fields } as NodeFields);
   expect(refusal).toMatchObject({ code: 'bad-rule', message: expect.stringContaining(wrongField) });
   expect(refusal).toMatchSnapshot();
 });

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { MAX_UNDO_STEPS, UndoStack } from '#client/session/teacher/undo-stack.ts';
 import { applyChange } from '#src/room/change.ts';
-import { type NetworkChange, UNTOUCHED } from '#src/room/room-state.ts';
+import { type RoomChange, INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 /** A page that has slowed a node down by each of these in turn, and its room's state. */
 function page(...changes: readonly number[]) {
   const id = testNodeId(1);
   const stack = new UndoStack();
-  let roomState = UNTOUCHED;
-  const apply = (change: NetworkChange) => {
+  let roomState = INITIAL_ROOM_STATE;
+  const apply = (change: RoomChange) => {
     const changed = applyChange(roomState, change, new Map([[id, 'Otter']]), 0);
     if (!changed.ok) throw new Error(changed.code);
     return (roomState = changed.roomState);
@@ -19,7 +19,7 @@ function page(...changes: readonly number[]) {
   /** Undoes everything that it can. @returns how slow the node is after each step */
   const undone = () => {
     const seen: number[] = [];
-    for (let next = stack.next(roomState); next; next = stack.next(roomState)) {
+    for (let next = stack.nextUndo(roomState); next; next = stack.nextUndo(roomState)) {
       stack.pop(apply(next));
       seen.push(roomState.conditions[0]?.slowMs ?? 0);
     }

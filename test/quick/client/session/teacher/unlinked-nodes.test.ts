@@ -11,7 +11,7 @@ test('a node counts as unlinked after a minute without any link, and those that 
   const nodes = new UnlinkedNodes({
     timers: time,
     unlinkedNow: () => [...unlinked].map(testNodeId),
-    changed: () => told.push([time.now(), nodes.ids.map((id) => all.find((index) => testNodeId(index) === id)!)]),
+    onChange: () => told.push([time.now(), nodes.ids.map((id) => all.find((index) => testNodeId(index) === id)!)]),
   });
   nodes.start();
   time.runFor(31_000);

@@ -9,9 +9,9 @@ import {
   MAX_PARTS_SHOWN,
   MAX_WORD_LENGTH,
 } from '#client/views/board/drawn-text.ts';
-import { openBoardOf, type BoardContext } from '#client/pages/student/board/open-board.ts';
+import { snapshotBoard, type BoardContext } from '#client/pages/student/board/open-board.ts';
 import { MAX_FIELDS_PER_AUTHOR, MAX_FIELDS_SHOWN } from '#client/pages/student/board/picture.ts';
-import { MAX_MARKS_SHOWN } from '#src/node/trace/marks.ts';
+import { MAX_MARKS_SHOWN } from '#src/node/trace/combining-marks.ts';
 import type { ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
 import { OUR_ENGINES, type EngineFactory } from '#src/protocols/merge/engines.ts';
 import { MAX_TYPED_LENGTH, type BoardAction } from '#src/protocols/merge/edit.ts';
@@ -42,7 +42,7 @@ function phoneOf(boards: BoardClass, formerNameOf: BoardContext['formerNameOf'] 
   boards.time.runFor(3_000);
   const self = boards.members[0]!.id;
   const names = new Map([[self, 'Heron']]);
-  return openBoardOf(boards.board(0), {
+  return snapshotBoard(boards.board(0), {
     self,
     names,
     formerNameOf,
@@ -72,9 +72,9 @@ describe('an engine that fails', () => {
         const { text, counter } = boards.board(index).engine(name)!.engine.value();
         expect([text.get('note'), counter.get(FATAL_KEY)]).toEqual(['aa', 2]);
       }
-    const { missingEngines } = phoneOf(boards);
-    expect(missingEngines).toHaveLength(1);
-    expect(missingEngines[0]).toMatchSnapshot();
+    const { engineProblems } = phoneOf(boards);
+    expect(engineProblems).toHaveLength(1);
+    expect(engineProblems[0]).toMatchSnapshot();
   });
 });
 
@@ -85,10 +85,13 @@ describe('a phone’s limits', () => {
     boards.edit(1, ...counters('flood', 200));
     boards.time.runFor(1_000);
     boards.edit(0, count('z after'));
-    const { fields, hiddenFields, comparer } = phoneOf(boards);
+    const { fields, omittedFieldCount, comparer } = phoneOf(boards);
     const others = fields.map(({ key }) => key).filter((key) => !key.startsWith('flood'));
     expect(others).toEqual(['note', 'snacks', 'goals', 'captain', 'z after', 'z before']);
-    expect([fields.length - others.length, hiddenFields]).toEqual([MAX_FIELDS_PER_AUTHOR, 200 - MAX_FIELDS_PER_AUTHOR]);
+    expect([fields.length - others.length, omittedFieldCount]).toEqual([
+      MAX_FIELDS_PER_AUTHOR,
+      200 - MAX_FIELDS_PER_AUTHOR,
+    ]);
     const comparison = await until(() => comparer!(['lww'], {}), { what: 'the ledger' });
     expect(comparison.fields).toHaveLength(MAX_FIELDS_PER_AUTHOR + 2);
   });
@@ -97,16 +100,16 @@ describe('a phone’s limits', () => {
     const authors = MAX_FIELDS_SHOWN / MAX_FIELDS_PER_AUTHOR + 1;
     const boards = linkedClass(authors);
     for (let index = 0; index < authors; index++) boards.edit(index, ...counters(`${index}:`, MAX_FIELDS_PER_AUTHOR));
-    const { fields, hiddenFields } = phoneOf(boards);
-    expect([fields.length, hiddenFields]).toEqual([4 + MAX_FIELDS_SHOWN, MAX_FIELDS_PER_AUTHOR]);
+    const { fields, omittedFieldCount } = phoneOf(boards);
+    expect([fields.length, omittedFieldCount]).toEqual([4 + MAX_FIELDS_SHOWN, MAX_FIELDS_PER_AUTHOR]);
   });
 
   test('VIEW-10 a long text shows its beginning, and says how much more there is', () => {
     const boards = linkedClass(1, [LIGHT_ENGINES.crdt]);
     const page = type('word '.repeat(MAX_TYPED_LENGTH / 5));
     boards.edit(0, ...new Array<BoardAction>(MAX_LETTERS_SHOWN / MAX_TYPED_LENGTH).fill(page), type('Hello '));
-    const { shown, hidden } = phoneOf(boards).fields[0]!;
-    expect([String(shown[0]).length, hidden]).toEqual([MAX_LETTERS_SHOWN, 6]);
+    const { values, omittedCount } = phoneOf(boards).fields[0]!;
+    expect([String(values[0]).length, omittedCount]).toEqual([MAX_LETTERS_SHOWN, 6]);
   });
 
   test.each([
@@ -117,14 +120,14 @@ describe('a phone’s limits', () => {
     const area = new FakeTextarea(board);
     expect(area.value).toBe(legible(text).slice(0, length));
     area.type('!');
-    area.editor.left();
+    area.editor.onBlur();
     area.editor.close();
     expect(board.sent).toEqual([{ do: 'type', key: 'note', position, text: '!' }]);
   });
 });
 
 describe('what is drawn of a string', () => {
-  const part = (text: string): ComparedPart => ({ text, author: testNodeId(0), mark: 'kept', isShared: false });
+  const part = (text: string): ComparedPart => ({ text, author: testNodeId(0), mark: 'kept', isBeforeSplit: false });
 
   test.each(['Việt Nam', 'ที่นี่ น้ำ', 'ကြော်', 'བསྒྲུབས', '👩🏽‍❤️‍👨🏿', '🏴󠁧󠁢󠁳󠁣󠁴󠁿', '漢字、'.repeat(MAX_WORD_LENGTH)])(
     'VIEW-11 ordinary writing stays as it is: %#',
@@ -191,7 +194,7 @@ describe('an author who has left', () => {
   ])('VIEW-12 can’t claim the name %j, but their words arrive', (claimed, name) => {
     const { boards, id } = wroteAs(claimed);
     const { authorOf, fields } = phoneOf(boards);
-    expect([authorOf(id)!.name, fields[0]!.shown]).toEqual([name, ['ba']]);
+    expect([authorOf(id)!.name, fields[0]!.values]).toEqual([name, ['ba']]);
   });
 
   test('VIEW-12 keeps the name by which a phone knew them, whatever their edits claim', () => {

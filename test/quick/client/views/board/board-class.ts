@@ -1,4 +1,4 @@
-import { boardOf, type Board } from '#src/protocols/board/board.ts';
+import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
 import type { BoardAction } from '#src/protocols/merge/edit.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
@@ -12,7 +12,7 @@ export class BoardClass extends Cluster<Board> {
       seed: 'boards',
       maxWriteMs: 5,
       ...(trace && { trace }),
-      protocols: (node) => node.add(boardOf(engines)),
+      protocols: (node) => node.add(boardProtocolOf(engines)),
     });
   }
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { Scene } from '#src/lesson/observer/class-moment.ts';
-import { absencesOf, hasMet, sidesNow } from '#client/views/board/class-board.ts';
+import type { ClassMoment } from '#src/lesson/observer/class-moment.ts';
+import { absencesOf, hasReachedAll, currentSides } from '#client/views/board/class-board.ts';
 import type { ActiveFaults } from '#src/node/trace/event.ts';
 import { plus } from '../../../../support/merge/actions.ts';
-import { NotingClass } from '../../../../support/simulated/noting-class.ts';
+import { AnnotatingClass } from '../../../../support/simulated/annotating-class.ts';
 
 /** A class whose nodes report the faults that the test says. */
-class FaultyClass extends NotingClass {
+class FaultyClass extends AnnotatingClass {
   readonly #faults: { readonly rank: number; readonly at: number; readonly faults: ActiveFaults }[] = [];
 
   report(rank: number, { cut = [] as number[], unplugged = false }): void {
@@ -21,7 +21,7 @@ class FaultyClass extends NotingClass {
       state: 'joined',
       plugged: !unplugged.includes(rank),
     }));
-    return sidesNow(this.watched().edition(0), { at: this.time.now(), nodes, links } as unknown as Scene);
+    return currentSides(this.watched().edition(0), { at: this.time.now(), nodes, links } as unknown as ClassMoment);
   }
 
   absences() {
@@ -31,7 +31,7 @@ class FaultyClass extends NotingClass {
     return absencesOf(board, board.edits(this.time.now()), { faultsAt }, this.ranks.length);
   }
 
-  ranksOf(ids: readonly Parameters<NotingClass['rankOf']>[0][]) {
+  ranksOf(ids: readonly Parameters<AnnotatingClass['rankOf']>[0][]) {
     return ids.map((id) => this.rankOf(id));
   }
 }
@@ -73,7 +73,9 @@ describe('VIEW-8 sides come from faults', () => {
     mesh.split([4]);
     mesh.pass(6_000);
     const sides = mesh.sides({ unplugged: [4] });
-    const rows = mesh.absences().map((each) => [mesh.ranksOf(each.authors), each.edits.length, hasMet(each, sides)]);
+    const rows = mesh
+      .absences()
+      .map((each) => [mesh.ranksOf(each.authors), each.edits.length, hasReachedAll(each, sides)]);
     expect(rows.sort()).toEqual([
       [[0, 1], 2, true],
       [[2, 3], 2, true],

@@ -4,7 +4,7 @@ import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
 import {
   checkedAction,
   fieldId,
-  keyOf,
+  replicaKeyOf,
   MAX_TYPED_LENGTH,
   type BoardAction,
   type Replica,
@@ -53,8 +53,8 @@ export class FakeBoard implements BoardText {
 
   #apply(action: BoardAction): void {
     const number = ++this.#edits;
-    const seen = new Map([[keyOf(AUTHOR), number]]);
-    this.#engine.apply({ author: AUTHOR, number, seen, wall: 0, action: checkedAction(action) });
+    const seen = new Map([[replicaKeyOf(AUTHOR), number]]);
+    this.#engine.apply({ author: AUTHOR, number, seen, wallClockMs: 0, action: checkedAction(action) });
   }
 
   #content() {
@@ -93,7 +93,7 @@ export class FakeTextarea implements TextInput {
 
   endComposition(): void {
     this.word = '';
-    this.editor.left();
+    this.editor.onBlur();
   }
 
   select(start: number, end = start): void {
@@ -115,7 +115,7 @@ export class FakeTextarea implements TextInput {
 
   compose(letters: string): void {
     for (const letter of letters) {
-      if (this.word === '') this.editor.compositionStarted();
+      if (this.word === '') this.editor.onCompositionStart();
       this.word += letter;
       this.paste(letter);
     }
@@ -124,12 +124,12 @@ export class FakeTextarea implements TextInput {
   commit(word = this.word): void {
     this.#replaceFrom(this.selection.end - this.word.length, word);
     this.word = '';
-    this.editor.compositionEnded();
+    this.editor.onCompositionEnd();
   }
 
   #replaceFrom(start: number, text: string): void {
     this.value = this.value.slice(0, start) + text + this.value.slice(this.selection.end);
     this.select(start + text.length);
-    this.editor.typed();
+    this.editor.onInput();
   }
 }

@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { openBoardOf } from '#client/pages/student/board/open-board.ts';
-import { shownText } from '#client/pages/student/board/shown-board.ts';
-import { firstWriterOf, restorerOf, restoringActions } from '#client/pages/teacher/watch/board/restoring.ts';
+import { snapshotBoard } from '#client/pages/student/board/open-board.ts';
+import { redactedText } from '#client/pages/student/board/shown-board.ts';
+import {
+  firstWriterOf,
+  chooseRestorer,
+  restoringActions,
+} from '#client/pages/teacher/service-views/board/restoring.ts';
 import { clickablesOf, shownParts } from '#client/views/board/shown-parts.ts';
 import { compare, type ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
@@ -9,7 +13,7 @@ import { MAX_POSITION, type BoardAction } from '#src/protocols/merge/edit.ts';
 import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
-import { NOTHING_HIDDEN } from '#src/room/choices.ts';
+import { NOTHING_HIDDEN } from '#src/room/protocol-options.ts';
 import { MASK } from '#src/room/hidden-text.ts';
 import type { Hidden } from '#src/room/hidden.ts';
 import { hideAuthor, hideWords } from '#src/room/hiding.ts';
@@ -51,7 +55,7 @@ class Writers extends BoardClass {
   }
 
   phone(hidden: Hidden) {
-    return openBoardOf(this.board(KIND), {
+    return snapshotBoard(this.board(KIND), {
       self: this.idOf(KIND),
       names: new Map([[this.idOf(KIND), 'Dove']]),
       formerNameOf: () => 'Mole',
@@ -69,7 +73,9 @@ describe('VIEW-19', () => {
       const writers = new Writers([LIGHT_ENGINES.crdt, (world) => new YjsEngine(world)]);
       writers.write(KIND, type('Rome or Oslo')).write(RUDE, type('BAD', 5));
       const hidden = hideAuthor(writers.idOf(RUDE), 'Mole')(NOTHING_HIDDEN);
-      expect(shownText(hidden, writers.board(THIRD).engine(name)!.engine, key)).toBe(`Rome ${MASK.repeat(3)}or Oslo`);
+      expect(redactedText(hidden, writers.board(THIRD).engine(name)!.engine, key)).toBe(
+        `Rome ${MASK.repeat(3)}or Oslo`,
+      );
     },
   );
 
@@ -85,8 +91,10 @@ describe('VIEW-19', () => {
         { do: 'set', key: 'captain', value: 'BAD' },
         { do: 'increment', key: 'BAD', by: 1 },
       );
-    const { fields, hiddenFields, ledgerOf } = writers.phone(hideAuthor(writers.idOf(RUDE), 'Mole')(NOTHING_HIDDEN));
-    expect(Object.fromEntries(fields.map(({ key, shown }) => [key, shown]))).toEqual({
+    const { fields, omittedFieldCount, ledgerOf } = writers.phone(
+      hideAuthor(writers.idOf(RUDE), 'Mole')(NOTHING_HIDDEN),
+    );
+    expect(Object.fromEntries(fields.map(({ key, values }) => [key, values]))).toEqual({
       note: [''],
       snacks: ['(hidden)'],
       goals: [0],
@@ -94,7 +102,7 @@ describe('VIEW-19', () => {
       fruit: ['(hidden)', 'plum'],
       story: ['Rome ••• '],
     });
-    expect(hiddenFields).toBe(0);
+    expect(omittedFieldCount).toBe(0);
     const { lines } = ledgerOf({ engine: 'crdt', fate: 'visible' })!;
     expect(lines).toHaveLength(7);
     expect(JSON.stringify(lines)).not.toContain('BAD');
@@ -133,7 +141,11 @@ describe('WATCHED-7', () => {
     const writers = written().write(RUDE, ...backspaces, type('lol'));
     const [erasure, ...others] = writers.erasures();
     expect(others).toEqual([]);
-    expect(erasure).toMatchObject({ isAll: true, restoredBy: null, edit: { author: { node: writers.idOf(RUDE) } } });
+    expect(erasure).toMatchObject({
+      isWholeText: true,
+      restoredBy: null,
+      edit: { author: { node: writers.idOf(RUDE) } },
+    });
 
     writers.write(KIND, ...restoringActions(erasure!, NOTHING_HIDDEN));
 
@@ -146,7 +158,7 @@ describe('WATCHED-7', () => {
   test('most of a text, erased in two places, comes back in both', () => {
     const writers = written().write(RUDE, erase(24, 12), erase(3, 18));
     const [erasure] = writers.erasures();
-    expect(erasure!.isAll).toBe(false);
+    expect(erasure!.isWholeText).toBe(false);
     expect(writers.write(KIND, ...restoringActions(erasure!, NOTHING_HIDDEN)).text()).toBe(WHOLE);
   });
 
@@ -168,7 +180,7 @@ describe('WATCHED-7', () => {
     const writers = written().write(RUDE, erase(0, WHOLE.length));
     const hidden = hideAuthor(writers.idOf(KIND), 'Mole')(NOTHING_HIDDEN);
     const [erasure] = writers.erasures();
-    expect(restorerOf(erasure!, [RUDE, KIND, THIRD].map(writers.idOf), hidden)).toBe(writers.idOf(THIRD));
+    expect(chooseRestorer(erasure!, [RUDE, KIND, THIRD].map(writers.idOf), hidden)).toBe(writers.idOf(THIRD));
     expect(writers.write(THIRD, ...restoringActions(erasure!, hidden)).text()).toBe(
       `•• •• •• •••• •• •••••• ${SECOND}`,
     );

@@ -7,7 +7,7 @@ const WASM_BYTES = 4;
 beforeEach(() => void vi.stubGlobal('AUTOMERGE_WASM_BYTES', WASM_BYTES));
 afterEach(() => void vi.unstubAllGlobals());
 
-test('ENGINES-1 asking for an engine that is on its way doesn’t set its progress back', async () => {
+test('asking for an engine that is on its way doesn’t set its progress back', async () => {
   let connection!: ReadableStreamDefaultController<Uint8Array>;
   const body = new ReadableStream<Uint8Array>({ start: (controller) => void (connection = controller) });
   vi.stubGlobal('fetch', async () => new Response(body));
@@ -23,7 +23,7 @@ test('ENGINES-1 asking for an engine that is on its way doesn’t set its progre
   expect(shown).toEqual({ share: 0.5 });
 });
 
-test('ENGINES-2 an engine that has failed is only downloaded again if it’s needed', async () => {
+test('an engine that has failed is only downloaded again if it’s needed', async () => {
   const fetch = vi.fn(() => Promise.reject(new TypeError('Failed to fetch')));
   vi.stubGlobal('fetch', fetch);
   const engines = new PageEngines();
@@ -32,6 +32,6 @@ test('ENGINES-2 an engine that has failed is only downloaded again if it’s nee
 
   await engines.load('automerge');
   expect(fetch).toHaveBeenCalledTimes(1);
-  await engines.load('automerge', { isNeeded: true });
+  await engines.load('automerge', { retriesAfterFailure: true });
   expect(fetch).toHaveBeenCalledTimes(2);
 });

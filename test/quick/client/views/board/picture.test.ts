@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openBoardOf } from '#client/pages/student/board/open-board.ts';
+import { snapshotBoard } from '#client/pages/student/board/open-board.ts';
 import { MAX_ITEMS_SHOWN, MAX_LEDGER_LINES, sharingSentence } from '#client/pages/student/board/picture.ts';
 import { verdictWords } from '#client/views/board/comparison/verdicts.ts';
 import type { BoardAction } from '#src/protocols/merge/edit.ts';
@@ -19,7 +19,7 @@ function afterSplit(heron: readonly BoardAction[], otter: readonly BoardAction[]
   boards.time.runFor(5_000);
   boards.edit(0, ...heronAfterwards);
   const names = new Map(boards.members.map(({ id }, nth) => [id, nth === 0 ? 'Heron' : 'Otter']));
-  return openBoardOf(boards.board(0), {
+  return snapshotBoard(boards.board(0), {
     self: boards.members[0]!.id,
     names,
     formerNameOf: () => undefined,
@@ -28,13 +28,13 @@ function afterSplit(heron: readonly BoardAction[], otter: readonly BoardAction[]
   });
 }
 
-test('VIEW-2 an empty board offers the usual fields, and others follow them', () => {
+test('an empty board offers the usual fields, and others follow them', () => {
   const keysOf = (heron: BoardAction[]) => afterSplit(heron, []).fields.map(({ key }) => key);
   expect(keysOf([])).toEqual(['note', 'snacks', 'goals', 'captain']);
   expect(keysOf([insert('eat'), type('Hello')])).toEqual(['note', 'snacks', 'goals', 'captain', 'order']);
 });
 
-test('VIEW-1 VIEW-7 a phone compares its own engines and replayed ones, and says whose words are lost', async () => {
+test('a phone compares its own engines and replayed ones, and says whose words are lost', async () => {
   const { comparer, authorOf } = afterSplit([type('t'), type('a'), type('c')], [type('dog')]);
   const engines = ['lww', 'lww-paragraph', 'crdt'] as const;
   const { fields } = await until(() => comparer!(engines, {}), { what: 'the replay' });
@@ -42,8 +42,8 @@ test('VIEW-1 VIEW-7 a phone compares its own engines and replayed ones, and says
   expect(lww!.versions[0]!.filter((part) => 'mark' in part && part.mark === 'lost')).toMatchObject([{ text: 'cat' }]);
   expect(paragraphs).toEqual(lww);
   const [lost, kept] = [verdictWords('lww', 'text', lww!, authorOf), verdictWords('crdt', 'text', crdt!, authorOf)];
-  expect([lost.isHarm, kept.isHarm]).toEqual([true, false]);
-  expect([lost.word, lost.whose, kept.word]).toMatchInlineSnapshot(`
+  expect([lost.isHarmful, kept.isHarmful]).toEqual([true, false]);
+  expect([lost.word, lost.affected, kept.word]).toMatchInlineSnapshot(`
     [
       "Lost",
       "Heron’s words",
@@ -52,21 +52,21 @@ test('VIEW-1 VIEW-7 a phone compares its own engines and replayed ones, and says
   `);
 });
 
-test('VIEW-18 erasing one’s own lost sentence leaves the other’s words in the row of last write wins', async () => {
+test('erasing one’s own lost sentence leaves the other’s words in the row of last write wins', async () => {
   // Heron's edit has the lower id, so it comes first in the CRDT's text.
   const view = afterSplit(
     [type('Mine. ')],
     [type('Otter was here. ')],
     [{ do: 'erase', key: 'note', position: 0, count: 6 }],
   );
-  expect(view.fields[0]!.shown).toEqual(['Otter was here. ']);
+  expect(view.fields[0]!.values).toEqual(['Otter was here. ']);
   const { fields } = await until(() => view.comparer!(['lww'], {}), {
     what: 'the replay',
   });
   const kept = fields[0]!.results[0]!.versions[0]!.filter((part) => 'mark' in part && part.mark === 'kept');
   expect(kept).toMatchObject([{ text: 'Otter was here. ' }]);
   const { lines } = await until(() => view.ledgerOf({ engine: 'lww', fate: 'superseded' }), { what: 'the ledger' });
-  expect(lines.filter(({ mine }) => !mine)).toEqual([]);
+  expect(lines.filter(({ isOwnEdit }) => !isOwnEdit)).toEqual([]);
 });
 
 test('VIEW-17 a phone offers and compares only its team’s text, says who shares it, and keeps it once it has begun', async () => {
@@ -81,18 +81,18 @@ test('VIEW-17 a phone offers and compares only its team’s text, says who share
   boards.edit(first, type('first team'));
   boards.edit(second, { do: 'type', key: 'note 2', position: 0, text: 'second team' });
   boards.time.runFor(3_000);
-  const phoneAmong = (size: number, begunText?: string) =>
-    openBoardOf(boards.board(reader), {
+  const phoneAmong = (size: number, startedTextKey?: string) =>
+    snapshotBoard(boards.board(reader), {
       self: ids[5]!,
       names: new Map(ids.slice(0, size).map((id, nth) => [id, `S${nth}`])),
-      begunText,
+      startedTextKey,
       formerNameOf: () => undefined,
       comparisons: COMPARISONS_IN_THREAD,
       missingEngines: [],
     });
 
-  const { fields, hiddenFields, team, comparer } = phoneAmong(12);
-  expect([fields.map(({ key }) => key), hiddenFields]).toEqual([['note 2', 'snacks', 'goals', 'captain'], 0]);
+  const { fields, omittedFieldCount, team, comparer } = phoneAmong(12);
+  expect([fields.map(({ key }) => key), omittedFieldCount]).toEqual([['note 2', 'snacks', 'goals', 'captain'], 0]);
   expect(sharingSentence(team!)).toMatchInlineSnapshot(`"You share this text with S2, S6 and S7."`);
   const comparison = await until(() => comparer!(['lww'], {}), { what: 'the replay' });
   expect(comparison.fields.map(({ key }) => key)).toEqual(['note 2']);
@@ -104,13 +104,13 @@ test('a long list and a long ledger show their beginning, and say how much more 
     Array.from({ length: 101 }, (_, nth) => insert(`${nth}`)),
     [insert('x')],
   );
-  const { shown, hidden: more } = view.fields.at(-1)!;
-  expect([shown.length, more]).toEqual([MAX_ITEMS_SHOWN, 2]);
-  const { lines, moreLines } = await until(() => view.ledgerOf({ engine: 'lww', fate: 'lost' }), {
+  const { values, omittedCount: more } = view.fields.at(-1)!;
+  expect([values.length, more]).toEqual([MAX_ITEMS_SHOWN, 2]);
+  const { lines, omittedCount } = await until(() => view.ledgerOf({ engine: 'lww', fate: 'lost' }), {
     what: 'the ledger',
   });
-  expect([lines.length, moreLines]).toEqual([MAX_LEDGER_LINES, 1]);
-  expect(lines[0]).toMatchObject({ mine: true });
+  expect([lines.length, omittedCount]).toEqual([MAX_LEDGER_LINES, 1]);
+  expect(lines[0]).toMatchObject({ isOwnEdit: true });
   expect(lines[0]!.sentence).toMatchInlineSnapshot(
     `"Otter’s “x” of 00:00:00 erased Heron’s “98” of 00:00:00, which Otter had not seen."`,
   );

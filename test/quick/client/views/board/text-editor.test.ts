@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { MAX_UNDISTURBED_MS } from '#client/pages/student/board/text-editor.svelte.ts';
-import { MAX_TAKEN } from '#src/protocols/merge/edit.ts';
+import { MAX_RECEIVE_DELAY_MS } from '#client/pages/student/board/text-editor.svelte.ts';
+import { MAX_ERASED_LENGTH } from '#src/protocols/merge/edit.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { typeAtRandom, type TypingStage } from '../../../../support/merge/random-typing.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -62,7 +62,7 @@ describe('VIEW-4 typing', () => {
   });
 
   test('is sent in parts if it’s too long for one edit', () => {
-    const { board, area } = typingIn('a '.repeat(MAX_TAKEN));
+    const { board, area } = typingIn('a '.repeat(MAX_ERASED_LENGTH));
     area.select(0, area.value.length);
     area.paste('x🦦 '.repeat(700));
     vi.runAllTimers();
@@ -77,15 +77,15 @@ describe('VIEW-4 typing', () => {
     vi.runAllTimers();
     board.classmateTypes(0, 'So ');
     editor.receive();
-    expect([area.value, editor.refused]).toEqual(['So we won 3:1, I think', 'This board is full.']);
+    expect([area.value, editor.refusal]).toEqual(['So we won 3:1, I think', 'This board is full.']);
     area.select(13, area.value.length);
     area.paste('');
     vi.runAllTimers();
-    expect([board.read(), editor.refused]).toEqual(['So we won 3:1', null]);
+    expect([board.read(), editor.refusal]).toEqual(['So we won 3:1', null]);
   });
 });
 
-describe('VIEW-20 in a long text, others’ words', () => {
+describe('in a long text, others’ words', () => {
   function interrupted() {
     const { board, area, editor } = typingIn('word '.repeat(4_000));
     area.type('a');
@@ -106,7 +106,7 @@ describe('VIEW-20 in a long text, others’ words', () => {
     for (let nth = 0; nth < 21; nth++) {
       area.compose('b');
       area.editor.receive();
-      vi.advanceTimersByTime(MAX_UNDISTURBED_MS / 20);
+      vi.advanceTimersByTime(MAX_RECEIVE_DELAY_MS / 20);
     }
     area.commit();
     vi.advanceTimersByTime(1);
@@ -119,7 +119,7 @@ describe('VIEW-20 in a long text, others’ words', () => {
     for (let nth = 0; nth < keys; nth++) {
       expect(hasNews()).toBe(false);
       area.type('b');
-      vi.advanceTimersByTime(MAX_UNDISTURBED_MS / keys);
+      vi.advanceTimersByTime(MAX_RECEIVE_DELAY_MS / keys);
     }
     expect(hasNews()).toBe(true);
     vi.runAllTimers();

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { simpleDiffString } from 'lib0/diff';
 import { expect, test } from 'vitest';
-import { actionsOf } from '#client/views/board/text-edits.ts';
-import { BAR_KINDS, ValueEditor } from '#client/pages/student/board/editing.svelte.ts';
-import { checkedAction, KINDS, type BoardAction, type Scalar } from '#src/protocols/merge/edit.ts';
+import { diffToActions } from '#client/views/board/text-edits.ts';
+import { EDIT_BAR_KINDS, ValueEditor } from '#client/pages/student/board/editing.svelte.ts';
+import { checkedAction, FIELD_KINDS, type BoardAction, type Scalar } from '#src/protocols/merge/edit.ts';
 
 test('every kind of field can be edited by the bar, with edits that a board takes', () => {
-  expect(BAR_KINDS.map(({ value }) => value)).toEqual([...KINDS]);
-  for (const { actions: acts, example } of BAR_KINDS)
-    for (const action of Object.values(acts)) checkedAction(action(example, 'what'));
+  expect(EDIT_BAR_KINDS.map(({ value }) => value)).toEqual([...FIELD_KINDS]);
+  for (const { actions: acts, exampleKey } of EDIT_BAR_KINDS)
+    for (const action of Object.values(acts)) checkedAction(action(exampleKey, 'what'));
 });
 
 /** Applies an edit to a text. */
@@ -23,7 +23,7 @@ test('VIEW-4 what an edit did makes one text of the other, in parts that a board
   const text = fc.string({ unit: letter, maxLength: 12 });
   const check = (before: string, after: string) => {
     let made = before;
-    for (const action of actionsOf('k', simpleDiffString(before, after))) {
+    for (const action of diffToActions('k', simpleDiffString(before, after))) {
       made = done(made, checkedAction(action));
       expect(made).not.toMatch(/\p{Surrogate}/u);
     }
@@ -42,18 +42,18 @@ test('VIEW-3 a value is written when it is left changed, or chosen among others 
   });
   for (const choosing of [false, true]) {
     editor.open(5, choosing);
-    editor.leave();
+    editor.onBlur();
   }
   expect(saved).toEqual([]);
   editor.open(5, true);
   editor.save();
   editor.open(5, false);
   editor.draft = 'Noor';
-  editor.leave();
+  editor.onBlur();
   expect([editor.draft, saved]).toEqual([null, [5, 'Noor']]);
   refusal = 'This board is full.';
   editor.open('Ida', false);
   editor.draft = 'Mia';
   editor.save();
-  expect([editor.draft, editor.refused]).toEqual(['Mia', refusal]);
+  expect([editor.draft, editor.refusal]).toEqual(['Mia', refusal]);
 });

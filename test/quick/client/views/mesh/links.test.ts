@@ -4,8 +4,8 @@ import {
   FALL_MS,
   VisibleFlights,
   MAX_FLIGHTS_DRAWN,
-  SHORTEST_FLIGHT_MS,
-} from '#client/views/mesh/flights/flight-course.ts';
+  MIN_FLIGHT_MS,
+} from '#client/views/mesh/flights/flight-animation.ts';
 import { addLink, type LinkPaths, type LinkShape, combinedLookOf } from '#client/views/mesh/link-paths.ts';
 import { lookOfProtocol } from '#client/views/marks/protocol-looks.ts';
 import type { Flight, SendEvent } from '#src/node/trace/messages.ts';
@@ -16,7 +16,7 @@ const shape = (change: Partial<LinkShape>): LinkShape => ({
   ends: { a: 'open', b: 'open' },
   aToB: {},
   bToA: {},
-  walled: false,
+  isAcrossWall: false,
   ...change,
 });
 
@@ -43,16 +43,16 @@ test.each<[string, Partial<LinkShape>]>([
   ['cut', { aToB: { cut: true }, bToA: { cut: true } }],
   ['connecting', { ends: { a: 'connecting', b: 'closed' } }],
   ['split', { ends: { a: 'open', b: 'closed' } }],
-])('MESH-6 a link is drawn as what befalls both of its ways, or by itself where they differ: %s', (look, change) => {
+])('a link is drawn as what befalls both of its ways, or by itself where they differ: %s', (look, change) => {
   expect(combinedLookOf(shape(change))).toBe(look);
 });
 
-test('MESH-6 it keeps clear of both discs; one way has its arrowhead at the end that is still reached', () => {
+test('it keeps clear of both discs; one way has its arrowhead at the end that is still reached', () => {
   expect(drawn({}).open).toBe('M20.0 0.0L180.0 0.0');
   const tipOf = ({ arrow }: LinkPaths) => parseFloat(arrow!.slice(1));
   expect(tipOf(drawn({ bToA: { blackhole: true } }))).toBe(179);
   expect(tipOf(drawn({ aToB: { blackhole: true } }))).toBe(21);
-  expect(Object.keys(drawn({ walled: true, aToB: { cut: true } }))).toEqual(['stub']);
+  expect(Object.keys(drawn({ isAcrossWall: true, aToB: { cut: true } }))).toEqual(['stub']);
 });
 
 function flight(change: Partial<Flight> = {}): Flight {
@@ -72,38 +72,38 @@ function flight(change: Partial<Flight> = {}): Flight {
   };
 }
 
-test('MESH-7 a message travels for as long as it took, or the shortest time that an eye follows', () => {
-  expect(positionOf(flight(), 10_400)).toEqual({ along: 0.4, fallenPx: 0, lost: false, isOver: false });
+test('a message travels for as long as it took, or the shortest time that an eye follows', () => {
+  expect(positionOf(flight(), 10_400)).toEqual({ along: 0.4, fallenPx: 0, isLost: false, isOver: false });
   expect(positionOf(flight(), 11_000).isOver).toBe(true);
   const quick = flight({ arrivesAt: 10_004 });
-  expect(positionOf(quick, 10_000 + SHORTEST_FLIGHT_MS / 2).along).toBe(0.5);
+  expect(positionOf(quick, 10_000 + MIN_FLIGHT_MS / 2).along).toBe(0.5);
 });
 
-test('MESH-7 a lost one waits at the middle until it is given up, then falls off', () => {
+test('a lost one waits at the middle until it is given up, then falls off', () => {
   const lost = flight({ arrivesAt: null });
-  expect(positionOf(lost, 15_000)).toEqual({ along: 0.5, fallenPx: 0, lost: false, isOver: false });
-  expect(positionOf(lost, 20_300)).toMatchObject({ lost: true, isOver: false });
+  expect(positionOf(lost, 15_000)).toEqual({ along: 0.5, fallenPx: 0, isLost: false, isOver: false });
+  expect(positionOf(lost, 20_300)).toMatchObject({ isLost: true, isOver: false });
   expect(positionOf(lost, 20_300).fallenPx).toBeGreaterThan(0);
   expect(positionOf(lost, 20_000 + FALL_MS).isOver).toBe(true);
 });
 
-test('MESH-7 marks stay until they come to their end, and of many the newest are drawn', () => {
+test('marks stay until they come to their end, and of many the newest are drawn', () => {
   const sight = new VisibleFlights();
   sight.add([flight({ arrivesAt: 10_004 })], 10_004);
-  const seen = [10_200, 10_000 + SHORTEST_FLIGHT_MS].map((now) => {
+  const seen = [10_200, 10_000 + MIN_FLIGHT_MS].map((now) => {
     sight.add([], now);
-    return sight.all;
+    return sight.count;
   });
   expect(seen).toEqual([1, 0]);
   for (let i = 0; i < MAX_FLIGHTS_DRAWN + 40; i++) sight.add([flight({ key: `${i}` })], 10_100);
-  expect([sight.all, sight.drawn().length]).toEqual([MAX_FLIGHTS_DRAWN + 40, MAX_FLIGHTS_DRAWN]);
-  expect(sight.drawn()[0]!.key).toBe('40');
+  expect([sight.count, sight.flightsToDraw().length]).toEqual([MAX_FLIGHTS_DRAWN + 40, MAX_FLIGHTS_DRAWN]);
+  expect(sight.flightsToDraw()[0]!.key).toBe('40');
   // A replay that jumps back.
   sight.expire(9_000);
-  expect(sight.all).toBe(0);
+  expect(sight.count).toBe(0);
 });
 
-test('MESH-7 each protocol of a lesson has a colour of its own, and strangers share one', () => {
+test('each protocol of a lesson has a colour of its own, and strangers share one', () => {
   const ours = ['gossip', 'membership', 'overlay', 'timesync'];
   const colors = [...ours, 'some-lab', 'other-lab'].map((name) => lookOfProtocol(name).color);
   expect(new Set(colors).size).toBe(ours.length + 1);

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { type Box, distance } from '#client/views/mesh/layout/geometry.ts';
-import { fitText, nameAround } from '#client/views/mesh/layout/name-position.ts';
+import { fitText, nameOnOuterSide } from '#client/views/mesh/layout/name-position.ts';
 import { placeNames } from '#client/views/mesh/layout/name-layout.ts';
 import { placeNodes, withDragged } from '#client/views/mesh/layout/placement.ts';
-import { placeAround, type Places } from '#client/views/mesh/layout/ring.ts';
+import { placeAround, type NodePlaces } from '#client/views/mesh/layout/ring.ts';
 
 const box = (right: number, bottom: number): Box => ({ left: 0, top: 0, right, bottom });
 const DESK = box(1_076, 560);
@@ -13,7 +13,7 @@ const names = (count: number): string[] =>
   Array.from({ length: count }, (_, i) => `n${String((i * 37) % 61).padStart(2, '0')}`);
 
 /** On the smallest picture sixty discs touch, but they never hide each other. */
-function expectApartAndInside(places: Places, { right, bottom }: Box) {
+function expectApartAndInside(places: NodePlaces, { right, bottom }: Box) {
   const all = [...places.values()];
   const gaps = all.flatMap((a, i) => all.slice(i + 1).map((b) => distance(a, b) - Math.max(a.radius, b.radius)));
   expect(Math.min(...gaps)).toBeGreaterThan(0);
@@ -21,12 +21,12 @@ function expectApartAndInside(places: Places, { right, bottom }: Box) {
   expect(Math.min(...edges)).toBeGreaterThanOrEqual(0);
 }
 
-function place(groups: readonly (readonly string[])[], at: Places = new Map(), size = DESK): Places {
+function place(groups: readonly (readonly string[])[], at: NodePlaces = new Map(), size = DESK): NodePlaces {
   return placeNodes({ groups, isPartitioned: groups.length > 1 }, size, at);
 }
 
 describe('the placement of nodes', () => {
-  test.each(SIZES)('MESH-2 they fill $right × $bottom, apart and inside', (size) => {
+  test.each(SIZES)('they fill $right × $bottom, apart and inside', (size) => {
     for (const count of COUNTS) {
       const places = place([names(count)], undefined, size);
       expectApartAndInside(places, size);
@@ -58,7 +58,7 @@ describe('the placement of nodes', () => {
     }
   });
 
-  test('MESH-2 groups go to the sides on which they were; a bridge stands between them', () => {
+  test('groups go to the sides on which they were; a bridge stands between them', () => {
     const before = place([names(9)]);
     const ids = names(9).sort((a, b) => before.get(a)!.x - before.get(b)!.x);
     const places = place([ids.slice(4), ids.slice(0, 5)], before);
@@ -67,7 +67,7 @@ describe('the placement of nodes', () => {
     expect(Math.min(...xs.slice(5))).toBeGreaterThan(xs[4]!);
   });
 
-  test('MESH-2 a dragged node stays where it was put, and pushes others aside', () => {
+  test('a dragged node stays where it was put, and pushes others aside', () => {
     const homes = place([names(8)]);
     const [id, other] = names(8) as [string, string];
     const { x, y } = homes.get(other)!;
@@ -78,9 +78,9 @@ describe('the placement of nodes', () => {
 });
 
 describe('the placement of names', () => {
-  test('MESH-2 they go to another side where a disc or a name is in their way', () => {
+  test('they go to another side where a disc or a name is in their way', () => {
     const turns = (x: number, y: number) => {
-      const disc = { radius: 20, area: null, ray: null, spacing: 100 };
+      const disc = { radius: 20, area: null, rayAngle: null, spacing: 100 };
       const places = new Map([
         ['a', { ...disc, x: 300, y: 150 }],
         ['b', { ...disc, x, y }],
@@ -93,13 +93,13 @@ describe('the placement of names', () => {
     expect(turns(300, 330)).toEqual([1, 1]);
   });
 
-  test.each(SIZES)('MESH-2 in $right × $bottom, none is cut where there is room', (size) => {
+  test.each(SIZES)('in $right × $bottom, none is cut where there is room', (size) => {
     for (const count of COUNTS.filter((each) => each <= 16)) {
       const nodes = names(count).map((id) => ({ id, name: 'Weasel' }));
       const around = placeAround('n00', names(count), size);
       const all = [
         ...placeNames(nodes, place([names(count)], undefined, size), size).values(),
-        ...nodes.map((node) => nameAround(node, around.get(node.id)!, size)),
+        ...nodes.map((node) => nameOnOuterSide(node, around.get(node.id)!, size)),
       ];
       for (const { text } of all) expect(text).toBe('Weasel');
     }
@@ -110,7 +110,7 @@ describe('the placement of names', () => {
     ['beside the notes, split', [14, 14], true, box(325, 430)],
     ['beside the votes, split', [12, 16], true, box(700, 370)],
     ['in teams', [7, 7, 7, 7], false, box(940, 320)],
-  ] as const)('MESH-2 the last row can read all 28 names %s', ([, counts, isPartitioned, size]) => {
+  ] as const)('the last row can read all 28 names %s', ([, counts, isPartitioned, size]) => {
     const groups = counts.map((count, group) => names(count).map((id) => `${group}${id}`));
     const nodes = groups.flat().map((id) => ({ id, name: 'Ostrich' }));
     const placed = [...placeNames(nodes, placeNodes({ groups, isPartitioned }, size), size).values()];
@@ -125,7 +125,7 @@ describe('the placement of names', () => {
     [12, 2, PHONE, 'Weasel'],
     [5, 6, PHONE, 'Weasel'],
     [25, 6, PHONE, undefined],
-  ] as const)('MESH-2 %i teams of %i in %j have the name %s', ([teams, count, size, text]) => {
+  ] as const)('%i teams of %i in %j have the name %s', ([teams, count, size, text]) => {
     const groups = Array.from({ length: teams }, (_, team) => names(count).map((id) => `${team}${id}`));
     const places = placeNodes({ groups, isPartitioned: false }, size);
     expectApartAndInside(places, size);

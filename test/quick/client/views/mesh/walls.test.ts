@@ -45,22 +45,24 @@ test('MESH-3 after a lab, a wall leaves the links on both sides in the picture, 
   });
   const node = {
     incarnation: 1,
-    isClassmate: false,
+    isSimulated: false,
     state: 'joined',
     plugged: true,
     present: true,
     watched: true,
   } as const;
-  const scene = {
+  const classMoment = {
     nodes: [shop, buyer, other].map((id) => ({ ...node, id, name: id, electionState: null, condition: {} })),
     links: [link(shop, buyer, closed), link(shop, other, closed), link(buyer, other, {})],
-    partial: false,
+    isPartialMesh: false,
   };
-  const player = { isClassmate: false, badge: null, part: 'buyer', revealed: null, fact: null };
+  const player = { isSimulated: false, badge: null, roleTitle: 'buyer', revealedSecret: null, latestReport: null };
   const groups = [[shop, buyer, other].map((id) => ({ ...player, id, name: id }))];
-  const pairs = [[shop, buyer] as const, [shop, other] as const];
+  const affectedLinks = [[shop, buyer] as const, [shop, other] as const];
   const drawn = (phase: 'play' | 'result') =>
-    drawnMesh(scene, { groups, pairs, phase }).links.flatMap(({ a, b, walled }) => (walled ? [] : [[a, b]]));
+    drawnMesh(classMoment, { groups, affectedLinks, phase }).links.flatMap(({ a, b, isAcrossWall }) =>
+      isAcrossWall ? [] : [[a, b]],
+    );
   expect([drawn('play'), drawn('result')]).toEqual([[], [[buyer, other]]]);
 });
 
@@ -75,7 +77,7 @@ test('MESH-3 the wall runs along the borders between groups, out to the edges of
   ];
   const places = areas.map((area, i): [string, NodePlace] => [
     `${i}`,
-    { x: 0, y: 0, radius: 9, area, ray: null, spacing: 0 },
+    { x: 0, y: 0, radius: 9, area, rayAngle: null, spacing: 0 },
   ]);
   const lines = wallPath(new Map(places), BOX).match(/M[^M]+/g)!;
   const seen = lines.map((line) => line.match(/-?\d+/g)!.map((value) => Math.max(-1, Math.min(801, +value))));
@@ -96,20 +98,20 @@ describe('a stroke', () => {
     return split && sorted([split.one, split.other]);
   };
 
-  test('MESH-4 parts the nodes on its two sides, however short or bent it is', () => {
+  test('parts the nodes on its two sides, however short or bent it is', () => {
     expect(sides(at(400, 0), at(400, 400))).toEqual(['0,1,2', '3,4']);
     expect(sides(at(400, 230), at(410, 180))).toEqual(['0,1,2', '3,4']);
     expect(sides(at(250, 0), at(250, 150), at(650, 260), at(650, 400))).toEqual(['0,1,4', '2,3']);
     expect(sides(at(400, 0), at(410, 5))).toBeNull();
   });
 
-  test('MESH-4 that goes around some parts inside from outside, closed or half closed', () => {
+  test('that goes around some parts inside from outside, closed or half closed', () => {
     const around = [at(450, 40), at(560, 40), at(560, 200), at(450, 200), at(450, 60)];
     expect(sides(...around)).toEqual(['0,1,2,4', '3']);
     expect(sides(...around.slice(0, 4))).toEqual(['0,1,2,4', '3']);
   });
 
-  test('MESH-4 through a class that is split already splits its groups further', () => {
+  test('through a class that is split already splits its groups further', () => {
     const split = splitGroups([[...'abc'], [...'defg']], { one: [...'ade'], other: [...'bcfg'] });
     expect(split.map((group) => group.join(''))).toEqual(['a', 'bc', 'de', 'fg']);
   });

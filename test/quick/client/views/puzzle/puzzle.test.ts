@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Attempt } from '#client/views/puzzle/attempt.svelte.ts';
-import { sentenceOf } from '#client/views/puzzle/move-texts.ts';
-import { linesOf, scaleOf } from '#client/views/puzzle/puzzle-layout.ts';
-import { storySoFar } from '#client/views/puzzle/story-so-far.ts';
+import { moveSentence } from '#client/views/puzzle/move-texts.ts';
+import { foldedLinesOf, timeScaleOf } from '#client/views/puzzle/puzzle-layout.ts';
+import { timelineSoFar } from '#client/views/puzzle/timeline-so-far.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { playPuzzle } from '#src/simulator/what-if/puzzle.ts';
@@ -17,16 +17,16 @@ async function attemptAt(name: string): Promise<Attempt> {
 
 const movesOf = ({ round }: Attempt) =>
   round!.moves.map((move) =>
-    sentenceOf(
+    moveSentence(
       move,
       round!.messages.find(({ number }) => number === move.message)!,
     ),
   );
 
-test('PUZZLE-3 a move stays with its message when an earlier move gives that another number', async () => {
+test('a move stays with its message when an earlier move gives that another number', async () => {
   const attempt = await attemptAt('late-but-in-time');
-  await attempt.make({ message: 12, do: 'delay' });
-  await attempt.make({ message: 6, do: 'delay' });
+  await attempt.makeMove({ message: 12, do: 'delay' });
+  await attempt.makeMove({ message: 6, do: 'delay' });
   expect(movesOf(attempt)).toMatchInlineSnapshot(`
     [
       "‘begin’ from Cleo to Ada is late.",
@@ -36,28 +36,28 @@ test('PUZZLE-3 a move stays with its message when an earlier move gives that ano
   expect(attempt.round).toMatchObject({ isSolved: true, moves: [{ message: 6 }, { message: 18 }] });
 
   await attempt.undo(attempt.round!.moves[0]!);
-  expect(attempt).toMatchObject({ dropped: 0, round: { isSolved: false, moves: [{ message: 12 }] } });
+  expect(attempt).toMatchObject({ droppedMoveCount: 0, round: { isSolved: false, moves: [{ message: 12 }] } });
 });
 
-test('PUZZLE-3 a move is taken back if its message is no longer sent', async () => {
+test('a move is taken back if its message is no longer sent', async () => {
   const attempt = await attemptAt('two-generals');
-  await attempt.make({ message: 2, do: 'delay' });
-  await attempt.make({ message: 0, do: 'lose' });
+  await attempt.makeMove({ message: 2, do: 'delay' });
+  await attempt.makeMove({ message: 0, do: 'lose' });
   expect(movesOf(attempt)).toMatchInlineSnapshot(`
     [
       "‘message 1’ from Ada to Ben is lost.",
     ]
   `);
-  expect(attempt.dropped).toBe(1);
+  expect(attempt.droppedMoveCount).toBe(1);
 });
 
-test('PUZZLE-4 the hint comes after two failures, and a move on the way to a solution is none', async () => {
+test('the hint comes after two failures, and a move on the way to a solution is none', async () => {
   const attempt = await attemptAt('empty-handed');
-  await attempt.make({ message: 0, do: 'lose' });
-  await attempt.make({ message: 1, do: 'lose' });
+  await attempt.makeMove({ message: 0, do: 'lose' });
+  await attempt.makeMove({ message: 1, do: 'lose' });
   // That has been counted already.
   await attempt.begin();
-  await attempt.make({ message: 0, do: 'delay' });
+  await attempt.makeMove({ message: 0, do: 'delay' });
   expect(attempt.deservesHint).toBe(false);
   await attempt.undo(attempt.round!.moves[0]!);
   expect(attempt.deservesHint).toBe(true);
@@ -66,32 +66,32 @@ test('PUZZLE-4 the hint comes after two failures, and a move on the way to a sol
 test('whoever is the network decides about one message after the other, and can go back', async () => {
   const attempt = await attemptAt('two-generals');
   await attempt.beginStepping();
-  expect(attempt.chosen).toBe(0);
+  expect(attempt.selectedNumber).toBe(0);
   attempt.step(1);
-  await attempt.make({ message: 1, do: 'delay' });
-  expect(attempt).toMatchObject({ chosen: 2, isStepping: true, round: { moves: [{ message: 1 }] } });
+  await attempt.makeMove({ message: 1, do: 'delay' });
+  expect(attempt).toMatchObject({ selectedNumber: 2, isStepping: true, round: { moves: [{ message: 1 }] } });
 
-  const soFar = storySoFar(attempt.round!.story, 2);
+  const soFar = timelineSoFar(attempt.round!.story, 2);
   expect(soFar.arrows.map(({ number }) => number)).toEqual([0, 1, 2]);
   expect(soFar.rows[0]!.states).toMatchObject([{ to: soFar.arrows[2]!.sentAt }]);
-  expect([soFar.moments.length, storySoFar(soFar, 0).moments.length]).toEqual([1, 0]);
+  expect([soFar.moments.length, timelineSoFar(soFar, 0).moments.length]).toEqual([1, 0]);
 
   // Back, and the other way.
   attempt.step(-1);
   await attempt.undo(attempt.round!.moves[0]!);
-  expect(attempt).toMatchObject({ chosen: 1, round: { moves: [] } });
+  expect(attempt).toMatchObject({ selectedNumber: 1, round: { moves: [] } });
   for (let i = 0; i < 3; i++) attempt.step(1);
-  expect(attempt).toMatchObject({ chosen: null, isStepping: false });
+  expect(attempt).toMatchObject({ selectedNumber: null, isStepping: false });
 });
 
-test('PUZZLE-5 in two-phase commit, the votes have room, and the retries of ten seconds take one line', async () => {
+test('in two-phase commit, the votes have room, and the retries of ten seconds take one line', async () => {
   const { story, messages } = (await attemptAt('all-or-nothing')).round!;
   const decidedAt = messages.find(({ says }) => says === 'pay')!.sentAt;
   expect(decidedAt / story.lastsMs).toBeLessThan(0.2);
-  expect(scaleOf(story, messages)(decidedAt)).toBeGreaterThan(1 / 3);
+  expect(timeScaleOf(story, messages)(decidedAt)).toBeGreaterThan(1 / 3);
 
-  const lines = linesOf(messages, () => false);
+  const lines = foldedLinesOf(messages, () => false);
   expect(lines.flat()).toEqual(messages);
   expect(Math.max(...lines.map(({ length }) => length))).toBeGreaterThan(15);
-  expect(linesOf(messages, (number) => number === 25)).toContainEqual([messages[25]]);
+  expect(foldedLinesOf(messages, (number) => number === 25)).toContainEqual([messages[25]]);
 });

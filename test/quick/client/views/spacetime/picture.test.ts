@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { MAX_DRAWN_MESSAGES, pictureOf, type DiagramInput } from '#client/views/spacetime/picture.ts';
-import type { Happening } from '#src/node/trace/event.ts';
+import type { EventBody } from '#src/node/trace/event.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
 
 const [A, B, C] = [testNodeId(0), testNodeId(1), testNodeId(2)];
 
-const sent = (message: number): Happening => {
+const sent = (message: number): EventBody => {
   return { type: 'send', to: B, protocol: 'p', kind: 'k', message, bytes: 9 };
 };
-const received = (message: number): Happening => {
+const received = (message: number): EventBody => {
   return { type: 'receive', from: A, protocol: 'p', message, bytes: 9 };
 };
-const order: Happening = { type: 'order', title: 'heals all', version: 1, under: null };
+const order: EventBody = { type: 'order', title: 'heals all', version: 1, under: null };
 
 /** A's first message arrives twice, and its second never. B is paused for a while. */
 const LESSON = new TraceBuilder()

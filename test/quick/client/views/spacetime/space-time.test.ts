@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clockLabel, ticksOf } from '#client/views/spacetime/clock.ts';
+import { formatElapsed, ticksOf } from '#client/views/spacetime/time-axis.ts';
 import { type SpaceTimeProps, SpaceTimeView } from '#client/views/spacetime/space-time.svelte.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -12,7 +12,7 @@ function viewOf(told: TraceBuilder, change: Partial<SpaceTimeProps> = {}) {
   const now = told.events.at(-1)!.at;
   let selected: TraceEvent | null = null;
   const onselect = (event: TraceEvent | null) => (selected = event);
-  const props = { traceIndex: told.traceIndex(), version: 1, nodes, now, onselect, ...change };
+  const props = { traceIndex: told.traceIndex(), traceVersion: 1, nodes, now, onselect, ...change };
   const view = new SpaceTimeView(() => ({ ...props, selected }));
   Object.assign(view, { width: 1_000, height: 300 });
   return { view, selected: () => selected };
@@ -45,13 +45,13 @@ test('a picture follows what happens until somebody moves it or selects an event
   const told = lesson();
   const { view } = viewOf(told);
   view.zoomBy(1);
-  expect([view.following, view.to]).toEqual([true, 100_000]);
+  expect([view.isFollowing, view.to]).toEqual([true, 100_000]);
   view.scrollBy(Infinity);
-  expect([view.following, Math.round(view.x(10_000))]).toEqual([false, 10]);
+  expect([view.isFollowing, Math.round(view.x(10_000))]).toEqual([false, 10]);
   view.follow(true);
   const [first, last] = [told.events[5]!, told.events[70]!];
-  view.show([last, first]);
-  expect(view.following).toBe(false);
+  view.bringIntoView([last, first]);
+  expect(view.isFollowing).toBe(false);
   expect(view.from < first.at && last.at < view.to).toBe(true);
 });
 
@@ -60,8 +60,8 @@ test('ticks are round, count from the first event, and are labelled as exactly a
   expect(tick).toEqual({ x: 17_000 / 4, label: '7 s' });
   const short = ticksOf({ from: 0, to: 50, x: (at) => 5 * at, y: () => 0 }, 0);
   expect(short.map(({ label }) => label)).toEqual(['0 ms', '20 ms', '40 ms']);
-  expect([20, 500, 5_000].map((step) => clockLabel(65_540, step))).toEqual(['1:05.54', '1:05.5', '1:06']);
-  expect(clockLabel(3_725_000, 60_000)).toBe('1:02:05');
+  expect([20, 500, 5_000].map((step) => formatElapsed(65_540, step))).toEqual(['1:05.54', '1:05.5', '1:06']);
+  expect(formatElapsed(3_725_000, 60_000)).toBe('1:02:05');
   const years = ticksOf({ from: 0, to: Date.now(), x: (at) => (1_000 * at) / Date.now(), y: () => 0 }, 0);
   expect(years.length).toBeLessThanOrEqual(12);
 });
@@ -69,10 +69,10 @@ test('ticks are round, count from the first event, and are labelled as exactly a
 const TALK = new TraceBuilder()
   .did(A, 0, { type: 'start' })
   .did(B, 0, { type: 'start' })
-  .note(A, 100, 'membership', 'beat', {})
+  .annotate(A, 100, 'membership', 'beat', {})
   .did(A, 200, { type: 'send', to: B, protocol: 'gossip', kind: 'k', message: 1, bytes: 9 })
   .did(B, 260, { type: 'receive', from: A, protocol: 'gossip', message: 1, bytes: 9 })
-  .note(B, 300, 'membership', 'verdict', {})
+  .annotate(B, 300, 'membership', 'verdict', {})
   .did(C, 300, { type: 'start' });
 const [start, , beat, send, receive] = TALK.events as [...[TraceEvent, TraceEvent, TraceEvent, TraceEvent, TraceEvent]];
 const shown = TALK.events.filter((event) => event !== beat);

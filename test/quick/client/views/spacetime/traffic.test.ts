@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { minuteBefore, pathOf, roundedUp, slowestDirection } from '#client/views/spacetime/traffic.ts';
-import { headStartOf } from '#src/node/trace/batch-summary.ts';
+import { minuteBefore, chartPathOf, roundUpForAxis, slowestDirection } from '#client/views/spacetime/traffic.ts';
+import { extraLevelsOf } from '#src/node/trace/batch-summary.ts';
 import type { TraceIndex } from '#src/node/trace/trace-index.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder, traceIndexOf } from '../../../../support/traces/trace-builder.ts';
@@ -50,12 +50,12 @@ test('what is told late still counts, and what waited in queues is remembered fo
 test('where nodes tell of only one message in four, it counts as four', () => {
   const traceIndex = new Talk().sent(95_500, {}).traceIndex();
   const told = { events: 1, leftOut: new Map(), lost: 0 };
-  traceIndex.account(A, { at: 95_000, level: 0, ...told });
-  traceIndex.account(A, { at: 96_000, level: 2 + headStartOf('gossip'), ...told });
+  traceIndex.addSummary(A, { at: 95_000, level: 0, ...told });
+  traceIndex.addSummary(A, { at: 96_000, level: 2 + extraLevelsOf('gossip'), ...told });
   expect(minuteOf(traceIndex, 96).at(-1)!.messages).toBe(4);
 });
 
 test('a line is broken where nothing is known, and its axis ends at a round number', () => {
-  expect(pathOf([null, 5, 10, null, 0], 10)).toBe('M0.25 0.5h0L0.5 0M1 1h0');
-  expect([0, 1, 12, 50, 730].map(roundedUp)).toEqual([1, 1, 20, 50, 1_000]);
+  expect(chartPathOf([null, 5, 10, null, 0], 10)).toBe('M0.25 0.5h0L0.5 0M1 1h0');
+  expect([0, 1, 12, 50, 730].map(roundUpForAxis)).toEqual([1, 1, 20, 50, 1_000]);
 });

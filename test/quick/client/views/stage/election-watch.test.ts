@@ -9,7 +9,7 @@ import { StoreClass } from '../../../../support/simulated/store-class.ts';
 import { tries } from '../../../../support/tries.ts';
 
 /** The events of a class whose leaders crash and restart, so that logs are restored and have many terms. */
-function notesOf(seed: number): TraceEvent[] {
+function annotationsOf(seed: number): TraceEvent[] {
   const room = new StoreClass({ seed });
   for (let leaders = 0; leaders < 4; leaders++) {
     const leader = room.leader!;
@@ -19,17 +19,17 @@ function notesOf(seed: number): TraceEvent[] {
     room.restart(leader);
     room.runFor(1_000);
   }
-  return room.events.filter(({ type }) => type === 'note');
+  return room.events.filter(({ type }) => type === 'annotation');
 }
 
 /**
  * Some events are lost one by one, and some in a row. One node is only seen later, and some events come late.
  */
-function heard(notes: readonly TraceEvent[], random: Random): TraceEvent[] {
+function heard(annotations: readonly TraceEvent[], random: Random): TraceEvent[] {
   const share = random.next() * 0.6;
-  const [from, length] = [random.below(notes.length), random.below(notes.length / 2)];
-  const late = notes[random.below(notes.length)]!;
-  const left = notes.filter(
+  const [from, length] = [random.below(annotations.length), random.below(annotations.length / 2)];
+  const late = annotations[random.below(annotations.length)]!;
+  const left = annotations.filter(
     (event, i) =>
       random.next() >= share && !(i >= from && i < from + length) && !(event.node === late.node && event.at < late.at),
   );
@@ -45,12 +45,12 @@ function watched(...events: TraceEvent[]) {
   return { traceIndex, watch };
 }
 
-test('WATCH-2 of a configuration that keeps every rule nothing is told, whatever of it is missed or comes late', () => {
+test('of a configuration that keeps every rule nothing is told, whatever of it is missed or comes late', () => {
   for (let seed = 1; seed <= tries(1, 5); seed++) {
-    const notes = notesOf(seed);
+    const annotations = annotationsOf(seed);
     for (let way = 0; way < tries(15, 200); way++) {
       const random = new Random(`${seed} ${way}`);
-      const { watch } = watched(...(way === 0 ? notes : heard(notes, random)));
+      const { watch } = watched(...(way === 0 ? annotations : heard(annotations, random)));
       const found = watch.findingsAt(Infinity).map(({ text }) => text);
       expect(found, `seed ${seed}, way ${way}`).toEqual([]);
     }
@@ -68,8 +68,8 @@ function leaders(count: number, termOf = (_: number) => 4): TraceEvent[] {
       term: termOf(i),
       leader: null,
     };
-    const note = { type: 'note', protocol: 'election', kind: 'role', detail } as const;
-    return new TracedIncarnation(testNodeId(i)).did(i * 1_000, note);
+    const annotation = { type: 'annotation', protocol: 'election', kind: 'role', detail } as const;
+    return new TracedIncarnation(testNodeId(i)).did(i * 1_000, annotation);
   });
 }
 
@@ -92,7 +92,7 @@ test('WATCH-1 nothing is heard after it has stopped; what was there before it be
   expect(watch.findingsAt(Infinity)).toHaveLength(1);
 });
 
-test('WATCH-3 of many findings the first are kept', () => {
+test('of many findings the first are kept', () => {
   const pairs = leaders(2 * MAX_FINDINGS + 2, (i) => Math.floor(i / 2));
   const found = watched(...pairs).watch.findingsAt(Infinity);
   expect(found).toHaveLength(MAX_FINDINGS);

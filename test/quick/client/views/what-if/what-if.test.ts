@@ -15,9 +15,9 @@ test('a round that begins with a fault offers to undo it', async () => {
   const experiment = new Experiment(play);
   const fault: MessageAction = { message: VOTE.number, do: 'crash', node: 'receiver' };
   await experiment.begin([{ message: 1, do: 'deliver' }, fault]);
-  expect(experiment.message).toMatchObject(VOTE);
-  expect(experiment.ways[0]!.says).toMatchInlineSnapshot(`"hadn’t been followed by a reload"`);
-  await experiment.change(experiment.ways[0]!);
+  expect(experiment.selectedMessage).toMatchObject(VOTE);
+  expect(experiment.alternatives[0]!.label).toMatchInlineSnapshot(`"hadn’t been followed by a reload"`);
+  await experiment.tryAlternative(experiment.alternatives[0]!);
   expect(played.at(-1)).toEqual([{ message: 1, do: 'deliver' }]);
 });
 
@@ -27,6 +27,6 @@ test('an experiment whose simulator throws says so, and is no longer busy', asyn
   const error = new Error('planted');
   const experiment = new Experiment(() => Promise.reject(error));
   await experiment.begin();
-  expect([experiment.isBroken, experiment.isBusy]).toEqual([true, false]);
+  expect([experiment.hasSimulatorFailed, experiment.isBusy]).toEqual([true, false]);
   expect(reportError).toHaveBeenCalledWith(error);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import lab from '#src/course/labs/all-or-nothing/lab.ts';
-import { definitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { assignmentOf, newRound, type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
@@ -15,7 +15,7 @@ const EVERYBODY_TOLD_MS = 10_000;
 /** A coordinator and two participants, whose students decide when the test says so. */
 class Transaction {
   readonly #round: Round;
-  readonly #notes: RoundState;
+  readonly #roundState: RoundState;
   readonly #cluster: Cluster<LabNode>;
 
   constructor() {
@@ -23,12 +23,12 @@ class Transaction {
       nodes: 3,
       seed: 1,
       maxWriteMs: 20,
-      protocols: (node) => node.add(definitionOf(lab)),
-      trace: (event) => this.#notes?.add(event),
+      protocols: (node) => node.add(protocolDefinitionOf(lab)),
+      trace: (event) => this.#roundState?.add(event),
     });
     const ids = this.#cluster.members.map(({ id }) => id);
     this.#round = newRound(lab, 1, { ...startingSettings(lab), mayVoteNo: true }, [ids], () => 0);
-    this.#notes = new RoundState(lab, this.#round);
+    this.#roundState = new RoundState(lab, this.#round);
     this.#cluster.linkAll();
     this.#announce();
   }
@@ -47,22 +47,23 @@ class Transaction {
   }
 
   buttonsOf(index: number): string[] {
-    return this.#cluster.members[index]!.protocols.asked().map(({ question }) => question);
+    return this.#cluster.members[index]!.protocols.pendingChoices().map(({ question }) => question);
   }
 
   timeLeftOf(index: number): (number | null)[] {
-    return this.#cluster.members[index]!.protocols.asked().map(({ leftMs }) => leftMs);
+    return this.#cluster.members[index]!.protocols.pendingChoices().map(({ remainingMs }) => remainingMs);
   }
 
   whoPays(): { ada: unknown; ben: unknown } {
     this.#cluster.time.runFor(EVERYBODY_TOLD_MS);
-    const pays = (index: number) => this.#notes.of(this.#cluster.members[index]!.id)!.reported['commits'];
+    const pays = (index: number) =>
+      this.#roundState.playerView(this.#cluster.members[index]!.id)!.reported['didCommit'];
     return { ada: pays(ADA), ben: pays(BEN) };
   }
 
   #announce(): void {
     for (const { id, node, protocols } of this.#cluster.members)
-      node.dispatch(() => protocols.use(assignmentOf(this.#round, id)));
+      node.dispatch(() => protocols.assign(assignmentOf(this.#round, id)));
     this.#cluster.time.runFor(EXCHANGE_MS);
   }
 }

@@ -5,7 +5,7 @@ import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../../support/tries.ts';
 
-const CLASS = { nodes: 8, notesLost: 0, isBrief: true };
+const CLASS = { nodes: 8, reportLossShare: 0, isBrief: true };
 
 const first = (from: readonly unknown[]) => from[0];
 const last = (from: readonly unknown[]) => from.at(-1);
@@ -22,10 +22,13 @@ const CLASSES = [
 
 test.each(LABS)('LAB-1 $name ends, whatever the class chooses, and even if somebody leaves', async ({ load }) => {
   const lab = withSystemModels((await load()).default);
-  for (const [classmate, actions] of CLASSES.slice(0, tries(2, 4))) {
-    const choices = Object.entries(lab.choices ?? {}).map(([question, choice]) => [question, { ...choice, classmate }]);
+  for (const [simulatedChoice, actions] of CLASSES.slice(0, tries(2, 4))) {
+    const choices = Object.entries(lab.choices ?? {}).map(([question, choice]) => [
+      question,
+      { ...choice, simulatedChoice },
+    ]);
     const played: AnyLab = { ...lab, choices: Object.fromEntries(choices) };
-    const { stuckAt } = playRound(played, startingSettings(lab), 1, { ...CLASS, actions });
-    expect(stuckAt).toBeNull();
+    const { stuckStep } = playRound(played, startingSettings(lab), 1, { ...CLASS, actions });
+    expect(stuckStep).toBeNull();
   }
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
-import { unreadable } from '#client/sandbox/loop-guard.ts';
+import { firstUnparsableLine } from '#client/sandbox/loop-guard.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { startWith } from '#client/pages/write/lab/starters.ts';
+import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 
@@ -10,7 +10,7 @@ test.each(LABS)('$name can be written with a bug, and from nothing', async ({ na
   const builtIn = Object.fromEntries(await sourcesOf(name));
   const usual = withSystemModels(builtInLab(name, builtIn));
   for (const how of ['bug', 'empty'] as const) {
-    const code = await startWith(name, builtIn, how);
+    const code = await starterCodeOf(name, builtIn, how);
     expect(code).not.toEqual(builtIn);
     expect(Object.keys(compileLab(usual, code).protocol.messages)).toEqual(Object.keys(usual.protocol.messages));
   }
@@ -19,6 +19,7 @@ test.each(LABS)('$name can be written with a bug, and from nothing', async ({ na
 test.each(LABS)(
   'the editor can read every line of $name, so it blames none of them for another’s mistake',
   async (lab) => {
-    for (const [file, code] of await sourcesOf(lab.name)) expect([file, unreadable(code)]).toEqual([file, null]);
+    for (const [file, code] of await sourcesOf(lab.name))
+      expect([file, firstUnparsableLine(code)]).toEqual([file, null]);
   },
 );

@@ -3,20 +3,20 @@ import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { type AnyLab, between, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import sleepingHolder from '#src/course/labs/sleeping-holder/lab.ts';
 import whatCameFirst from '#src/course/labs/what-came-first/lab.ts';
-import type { StoryView } from '#src/room/lesson/story.ts';
+import type { Timeline } from '#src/room/activity/timeline.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
-async function storyOf(name: string, some: object = {}): Promise<StoryView> {
+async function storyOf(name: string, some: object = {}): Promise<Timeline> {
   const lab = (await labToSimulate(name))!;
   const settings = { ...startingSettings(lab), ...some };
   for (let seed = 1; seed < 20; seed++) {
-    const { story } = playRound(lab, settings, seed, { nodes: 8, notesLost: 0, tellsStory: true });
+    const { story } = playRound(lab, settings, seed, { nodes: 8, reportLossShare: 0, withStory: true });
     if (story !== null && typeof story !== 'string') return story;
   }
   return expect.fail(`No round of ${name} has a story.`);
 }
 
-const sentencesOf = (story: unknown) => (story as StoryView).moments.map(({ says }) => says);
+const sentencesOf = (story: unknown) => (story as Timeline).moments.map(({ says }) => says);
 
 const numbersIn = (text: string) => (text.match(/\d+(\.\d+)?/g) ?? []).map(Number);
 
@@ -28,7 +28,7 @@ test('the story of a late write names its writer, even if nobody saw it fall asl
       sleepingHolder.story(group.map((seen) => ({ ...seen, downAt: null })) as never, past as never, settings as never),
   };
   const settings = startingSettings(lab);
-  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
+  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, reportLossShare: 0, withStory: true });
   expect(lab.result(groups as never, settings)).toMatchInlineSnapshot(
     `"One file accepted the late write. One that checks lock numbers rejected it."`,
   );
@@ -45,8 +45,8 @@ test('a moment that nobody reported doesn’t stretch the picture back to 1970',
   };
   const { story } = playRound(lab, startingSettings(lab), 1, {
     nodes: 7,
-    notesLost: 0,
-    tellsStory: true,
+    reportLossShare: 0,
+    withStory: true,
   });
   expect(story).toMatchInlineSnapshot(`"Some reports got lost, so nobody knows why it ended like this."`);
 });
@@ -55,7 +55,7 @@ test('if the sleeper has left, the headline doesn’t say that it wrote', () => 
   const settings = startingSettings(sleepingHolder);
   const { groups } = playRound(sleepingHolder, settings, 1, {
     nodes: 7,
-    notesLost: 0,
+    reportLossShare: 0,
     actions: [{ do: 'leave', place: -1 }],
   });
   expect(sleepingHolder.result(groups as never)).toMatchInlineSnapshot(
@@ -89,7 +89,7 @@ test.each([
     links: (all) => all.flatMap((a, i) => all.slice(i + 1).flatMap((b) => between(a.id, b.id, { latencyMs }))),
   };
   const settings = startingSettings(lab);
-  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
+  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, reportLossShare: 0, withStory: true });
   const headline = lab.result(groups as never, settings);
   expect(numbersIn(headline)).toEqual(expect.arrayContaining([count, 42]));
   expect(headline).toMatchSnapshot('headline');
@@ -113,7 +113,7 @@ test('if a device’s own clock is wrong, the story doesn’t say that the clock
     },
   };
   const settings = { clocks: 'all right' };
-  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, notesLost: 0, tellsStory: true });
+  const { groups, story } = playRound(lab, settings, 1, { nodes: 7, reportLossShare: 0, withStory: true });
   expect(lab.result(groups as never, settings)).toMatchInlineSnapshot(
     `"By timestamp, 6 of 42 answers came before their questions."`,
   );

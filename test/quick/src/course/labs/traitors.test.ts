@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type AnyLab, startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { definitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { assignmentOf, newRound } from '#src/lesson/lab-kit/round.ts';
 import lab from '#src/course/labs/traitors/lab.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
@@ -8,7 +8,7 @@ import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
 const withIdleCommanders: AnyLab = {
   ...lab,
-  choices: { ...lab.choices, order: { ...lab.choices.order, classmate: () => undefined } },
+  choices: { ...lab.choices, order: { ...lab.choices.order, simulatedChoice: () => undefined } },
 };
 
 test.each([
@@ -16,22 +16,22 @@ test.each([
   { nodes: 10, traitors: 4 },
 ])('a class of $nodes sees the right answer, even if no commander taps', ({ nodes, traitors }) => {
   const settings = { ...startingSettings(lab), traitors };
-  const { groups, stuckAt } = playRound(withIdleCommanders, settings, 1, { nodes, notesLost: 0 });
-  expect(stuckAt).toBeNull();
+  const { groups, stuckStep } = playRound(withIdleCommanders, settings, 1, { nodes, reportLossShare: 0 });
+  expect(stuckStep).toBeNull();
   expect(withIdleCommanders.outcome?.([groups[0]!, ...groups.slice(1)], settings)).toMatchSnapshot();
 });
 
 test('a teacher who goes on without a traitor only has to say so once, for both of its lies', () => {
-  const cluster = new Cluster<LabNode>({ nodes: 4, seed: 1, protocols: (node) => node.add(definitionOf(lab)) });
+  const cluster = new Cluster<LabNode>({ nodes: 4, seed: 1, protocols: (node) => node.add(protocolDefinitionOf(lab)) });
   const round = newRound(lab, 1, startingSettings(lab), [cluster.members.map(({ id }) => id)], () => 0);
   const decideForAll = (question: string) => {
     for (const { node, protocols } of cluster.members) node.dispatch(() => protocols.choose(question, null));
     cluster.time.runFor(1_000);
   };
   const openQuestions = () =>
-    cluster.members.flatMap(({ protocols }) => protocols.asked()).map(({ question }) => question);
+    cluster.members.flatMap(({ protocols }) => protocols.pendingChoices()).map(({ question }) => question);
   cluster.linkAll();
-  for (const { id, node, protocols } of cluster.members) node.dispatch(() => protocols.use(assignmentOf(round, id)));
+  for (const { id, node, protocols } of cluster.members) node.dispatch(() => protocols.assign(assignmentOf(round, id)));
   cluster.time.runFor(1_000);
   decideForAll('order');
   expect(openQuestions()).toEqual(['say', 'say']);

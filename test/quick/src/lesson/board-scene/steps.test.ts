@@ -13,13 +13,13 @@ import {
 } from '#src/lesson/board-scene/steps.ts';
 import { withLatecomers } from '#src/lesson/board-scene/steps.ts';
 import { MAX_POSITION } from '#src/protocols/merge/edit.ts';
-import { boardSceneSchema, SCENE_STEPS } from '#src/room/board-scene-schema.ts';
+import { boardSceneSchema, SCENE_STEP_COUNT } from '#src/room/board-scene-schema.ts';
 import { type BoardScene, MAX_THING_LENGTH } from '#src/room/board-scene.ts';
 import { withSceneFaults } from '#src/room/shown-scene.ts';
 import { applyChange } from '#src/room/change.ts';
-import { DEFAULT_CHOICES, type SomeChoices, withChoices } from '#src/room/choices.ts';
-import { NO_LESSON } from '#src/room/lesson/lesson.ts';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import { DEFAULT_OPTIONS, type SomeOptions, withOptions } from '#src/room/protocol-options.ts';
+import { NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { SceneClass } from '../../../../support/merge/scene-class.ts';
@@ -28,9 +28,9 @@ const [a, b, c, d, e] = [1, 2, 3, 4, 5].map(testNodeId) as [NodeId, NodeId, Node
 const BEGUN: BoardScene = { ...newScene(0, 'Add one.'), turn: 1 };
 const SPLIT = forward(BEGUN, { nodes: [a, b, c], disputable: null });
 
-const stateWith = (boardScene: BoardScene, changes: SomeChoices = {}) => ({
-  ...UNTOUCHED,
-  choices: withChoices(DEFAULT_CHOICES, { watching: 'board', boardScene, ...changes }),
+const stateWith = (boardScene: BoardScene, changes: SomeOptions = {}) => ({
+  ...INITIAL_ROOM_STATE,
+  choices: withOptions(DEFAULT_OPTIONS, { watching: 'board', boardScene, ...changes }),
 });
 const cutsOf = (self: NodeId, state = stateWith(SPLIT)) =>
   withSceneFaults(state, self).rules.flatMap(({ from, to }) => (from === self ? to : []));
@@ -48,7 +48,7 @@ function splitClass(): SceneClass {
   return mesh;
 }
 
-test('the server allows exactly the steps that there are', () => expect(STEPS).toHaveLength(SCENE_STEPS));
+test('the server allows exactly the steps that there are', () => expect(STEPS).toHaveLength(SCENE_STEP_COUNT));
 
 describe('SCENE-1 the wall', () => {
   test('keeps each side from the other, and a latecomer from both until it has a side', () => {
@@ -58,11 +58,11 @@ describe('SCENE-1 the wall', () => {
     expect(withLatecomers(seated, [a, d])).toBe(seated);
   });
 
-  test.each<SomeChoices>([
+  test.each<SomeOptions>([
     { watching: 'gossip' },
     { boardEdition: 1 },
     { boardScene: { ...SPLIT, isShown: false } },
-    { lesson: { ...NO_LESSON, lab: 'rumours' } },
+    { lesson: { ...NO_ACTIVITY, lab: 'rumours' } },
     { exercise: { kind: 'puzzle', name: 'any' } },
   ])('is gone as soon as the class does something else (%#)', (changes) => {
     expect(cutsOf(a, stateWith(SPLIT, changes))).toEqual([]);
@@ -95,7 +95,7 @@ describe('SCENE-2 ‘Back’', () => {
     for (const _step of ['predict', 'heal']) mesh.next();
     const result = mesh.picture();
     mesh.write(0, [{ do: 'insert', key: listKey('split'), position: MAX_POSITION, item: 'late' }]);
-    expect(mesh.story(0)).toMatchInlineSnapshot(
+    expect(mesh.ownResult(0)).toMatchInlineSnapshot(
       `"Your ‘apart 0’ is gone. Student3 saved the pink list 6 seconds later, and it lacked yours because you had been cut off from each other. The rule ‘last write wins’ kept only that list. Your ‘late’ came too late to be counted."`,
     );
 
@@ -115,7 +115,7 @@ test('SCENE-3 of two changes from the same scene, the room only takes the first'
   expect(first.ok && applyChange(first.roomState, change, new Map(), 0)).toMatchObject({ code: 'changed-meanwhile' });
 });
 
-test('SCENE-4 a page offers a few things, and one more to a student who is unplugged', () => {
+test('a page offers a few things, and one more to a student who is unplugged', () => {
   const mesh = new SceneClass(9);
   mesh.write(0, mesh.offers(0).add!('tent'));
   expect(mesh.offers(0).add).toBeNull();
@@ -138,12 +138,12 @@ test('SCENE-5 a console can’t flood the picture, nor make an outcome that the 
   expect(v.is(boardSceneSchema, mesh.scene)).toBe(true);
 });
 
-describe('SCENE-9 before the split', () => {
+describe('before the split', () => {
   test('nothing is compared, even if all write at once', () => {
     const mesh = new SceneClass(6);
     for (const rank of mesh.ranks) mesh.write(rank, mesh.offers(rank).add!(`thing ${rank}`));
     mesh.runFor(2_000);
-    expect(mesh.picture()).toMatchObject({ lists: [{}], away: [], notes: [] });
+    expect(mesh.picture()).toMatchObject({ lists: [{}], away: [], footnotes: [] });
     expect(mesh.picture().lists[0]!.status).toMatchInlineSnapshot(`"6 of 6 have written"`);
   });
 
@@ -156,8 +156,8 @@ describe('SCENE-9 before the split', () => {
     }
     for (const rank of [4, 1, 2, 3]) mesh.setPlug(rank, true);
     mesh.runFor(3_000);
-    const { away, notes } = mesh.picture();
-    expect(away.map(({ name, chips, fate }) => `${name}, ${chips[0]!.shown}: ${fate}`)).toMatchInlineSnapshot(`
+    const { away, footnotes } = mesh.picture();
+    expect(away.map(({ name, chips, fate }) => `${name}, ${chips[0]!.displayText}: ${fate}`)).toMatchInlineSnapshot(`
       [
         "Student1, thing 1: Last write wins lost it. The CRDT kept it.",
         "Student2, thing 2: Last write wins lost it. The CRDT kept it.",
@@ -166,7 +166,7 @@ describe('SCENE-9 before the split', () => {
         "Student5, thing 5: Still unplugged.",
       ]
     `);
-    expect(notes).toMatchInlineSnapshot(`
+    expect(footnotes).toMatchInlineSnapshot(`
       [
         "This is the CRDT’s list. Last write wins only has 1 of its 4 things.",
       ]

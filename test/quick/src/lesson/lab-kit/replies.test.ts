@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import lab from '#src/course/labs/all-or-nothing/lab.ts';
-import { definitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 
@@ -11,11 +11,11 @@ test.each([
   ['a node of another team answers for Ben, who votes no', OUTSIDER, false, false],
   ['a teammate answers for Ben, who votes no', CLEO, false, false],
 ])('a reply only counts from the node that was asked: %s', (_what, liar, bensVote, commits) => {
-  const room = new RankedClass<LabNode>({ nodes: 4, protocols: (node) => node.add(definitionOf(lab)) });
+  const room = new RankedClass<LabNode>({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(lab)) });
   const team = [COORDINATOR, BEN, CLEO];
   const group = team.map((rank) => room.id(rank));
   const part = { number: 1, group, gone: [], secret: {}, settings: { ...startingSettings(lab), mayVoteNo: true } };
-  for (const rank of team) room.step(rank, (node) => node.use(part));
+  for (const rank of team) room.step(rank, (node) => node.assign(part));
   room.step(COORDINATOR, (node) => node.choose('begin', true));
   room.runFor(200);
   const yes = { type: 'prepare-answer', round: 1, id: '1.1', body: { yes: true } };

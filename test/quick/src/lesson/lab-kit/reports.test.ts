@@ -5,16 +5,16 @@ import shop from '#src/course/labs/did-it-arrive/lab.ts';
 import { type AnyLab, type AnyLabTypes, type Past, startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { brokenProperties, propertiesOf } from '#src/lesson/lab-kit/property.ts';
 import { PUZZLES, puzzlesOf } from '#src/course/puzzles.ts';
-import { noteOfReport, reportIn } from '#src/lesson/lab-kit/report.ts';
+import { detailOfReport, parseReport } from '#src/lesson/lab-kit/report.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 
-const CLASS = { nodes: 7, notesLost: 0 };
+const CLASS = { nodes: 7, reportLossShare: 0 };
 
-test('LAB-16 a list gets through a note as it was when it was reported', () => {
-  const sold = [0, 2];
-  const note = noteOfReport({ sold, asked: 1 });
-  sold.push(1);
-  expect(reportIn({ ...note, round: 1 }, shop)).toEqual({ sold: [0, 2], asked: 1 });
+test('a list gets through an annotation as it was when it was reported', () => {
+  const ticketsSold = [0, 2];
+  const detail = detailOfReport({ ticketsSold, attemptCount: 1 });
+  ticketsSold.push(1);
+  expect(parseReport({ ...detail, round: 1 }, shop)).toEqual({ ticketsSold: [0, 2], attemptCount: 1 });
 });
 
 test.each([
@@ -22,13 +22,13 @@ test.each([
   ['no JSON', '[1,'],
   ['too many items', JSON.stringify(Array(3_000).fill(1))],
 ])('LAB-12 a list with %s is no report', (_what, json) => {
-  expect(reportIn({ 'sold:json': json }, shop)).toBeNull();
+  expect(parseReport({ 'ticketsSold:json': json }, shop)).toBeNull();
 });
 
-test('LAB-18 a reply knows its request, even after a timer, and a report knows the reply', () => {
+test('a reply knows its request, even after a timer, and a report knows the reply', () => {
   const pasts: Past<AnyLabTypes>[] = [];
   const lab: AnyLab = { ...shop, story: (_group, past) => (pasts.push(past), '') };
-  playRound(lab, startingSettings(lab), 1, { ...CLASS, tellsStory: true });
+  playRound(lab, startingSettings(lab), 1, { ...CLASS, withStory: true });
   const { messages, reports } = pasts[0]!;
   const tickets = messages.filter(({ type }) => type === 'ticket');
   const requests = messages.filter(({ type }) => type === 'buy');

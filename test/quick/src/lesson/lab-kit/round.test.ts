@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import lab from '#src/course/labs/all-or-nothing/lab.ts';
 import { labNamed, LABS } from '#src/course/contents.ts';
-import { nextMove } from '#src/lesson/lab-kit/director.ts';
+import { advanceScript } from '#src/lesson/lab-kit/director.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
-import { groupsOf, groupSizes, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
+import { divideIntoGroups, groupSizes, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
@@ -11,7 +11,7 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 
 const [A, B] = [testNodeId(1), testNodeId(2)];
 
-function notesOf(gone: readonly NodeId[] = []): RoundState {
+function roundStateOf(gone: readonly NodeId[] = []): RoundState {
   return new RoundState(lab, {
     number: 2,
     settings: {},
@@ -21,35 +21,35 @@ function notesOf(gone: readonly NodeId[] = []): RoundState {
   });
 }
 const ready = (isBack = false, round = 2) =>
-  ({ type: 'note', protocol: lab.name, kind: 'ready', detail: { round, isBack } }) as const;
+  ({ type: 'annotation', protocol: lab.name, kind: 'ready', detail: { round, isBack } }) as const;
 
 test('a crash counts in the round in which it happened, and not in the next one', () => {
-  const notes = notesOf();
+  const roundState = roundStateOf();
   const [first, second] = [new TracedIncarnation(A), new TracedIncarnation(A, 2)];
-  notes.add(first.did(1, ready(false, 1)));
-  notes.add(first.did(2, { type: 'crash' }));
-  notes.add(second.did(5, { type: 'start' }));
-  notes.add(second.did(6, ready()));
-  expect(notes.of(A)).toMatchObject({ downAt: null, isUp: true });
-  notes.add(second.did(7, { type: 'crash' }));
-  expect(notes.of(A)).toMatchObject({ downAt: 7, isUp: false });
+  roundState.add(first.did(1, ready(false, 1)));
+  roundState.add(first.did(2, { type: 'crash' }));
+  roundState.add(second.did(5, { type: 'start' }));
+  roundState.add(second.did(6, ready()));
+  expect(roundState.playerView(A)).toMatchObject({ downAt: null, isUp: true });
+  roundState.add(second.did(7, { type: 'crash' }));
+  expect(roundState.playerView(A)).toMatchObject({ downAt: 7, isUp: false });
 });
 
 test('a node whose page was reloaded has been down, though nobody was told', () => {
-  const notes = notesOf();
+  const roundState = roundStateOf();
   const incarnation = new TracedIncarnation(A, 3);
-  notes.add(incarnation.did(5, { type: 'start' }));
-  notes.add(incarnation.did(6, ready(true)));
-  expect(notes.of(A)).toMatchObject({ downAt: 5, upAt: 5, isUp: true });
+  roundState.add(incarnation.did(5, { type: 'start' }));
+  roundState.add(incarnation.did(6, ready(true)));
+  expect(roundState.playerView(A)).toMatchObject({ downAt: 5, upAt: 5, isUp: true });
 });
 
 test('a page that was reloaded in a later step waits until it has heard from everybody', () => {
-  const notes = notesOf();
+  const roundState = roundStateOf();
   const quick = { ...lab, script: () => [{ label: 'Nothing happens', until: () => true }] };
-  const isOver = () => nextMove(quick, {}, { step: 1, links: [], gone: [] }, notes).isOver;
-  notes.add(new TracedIncarnation(A).did(1, ready()));
+  const isOver = () => advanceScript(quick, {}, { step: 1, links: [], gone: [] }, roundState).isOver;
+  roundState.add(new TracedIncarnation(A).did(1, ready()));
   expect(isOver()).toBe(false);
-  notes.add(new TracedIncarnation(B).did(1, ready()));
+  roundState.add(new TracedIncarnation(B).did(1, ready()));
   expect(isOver()).toBe(true);
 });
 
@@ -61,7 +61,7 @@ test('LAB-7 a role’s title doesn’t give away its secret', async () => {
   expect(withSecrets.length).toBeGreaterThan(3);
   for (const one of withSecrets) {
     const settings = startingSettings(one);
-    const groups = groupsOf(groupSizes(one, settings, ids.length, ids.length), ids);
+    const groups = divideIntoGroups(groupSizes(one, settings, ids.length, ids.length), ids);
     const round = newRound(one, 1, settings, groups, random);
     const titleOf = (seen: object) => one.role(seen as never, settings, String).title;
     for (const group of new RoundState(one, round).groups())
@@ -71,6 +71,6 @@ test('LAB-7 a role’s title doesn’t give away its secret', async () => {
 });
 
 test('a round that has lost somebody whom it needs has no group left', () => {
-  expect(notesOf().groups()).toHaveLength(1);
-  expect(notesOf([A]).groups()).toEqual([]);
+  expect(roundStateOf().groups()).toHaveLength(1);
+  expect(roundStateOf([A]).groups()).toEqual([]);
 });

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import type { AnyLab } from '#src/lesson/lab-kit/lab.ts';
-import { MAX_NEW_STARTS } from '#src/lesson/lead/playing.ts';
-import { ARRIVALS_WITHIN_MS } from '#src/lesson/lead/starting.ts';
-import type { Phase } from '#src/room/lesson/lesson.ts';
+import { MAX_START_OVERS } from '#src/lesson/lead/playing.ts';
+import { WAIT_FOR_ARRIVALS_MS } from '#src/lesson/lead/starting.ts';
+import type { Phase } from '#src/room/activity/activity.ts';
 import { LedClass, MODEL_LABS } from '../../../../support/simulated/led-class.ts';
 
-/** One story for each rule. `slow/simulation/lead-model.test.ts` has them all at once, by chance. */
+/** One example for each rule. `slow/simulation/lead-model.test.ts` has them all at once, by chance. */
 
 const TEN_SECONDS = 10_000;
 
 const reach = (room: LedClass, phase: Phase) =>
-  expect(room.runUntil(() => room.lesson.phase === phase && room.pages[0]!.waiting.size === 0)).not.toBeNull();
+  expect(room.runUntil(() => room.activity.phase === phase && room.pages[0]!.waiting.size === 0)).not.toBeNull();
 
 function ask(room: LedClass, lab: AnyLab): LedClass {
   room.press({ do: 'open', lab, settings: {} });
@@ -26,7 +26,7 @@ function play(room: LedClass): LedClass {
   return room;
 }
 
-const players = (room: LedClass) => room.lesson.groups.flat().map((id) => room.student(id)!);
+const players = (room: LedClass) => room.activity.groups.flat().map((id) => room.student(id)!);
 
 describe('LEAD-4 sleepers get no role', () => {
   test.each(Object.values(MODEL_LABS))('and everybody who is awake plays, with a third asleep in $name', (lab) => {
@@ -35,7 +35,7 @@ describe('LEAD-4 sleepers get no role', () => {
     play(room);
     expect(new Set(players(room).filter(({ home }) => home === null))).toEqual(new Set(room.people.slice(9)));
     reach(room, 'result');
-    expect([room.violations, room.lesson.gone]).toEqual([[], []]);
+    expect([room.violations, room.activity.gone]).toEqual([[], []]);
   });
 
   test('but count for the question, and play the next round if they wake up', () => {
@@ -60,78 +60,82 @@ describe('LEAD-5 a round goes on within ten seconds if a player falls asleep', (
     room.put(first!, 'hidden');
     expect(room.runUntil(() => first!.part?.choosesAt === null)).toBeLessThanOrEqual(TEN_SECONDS);
     reach(room, 'result');
-    expect(room.lesson.gone).toEqual([]);
+    expect(room.activity.gone).toEqual([]);
   });
 
   test('without the node, if the others can do without it', () => {
     const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
-    const { number } = room.lesson;
+    const { number } = room.activity;
     const last = players(room).at(-1)!;
     room.put(last, 'suspended');
-    expect(room.runUntil(() => room.lesson.gone.includes(last.id))).toBeLessThanOrEqual(TEN_SECONDS);
+    expect(room.runUntil(() => room.activity.gone.includes(last.id))).toBeLessThanOrEqual(TEN_SECONDS);
     reach(room, 'result');
-    expect(room.lesson.number).toBe(number);
+    expect(room.activity.number).toBe(number);
   });
 
-  test('from the start with a stand-in, if it had a special role, and only one of two pages does that', () => {
+  test('from the start with a simulated student, if it had a special role, and only one of two pages does that', () => {
     const room = play(ask(new LedClass(1, { pages: 2 }), MODEL_LABS.counted));
-    const { number } = room.lesson;
+    const { number } = room.activity;
     room.put(players(room)[0]!, 'suspended');
-    expect(room.runUntil(() => room.lesson.phase === 'answers')).toBeLessThanOrEqual(TEN_SECONDS);
+    expect(room.runUntil(() => room.activity.phase === 'answers')).toBeLessThanOrEqual(TEN_SECONDS);
     reach(room, 'result');
-    expect([room.lesson.number, players(room)[0]!.home !== null, room.students.length]).toEqual([number + 1, true, 8]);
+    expect([room.activity.number, players(room)[0]!.home !== null, room.students.length]).toEqual([
+      number + 1,
+      true,
+      8,
+    ]);
   });
 
   test.each([MODEL_LABS.allNeeded, MODEL_LABS.compared])('from the start, if $name would miss its point', (lab) => {
     const room = play(ask(new LedClass(1), lab));
-    const { number } = room.lesson;
+    const { number } = room.activity;
     const last = players(room).at(-1)!;
     room.put(last, 'suspended');
-    expect(room.runUntil(() => room.lesson.phase === 'answers')).toBeLessThanOrEqual(TEN_SECONDS);
+    expect(room.runUntil(() => room.activity.phase === 'answers')).toBeLessThanOrEqual(TEN_SECONDS);
     reach(room, 'play');
-    expect(room.pages[0]!.state.setback?.lost).toEqual([last.id]);
+    expect(room.pages[0]!.state.startOvers?.lostPlayers).toEqual([last.id]);
     reach(room, 'result');
-    expect(room.lesson).toMatchObject({ number: number + 1, gone: [] });
+    expect(room.activity).toMatchObject({ number: number + 1, gone: [] });
   });
 
   test('unless it wakes up in time', () => {
     const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
-    const { number } = room.lesson;
+    const { number } = room.activity;
     const [first] = players(room);
     room.put(first!, 'suspended');
     room.time.runFor(8_000);
     room.put(first!, 'awake');
     reach(room, 'result');
-    expect(room.lesson).toMatchObject({ number, gone: [] });
+    expect(room.activity).toMatchObject({ number, gone: [] });
   });
 
   test('and a pair that had finished keeps its result', () => {
     const room = play(ask(new LedClass(1, { people: 8 }), MODEL_LABS.pairs));
     const [done, late] = [players(room)[0]!, players(room).at(-1)!];
-    while (room.lesson.step < 2) room.time.runFor(1);
+    while (room.activity.step < 2) room.time.runFor(1);
     // This one is noticed later, so the round lasts longer than its patience with the other.
     room.put(late, 'suspended', { isAnnounced: false });
     room.runUntil(() => done.part!.hasHeard);
     room.time.runFor(400);
     room.put(done, 'suspended');
     reach(room, 'result');
-    expect(room.lesson.gone).toEqual([late.id]);
+    expect(room.activity.gone).toEqual([late.id]);
   });
 
   test('but after a few new starts in a row, the teacher decides', () => {
     const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
     room.canSimulatedJoin = false;
-    for (let start = 0; start <= MAX_NEW_STARTS; start++) {
-      const { number } = room.lesson;
+    for (let start = 0; start <= MAX_START_OVERS; start++) {
+      const { number } = room.activity;
       room.put(players(room)[0]!, 'suspended');
-      expect(room.runUntil(() => room.lesson.number > number) !== null).toBe(start < MAX_NEW_STARTS);
+      expect(room.runUntil(() => room.activity.number > number) !== null).toBe(start < MAX_START_OVERS);
     }
     room.press({ do: 'next' });
     reach(room, 'result');
   });
 });
 
-describe('LEAD-6 ‘Play’ waits', () => {
+describe('‘Play’ waits', () => {
   test('for a student who is joining', () => {
     const room = ask(new LedClass(1), MODEL_LABS.anySize);
     const late = room.join(3_000);
@@ -142,47 +146,47 @@ describe('LEAD-6 ‘Play’ waits', () => {
     const room = ask(new LedClass(1), MODEL_LABS.anySize);
     room.join(Infinity);
     room.press({ do: 'next' });
-    expect(room.runUntil(() => room.lesson.phase === 'play')).toBeLessThan(ARRIVALS_WITHIN_MS + 1_000);
+    expect(room.runUntil(() => room.activity.phase === 'play')).toBeLessThan(WAIT_FOR_ARRIVALS_MS + 1_000);
   });
 
   test('not for simulated students who can’t be loaded', () => {
     const room = new LedClass(1, { people: 4 });
     room.canSimulatedJoin = false;
     ask(room, MODEL_LABS.anySize).press({ do: 'next' });
-    expect(room.runUntil(() => room.lesson.phase === 'play')).toBeLessThan(2_000);
+    expect(room.runUntil(() => room.activity.phase === 'play')).toBeLessThan(2_000);
   });
 });
 
-test('LEAD-2 ‘End it now’ doesn’t close a lab whose round has just ended by itself', () => {
+test('‘End it now’ doesn’t close a lab whose round has just ended by itself', () => {
   const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
   const page = room.pages[0]!;
-  while (page.state.write?.followUp?.do !== 'announce') room.time.runFor(1);
+  while (page.state.pendingWrite?.followUp?.do !== 'announce') room.time.runFor(1);
   room.press({ do: 'next' });
   room.time.runFor(2_000);
-  expect([room.lesson.phase, page.waiting.size]).toEqual(['result', 0]);
+  expect([room.activity.phase, page.waiting.size]).toEqual(['result', 0]);
 });
 
 test('LEAD-8 a reloaded page sends the orders that the page before it owed', () => {
   const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
-  while (room.lesson.step < 2) room.time.runFor(1);
+  while (room.activity.step < 2) room.time.runFor(1);
   room.reload(room.pages[0]!);
-  expect(room.runUntil(() => room.lesson.phase === 'result')).toBeLessThan(TEN_SECONDS);
+  expect(room.runUntil(() => room.activity.phase === 'result')).toBeLessThan(TEN_SECONDS);
   expect(room.carriedOut).toHaveLength(1);
 });
 
 test('LEAD-8 so does a page that has begun a step, and never heard that it had', () => {
   const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
   room.answersLost = 1;
-  room.runUntil(() => room.lesson.step === 2);
-  expect(room.runUntil(() => room.lesson.phase === 'result')).toBeLessThan(TEN_SECONDS);
+  room.runUntil(() => room.activity.step === 2);
+  expect(room.runUntil(() => room.activity.phase === 'result')).toBeLessThan(TEN_SECONDS);
   expect(room.carriedOut).toHaveLength(1);
 });
 
-test('LEAD-7 the lesson isn’t changed while nothing happens', () => {
+test('LEAD-7 the activity isn’t changed while nothing happens', () => {
   const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
   room.put(players(room)[0]!, 'hidden');
-  room.runUntil(() => room.lesson.step === 1);
-  const { turn } = room.lesson;
+  room.runUntil(() => room.activity.step === 1);
+  const { turn } = room.activity;
   room.time.runFor(5_000);
-  expect(room.lesson.turn).toBe(turn);
+  expect(room.activity.turn).toBe(turn);
 });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { liveScene, replayScene } from '#src/lesson/observer/class-moment.ts';
+import { liveMoment, replayMoment } from '#src/lesson/observer/class-moment.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import { partition } from '#src/node/network/link-rule.ts';
-import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
-import type { AppliedFaults, Happening } from '#src/node/trace/event.ts';
+import { INITIAL_ROOM_STATE, type RoomState } from '#src/room/room-state.ts';
+import type { AppliedFaults, EventBody } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
@@ -11,7 +11,7 @@ import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
 const [A, B, C] = [testNodeId(0), testNodeId(1), testNodeId(2)];
 const NAMES = new Map([A, B, C].map((id, i) => [id, ['Owl', 'Fox', 'Elk'][i]!]));
 
-function order(title: string, version: number, to: NodeId, rule: AppliedFaults, node = {}): Happening {
+function order(title: string, version: number, to: NodeId, rule: AppliedFaults, node = {}): EventBody {
   return { type: 'order', title, version, under: { links: [{ to, rule }], node } };
 }
 
@@ -31,37 +31,37 @@ const LESSON = new TraceBuilder()
   .traceIndex();
 
 describe('a moment of a recording', () => {
-  const at = (time: number) => replayScene(LESSON, NAMES, time);
+  const at = (time: number) => replayMoment(LESSON, NAMES, time);
 
-  test('SCENE-1 nodes are there by name, as they were', () => {
+  test('nodes are there by name, as they were', () => {
     const seen = (time: number) => at(time).nodes.map(({ name, state }) => `${name} ${state}`);
     expect(seen(1.5)).toEqual(['Elk null', 'Fox isolated', 'Owl isolated']);
     expect(seen(50)).toEqual(['Elk null', 'Fox joined', 'Owl joined']);
     expect(seen(99)).toEqual(['Elk isolated', 'Fox unplugged', 'Owl paused']);
   });
 
-  test('SCENE-1 a link is what each end knew of it, with what lay upon its ways', () => {
+  test('a link is what each end knew of it, with what lay upon its ways', () => {
     const seen = (time: number) => {
-      const { links, order } = at(time);
+      const { links, latestChange } = at(time);
       const { fromA, fromB, aToB, bToA } = links.find(({ a, b }) => a === A && b === B)!;
-      return [fromA, fromB, aToB, bToA, order?.title];
+      return [fromA, fromB, aToB, bToA, latestChange?.title];
     };
     expect(seen(1)).toEqual(['closed', 'closed', {}, {}, undefined]);
     expect(seen(69)).toEqual(['open', 'open', { latencyMs: 50 }, {}, 'slows Owl → Fox']);
     expect(seen(81)).toEqual(['open', 'cut', { latencyMs: 50 }, { cut: true }, 'cuts']);
   });
 
-  test('SCENE-3 two in the mesh that never had a link are none: each node keeps a few neighbours', () => {
+  test('two in the mesh that never had a link are none: each node keeps a few neighbours', () => {
     /** Owl and Fox are linked, and so are Fox and Elk. `atOwl` also happens at Owl. */
-    const isPartial = (...atOwl: readonly Happening[]) => {
+    const isPartial = (...atOwl: readonly EventBody[]) => {
       const told = new TraceBuilder();
       for (const id of [A, B, C]) told.did(id, 0, { type: 'start' });
       for (const id of [A, C]) told.did(id, 1, { type: 'up', peer: B });
       for (const peer of [A, C]) told.did(B, 1, { type: 'up', peer });
       for (const happening of atOwl) told.did(A, 2, happening);
-      return replayScene(told.traceIndex(), NAMES, 3).partial;
+      return replayMoment(told.traceIndex(), NAMES, 3).isPartialMesh;
     };
-    const up: Happening = { type: 'up', peer: C };
+    const up: EventBody = { type: 'up', peer: C };
     expect(isPartial()).toBe(true);
     expect(isPartial(order('cuts', 1, C, { cut: true }))).toBe(false);
     expect(isPartial(up, { type: 'down', peer: C, reason: 'closed' })).toBe(false);
@@ -71,9 +71,9 @@ describe('a moment of a recording', () => {
 
 const FOLLOWER = { configuration: '1.a.1', algorithm: 'raft', role: 'follower', term: 1, leader: null };
 
-test('SCENE-5 how long a node waits for a leader runs down from moment to moment', () => {
-  const trace = new TraceBuilder().did(A, 0, { type: 'start' }).note(A, 0, 'election', 'role', FOLLOWER);
-  const waits = (at: number, leftMs: number) => trace.note(A, at, 'election', 'waits', { leftMs, ofMs: leftMs });
+test('how long a node waits for a leader runs down from moment to moment', () => {
+  const trace = new TraceBuilder().did(A, 0, { type: 'start' }).annotate(A, 0, 'election', 'role', FOLLOWER);
+  const waits = (at: number, leftMs: number) => trace.annotate(A, at, 'election', 'waits', { leftMs, ofMs: leftMs });
   // It gets a heartbeat from its leader, and later elections are fast again.
   for (const [at, leftMs] of [
     [0, 4_000],
@@ -83,54 +83,54 @@ test('SCENE-5 how long a node waits for a leader runs down from moment to moment
   ] as const)
     waits(at, leftMs);
   const patienceAt = (ms: number) =>
-    replayScene(trace.traceIndex(), NAMES, ms).nodes[0]!.electionState!.timeoutShareLeft;
+    replayMoment(trace.traceIndex(), NAMES, ms).nodes[0]!.electionState!.timeoutShareLeft;
   expect([1_000, 2_999, 4_000, 7_500, 9_500, 10_500].map(patienceAt)).toEqual([0.75, 0.25025, 0.75, null, 0.875, null]);
 });
 
 describe('this moment', () => {
   const node = (id: NodeId, change: Partial<ObservedNode> = {}): ObservedNode => {
-    const there = { isClassmate: false, plugged: true, present: true, watched: true, state: 'joined' } as const;
+    const there = { isSimulated: false, plugged: true, present: true, watched: true, state: 'joined' } as const;
     return { id, name: NAMES.get(id) ?? id, incarnation: 1, ...there, ...change };
   };
 
-  test('SCENE-2 it is what is observed, with what the state lays upon it', () => {
+  test('it is what is observed, with what the state lays upon it', () => {
     const ends = { a: A, b: B, fromA: 'open', fromB: 'open', path: 'host', rttMs: 3 } as const;
     const late = { from: B, to: A, latencyMs: 5 };
     const roomState = {
-      ...UNTOUCHED,
+      ...INITIAL_ROOM_STATE,
       version: 4,
       title: 'slows',
       rules: [late, late, { ...late, to: C }],
       conditions: [{ id: B, slowMs: 9, driftPpm: 0 }],
     };
     const links = [ends];
-    const scene = liveScene({ nodes: [node(A), node(B)], links }, roomState, LESSON, 60);
-    expect(scene.nodes.map(({ condition }) => condition)).toEqual([{}, { slowMs: 9 }]);
+    const classMoment = liveMoment({ nodes: [node(A), node(B)], links }, roomState, LESSON, 60);
+    expect(classMoment.nodes.map(({ condition }) => condition)).toEqual([{}, { slowMs: 9 }]);
     const ways = { aToB: {}, bToA: { latencyMs: 10 } };
-    expect(scene.links).toEqual([{ ...links[0], ...ways }]);
-    expect(scene).toMatchObject({ order: { title: 'slows' } });
+    expect(classMoment.links).toEqual([{ ...links[0], ...ways }]);
+    expect(classMoment).toMatchObject({ latestChange: { title: 'slows' } });
   });
 
-  test('SCENE-4 whoever is not heard leads nobody: a tab that was killed never said that it stopped', () => {
+  test('whoever is not heard leads nobody: a tab that was killed never said that it stopped', () => {
     const past = new TraceBuilder().did(A, 0, { type: 'start' });
-    past.note(A, 1, 'election', 'role', FOLLOWER);
+    past.annotate(A, 1, 'election', 'role', FOLLOWER);
     const roleOf = (change: Partial<ObservedNode>) => {
       const seen = { nodes: [node(A, change)], links: [] };
-      return liveScene(seen, UNTOUCHED, past.traceIndex(), 60).nodes[0]!.electionState?.role;
+      return liveMoment(seen, INITIAL_ROOM_STATE, past.traceIndex(), 60).nodes[0]!.electionState?.role;
     };
     // Without a server, it still reports its state.
     expect(roleOf({ present: false, state: 'isolated' })).toBe('follower');
     expect([roleOf({ state: null }), roleOf({ state: 'crashed' })]).toEqual([undefined, undefined]);
   });
 
-  test('SCENE-3 OVERLAY-1 nodes keep a few neighbours where the class, with all who are away or behind a wall, is too large for a full mesh', () => {
+  test('OVERLAY-1 nodes keep a few neighbours where the class, with all who are away or behind a wall, is too large for a full mesh', () => {
     const ids = Array.from({ length: 8 }, (_, index) => testNodeId(index));
     /** The smallest limit with which all nodes are linked to each other. */
     const sizeOf = (nodes: readonly ObservedNode[], rules: RoomState['rules'] = []) => {
       let fullMeshUpTo = 0;
       const isPartial = () => {
-        const roomState = { ...UNTOUCHED, rules, choices: { ...UNTOUCHED.choices, fullMeshUpTo } };
-        return liveScene({ nodes, links: [] }, roomState, LESSON, 60).partial;
+        const roomState = { ...INITIAL_ROOM_STATE, rules, choices: { ...INITIAL_ROOM_STATE.choices, fullMeshUpTo } };
+        return liveMoment({ nodes, links: [] }, roomState, LESSON, 60).isPartialMesh;
       };
       while (isPartial()) fullMeshUpTo += 1;
       return fullMeshUpTo;

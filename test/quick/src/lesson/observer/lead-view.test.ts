@@ -5,35 +5,35 @@ import { RoundState } from '#src/lesson/lab-kit/round.ts';
 import shop from '#src/course/labs/did-it-arrive/lab.ts';
 import lab from '#src/course/labs/rumours/lab.ts';
 import traitors from '#src/course/labs/traitors/lab.ts';
-import { NO_LESSON, type Lesson } from '#src/room/lesson/lesson.ts';
+import { NO_ACTIVITY, type Activity } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 test('a page that has missed what nodes reported shows the measures that were saved with the result', () => {
   const ids = Array.from({ length: 7 }, (_, i) => testNodeId(i));
   const missed = { name: 'missed', label: 'Never heard it', isShare: false, value: 1, theory: 0 };
-  const lesson: Lesson = {
-    ...NO_LESSON,
+  const activity: Activity = {
+    ...NO_ACTIVITY,
     lab: lab.name,
     phase: 'result',
     size: 7,
     groups: [ids],
-    settings: startingSettings(lab) as Lesson['settings'],
+    settings: startingSettings(lab) as Activity['settings'],
     measures: [missed],
   };
-  const nodes = ids.map((id) => ({ id, name: id, isClassmate: true }));
-  const notes = new RoundState(lab, lesson);
-  const view = leadView({ lab, lesson, notes, nodes, rounds: [] });
+  const nodes = ids.map((id) => ({ id, name: id, isSimulated: true }));
+  const roundState = new RoundState(lab, activity);
+  const view = leadView({ lab, activity, roundState, nodes, rounds: [] });
   expect(view.measures).toEqual([missed]);
 });
 
 test('a round that the teacher ends early confirms no answer, and isn’t in the plots', () => {
-  const settings = startingSettings(shop) as Lesson['settings'];
-  const { groups } = playRound(shop, settings, 1, { nodes: 7, notesLost: 0 });
+  const settings = startingSettings(shop) as Activity['settings'];
+  const { groups } = playRound(shop, settings, 1, { nodes: 7, reportLossShare: 0 });
   const answers = shop.question(settings as never, 7).answers.map(textOf);
   const question = { title: '', before: '', ask: '', answers };
   const endedWith = (isEarly: boolean) =>
-    resultOf(shop, { ...NO_LESSON, settings, question }, groups as never, isEarly);
+    resultOf(shop, { ...NO_ACTIVITY, settings, question }, groups as never, isEarly);
   expect(endedWith(false)).toMatchObject({ outcome: answers[2], isDisturbed: false });
   expect(endedWith(true)).toMatchObject({ outcome: null, isDisturbed: true });
   expect(endedWith(true).result).toMatchInlineSnapshot(
@@ -42,16 +42,16 @@ test('a round that the teacher ends early confirms no answer, and isn’t in the
 });
 
 test('a team waits for its sleeper, unless it has finished and everybody is ready', () => {
-  const settings = startingSettings(shop) as Lesson['settings'];
-  const { groups: finished } = playRound(shop, settings, 1, { nodes: 7, notesLost: 0 });
+  const settings = startingSettings(shop) as Activity['settings'];
+  const { groups: finished } = playRound(shop, settings, 1, { nodes: 7, reportLossShare: 0 });
   const begun = finished.map((group) => group.map((player) => ({ ...player, reported: {} })));
   const ids = finished[0]!.map(({ id }) => id);
   const nodes = ids.map(
-    (id, nth) => ({ id, name: `S${nth}`, isClassmate: false, state: nth ? 'joined' : 'asleep' }) as const,
+    (id, nth) => ({ id, name: `S${nth}`, isSimulated: false, state: nth ? 'joined' : 'asleep' }) as const,
   );
   const question = { title: '', before: '', ask: '', answers: [] };
-  const lesson: Lesson = {
-    ...NO_LESSON,
+  const activity: Activity = {
+    ...NO_ACTIVITY,
     lab: shop.name,
     phase: 'play',
     step: 1,
@@ -61,9 +61,14 @@ test('a team waits for its sleeper, unless it has finished and everybody is read
     question,
   };
   const awaitedBy = (groups: unknown, areReady = true) => {
-    const notes = { groups: () => groups, answers: () => new Map(), areReady, open: [] } as unknown as RoundState;
-    const { sleepers, cards } = leadView({ lab: shop, lesson, notes, nodes, rounds: [] });
-    return [sleepers, cards[0]!.waitingFor];
+    const roundState = {
+      groups: () => groups,
+      answers: () => new Map(),
+      areReady,
+      openChoices: [],
+    } as unknown as RoundState;
+    const { sleeperNames, cards } = leadView({ lab: shop, activity, roundState, nodes, rounds: [] });
+    return [sleeperNames, cards[0]!.awaitedNames];
   };
   expect(awaitedBy(begun)).toEqual([['S0'], ['S0']]);
   expect(awaitedBy(finished)).toEqual([[], []]);
@@ -71,18 +76,23 @@ test('a team waits for its sleeper, unless it has finished and everybody is read
 });
 
 test('the projector names a commander who dawdles, but doesn’t give a traitor away', () => {
-  const settings = startingSettings(traitors) as Lesson['settings'];
-  const { groups } = playRound(traitors, settings, 1, { nodes: 7, notesLost: 0 });
+  const settings = startingSettings(traitors) as Activity['settings'];
+  const { groups } = playRound(traitors, settings, 1, { nodes: 7, reportLossShare: 0 });
   const ids = groups.map((group) => group.map(({ id }) => id));
-  const nodes = ids.flat().map((id, nth) => ({ id, name: `S${nth}`, isClassmate: false }));
-  const lesson: Lesson = { ...NO_LESSON, lab: traitors.name, phase: 'play', size: 7, groups: ids, settings };
+  const nodes = ids.flat().map((id, nth) => ({ id, name: `S${nth}`, isSimulated: false }));
+  const activity: Activity = { ...NO_ACTIVITY, lab: traitors.name, phase: 'play', size: 7, groups: ids, settings };
   const open = [
     { id: ids[1]![1], question: 'say' },
     { id: ids[1]![1], question: 'say' },
     { id: ids[0]![0], question: 'order' },
   ];
-  const notes = { groups: () => groups, answers: () => new Map(), areReady: true, open } as unknown as RoundState;
-  const { waitingFor, cards } = leadView({ lab: traitors, lesson, notes, nodes, rounds: [] });
-  expect(waitingFor).toEqual(['S0', 'somebody']);
-  expect(cards.map((card) => card.waitingFor)).toEqual([['S0'], ['somebody']]);
+  const roundState = {
+    groups: () => groups,
+    answers: () => new Map(),
+    areReady: true,
+    openChoices: open,
+  } as unknown as RoundState;
+  const { awaitedNames, cards } = leadView({ lab: traitors, activity, roundState, nodes, rounds: [] });
+  expect(awaitedNames).toEqual(['S0', 'somebody']);
+  expect(cards.map((card) => card.awaitedNames)).toEqual([['S0'], ['somebody']]);
 });

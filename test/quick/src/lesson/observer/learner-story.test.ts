@@ -3,7 +3,7 @@ import { learnerStoryOf } from '#src/lesson/observer/learner-story.ts';
 import { labNamed } from '#src/course/contents.ts';
 import { startingSettings } from '#src/lesson/lab-kit/lab.ts';
 import { storyOf } from '#src/lesson/lab-kit/story.ts';
-import type { StoryView } from '#src/room/lesson/story.ts';
+import type { Timeline } from '#src/room/activity/timeline.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 
@@ -14,20 +14,20 @@ async function played(name: string) {
   let number = 0;
   const { groups, players, nameOf } = playRound(lab, settings, 1, {
     nodes: 7,
-    notesLost: 0,
-    watch: (event) => void trace.add(event),
-    watchProgress: (round) => void (number = round.number),
+    reportLossShare: 0,
+    onEvent: (event) => void trace.add(event),
+    onProgress: (round) => void (number = round.number),
   });
   return { round: { lab, number, settings, trace, rules: [], nameOf }, groups, players };
 }
 
-const idsIn = (story: StoryView | string | null) => (story as StoryView).rows.map(({ id }) => id);
+const idsIn = (story: Timeline | string | null) => (story as Timeline).rows.map(({ id }) => id);
 
 test('a learner whom the class’s story leaves out gets a row in it, and its moments stay', async () => {
   const { round, groups, players } = await played('count-the-goals');
-  const usual = storyOf(round, groups) as StoryView;
+  const usual = storyOf(round, groups) as Timeline;
   const learner = players.find((id) => !idsIn(usual).includes(id))!;
-  const own = learnerStoryOf(round, groups, learner) as StoryView;
+  const own = learnerStoryOf(round, groups, learner) as Timeline;
   expect(idsIn(own)).toEqual([...idsIn(usual), learner]);
   expect(own.moments).toEqual(usual.moments);
 });

@@ -3,9 +3,9 @@ import { Composer } from 'yaml';
 import { fragmentOf, MAX_JSON_LENGTH, planInLink } from '#client/views/plan-editor/plan-address.ts';
 import { BUNDLED_PLANS } from '#src/course/bundled-plans.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
-import { checkedPlan, MAX_LENGTHS, MAX_STEPS } from '#src/lesson/plan/check.ts';
-import { type Plan, withoutNotes } from '#src/lesson/plan/plan.ts';
-import { fileOf, MAX_FILE_LENGTH, planInFile } from '#src/lesson/plan/plan-file.ts';
+import { checkedPlan, MAX_LENGTHS, MAX_ITEMS } from '#src/lesson/plan/check.ts';
+import { type Plan, withoutSpeakerNotes } from '#src/lesson/plan/plan.ts';
+import { yamlOf, MAX_FILE_LENGTH, planInFile } from '#src/lesson/plan/plan-file.ts';
 
 const fileWith = (...lines: readonly string[]) => ['title: Week 3', 'steps:', '  - watch: board', ...lines].join('\n');
 
@@ -20,7 +20,7 @@ const lineOf = (problem: string) => Number(/\d+/.exec(problem)?.[0]);
 
 describe('PLAN-1 a saved plan opens as it was', () => {
   test.each(BUNDLED_PLANS)('$name', async ({ plan }) => {
-    expect(await planInFile(fileOf(plan), CATALOGUE)).toEqual({ plan });
+    expect(await planInFile(yamlOf(plan), CATALOGUE)).toEqual({ plan });
   });
 
   test('with texts that YAML would read as something else', async () => {
@@ -29,7 +29,7 @@ describe('PLAN-1 a saved plan opens as it was', () => {
       title: '2027',
       steps: [{ question: 'Which?', answers, right: ['1.50'], notes: 'One\n\nTwo' }],
     };
-    expect(await planInFile(fileOf(plan), CATALOGUE)).toEqual({ plan });
+    expect(await planInFile(yamlOf(plan), CATALOGUE)).toEqual({ plan });
   });
 
   test('numbers that somebody writes as answers are texts, and those in settings are numbers', async () => {
@@ -51,10 +51,10 @@ describe('PLAN-1 a saved plan opens as it was', () => {
     const text = (length: number, letter = 'x') => `${letter} `.repeat(length / 2).trim();
     const answers = [...'abcdefgh'].map((letter) => text(MAX_LENGTHS.answer, letter));
     const [question, why, notes] = [text(MAX_LENGTHS.question), text(MAX_LENGTHS.why), text(MAX_LENGTHS.notes)];
-    const step = { question, answers, right: answers, why, notes };
-    const plan = { title: 'Long', steps: Array.from({ length: MAX_STEPS }, () => step) };
-    expect(await planInFile(fileOf(plan), CATALOGUE)).toEqual({ plan });
-    expect(await planInFile(fileOf(plan).replace(/^ *(- )?\w+:/gm, '# A remark\n$&'), CATALOGUE)).toEqual({ plan });
+    const item = { question, answers, right: answers, why, notes };
+    const plan = { title: 'Long', steps: Array.from({ length: MAX_ITEMS }, () => item) };
+    expect(await planInFile(yamlOf(plan), CATALOGUE)).toEqual({ plan });
+    expect(await planInFile(yamlOf(plan).replace(/^ *(- )?\w+:/gm, '# A remark\n$&'), CATALOGUE)).toEqual({ plan });
     expect(await planInLink(fragmentOf(plan))).toEqual({ plan });
   });
 });
@@ -146,7 +146,7 @@ describe('PLAN-6 a hostile plan costs little work', () => {
 
 test('the board can have a task of the teacher’s own, and no other free play can', async () => {
   const plan: Plan = { title: 'T', steps: [{ watch: 'board', task: 'What do we cook?' }] };
-  expect(await planInFile(fileOf(plan), CATALOGUE)).toEqual({ plan });
+  expect(await planInFile(yamlOf(plan), CATALOGUE)).toEqual({ plan });
   const problem = await problemIn(fileWith('  - watch: gossip', '    task: Talk'));
   expect(lineOf(problem)).toBe(5);
   expect(problem).toMatchInlineSnapshot(`"Line 5 (task: Talk): Only the board has a ‘task’."`);
@@ -163,7 +163,7 @@ test('in the console, the right answer is a text, a list of texts, or an index',
 });
 
 test('a plan for students has no notes', () => {
-  expect(withoutNotes({ title: 'T', steps: [{ watch: 'board', notes: 'Secret' }] }).steps).toEqual([
+  expect(withoutSpeakerNotes({ title: 'T', steps: [{ watch: 'board', notes: 'Secret' }] }).steps).toEqual([
     { watch: 'board' },
   ]);
 });

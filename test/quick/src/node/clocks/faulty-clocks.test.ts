@@ -43,7 +43,7 @@ describe('a monotonic clock', () => {
     expect(readings).toEqual([100, 100, 110]);
   });
 
-  test('CLOCK-8 who sleeps until the true time of a reading finds that it is time, and not much later', () => {
+  test('who sleeps until the true time of a reading finds that it is time, and not much later', () => {
     fc.assert(
       fc.property(rates, spans, spans, (ppm, passed, ahead) => {
         const { time, clock } = monotonicAt(1.7e12);
@@ -60,7 +60,7 @@ describe('a monotonic clock', () => {
   });
 });
 
-test('CLOCK-9 offset, drift and jumps of a wall clock add up; a new offset or drift replaces its own alone', () => {
+test('offset, drift and jumps of a wall clock add up; a new offset or drift replaces its own alone', () => {
   const time = new TrueTime(1.7e12);
   const clock = new WallClock(time.now);
   time.pass(DAY);

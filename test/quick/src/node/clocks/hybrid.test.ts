@@ -24,12 +24,12 @@ describe('the rules of the paper', () => {
     ['the message is level and its counter lower', 1_000, at(1_500, 1), at(1_500, 4)],
     ['the message is behind', 1_000, at(900, 99), at(1_500, 4)],
     ['the wall clock is ahead of both', 3_000, at(2_000, 7), at(3_000)],
-  ])('HLC-2 a receipt when %s', (_which, wall, sentAt, time) => {
-    const clock = new HybridClock(() => wall, at(1_500, 3));
+  ])('a receipt when %s', (_which, wallClockMs, sentAt, time) => {
+    const clock = new HybridClock(() => wallClockMs, at(1_500, 3));
     expect(clock.receive(sentAt)).toEqual(time);
   });
 
-  test('HLC-5 a full counter carries into the physical part, and order holds', () => {
+  test('a full counter carries into the physical part, and order holds', () => {
     const clock = new HybridClock(() => 1_000, at(1_000, MAX_LOGICAL - 1));
     expect([clock.tick(), clock.tick()]).toEqual([at(1_000, MAX_LOGICAL), at(1_001)]);
     expect(clock.receive(at(1_001, MAX_LOGICAL))).toEqual(at(1_002));
@@ -62,8 +62,8 @@ test('HLC-3 HLC-4 whatever nodes do whose wall clocks jump, order respects happe
     fc.property(steps, (run) => {
       const time = new TrueTime(1_000_000);
       const errors = Array.from({ length: NODES }, () => 0);
-      const wall = (node: number) => time.now() + errors[node]!;
-      const clocks = errors.map((_, node) => new HybridClock(() => wall(node)));
+      const wallClock = (node: number) => time.now() + errors[node]!;
+      const clocks = errors.map((_, node) => new HybridClock(() => wallClock(node)));
       const sent: HybridTime[] = [];
       for (const { node, do: what, which, passed, error } of run) {
         time.pass(passed);
@@ -77,7 +77,7 @@ test('HLC-3 HLC-4 whatever nodes do whose wall clocks jump, order respects happe
         } else clock.tick();
         if (what === 'send') sent.push(clock.now);
         for (const cause of causes) expect(compareHybrid(cause, clock.now)).toBeLessThan(0);
-        expect(clock.now.physical).toBeGreaterThanOrEqual(Math.floor(wall(node)));
+        expect(clock.now.physical).toBeGreaterThanOrEqual(Math.floor(wallClock(node)));
         expect(clock.now.physical).toBeLessThanOrEqual(time.now() + EPSILON);
       }
     }),

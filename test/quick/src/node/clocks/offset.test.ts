@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import {
   DriftMeter,
   MAX_DRIFT_SAMPLES,
-  measure,
+  measureOffset,
   MIN_DRIFT_SPAN_MS,
   MS_A_DAY_PER_PPM,
-  type Sample,
+  type OffsetSample,
   SyncFilter,
   WINDOW_SAMPLES,
 } from '#src/node/clocks/clock-sync.ts';
@@ -14,11 +14,11 @@ import { MonotonicClock } from '#src/node/clocks/machine-clocks.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { DAY, HOUR, TrueTime } from '../../../../support/simulated/true-time.ts';
 
-test('FOUR-1 the offset is exact if both ways take equally long, else wrong by half of what they differ', () => {
+test('the offset is exact if both ways take equally long, else wrong by half of what they differ', () => {
   // 10 ms in each direction, 5 ms of work, and the other clock is 1,000 ms ahead.
-  const equal = measure({ asked: 0, received: 1_010, answered: 1_015, heard: 25 }, 0);
+  const equal = measureOffset({ asked: 0, received: 1_010, answered: 1_015, heard: 25 }, 0);
   expect(equal).toEqual({ at: 25, offset: 1_000, delay: 20, error: 10 });
-  const there = measure({ asked: 0, received: 1_020, answered: 1_020, heard: 20 }, 0);
+  const there = measureOffset({ asked: 0, received: 1_020, answered: 1_020, heard: 20 }, 0);
   expect(there).toMatchObject({ offset: 1_010, error: 10 });
 });
 
@@ -39,7 +39,7 @@ test('FOUR-2 the true offset is inside the error, whatever the delays, and drift
       time.pass(work);
       const answered = answerer.now();
       time.pass(back);
-      const { offset, error } = measure({ asked, received, answered, heard: asker.now() }, 100)!;
+      const { offset, error } = measureOffset({ asked, received, answered, heard: asker.now() }, 100)!;
       const wrong = Math.abs(offset - (answerer.now() - asker.now()));
       expect(wrong).toBeLessThanOrEqual(error + 1e-9);
       if (wrong > error / 2) farOff += 1;
@@ -54,17 +54,17 @@ test.each([
   ['an answer that left before the question came', { asked: 0, received: 5, answered: 4, heard: 9 }],
   ['work that took longer than the whole exchange', { asked: 0, received: 5, answered: 99, heard: 9 }],
 ])('FOUR-3 %s is refused', (_what, exchange) => {
-  expect(measure(exchange, 100)).toBeNull();
+  expect(measureOffset(exchange, 100)).toBeNull();
 });
 
-const sample = (at: number, delay: number, offset = 0): Sample => ({
+const sample = (at: number, delay: number, offset = 0): OffsetSample => ({
   at,
   offset,
   delay,
   error: delay / 2,
 });
 
-test('FILTER-1 of the last samples the one of least delay is believed, and then forgotten', () => {
+test('of the last samples the one of least delay is believed, and then forgotten', () => {
   const filter = new SyncFilter(100);
   expect(filter.best(0)).toBeNull();
   for (const each of [sample(0, 40, 3), sample(1, 10, 7), sample(2, 30, 5)]) filter.add(each);
@@ -75,7 +75,7 @@ test('FILTER-1 of the last samples the one of least delay is believed, and then 
   expect([filter.best(9)!.offset, filter.size]).toEqual([5, WINDOW_SAMPLES]);
 });
 
-test('FILTER-2 its error grows with its age, until a worse but newer one is surer', () => {
+test('its error grows with its age, until a worse but newer one is surer', () => {
   const filter = new SyncFilter(100);
   filter.add(sample(0, 10, 7));
   // 100 s at twice 100 ppm are 20 ms.
@@ -101,14 +101,14 @@ function metered(ppm: number, duration: number) {
   return { ...meter.drift()!, most };
 }
 
-test.each([-150, 0, 4_000])('DRIFT-1 a drift of %i ppm is inside its error after ten minutes', (ppm) => {
+test.each([-150, 0, 4_000])('a drift of %i ppm is inside its error after ten minutes', (ppm) => {
   const drift = metered(ppm, 600_000);
   expect(Math.abs(drift.ppm - ppm)).toBeLessThanOrEqual(drift.errorPpm);
   expect(drift.errorPpm).toBeLessThan(10);
   expect(MS_A_DAY_PER_PPM).toBeCloseTo(86.4, 9);
 });
 
-test('DRIFT-2 DRIFT-3 the error falls with the span, of which a day is kept in few samples', () => {
+test('the error falls with the span, of which a day is kept in few samples', () => {
   const [minute, hour, day] = [60_000, HOUR, DAY].map((duration) => metered(20, duration));
   expect(hour!.errorPpm).toBeLessThan(minute!.errorPpm / 20);
   expect(day!.errorPpm).toBeLessThan(0.1);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Lamport, MAX_LEAP } from '#src/node/clocks/lamport-clock.ts';
+import { LamportClock, MAX_TRUSTED_TIME } from '#src/node/clocks/lamport-clock.ts';
 import {
   countInIncarnation,
   firstTick,
@@ -15,15 +15,15 @@ import { compareVectors } from '../../../../support/traces/compare-vectors.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 test('CLOCK-1 every event has a higher Lamport number than all that happened before it', () => {
-  const clock = new Lamport();
+  const clock = new LamportClock();
   expect([clock.tick(), clock.tick(), clock.receive(40), clock.receive(7)]).toEqual([1, 2, 41, 42]);
 });
 
 test('CLOCK-1 nobody can drive the clock to where no number is left', () => {
-  const clock = new Lamport();
+  const clock = new LamportClock();
   expect(clock.receive(Number.MAX_SAFE_INTEGER)).toBe(1);
-  expect(clock.receive(MAX_LEAP)).toBe(MAX_LEAP + 1);
-  expect(clock.receive(clock.now + 5)).toBe(MAX_LEAP + 7);
+  expect(clock.receive(MAX_TRUSTED_TIME)).toBe(MAX_TRUSTED_TIME + 1);
+  expect(clock.receive(clock.now + 5)).toBe(MAX_TRUSTED_TIME + 7);
   for (let times = 0; times < 10_000_000; times++) clock.receive(clock.now * 2);
   expect(clock.tick()).toBeLessThan(Number.MAX_SAFE_INTEGER);
 });
@@ -46,7 +46,7 @@ const vectors = entries.map(({ ids, ticks }): Vector => new Map(ids.map((id, i) 
 const normal = (vector: Vector) => Object.fromEntries(new Map([...vector].filter(([, tick]) => tick > 0).sort()));
 
 describe('vectors', () => {
-  test('CLOCK-5 comparing is a partial order', () => {
+  test('comparing is a partial order', () => {
     const opposite = { before: 'after', after: 'before', equal: 'equal', concurrent: 'concurrent' };
     fc.assert(
       fc.property(vectors, vectors, vectors, (a, b, c) => {
@@ -62,7 +62,7 @@ describe('vectors', () => {
 describe('the clock of a node', () => {
   const self = testNodeId(4);
 
-  test('CLOCK-2 CLOCK-4 it knows what it has heard, in whatever order and however often', () => {
+  test('CLOCK-2 it knows what it has heard, in whatever order and however often', () => {
     const clockThatHeard = (all: readonly VectorEntries[]) => {
       const clock = new VectorClock(self, 1);
       for (const heard of all) clock.merge(heard);

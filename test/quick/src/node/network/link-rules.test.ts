@@ -12,7 +12,7 @@ import {
   MAX_RULES,
   MIN_BYTES_PER_SECOND,
   partition,
-  type Rule,
+  type LinkFaults,
   versionedRulesSchema,
 } from '#src/node/network/link-rule.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
@@ -44,7 +44,7 @@ describe('a rule', () => {
 });
 
 describe('rules for one direction', () => {
-  const slow: Rule = {
+  const slow: LinkFaults = {
     cut: true,
     latencyMs: 10,
     loss: 0.1,
@@ -54,7 +54,7 @@ describe('rules for one direction', () => {
     bytesPerSecond: 9_000,
     queueBytes: 10,
   };
-  const slower: Rule = {
+  const slower: LinkFaults = {
     latencyMs: 20,
     loss: 0.2,
     duplicate: 0.5,
@@ -94,7 +94,7 @@ describe('rules for one direction', () => {
     { requiredKeys: [] },
   );
   test('LINK-3 what two rules make is a rule again', () => {
-    const isRule = (faults: Rule) => v.is(linkRuleSchema, rule(faults));
+    const isRule = (faults: LinkFaults) => v.is(linkRuleSchema, rule(faults));
     fc.assert(
       fc.property(some.filter(isRule), some.filter(isRule), (one, other) => {
         expect(v.safeParse(linkRuleSchema, rule(compose(one, other))).issues).toBeUndefined();
@@ -121,7 +121,7 @@ describe('all rules of a room', () => {
     expect(partition([[a], [b]], 'blackhole')[0]).toEqual({ from: a, to: b, blackhole: true });
   });
 
-  test('LINK-5 have one writing, whatever the order they were written in, without what changes nothing', () => {
+  test('have one writing, whatever the order they were written in, without what changes nothing', () => {
     const rules = [
       rule({ loss: 0.5 }, 2, 1),
       rule({ loss: 0.5, latencyMs: 3, duplicate: 0, cut: false }),

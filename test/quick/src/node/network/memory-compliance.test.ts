@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { describe, test } from 'vitest';
-import { linkRuleSchema, MAX_QUEUE_BYTES, type LinkRule, type Rule } from '#src/node/network/link-rule.ts';
+import { linkRuleSchema, MAX_QUEUE_BYTES, type LinkRule, type LinkFaults } from '#src/node/network/link-rule.ts';
 import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/node/network/memory-network.ts';
-import { UNTOUCHED } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import type { Transport } from '#src/node/runtime/environment.ts';
 import { Random } from '#src/node/runtime/random.ts';
@@ -27,16 +27,16 @@ type Place = (typeof PLACES)[number];
 const NODES = [0, 1, 2].map(testNodeId);
 
 /** The same rule for every direction. */
-function rulesOf(faults: Rule): LinkRule[] {
+function rulesOf(faults: LinkFaults): LinkRule[] {
   const pairs = NODES.flatMap((from) => NODES.map((to) => ({ from, to, ...faults })));
   const directions = pairs.filter(({ from, to }) => from !== to);
   return v.parse(v.array(linkRuleSchema), directions);
 }
 
-function harness(place: Place, faults: Rule, delay?: Delay): TransportHarness {
+function harness(place: Place, faults: LinkFaults, delay?: Delay): TransportHarness {
   const time = new VirtualTime();
   const network = new MemoryNetwork(time, delay, new Random('compliance'));
-  const roomState = { ...UNTOUCHED, version: 1, rules: rulesOf(faults) };
+  const roomState = { ...INITIAL_ROOM_STATE, version: 1, rules: rulesOf(faults) };
   if (place === 'network') network.setRules(roomState);
   /** The suite only knows the contract, so this finds the transport underneath. */
   const beneath = new Map<Transport, MemoryTransport>();
@@ -44,7 +44,7 @@ function harness(place: Place, faults: Rule, delay?: Delay): TransportHarness {
   function make(bare: MemoryTransport): Transport {
     if (place === 'network') return bare;
     const ruled = new RuledTransport(bare, time, new Random(bare.self));
-    ruled.take(roomState);
+    ruled.apply(roomState);
     return ruled;
   }
 
@@ -85,7 +85,7 @@ function uneven(): Delay {
 }
 
 /** Rules that keep a transport's guarantees, all together and one by one. */
-const HARMLESS: readonly Rule[] = [
+const HARMLESS: readonly LinkFaults[] = [
   {
     latencyMs: 50,
     jitterMs: 150,

@@ -12,25 +12,25 @@ describe('delays', () => {
   test.each([
     ['datagrams overtake each other', 'datagram', ['#2 at 10', '#3 at 20', '#1 at 30']],
     ['the stream keeps its order', 'stream', ['#1 at 30', '#2 at 30', '#3 at 30']],
-  ] as const)('MEMORY-1 the delay decides when a frame arrives: %s', (_what, lane, story) => {
+  ] as const)('the delay decides when a frame arrives: %s', (_what, lane, eventLog) => {
     const delays = [30, 10, 20];
     const rig = memory(2, () => delays.shift()!);
     const [a, b] = rig.nodes;
     for (const number of [1, 2, 3]) a.send(b, number, lane);
     rig.time.runFor(100);
-    expect(b.story).toEqual(story);
+    expect(b.eventLog).toEqual(eventLog);
   });
 
-  test('MEMORY-2 a datagram that takes for ever is lost and takes no room; on the stream that is a bug', () => {
+  test('a datagram that takes for ever is lost and takes no room; on the stream that is a bug', () => {
     const rig = memory(2, () => Infinity);
     const [a, b] = rig.nodes;
     for (let i = 0; i < 1_000; i++) expect(a.send(b, i, 'datagram', 16_000)).toBe('sent');
     expect(rig.time.runUntilQuiet(1)).toBe(true);
-    expect(b.story).toEqual([]);
+    expect(b.eventLog).toEqual([]);
     expect(() => a.send(b, 1, 'stream')).toThrow(RangeError);
   });
 
-  test('MEMORY-3 the queue takes the named number of bytes, and room comes with arrivals', () => {
+  test('the queue takes the named number of bytes, and room comes with arrivals', () => {
     const rig = memory();
     const [a, b] = rig.nodes;
     const sendLargest = () => a.send(b, 1, 'stream', MAX_FRAME_BYTES);
@@ -40,16 +40,16 @@ describe('delays', () => {
     expect(sendLargest()).toBe('sent');
   });
 
-  test('MEMORY-4 nobody hears anything within a call, nor of a link that is gone by then', () => {
+  test('nobody hears anything within a call, nor of a link that is gone by then', () => {
     const rig = memory(2, () => 0);
     const [a, b] = rig.nodes;
     a.send(b, 1);
     rig.network.disconnect(a.bare, b.bare, 'cut');
     rig.link(0, 1);
     rig.network.disconnect(a.bare, b.bare, 'cut again');
-    expect(b.story).toEqual([]);
+    expect(b.eventLog).toEqual([]);
     rig.time.runFor(5);
-    expect(b.story).toEqual(['down at 0: cut']);
+    expect(b.eventLog).toEqual(['down at 0: cut']);
   });
 });
 
@@ -63,21 +63,21 @@ describe('rules', () => {
       b.send(a, 8, lane);
     }
     rig.time.runFor(1_000);
-    expect(a.story).toEqual(['#8 at 1', '#8 at 1']);
-    expect(b.story).toEqual(['#7 at 51', '#7 at 51']);
+    expect(a.eventLog).toEqual(['#8 at 1', '#8 at 1']);
+    expect(b.eventLog).toEqual(['#7 at 51', '#7 at 51']);
   });
 
-  test('MEMORY-7 a blackhole leaves the link open and swallows its direction, what was on its way too', () => {
+  test('a blackhole leaves the link open and swallows its direction, what was on its way too', () => {
     const rig = memory(2, () => 20);
     const [a, b] = rig.nodes;
     a.send(b, 1);
     rig.setRules(rule({ blackhole: true }));
     expect([a.send(b, 2), b.send(a, 3)]).toEqual(['sent', 'sent']);
     rig.time.runFor(100);
-    expect([a.story, b.story]).toEqual([['#3 at 20'], []]);
+    expect([a.eventLog, b.eventLog]).toEqual([['#3 at 20'], []]);
   });
 
-  test('MEMORY-8 a state that is not newer changes nothing', () => {
+  test('a state that is not newer changes nothing', () => {
     const { network, nodes } = memory();
     expect(network.setRules({ version: 5, rules: [] })).toBe(true);
     expect(network.setRules({ version: 5, rules: [rule({ cut: true })] })).toBe(false);
@@ -99,10 +99,10 @@ describe('a cut', () => {
     rig.setRules();
     a.send(b, 4);
     rig.time.runFor(1);
-    expect([a.story, b.story]).toEqual([['#3 at 1'], ['#4 at 11']]);
+    expect([a.eventLog, b.eventLog]).toEqual([['#3 at 1'], ['#4 at 11']]);
   });
 
-  test('MEMORY-6 of both ways closes the link and keeps it closed, until one of them heals', () => {
+  test('of both ways closes the link and keeps it closed, until one of them heals', () => {
     const rig = memory(3);
     const [a, b, c] = rig.nodes;
     rig.setRules(...severed);
@@ -112,7 +112,7 @@ describe('a cut', () => {
     expect(a.bare.neighbours()).toEqual([c!.id]);
     rig.setRules(rule({ cut: true }, 2, 1));
     rig.time.runFor(0);
-    for (const { story } of [a, b]) expect(story).toEqual(['down at 0: cut', 'up at 10']);
-    expect(c!.story).toEqual([]);
+    for (const { eventLog } of [a, b]) expect(eventLog).toEqual(['down at 0: cut', 'up at 10']);
+    expect(c!.eventLog).toEqual([]);
   });
 });

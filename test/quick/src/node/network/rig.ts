@@ -1,6 +1,6 @@
 import type { LinkRule } from '#src/node/network/link-rule.ts';
 import { MemoryNetwork, type Delay, type MemoryTransport } from '#src/node/network/memory-network.ts';
-import { UNTOUCHED, type RoomState } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE, type RoomState } from '#src/room/room-state.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import type { TransportListener } from '#src/node/runtime/environment.ts';
 import { Random } from '#src/node/runtime/random.ts';
@@ -25,7 +25,7 @@ export class RigNode implements TransportListener {
   readonly ruled: RuledTransport;
   readonly heard: HeardFrame[] = [];
   /** The same in words, and with changes of links: '#7 at 50', 'down at 3: cut'. */
-  story: string[] = [];
+  eventLog: string[] = [];
   private readonly layer: Layer;
   private readonly time: VirtualTime;
 
@@ -52,15 +52,15 @@ export class RigNode implements TransportListener {
   receive(from: NodeId, bytes: Uint8Array, lane: Lane): void {
     const at = this.time.now();
     this.heard.push({ at, from, bytes, lane });
-    this.story.push(`#${numberIn(bytes)} at ${at}`);
+    this.eventLog.push(`#${numberIn(bytes)} at ${at}`);
   }
 
   up(): void {
-    this.story.push(`up at ${this.time.now()}`);
+    this.eventLog.push(`up at ${this.time.now()}`);
   }
 
   down(_id: NodeId, reason: string): void {
-    this.story.push(`down at ${this.time.now()}: ${reason}`);
+    this.eventLog.push(`down at ${this.time.now()}: ${reason}`);
   }
 }
 
@@ -89,7 +89,7 @@ export class Rig {
     this.nodes = Array.from({ length: count }, nodeAt) as [RigNode, RigNode];
     for (const [a, b] of links) this.link(a, b);
     this.time.runFor(0);
-    for (const node of this.nodes) node.story = [];
+    for (const node of this.nodes) node.eventLog = [];
   }
 
   link(a: number, b: number): void {
@@ -108,7 +108,7 @@ export class Rig {
 
   /** Gives a room's state to the `ruled` transports of these nodes. By default, of all. */
   order(change: Partial<RoomState>, nodes: readonly RigNode[] = this.nodes): void {
-    for (const { ruled } of nodes) ruled.take({ ...UNTOUCHED, version: 1, ...change });
+    for (const { ruled } of nodes) ruled.apply({ ...INITIAL_ROOM_STATE, version: 1, ...change });
   }
 }
 

@@ -61,10 +61,10 @@ describe('what becomes of frames', () => {
     rig.time.runFor(0);
     a.send(b, 99, 'stream', 1_000);
     rig.time.runFor(60_000);
-    expect(b.story.slice(-2)).toEqual(['up at 0', '#99 at 1000']);
+    expect(b.eventLog.slice(-2)).toEqual(['up at 0', '#99 at 1000']);
   });
 
-  test('RULED-3 what waits has a bound, and beyond it a sender hears overflow', () => {
+  test('what waits has a bound, and beyond it a sender hears overflow', () => {
     const rig = new Rig(2);
     const [a, b] = rig.nodes;
     rig.order({ rules: [rule({ latencyMs: 1_000 })] });
@@ -75,7 +75,7 @@ describe('what becomes of frames', () => {
     expect(send()).toBe('sent');
   });
 
-  test('RULED-3 where the transport beneath is full, the stream waits in order', () => {
+  test('where the transport beneath is full, the stream waits in order', () => {
     const rig = new Rig(2, { delay: () => 200 });
     const [a, b] = rig.nodes;
     rig.order({ rules: [rule({ latencyMs: 5 })] });
@@ -180,7 +180,7 @@ describe('a sender that does not obey', () => {
 });
 
 describe('conditions of a node', () => {
-  test('RULED-8 a node that omits to send or to receive loses that share, and no more', () => {
+  test('a node that omits to send or to receive loses that share, and no more', () => {
     for (const field of ['sendOmission', 'receiveOmission']) {
       const rig = new Rig(2);
       const [a, b] = rig.nodes;
@@ -196,7 +196,7 @@ describe('conditions of a node', () => {
     }
   });
 
-  test('RULED-9 a slow node reads one frame at a time, in order, and all at once when it is slow no more', () => {
+  test('a slow node reads one frame at a time, in order, and all at once when it is slow no more', () => {
     const rig = new Rig(2);
     const [a, b] = rig.nodes;
     rig.order({ conditions: node({ slowMs: 100 }) });
@@ -204,10 +204,10 @@ describe('conditions of a node', () => {
     rig.time.runFor(250);
     rig.order({ version: 2 });
     rig.time.runFor(1);
-    expect(b.story).toEqual(['#0 at 100', '#1 at 200', '#2 at 250', '#3 at 250', '#4 at 250']);
+    expect(b.eventLog).toEqual(['#0 at 100', '#1 at 200', '#2 at 250', '#3 at 250', '#4 at 250']);
   });
 
-  test('RULED-9 what waits to be read has a bound, and goes with its link', () => {
+  test('what waits to be read has a bound, and goes with its link', () => {
     const rig = new Rig(3);
     const [a, b, c] = rig.nodes;
     rig.order({ conditions: node({ slowMs: 100 }) });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cosineOfTurn, drawLatency, exponential, naturalLog } from '#src/node/network/distribution.ts';
-import type { Rule } from '#src/node/network/link-rule.ts';
+import type { LinkFaults } from '#src/node/network/link-rule.ts';
 import { type FrameFate, MAX_FLIPPED_BITS, Shaper } from '#src/node/network/shaper.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import type { Lane } from '#src/node/wire/lane.ts';
@@ -10,7 +10,7 @@ import { errorOf, mean } from '../../../../support/relative-error.ts';
 
 const FRAME = Uint8Array.from({ length: 100 }, (_, i) => i);
 
-function shaper(faults: Rule, seed: string | number = 'a seed'): Shaper {
+function shaper(faults: LinkFaults, seed: string | number = 'a seed'): Shaper {
   return new Shaper(faults, new Random(seed), 0);
 }
 
@@ -29,7 +29,7 @@ const delaysOf = (fates: readonly FrameFate[]) =>
 const isLost = ({ dropped }: FrameFate) => dropped === 'lost';
 
 /** Some of every kind of fault. */
-const ALL: Rule = {
+const ALL: LinkFaults = {
   latencyMs: 30,
   jitterMs: 30,
   loss: 0.2,
@@ -71,8 +71,8 @@ describe('chance', () => {
 });
 
 describe('the way of a frame', () => {
-  test('SHAPER-3 cut comes before blackhole, blackhole before the queue', () => {
-    const dropped = (faults: Rule) => shaper({ ...ALL, ...faults }).offer(0, FRAME, 'stream');
+  test('cut comes before blackhole, blackhole before the queue', () => {
+    const dropped = (faults: LinkFaults) => shaper({ ...ALL, ...faults }).offer(0, FRAME, 'stream');
     expect(dropped({ cut: true, blackhole: true }).dropped).toBe('cut');
     expect(dropped({ blackhole: true }).dropped).toBe('blackhole');
   });
@@ -112,7 +112,7 @@ const SEEDS = Array.from({ length: tries(1, 10) }, (_, seed) => seed);
 const FRAMES = 20_000;
 
 describe.each(SEEDS)('%i as seed', (seed) => {
-  test.each<[Rule['latencyShape'], number, number]>([
+  test.each<[LinkFaults['latencyShape'], number, number]>([
     [undefined, 0, 0],
     ['uniform', 60, 60 / Math.sqrt(3)],
     ['normal', 30, 30],
@@ -127,7 +127,7 @@ describe.each(SEEDS)('%i as seed', (seed) => {
   });
 
   test('SHAPER-5 loss has its share, and bursts their mean length', () => {
-    const runs = (faults: Rule) => {
+    const runs = (faults: LinkFaults) => {
       const lost = fatesOf(shaper(faults, seed), FRAMES).map(isLost);
       const all = lost.filter(Boolean).length;
       const begun = lost.filter((now, i) => now && !lost[i - 1]).length;
@@ -164,7 +164,7 @@ function turnOf(share: number): number {
 }
 
 describe('copies', () => {
-  test('SHAPER-7 a damaged copy says so and differs in a few bits; an empty one has none to flip', () => {
+  test('a damaged copy says so and differs in a few bits; an empty one has none to flip', () => {
     const target = shaper({ corrupt: 1 });
     const counts = new Set<number>();
     for (const { copies } of fatesOf(target, 500)) {
@@ -175,7 +175,7 @@ describe('copies', () => {
     expect(target.offer(500, new Uint8Array(0), 'stream').copies[0]!.bytes).toHaveLength(0);
   });
 
-  test('SHAPER-7 what is held back is overtaken by what follows within that time', () => {
+  test('what is held back is overtaken by what follows within that time', () => {
     const held = { latencyMs: 5, reorder: 0.5, reorderMs: 10 };
     expect(new Set(delaysOf(fatesOf(shaper(held), 200)))).toEqual(new Set([5, 15]));
   });
@@ -187,7 +187,7 @@ function differingBits(bytes: Uint8Array): number {
 }
 
 describe('other rules', () => {
-  test('SHAPER-9 chance goes on where it was', () => {
+  test('chance goes on where it was', () => {
     const steady = fatesOf(shaper({ loss: 0.5 }), 100).map(isLost);
     const changed = shaper({ loss: 0.5 });
     const fates = steady.map((_, i) => {

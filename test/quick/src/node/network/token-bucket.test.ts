@@ -24,7 +24,7 @@ test('SHAPER-6 a free line is known as free however its times were rounded', () 
   }
 });
 
-test('SHAPER-9 what waits for a line still waits when it becomes another', () => {
+test('what waits for a line still waits when it becomes another', () => {
   const line = lineOf();
   line.take(0, 3_000);
   line.change({ ...LINE, bytesPerSecond: 100_000, burstBytes: 1_000 }, 20);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Asking, MAX_REMEMBERED, RETRY_MS } from '#src/node/runtime/asking.ts';
+import { Asking, MAX_REMEMBERED_REPLIES, RETRY_MS } from '#src/node/runtime/asking.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -38,8 +38,8 @@ class Room {
 
   private arrived(from: NodeId, to: NodeId, id: string, message: Message): void {
     const asking = this.nodes.get(to);
-    if (message.isAnswer) return asking?.answered(from, id, message.type, message);
-    asking?.asked(from, id, (answer) => {
+    if (message.isAnswer) return asking?.receiveReply(from, id, message.type, message);
+    asking?.onRequest(from, id, (answer) => {
       const count = (this.heard.get(to) ?? 0) + 1;
       this.heard.set(to, count);
       answer({ type: 'count', isAnswer: true, text: `${count}` });
@@ -109,7 +109,7 @@ test('answers may be enough because somebody has left, and where nobody is asked
   room.time.runFor(RETRY_MS);
   expect(ends).toEqual(['nobody']);
   left.add(C);
-  a.review();
+  a.recheck();
   expect(ends).toEqual(['nobody', 'all']);
 });
 
@@ -117,11 +117,11 @@ test('answers are forgotten in the end: a question that comes again after that i
   const room = new Room();
   const b = room.add(B);
   const heard: string[] = [];
-  const ask = (id: string) => b.asked(A, id, () => heard.push(id));
+  const ask = (id: string) => b.onRequest(A, id, () => heard.push(id));
   ask('first');
-  for (let i = 1; i < MAX_REMEMBERED; i++) ask(`${i}`);
+  for (let i = 1; i < MAX_REMEMBERED_REPLIES; i++) ask(`${i}`);
   ask('first');
-  expect(heard).toHaveLength(MAX_REMEMBERED);
+  expect(heard).toHaveLength(MAX_REMEMBERED_REPLIES);
   ask('one more');
   ask('first');
   expect(heard.slice(-2)).toEqual(['one more', 'first']);
@@ -132,8 +132,8 @@ test('a reply only counts if it comes from the node that was asked, and answers 
   const replies: string[] = [];
   asking.askOne(B, question, ({ text }) => replies.push(text));
   const reply = (text: string) => ({ ...question, isAnswer: true, text });
-  asking.answered(C, '1.1', 'count', reply('in another’s name'));
-  asking.answered(B, '1.1', 'other', reply('to another request'));
-  asking.answered(B, '1.1', 'count', reply('true'));
+  asking.receiveReply(C, '1.1', 'count', reply('in another’s name'));
+  asking.receiveReply(B, '1.1', 'other', reply('to another request'));
+  asking.receiveReply(B, '1.1', 'count', reply('true'));
   expect(replies).toEqual(['true']);
 });

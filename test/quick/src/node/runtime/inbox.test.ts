@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { GARBAGE_LIMIT, GARBAGE_WINDOW_MS, QUARANTINE_MS } from '#src/node/runtime/inbox.ts';
+import { MAX_GARBAGE_FRAMES, GARBAGE_WINDOW_MS, QUARANTINE_MS } from '#src/node/runtime/inbox.ts';
 import { parseRoomCode } from '#src/node/vocabulary.ts';
 import { MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
 import { frameFrom, loneNode } from '../../../../support/simulated/lone-node.ts';
@@ -56,7 +56,7 @@ describe('checks on arrival', () => {
 describe('quarantine', () => {
   test('NODE-5 garbage beyond the limit silences a peer for a time, and the trace shows it', () => {
     const { environment, node, protocol } = loneNode();
-    for (let i = 0; i < GARBAGE_LIMIT; i++) node.receive(peer, damaged());
+    for (let i = 0; i < MAX_GARBAGE_FRAMES; i++) node.receive(peer, damaged());
     expect(environment.types()).not.toContain('quarantine');
     node.receive(peer, damaged());
     expect(environment.events.at(-1)).toMatchObject({
@@ -81,8 +81,8 @@ describe('quarantine', () => {
 
   test('NODE-5 the same garbage spread over a longer time is only counted', () => {
     const { environment, node } = loneNode();
-    for (let i = 0; i < 3 * GARBAGE_LIMIT; i++) {
-      environment.now += (1.1 * GARBAGE_WINDOW_MS) / GARBAGE_LIMIT;
+    for (let i = 0; i < 3 * MAX_GARBAGE_FRAMES; i++) {
+      environment.now += (1.1 * GARBAGE_WINDOW_MS) / MAX_GARBAGE_FRAMES;
       node.receive(peer, damaged());
     }
     expect(environment.types()).not.toContain('quarantine');
@@ -91,7 +91,7 @@ describe('quarantine', () => {
   test('NODE-5 what a correct peer may send is no garbage: unknown protocols, older incarnations', () => {
     const { environment, node } = loneNode();
     node.receive(peer, frameFrom({ incarnation: 2 }));
-    for (let i = 0; i < 2 * GARBAGE_LIMIT; i++) {
+    for (let i = 0; i < 2 * MAX_GARBAGE_FRAMES; i++) {
       node.receive(peer, frameFrom({ incarnation: 2, protocol: 'new' }));
       node.receive(peer, frameFrom({ incarnation: 1 }));
     }

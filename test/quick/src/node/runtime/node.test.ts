@@ -20,11 +20,11 @@ describe('clocks', () => {
     node.receive(peer, Uint8Array.of(9, 9, 9));
     node.down(peer, 'cut');
     node.stop();
-    expect(environment.types()).toEqual(['start', 'note', 'send', 'up', 'receive', 'drop', 'down', 'stop']);
+    expect(environment.types()).toEqual(['start', 'annotation', 'send', 'up', 'receive', 'drop', 'down', 'stop']);
     environment.events.forEach((event, index) => {
       expect(event.sequence).toBe(index + 1);
       expect(countInIncarnation(event.vector[self]!)).toBe(event.sequence);
-      expect(event).toMatchObject({ node: self, incarnation: 3, wall: 1_000_000, monotonic: 0 });
+      expect(event).toMatchObject({ node: self, incarnation: 3, wallClockMs: 1_000_000, monotonic: 0 });
     });
     const lamports = environment.events.map(({ lamport }) => lamport);
     expect(lamports).toEqual([1, 2, 3, 4, 11, 12, 13, 14]);
@@ -114,7 +114,7 @@ describe('the lifecycle', () => {
     expect(() => fresh.add({ ...echo, name: 'other', version: 0 })).toThrow(/version/);
   });
 
-  test('NODE-12 protocols join a running node together, or when its pause ends, and hear of open links', () => {
+  test('protocols join a running node together, or when its pause ends, and hear of open links', () => {
     const { node } = loneNode();
     node.up(peer);
     const late = node.extend(() => {
@@ -132,7 +132,7 @@ describe('the lifecycle', () => {
     expect(later.calls).toEqual([['start'], ['up', peer]]);
   });
 
-  test('NODE-13 a protocol that is not run is told of with each frame, and at the start if the disk holds something of it', () => {
+  test('a protocol that is not run is told of with each frame, and at the start if the disk holds something of it', () => {
     const disk = new SlowDisk();
     const first = loneNode(1, disk);
     const late = first.node.extend(() => first.node.add({ ...echo, name: 'late' }));

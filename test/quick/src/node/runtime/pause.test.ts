@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_FROZEN_BYTES, PAUSE_THRESHOLD_MS } from '#src/node/runtime/node.ts';
+import { MAX_BACKLOG_BYTES, PAUSE_THRESHOLD_MS } from '#src/node/runtime/node.ts';
 import { type EchoProtocol, frameFrom, loneNode } from '../../../../support/simulated/lone-node.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
@@ -64,7 +64,7 @@ describe('a commanded pause', () => {
     const { environment, node, protocol } = loneNode();
     node.pause();
     const frame = frameFrom({}, { text: 'x'.repeat(1_000_000) });
-    const room = Math.floor(MAX_FROZEN_BYTES / (frame.length + 256));
+    const room = Math.floor(MAX_BACKLOG_BYTES / (frame.length + 256));
     for (let i = 0; i < room + 3; i++) node.receive(peer, frame);
     node.resume();
     expect(protocol.calls.filter(([call]) => call === 'receive')).toHaveLength(room);

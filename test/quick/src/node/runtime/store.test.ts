@@ -4,9 +4,9 @@ import {
   MAX_HELD_BYTES,
   MAX_KEY_LENGTH,
   MAX_VALUE_BYTES,
-  RESERVED_AT_ONCE,
+  MIN_LAMPORT_RESERVATION,
 } from '#src/node/runtime/outbox.ts';
-import { MAX_LEAP } from '#src/node/clocks/lamport-clock.ts';
+import { MAX_TRUSTED_TIME } from '#src/node/clocks/lamport-clock.ts';
 import { frameFrom, loneNode } from '../../../../support/simulated/lone-node.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { SlowDisk } from '../../../../support/simulated/slow-disk.ts';
@@ -155,7 +155,7 @@ describe('Lamport over a restart', () => {
 
   test('STORE-7 a message above what is durably reserved waits for the reservation', () => {
     const { environment, node, disk, host } = storingNode();
-    node.receive(peer, frameFrom({ lamport: 5 * RESERVED_AT_ONCE }));
+    node.receive(peer, frameFrom({ lamport: 5 * MIN_LAMPORT_RESERVATION }));
     host.send(peer, { text: 'high' });
     expect(environment.sent).toEqual([]);
     disk.finishOne();
@@ -165,9 +165,10 @@ describe('Lamport over a restart', () => {
   test('STORE-7 a neighbour that drives the clock up can’t silence this node', () => {
     const { environment, node, disk, host } = storingNode();
     node.receive(peer, frameFrom({ lamport: Number.MAX_SAFE_INTEGER }));
-    node.receive(peer, frameFrom({ lamport: MAX_LEAP }));
+    node.receive(peer, frameFrom({ lamport: MAX_TRUSTED_TIME }));
     disk.finishAll();
-    for (let times = 1; times < 500; times++) node.receive(peer, frameFrom({ lamport: MAX_LEAP + times * 9_000_000 }));
+    for (let times = 1; times < 500; times++)
+      node.receive(peer, frameFrom({ lamport: MAX_TRUSTED_TIME + times * 9_000_000 }));
     host.send(peer, { text: 'still here' });
     expect(environment.sent).toHaveLength(1);
   });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TimerQueue, type Timer } from '#src/node/runtime/timer-queue.ts';
 
-test('TIMER-1 timers come out by deadline, equal ones as they were made, whatever is added and cancelled', () => {
+test('timers come out by deadline, equal ones as they were made, whatever is added and cancelled', () => {
   const steps = fc.array(
     fc.oneof(
       // Mostly adds, so that the heap grows deep enough to reach all its branches.
@@ -43,7 +43,7 @@ test('TIMER-1 timers come out by deadline, equal ones as they were made, whateve
   );
 });
 
-test('TIMER-2 what a call adds waits for the next run, even if it is due', () => {
+test('what a call adds waits for the next run, even if it is due', () => {
   const queue = new TimerQueue();
   const called: string[] = [];
   queue.add(1, () => {
@@ -57,7 +57,7 @@ test('TIMER-2 what a call adds waits for the next run, even if it is due', () =>
   expect(called).toEqual(['first', 'second', 'added']);
 });
 
-test('TIMER-3 a timer cancelled by an earlier one of the same run is not called, nor any of a cleared queue', () => {
+test('a timer cancelled by an earlier one of the same run is not called, nor any of a cleared queue', () => {
   const queue = new TimerQueue();
   queue.add(1, () => queue.cancel(second));
   const second = queue.add(2, () => expect.unreachable());

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_CLOCK_ENTRIES, type Order } from '#src/node/clocks/vector-clock.ts';
+import { MAX_CLOCK_ENTRIES, type CausalOrder } from '#src/node/clocks/vector-clock.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { Causality } from '#src/node/trace/causality.ts';
@@ -87,7 +87,7 @@ describe('by hand', () => {
   const [b1, b2] = [b.did(1, local), b.did(3, receiptFrom(A), { [A]: 2 })];
   const c1 = c.did(1, local);
 
-  const standing = (index: Causality, event: TraceEvent, order: Order) =>
+  const standing = (index: Causality, event: TraceEvent, order: CausalOrder) =>
     [...index.rows()].flatMap(([, events]) => events.filter((other) => index.cone(event).orderOf(other) === order));
   const past = (index: Causality, event: TraceEvent) => standing(index, event, 'before');
   const future = (index: Causality, event: TraceEvent) => standing(index, event, 'after');
@@ -111,7 +111,7 @@ describe('by hand', () => {
   });
 });
 
-test('TRACE-7 in a lecture, a chain of messages shows the order although no clock holds all of it', () => {
+test('in a lecture, a chain of messages shows the order although no clock holds all of it', () => {
   const events: TraceEvent[] = [];
   const nodes = MAX_CLOCK_ENTRIES + 5;
   const cluster = new Cluster({

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '#src/node/runtime/random.ts';
 import { ByTime } from '#src/node/trace/by-time.ts';
-import type { Happening, TraceEvent } from '#src/node/trace/event.ts';
-import { StateNotes } from '#src/node/trace/state-notes.ts';
+import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
+import { StateAnnotations } from '#src/node/trace/state-annotations.ts';
 import { MAX_COUNTED_NODES } from '#src/node/trace/metrics.ts';
 import { ObservedClock } from '#src/node/trace/recorder.ts';
-import { headStartOf, levelOf, type BatchSummary } from '#src/node/trace/batch-summary.ts';
-import { GIVEN_UP_AFTER_MS, TraceIndex } from '#src/node/trace/trace-index.ts';
+import { extraLevelsOf, samplingLevelOf, type BatchSummary } from '#src/node/trace/batch-summary.ts';
+import { LOST_AFTER_MS, TraceIndex } from '#src/node/trace/trace-index.ts';
 import { TracedIncarnation, receiptFrom, sendTo } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { randomExecution } from '../../../../support/simulated/random-execution.ts';
@@ -54,10 +54,11 @@ describe('of a random execution', () => {
     return { seed, events, traceIndex: traceIndexOf(events) };
   });
 
-  test.each(runs)('TRACE-15 the order in which events come does not matter (seed $seed)', (run) => {
+  test.each(runs)('the order in which events come does not matter (seed $seed)', (run) => {
     const mixed = traceIndexOf([...shuffled(run.events, run.seed), ...run.events]);
     expect(mixed.size).toBe(run.events.length);
-    for (let at = 0; at < mixed.span!.to + 10; at += 13) expect(seenAt(mixed, at)).toEqual(seenAt(run.traceIndex, at));
+    for (let at = 0; at < mixed.timeRange!.to + 10; at += 13)
+      expect(seenAt(mixed, at)).toEqual(seenAt(run.traceIndex, at));
   });
 
   test.each(runs)(
@@ -67,10 +68,10 @@ describe('of a random execution', () => {
         .filter((event) => event.type === 'send')
         .map((event) => {
           const receipts = traceIndex.causality.receiptsOf(event).map(({ at }) => at);
-          const end = receipts.length > 0 ? Math.min(...receipts) : event.at + GIVEN_UP_AFTER_MS;
+          const end = receipts.length > 0 ? Math.min(...receipts) : event.at + LOST_AFTER_MS;
           return { from: event.at, end };
         });
-      for (let at = 0; at < traceIndex.span!.to; at += 29) {
+      for (let at = 0; at < traceIndex.timeRange!.to; at += 29) {
         const underWay = flights.filter(({ from, end }) => from <= at && end > at);
         expect(flightsAt(traceIndex, at)).toHaveLength(underWay.length);
       }
@@ -79,7 +80,7 @@ describe('of a random execution', () => {
 });
 
 describe('states and links', () => {
-  test('TRACE-16 whoever does anything is up, and a pause that was noticed later was one', () => {
+  test('whoever does anything is up, and a pause that was noticed later was one', () => {
     const a = new TracedIncarnation(A);
     const traceIndex = traceIndexOf([a.did(20, sendTo(B)), a.did(500, { type: 'pause', lengthMs: 400 })]);
     const states = [10, 20, 150, 499, 500].map((at) => traceIndex.stateAt(A, at));
@@ -94,7 +95,7 @@ describe('states and links', () => {
     ]);
   });
 
-  test('TRACE-16 a link is open at an end while that incarnation lasts, or until it says otherwise', () => {
+  test('a link is open at an end while that incarnation lasts, or until it says otherwise', () => {
     const [one, two, other] = [new TracedIncarnation(A, 1), new TracedIncarnation(A, 2), new TracedIncarnation(B)];
     const traceIndex = traceIndexOf([
       one.did(1, { type: 'up', peer: B }),
@@ -108,14 +109,14 @@ describe('states and links', () => {
     expect([0, 5, 10, 20, 26, 30].map(open)).toEqual([[], [A, B], [B], [B], [], [A]]);
   });
 
-  const order = (version: number | null, node: { slowMs?: number } | null): Happening => ({
+  const order = (version: number | null, node: { slowMs?: number } | null): EventBody => ({
     type: 'order',
     title: 'slows',
     version,
     under: node && { links: [], node },
   });
 
-  test('TRACE-17 what lies upon a node is what its newest order said, if it said anything', () => {
+  test('what lies upon a node is what its newest order said, if it said anything', () => {
     const a = new TracedIncarnation(A);
     const told = [order(1, { slowMs: 5 }), order(null, null), order(2, {})];
     const traceIndex = traceIndexOf(told.map((each, i) => a.did(10 * (i + 1), each)));
@@ -123,7 +124,7 @@ describe('states and links', () => {
     expect(activeFaults).toEqual([{}, { slowMs: 5 }, { slowMs: 5 }, {}]);
   });
 
-  test('TRACE-17 an order is there once, at the time when the first node heard of it', () => {
+  test('an order is there once, at the time when the first node heard of it', () => {
     const [a, b] = [new TracedIncarnation(A), new TracedIncarnation(B)];
     const heard = [b.did(12, order(1, null)), a.did(10, order(1, null))];
     const alone = [a.did(40, order(null, null)), a.did(50, order(null, null))];
@@ -137,16 +138,16 @@ describe('states and links', () => {
 describe('messages', () => {
   test('TRACE-18 one without a receipt is under way until it is given up, and then lost', () => {
     const traceIndex = traceIndexOf([new TracedIncarnation(A).did(100, sendTo(B))]);
-    const end = 100 + GIVEN_UP_AFTER_MS;
+    const end = 100 + LOST_AFTER_MS;
     const underWay = [99, 100, end - 1, end].map((at) => flightsAt(traceIndex, at).length);
     expect(underWay).toEqual([0, 1, 1, 0]);
   });
 
   test('TRACE-18 a lab’s own slow links count, too', () => {
     const traceIndex = new TraceIndex();
-    traceIndex.playUnder([{ from: A, to: B, latencyMs: 12_000 }]);
+    traceIndex.setLabLatencies([{ from: A, to: B, latencyMs: 12_000 }]);
     traceIndex.add(new TracedIncarnation(A).did(100, sendTo(B)));
-    expect(flightsAt(traceIndex, 100)[0]!.givenUpAt).toBe(100 + GIVEN_UP_AFTER_MS + 12_000);
+    expect(flightsAt(traceIndex, 100)[0]!.givenUpAt).toBe(100 + LOST_AFTER_MS + 12_000);
   });
 
   test('TRACE-18 of two copies the first one ends the flight, whichever is told first, however late', () => {
@@ -168,45 +169,45 @@ describe('messages', () => {
   });
 
   test('TRACE-19 one whose receipt was not to be told is neither under way nor lost', () => {
-    const message = [1, 2, 3, 4, 5].find((number) => levelOf(A, number) === 0)!;
+    const message = [1, 2, 3, 4, 5].find((number) => samplingLevelOf(A, number) === 0)!;
     const traceIndex = traceIndexOf([new TracedIncarnation(A).did(100, sendTo(B, message))]);
-    traceIndex.account(B, told(50, 0));
+    traceIndex.addSummary(B, told(50, 0));
     expect(flightsAt(traceIndex, 101)).toHaveLength(1);
-    traceIndex.account(B, told(150, 1 + headStartOf(sendTo(B, message).protocol)));
+    traceIndex.addSummary(B, told(150, 1 + extraLevelsOf(sendTo(B, message).protocol)));
     expect(flightsAt(traceIndex, 101)).toHaveLength(0);
     expect(traceIndex.flightsDuring(0, 1e6)).toEqual([]);
   });
 });
 
 describe('what is kept', () => {
-  test('TRACE-20 what makes room is gone, and what it changed is still known', () => {
+  test('what makes room is gone, and what it changed is still known', () => {
     const a = new TracedIncarnation(A);
     const up = a.did(2, { type: 'up', peer: B });
     const sends = Array.from({ length: 20 }, (_, i) => a.did(10 + i, sendTo(B, i)));
     const traceIndex = traceIndexOf([up, ...sends], 10);
-    expect([traceIndex.size, traceIndex.span]).toEqual([10, { from: 20, to: 29 }]);
+    expect([traceIndex.size, traceIndex.timeRange]).toEqual([10, { from: 20, to: 29 }]);
     expect(flightsAt(traceIndex, 40)).toHaveLength(10);
     expect(traceIndex.linkOpenAt(A, B, 15)).toBe(true);
   });
 
-  test('TRACE-20 the last note of each subject stands, at any time, of so many nodes and subjects', () => {
-    const notes = new StateNotes('board', 'tally', 'engine');
-    const note = (incarnation: TracedIncarnation, at: number, engine: string, lost = 0, kind = 'tally') =>
-      notes.add(incarnation.did(at, { type: 'note', protocol: 'board', kind, detail: { engine, lost } }));
+  test('the last annotation of each subject stands, at any time, of so many nodes and subjects', () => {
+    const annotations = new StateAnnotations('board', 'tally', 'engine');
+    const annotation = (incarnation: TracedIncarnation, at: number, engine: string, lost = 0, kind = 'tally') =>
+      annotations.add(incarnation.did(at, { type: 'annotation', protocol: 'board', kind, detail: { engine, lost } }));
     const a = new TracedIncarnation(A);
-    note(a, 30, 'lww', 2);
-    note(a, 10, 'lww', 1);
-    note(a, 20, 'crdt');
-    note(a, 25, 'crdt', 9, 'edit');
-    expect(notes.at(A, 15)).toEqual([{ engine: 'lww', lost: 1 }]);
-    expect(notes.at(A, 99).map(({ lost }) => lost)).toEqual([2, 0]);
-    for (let i = 0; i < 20; i++) note(a, i, `engine ${i}`);
-    for (let i = 1; i <= MAX_COUNTED_NODES; i++) note(new TracedIncarnation(testNodeId(i)), 1, 'lww');
+    annotation(a, 30, 'lww', 2);
+    annotation(a, 10, 'lww', 1);
+    annotation(a, 20, 'crdt');
+    annotation(a, 25, 'crdt', 9, 'edit');
+    expect(annotations.at(A, 15)).toEqual([{ engine: 'lww', lost: 1 }]);
+    expect(annotations.at(A, 99).map(({ lost }) => lost)).toEqual([2, 0]);
+    for (let i = 0; i < 20; i++) annotation(a, i, `engine ${i}`);
+    for (let i = 1; i <= MAX_COUNTED_NODES; i++) annotation(new TracedIncarnation(testNodeId(i)), 1, 'lww');
     const counts = [0, MAX_COUNTED_NODES - 1, MAX_COUNTED_NODES];
-    expect(counts.map((i) => notes.at(testNodeId(i), 99).length)).toEqual([16, 1, 0]);
+    expect(counts.map((i) => annotations.at(testNodeId(i), 99).length)).toEqual([16, 1, 0]);
   });
 
-  test('TRACE-15 things by time are what a sorted array would be', () => {
+  test('things by time are what a sorted array would be', () => {
     const random = new Random('by time');
     const byTime = new ByTime<{ at: number }>(({ at }) => at);
     let model: { at: number }[] = [];

@@ -7,7 +7,7 @@ import { MAX_COUNTED_PROTOCOLS, Traffic } from '#src/node/trace/metrics.ts';
 import { TracedIncarnation, sendTo } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
-test('TRACE-1 TRACE-2 a recorder gives the newest events in portions, and says how many are gone', () => {
+test('TRACE-2 a recorder gives the newest events in portions, and says how many are gone', () => {
   const recorder = new Recorder(10);
   const incarnation = new TracedIncarnation(testNodeId(0));
   const excerpt = (since: number, limit: number) => {

@@ -3,7 +3,7 @@ import { describe, expect, expectTypeOf, test } from 'vitest';
 import type { eventSchema } from '#src/node/trace/event-schema.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import {
-  lessonLine,
+  activityLine,
   MAX_LINE_CHARACTERS,
   TRACE_FORMAT,
   writeTraceFile,
@@ -32,15 +32,15 @@ describe('there and back', () => {
   test('TRACE-12 the schema and the union say the same, and the format says its name first', () => {
     expectTypeOf<v.InferOutput<typeof eventSchema>>().toExtend<TraceEvent>();
     expectTypeOf<TraceEvent>().toExtend<v.InferOutput<typeof eventSchema>>();
-    expect(fileOf([]).startsWith(`{"format":"${TRACE_FORMAT}","version":6,`)).toBe(true);
+    expect(fileOf([]).startsWith(`{"format":"${TRACE_FORMAT}","version":7,`)).toBe(true);
   });
 
   test('TRACE-12 an event of every kind comes back as it was, numbers that JSON lacks included', () => {
-    const back = { ok: true, head: HEAD, events: EVENTS, told: [], lessons: [] };
+    const back = { ok: true, head: HEAD, events: EVENTS, summaries: [], activities: [] };
     expect(readTraceFile(fileOf(EVENTS))).toStrictEqual(back);
   });
 
-  test('TRACE-12 so do all of random executions, and whatever a protocol notes', () => {
+  test('TRACE-12 so do all of random executions, and whatever a protocol records', () => {
     const detail = {
       ['__proto__']: '["NaN"]',
       constructor: -0,
@@ -48,7 +48,7 @@ describe('there and back', () => {
       half: '\ud800',
       e: 1e-7,
     };
-    const odd = incarnation.did(1, { type: 'note', protocol: 'p', kind: 'k', detail });
+    const odd = incarnation.did(1, { type: 'annotation', protocol: 'p', kind: 'k', detail });
     for (let seed = 0; seed < tries(2, 20); seed++) {
       const events = [...randomExecution(seed).events, odd];
       const read = readTraceFile(fileOf(events));
@@ -59,18 +59,18 @@ describe('there and back', () => {
   test('TRACE-19 what nodes said of their telling comes back', () => {
     const left = { sent: 1, sentBytes: 20, received: 3, receivedBytes: 40 };
     const leftOut = new Map([['p', left]]);
-    const told = { node: A, told: { at: 4.5, level: 2, events: 3, lost: 1, leftOut } };
-    const file = fileOf([EVENTS[0]!, told, EVENTS[1]!]);
-    expect(readTraceFile(file)).toMatchObject({ events: EVENTS.slice(0, 2), told: [told] });
+    const summary = { node: A, summary: { at: 4.5, level: 2, events: 3, lost: 1, leftOut } };
+    const file = fileOf([EVENTS[0]!, summary, EVENTS[1]!]);
+    expect(readTraceFile(file)).toMatchObject({ events: EVENTS.slice(0, 2), summaries: [summary] });
     const without = file.split('\n').toSpliced(2, 1).join('\n');
     expect(readTraceFile(without)).toMatchObject({ ok: false, line: 4 });
   });
 
-  test('TRACE-22 what the class was at comes back', () => {
-    const lesson = { at: 4.5, is: { lab: 'traitors', settings: [1, null] } };
+  test('what the class was at comes back', () => {
+    const activity = { at: 4.5, state: { lab: 'traitors', settings: [1, null] } };
     const lines = fileOf(EVENTS).split('\n');
-    const file = lines.toSpliced(2, 0, lessonLine(lesson).trimEnd()).join('\n');
-    expect(readTraceFile(file)).toMatchObject({ events: EVENTS, lessons: [lesson] });
+    const file = lines.toSpliced(2, 0, activityLine(activity).trimEnd()).join('\n');
+    expect(readTraceFile(file)).toMatchObject({ events: EVENTS, activities: [activity] });
   });
 
   test('TRACE-13 a file is read in pieces of any size, and without a last line break', () => {
@@ -96,8 +96,8 @@ describe('what is refused', () => {
 
   test.each([
     ['nothing', '', 1],
-    ['an older file', edited(1, '"version":6', '"version":5'), 1],
-    ['a newer file', edited(1, '"version":6', '"version":7'), 1],
+    ['an older file', edited(1, '"version":7', '"version":6'), 1],
+    ['a newer file', edited(1, '"version":7', '"version":8'), 1],
     ['a line that was cut', whole.slice(0, -8), 17],
     ['a line that is missing', lines.toSpliced(3, 1).join('\n'), 16],
     ['an end that is missing', lines.slice(0, -1).join('\n'), 16],

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { CHUNK_BYTES, chunksOf, MAX_CARRIED_BYTES, Reassembler } from '#src/node/wire/lane.ts';
+import { CHUNK_BYTES, splitIntoChunks, MAX_CARRIED_BYTES, Reassembler } from '#src/node/wire/lane.ts';
 
 const PIECE = CHUNK_BYTES - 1;
 
@@ -17,10 +17,10 @@ function accept(chunks: readonly Uint8Array[], reassembler = new Reassembler()) 
 }
 
 test.each([1, PIECE, PIECE + 1, 3 * PIECE + 5, MAX_CARRIED_BYTES.stream])(
-  'CHUNK-1 a frame of %i bytes comes back whole, in chunks of the named size at most',
+  'a frame of %i bytes comes back whole, in chunks of the named size at most',
   (length) => {
     const reassembler = new Reassembler();
-    const chunks = chunksOf(frameOf(length));
+    const chunks = splitIntoChunks(frameOf(length));
     expect(Math.max(...chunks.map((chunk) => chunk.length))).toBeLessThanOrEqual(CHUNK_BYTES);
     const last = chunks.map((chunk) => reassembler.accept(chunk)).at(-1) as Uint8Array;
     // Compared as buffers, because a matcher takes seconds for a megabyte.
@@ -28,20 +28,20 @@ test.each([1, PIECE, PIECE + 1, 3 * PIECE + 5, MAX_CARRIED_BYTES.stream])(
   },
 );
 
-test('CHUNK-2 chunks share no memory with the frame', () => {
+test('chunks share no memory with the frame', () => {
   const frame = frameOf(10);
-  const [chunk] = chunksOf(frame);
+  const [chunk] = splitIntoChunks(frame);
   frame.fill(0);
   expect(new Reassembler().accept(chunk!)).toEqual(frameOf(10));
 });
 
 test('CHUNK-3 a frame that never ends is garbage once it is too large, and the next one comes through', () => {
   const reassembler = new Reassembler();
-  const [endless] = chunksOf(frameOf(2 * PIECE)) as [Uint8Array];
+  const [endless] = splitIntoChunks(frameOf(2 * PIECE)) as [Uint8Array];
   const most = Math.floor(MAX_CARRIED_BYTES.stream / PIECE);
   const heard = accept(Array<Uint8Array>(most + 1).fill(endless), reassembler);
   expect(heard.indexOf('garbage')).toBe(most);
-  expect(accept(chunksOf(frameOf(7)), reassembler)).toEqual([7]);
+  expect(accept(splitIntoChunks(frameOf(7)), reassembler)).toEqual([7]);
 });
 
 test('CHUNK-4 random chunks never throw, and make no more than was received', () => {

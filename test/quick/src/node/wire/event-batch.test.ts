@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { Random } from '#src/node/runtime/random.ts';
 import { eventSchema } from '#src/node/trace/event-schema.ts';
-import type { Happening, TraceEvent } from '#src/node/trace/event.ts';
-import { tickOf } from '#src/node/trace/timeline.ts';
+import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
+import { tickOf } from '#src/node/trace/node-history.ts';
 import { writeTraceFile } from '#src/node/trace/file/trace-file.ts';
 import { decodeEventBatch, encodeEventBatch, MAX_BATCH_EVENTS, MAX_EVENT_BYTES } from '#src/node/wire/event-batch.ts';
 import { decodeBody, encodeBody } from '#src/node/wire/frame.ts';
@@ -17,13 +17,13 @@ const [A, B] = [testNodeId(0), testNodeId(1)];
 const LEFT = { sent: 1, sentBytes: 20, received: 0, receivedBytes: 0 };
 const HEAD = { sentAt: 1.5e12 + 0.25, level: 3, lost: 7, leftOut: new Map([['p', LEFT]]) };
 
-function stamped(happening: Happening, sequence = 1, incarnation = 1): TraceEvent {
+function stamped(happening: EventBody, sequence = 1, incarnation = 1): TraceEvent {
   const vector = { [A]: tickOf({ incarnation, sequence }), [B]: sequence > 4 ? 2 ** 40 : 0 };
   const clocks = { incarnation, sequence, lamport: 2 * sequence, vector };
-  return { node: A, ...clocks, at: 2.5, wall: -1.5, monotonic: 1e-9, ...happening };
+  return { node: A, ...clocks, at: 2.5, wallClockMs: -1.5, monotonic: 1e-9, ...happening };
 }
-const noted = (detail: Record<string, string>, sequence?: number) =>
-  stamped({ type: 'note', protocol: 'p', kind: 'k', detail }, sequence);
+const annotation = (detail: Record<string, string>, sequence?: number) =>
+  stamped({ type: 'annotation', protocol: 'p', kind: 'k', detail }, sequence);
 
 const EVENTS = Object.values(ONE_OF_EACH).map((happening, i) => stamped(happening, i + 1));
 
@@ -46,7 +46,7 @@ describe('there and back', () => {
     expect(decodeEventBatch(written(EVENTS), A)).toEqual({ ...HEAD, events: EVENTS });
   });
 
-  test('BATCH-1 BATCH-2 so do all of random executions, each in a fraction of its text', () => {
+  test('BATCH-1 so do all of random executions, each in a fraction of its text', () => {
     for (let seed = 0; seed < tries(2, 20); seed++) {
       const { events } = randomExecution(`batch ${seed}`);
       for (const node of new Set(events.map((event) => event.node))) {
@@ -58,13 +58,15 @@ describe('there and back', () => {
     }
   });
 
-  test('BATCH-3 the largest goes by a management message', () => {
+  test('the largest goes by a management message', () => {
     const message = { type: 'events', batch: new Uint8Array(MAX_BATCH_BYTES) } as const;
     expect(decodeLinkMessage(encodeLinkMessage(message))).toBeDefined();
   });
 
-  test('BATCH-3 what finds no room goes in the next batch, and nothing twice', () => {
-    const events = Array.from({ length: 150 }, (_, i) => noted({ text: 'x'.repeat(900) + i, only: `${i}` }, i + 1));
+  test('what finds no room goes in the next batch, and nothing twice', () => {
+    const events = Array.from({ length: 150 }, (_, i) =>
+      annotation({ text: 'x'.repeat(900) + i, only: `${i}` }, i + 1),
+    );
     const read: TraceEvent[] = [];
     for (let batches = 0; read.length < events.length; batches++) {
       const { bytes } = encodeEventBatch(HEAD, events.slice(read.length));
@@ -75,8 +77,8 @@ describe('there and back', () => {
     expect(read).toEqual(events);
   });
 
-  test('BATCH-3 many small events go in several batches, so that none keeps an observer busy', () => {
-    const events = Array.from({ length: MAX_BATCH_EVENTS + 1 }, (_, i) => noted({}, i + 1));
+  test('many small events go in several batches, so that none keeps an observer busy', () => {
+    const events = Array.from({ length: MAX_BATCH_EVENTS + 1 }, (_, i) => annotation({}, i + 1));
     const { bytes, taken } = encodeEventBatch(HEAD, events);
     expect([taken, decodeEventBatch(bytes, A)!.events.length]).toEqual([MAX_BATCH_EVENTS, MAX_BATCH_EVENTS]);
     const { value } = decodeBody(bytes) as { value: { events: unknown[] } };
@@ -84,11 +86,11 @@ describe('there and back', () => {
     expect(decodeEventBatch(encodeBody(tooMany), A)).toBeUndefined();
   });
 
-  test('BATCH-3 BATCH-5 what fits into no batch is passed over and counted, and what follows it comes', () => {
+  test('BATCH-5 what fits into no batch is passed over and counted, and what follows it comes', () => {
     const long = 'b'.repeat(MAX_EVENT_BYTES);
     const keys = Array.from({ length: 40 }, (_, i) => [`k${i}`, 'x'.repeat(1_000)]);
     const often = Object.fromEntries(keys) as Record<string, string>;
-    const events = [noted({}, 1), noted({ long }, 2), noted(often, 3), noted({ c: 'd' }, 4)];
+    const events = [annotation({}, 1), annotation({ long }, 2), annotation(often, 3), annotation({ c: 'd' }, 4)];
     const { bytes, taken, tooLarge } = encodeEventBatch(HEAD, events);
     expect([taken, tooLarge]).toEqual([4, 2]);
     expect(decodeEventBatch(bytes, A)!.events).toEqual([events[0], events[3]]);

@@ -50,7 +50,7 @@ const entries = fc.dictionary(fc.nat(9).map(String), ticks).map((heard): VectorE
 });
 
 describe('a frame that is right', () => {
-  test('WIRE-3 comes back whole with any numbers and any entries', () => {
+  test('comes back whole with any numbers and any entries', () => {
     fc.assert(
       fc.property(entries, fc.maxSafeNat(), fc.maxSafeNat(), (heard, before, lamport) => {
         const message = Math.max(1, before);
@@ -61,14 +61,14 @@ describe('a frame that is right', () => {
     );
   });
 
-  test('WIRE-3 its bytes belong to the caller: encoding another changes nothing in them', () => {
+  test('its bytes belong to the caller: encoding another changes nothing in them', () => {
     const first = encoded();
     const copy = first.slice();
     encoded({ message: 999, lamport: 1 });
     expect(first).toEqual(copy);
   });
 
-  test('WIRE-3 one of the largest size is encoded, and a larger one is not', () => {
+  test('one of the largest size is encoded, and a larger one is not', () => {
     const long = new Uint8Array(MAX_FRAME_BYTES - 1_000);
     const largest = MAX_FRAME_BYTES - (encoded({ body: long }).length - long.length);
     expect(encoded({ body: new Uint8Array(largest) })).toHaveLength(MAX_FRAME_BYTES);
@@ -119,7 +119,7 @@ describe('bytes that are no frame', () => {
     ['malformed', sealed(encoded().slice(0, 30))],
     ['malformed', crowd(MAX_VECTOR_ENTRIES + 1)],
     ['a frame', crowd(MAX_VECTOR_ENTRIES)],
-  ])('WIRE-5 each kind of damage has its reason: %s', (reason, bytes) => {
+  ])('each kind of damage has its reason: %s', (reason, bytes) => {
     expect(reasonFor(bytes)).toBe(reason);
   });
 });

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { MAX_INCARNATION, MAX_VECTOR_ENTRIES } from '#src/node/clocks/vector-clock.ts';
-import { actAnswerSchema } from '#src/room/control-plane.ts';
-import { networkChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
+import { orderAnswerSchema } from '#src/room/control-plane.ts';
+import { roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
 import { channels } from '#src/protocols/channels/channels.ts';
 import { PART_BYTES } from '#src/protocols/channels/messages.ts';
@@ -10,10 +10,10 @@ import { epidemic } from '#src/protocols/epidemic/epidemic.ts';
 import { gossip } from '#src/protocols/gossip/gossip.ts';
 import { MAX_PAYLOAD_BYTES } from '#src/protocols/gossip/messages.ts';
 import { membership } from '#src/protocols/membership/membership.ts';
-import { overlayOver } from '#src/protocols/membership/overlay.ts';
-import { boardOf } from '#src/protocols/board/board.ts';
+import { overlayProtocol } from '#src/protocols/membership/overlay.ts';
+import { boardProtocolOf } from '#src/protocols/board/board.ts';
 import { MAX_PATH_LENGTH, MAX_VALUE_BYTES } from '#src/protocols/store/commands.ts';
-import { raftOver } from '#src/protocols/raft/reconfigurable-raft.ts';
+import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
 import { eventSchema } from '#src/node/trace/event-schema.ts';
@@ -21,7 +21,7 @@ import type { TraceEvent } from '#src/node/trace/event.ts';
 import {
   endSchema,
   headSchema,
-  lessonAtSchema,
+  activityAtSchema,
   summarySchema,
   TRACE_FILE_VERSION,
 } from '#src/node/trace/file/trace-file.ts';
@@ -29,7 +29,7 @@ import { NODE_ID_LENGTH, NODE_ID_PATTERN, ROOM_CODE_LENGTH, ROOM_CODE_PATTERN } 
 import { encodeBody, encodeFrame, FRAME_VERSION, MAX_BODY_DEPTH, PROTOCOL_NAME_PATTERN } from '#src/node/wire/frame.ts';
 import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
 import { MAX_JSON_DEPTH } from '#src/node/wire/schema.ts';
-import { CHUNK_BYTES, chunksOf, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
+import { CHUNK_BYTES, splitIntoChunks, MAX_DATAGRAM_BYTES, MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
 import { LINK_VERSION, linkMessageSchema } from '#src/node/wire/link-messages.ts';
 import * as signaling from '#src/node/wire/signaling-messages.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
@@ -60,12 +60,12 @@ const sampleBatch = encodeEventBatch(
     const sequence = i + 1;
     const vector = { [testNodeId(0)]: sequence, [testNodeId(1)]: 5 };
     const stamp = { node: testNodeId(0), incarnation: 1, sequence, lamport: i, vector };
-    return { ...stamp, at: 1, wall: 2, monotonic: 3, ...happening };
+    return { ...stamp, at: 1, wallClockMs: 2, monotonic: 3, ...happening };
   }),
 ).bytes;
 
 /** A frame so large that the stream cuts it into chunks. */
-const sampleChunks = chunksOf(new Uint8Array(2 * CHUNK_BYTES));
+const sampleChunks = splitIntoChunks(new Uint8Array(2 * CHUNK_BYTES));
 
 const formats: readonly [name: string, version: number, of: number, hash: string, unknown[]][] = [
   [
@@ -77,39 +77,39 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['links', 18, LINK_VERSION, '28444187c9e9aeba'] as const),
+    ...(['links', 19, LINK_VERSION, '02ff5a1d5aa79c72'] as const),
     [linkMessageSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 38, signaling.SIGNALING_VERSION, 'fef66b4827f0829d'] as const),
+    ...(['signaling', 39, signaling.SIGNALING_VERSION, 'c3b3b13d519031bf'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
-      [roomStateSchema, networkChangeSchema, nodeOrderSchema, actAnswerSchema],
+      [roomStateSchema, roomChangeSchema, nodeOrderSchema, orderAnswerSchema],
     ],
   ],
   [
-    ...(['trace files', 6, TRACE_FILE_VERSION, '319ce9f1e0c38d4c'] as const),
-    [headSchema, eventSchema, summarySchema, lessonAtSchema, endSchema],
+    ...(['trace files', 7, TRACE_FILE_VERSION, '726860717a63da40'] as const),
+    [headSchema, eventSchema, summarySchema, activityAtSchema, endSchema],
   ],
 ];
 
 // The messages of a protocol don't depend on what it's built on.
-const elections = raftOver(new Tree());
-const overlay = overlayOver({ classSize: () => 1, contacts: () => [], choose() {} }, () => false);
-const board = boardOf([]);
+const elections = raftProtocol(new Tree());
+const overlay = overlayProtocol({ classSize: () => 1, contacts: () => [], choose() {} }, () => false);
+const board = boardProtocolOf([]);
 
 type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly schema: unknown };
 
 /** Each with its version, its hash, and the limits that its schema depends on. */
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 5, 'bf1b92b7b2b999a7'],
-  [elections, 12, '8c61750286e1e313', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
-  [epidemic, 1, '96eca2438b6d5654'],
-  [gossip, 8, '0c02ea563064e177', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
+  [elections, 13, 'dcc275da2f31589b', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
+  [epidemic, 2, 'a219c50b1a559d60'],
+  [gossip, 9, '1233324342f262dd', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
-  [timeSync, 2, 'f2ff09c4bb65a48d'],
-  [channels, 1, '0408acb7574bbfa4', [PART_BYTES]],
-  [board, 10, 'f6f39ebe065aa702'],
+  [timeSync, 3, 'd4f7201c66a45dc2'],
+  [channels, 2, '94346e37c3426bab', [PART_BYTES]],
+  [board, 11, '34bd621aa0459d3f'],
 ];
 
 function hashOf(says: readonly unknown[]): string {

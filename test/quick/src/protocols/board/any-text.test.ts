@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ALL_ENGINES, ENGINES } from '#src/protocols/merge/engine.ts';
+import { ALL_ENGINES, BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
-import { boardOf, type Board } from '#src/protocols/board/board.ts';
+import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { WatchedBoards } from '#src/protocols/board/watched.ts';
 import { anyWords, KNOWN_WORDS, writingOf } from '../../../../support/merge/any-text.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
@@ -10,7 +10,7 @@ import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 import { tries } from '../../../../support/tries.ts';
 
 test('BOARD-19 any string reaches a classmate, the disk and an observer as it was written, in all nine engines', () => {
-  const definition = boardOf(ENGINES.map((name) => EVERY_ENGINE[name]));
+  const definition = boardProtocolOf(BOARD_ENGINES.map((name) => EVERY_ENGINE[name]));
   fc.assert(
     fc.property(anyWords, (words) => {
       const { actions, board } = writingOf(words);
@@ -22,11 +22,11 @@ test('BOARD-19 any string reaches a classmate, the disk and an observer as it wa
       mesh.crash(0);
       mesh.restart(0);
       for (const rank of mesh.ranks)
-        for (const name of ENGINES)
+        for (const name of BOARD_ENGINES)
           expect(mesh.machine(rank).protocols.engine(name)!.engine.value(), name).toEqual(board);
 
       const watched = new WatchedBoards();
-      for (const event of mesh.events) if (event.type === 'note') watched.add(event);
+      for (const event of mesh.events) if (event.type === 'annotation') watched.add(event);
       for (const name of ALL_ENGINES) {
         const played = replay(EVERY_ENGINE[name], watched.edition(0).edits(mesh.time.now()));
         expect(played.read().engine.value(), name).toEqual(board);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
-import { boardOf, MAX_CONTENT_BYTES, type Board } from '#src/protocols/board/board.ts';
+import { boardProtocolOf, MAX_CONTENT_BYTES, type Board } from '#src/protocols/board/board.ts';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
 import {
   boardSchema,
@@ -15,7 +15,7 @@ import { OUR_ENGINES, type EngineFactory } from '#src/protocols/merge/engines.ts
 import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/protocols/merge/edit.ts';
 import { EditStore, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from '#src/protocols/board/log.ts';
 import { LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
-import { BATCH_MS } from '#src/protocols/board/spreading.ts';
+import { SEND_WINDOW_MS } from '#src/protocols/board/spreading.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import type { ProtocolDisk } from '#src/node/runtime/host.ts';
 import { MAX_STORED_BYTES, StableStore } from '#src/node/runtime/outbox.ts';
@@ -25,7 +25,7 @@ import { MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
 import { anyAction, shown } from '../../../../support/merge/merge-session.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
-import { signedRuns } from '../../../../support/merge/signed-runs.ts';
+import { signedBatches } from '../../../../support/merge/signed-batches.ts';
 import { tries } from '../../../../support/tries.ts';
 import { add, erase, set } from '../../../../support/merge/actions.ts';
 
@@ -40,7 +40,7 @@ class BoardClass extends RankedClass<Board> {
       linked: false,
       maxWriteMs,
       ranking: (ids) => ids,
-      protocols: (node, _incarnation, rank) => node.add(boardOf(enginesOf(rank))),
+      protocols: (node, _incarnation, rank) => node.add(boardProtocolOf(enginesOf(rank))),
     });
   }
 
@@ -63,17 +63,17 @@ class BoardClass extends RankedClass<Board> {
 }
 
 describe('an edit', () => {
-  test('BOARD-1 shows at once at its author, and soon at all others, over a chain of links', () => {
+  test('shows at once at its author, and soon at all others, over a chain of links', () => {
     const mesh = new BoardClass(3);
     mesh.chain();
     const { edit, at } = mesh.board(0).edit(add('a'));
-    expect([edit, at]).toEqual([`${mesh.id(0)}/1/1`, mesh.machine(0).wall.now()]);
+    expect([edit, at]).toEqual([`${mesh.id(0)}/1/1`, mesh.machine(0).wallClock.now()]);
     expect(mesh.items(0)).toEqual(['a']);
     mesh.runFor(150);
     expect([mesh.items(1), mesh.items(2)]).toEqual([['a'], ['a']]);
   });
 
-  test.each(['ab', 'abcdefghij'])('BOARD-1 of %s the first leaves at once, the rest together', (word) => {
+  test.each(['ab', 'abcdefghij'])('of %s the first leaves at once, the rest together', (word) => {
     const mesh = new BoardClass(2, () => [CRDT], 0);
     mesh.link(0, 1);
     mesh.runFor(1_000);
@@ -84,18 +84,18 @@ describe('an edit', () => {
     }
     mesh.runFor(12 - letters.length);
     expect([mesh.items(1), mesh.told('tell')]).toEqual([['a'], 1]);
-    mesh.runFor(BATCH_MS + 10);
+    mesh.runFor(SEND_WINDOW_MS + 10);
     expect([mesh.items(1), mesh.told('tell')]).toEqual([letters, 2]);
   });
 
-  test('BOARD-1 nobody is told what they have told, though it goes together with others', () => {
+  test('nobody is told what they have told, though it goes together with others', () => {
     const mesh = new BoardClass(3, () => [CRDT], 0);
     mesh.chain();
     mesh.runFor(1_000);
     for (const [rank, item] of ['b', 'a', 'c'].entries()) mesh.board(rank).edit(add(item));
     mesh.runFor(500);
     // The middle board sends its own edit to both others, and forwards each one's edit to the other.
-    expect([mesh.told('tell'), mesh.notes('received').length]).toEqual([6, 6]);
+    expect([mesh.told('tell'), mesh.annotations('received').length]).toEqual([6, 6]);
   });
 
   test.each<[string, unknown]>([
@@ -194,7 +194,7 @@ describe('an edit', () => {
 });
 
 describe('what was missed', () => {
-  test('BOARD-5 is found by comparing, both ways, and passed on; between equals only digests are sent', () => {
+  test('is found by comparing, both ways, and passed on; between equals only digests are sent', () => {
     const mesh = new BoardClass(4);
     for (const [a, b] of [
       [0, 1],
@@ -213,7 +213,7 @@ describe('what was missed', () => {
     expect(mesh.told('digest') - digests).toBeLessThanOrEqual(40);
   });
 
-  test('BOARD-5 comes in parts that fit into a frame, and on until there is no more', () => {
+  test('comes in parts that fit into a frame, and on until there is no more', () => {
     const mesh = new BoardClass(2, () => [LWW]);
     for (let i = 0; i < 300; i++) mesh.board(0).edit(set(`${i}`.padEnd(1_000, 'x')));
     mesh.link(0, 1);
@@ -223,18 +223,18 @@ describe('what was missed', () => {
     expect(mesh.told('repair')).toBeGreaterThan(3);
   });
 
-  test('BOARD-5 whoever compares is told first what waits to be told', () => {
+  test('whoever compares is told first what waits to be told', () => {
     const mesh = new BoardClass(2, () => [CRDT], 0);
     mesh.link(0, 1);
     mesh.runFor(1_000);
     for (const item of ['a', 'b']) mesh.board(0).edit(add(item));
-    const digest = { type: 'digest' as const, log: [], forked: [], answer: true };
+    const digest = { type: 'digest' as const, chains: [], forked: [], isReply: true };
     mesh.step(0, (board) => board.receive(mesh.id(1), digest));
-    mesh.runFor(BATCH_MS - 1);
-    expect([mesh.notes('received').length, mesh.notes('repaired').length]).toEqual([2, 0]);
+    mesh.runFor(SEND_WINDOW_MS - 1);
+    expect([mesh.annotations('received').length, mesh.annotations('repaired').length]).toEqual([2, 0]);
   });
 
-  test('BOARD-5 what has come meanwhile is not kept again, and nobody hears of a change', () => {
+  test('what has come meanwhile is not kept again, and nobody hears of a change', () => {
     const mesh = new BoardClass();
     let changes = 0;
     const forget = mesh.board(1).onChange(() => (changes += 1));
@@ -256,15 +256,15 @@ describe('what was missed', () => {
     expect(changes).toBe(1);
   });
 
-  test('BOARD-11 nobody is told what they have said that they have', () => {
+  test('nobody is told what they have said that they have', () => {
     const mesh = new BoardClass(2, () => [CRDT], 0);
     mesh.link(0, 1);
     mesh.runFor(1_000);
     const told = (has: number) => {
       const before = mesh.told('tell');
-      const log = [{ node: mesh.id(0), incarnation: 1, count: has, hash: new Uint8Array() }];
+      const chains = [{ node: mesh.id(0), incarnation: 1, count: has, hash: new Uint8Array() }];
       mesh.step(0, (board) => {
-        board.receive(mesh.id(1), { type: 'digest', log, forked: [], answer: true });
+        board.receive(mesh.id(1), { type: 'digest', chains, forked: [], isReply: true });
         board.edit(add('a'));
       });
       mesh.runFor(500);
@@ -281,7 +281,7 @@ describe('what was missed', () => {
     mesh.link(1, 2);
     mesh.board(1).edit(add('answer'));
     mesh.runFor(50);
-    expect([mesh.notes('received', 2).length, mesh.board(2).seen.size]).toEqual([0, 0]);
+    expect([mesh.annotations('received', 2).length, mesh.board(2).seen.size]).toEqual([0, 0]);
     mesh.runFor(1_000);
     expect(mesh.board(2).seen).toEqual(mesh.board(1).seen);
   });
@@ -289,8 +289,8 @@ describe('what was missed', () => {
 
 describe('authors', () => {
   const editOf = (author: Replica, number: number, item: string): WireEdit => {
-    const effects = [{ engine: 'crdt' as const, bytes: encodeBody({}), shown: true, took: [] }];
-    return { ...author, number, news: [], wall: 0, action: add(item), effects };
+    const effects = [{ engine: 'crdt' as const, operation: encodeBody({}), wasVisible: true, removedSpans: [] }];
+    return { ...author, number, newlySeen: [], wallClockMs: 0, action: add(item), effects };
   };
 
   /** Three linked boards, and a fourth node that says whatever the test wants, and can only sign in its own name. */
@@ -301,7 +301,8 @@ describe('authors', () => {
     mesh.link(1, 2);
     const liar = { node: mesh.id(3), incarnation: 1 };
     const say = (to: number, message: BoardMessage) => mesh.step(to, (board) => board.receive(liar.node, message));
-    const tell = (to: number, ...edits: WireEdit[][]) => say(to, { type: 'tell', runs: signedRuns(edits, liar.node) });
+    const tell = (to: number, ...edits: WireEdit[][]) =>
+      say(to, { type: 'tell', batches: signedBatches(edits, liar.node) });
     const everybodysItems = () => [0, 1, 2].map((rank) => mesh.items(rank).join());
     return { mesh, liar, say, tell, everybodysItems };
   }
@@ -312,16 +313,16 @@ describe('authors', () => {
     mesh.board(0).edit(add('real'));
     mesh.runFor(3_000);
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
-    expect(mesh.notes('refused')).toMatchObject([{ detail: { what: 'signature' } }]);
+    expect(mesh.annotations('refused')).toMatchObject([{ detail: { what: 'signature' } }]);
   });
 
-  test('BOARD-12 a node that passes a run on can’t change it', () => {
+  test('BOARD-12 a node that passes a batch on can’t change it', () => {
     const { mesh, say } = withLiar();
     const author = { node: mesh.id(0), incarnation: 1 };
-    const [run] = signedRuns([[editOf(author, 1, 'real')]]);
-    say(1, { type: 'tell', runs: [{ ...run!, edits: [encodeEdit(editOf(author, 1, 'changed'))] }] });
+    const [batch] = signedBatches([[editOf(author, 1, 'real')]]);
+    say(1, { type: 'tell', batches: [{ ...batch!, edits: [encodeEdit(editOf(author, 1, 'changed'))] }] });
     expect(mesh.items(1)).toEqual([]);
-    say(1, { type: 'tell', runs: [run!] });
+    say(1, { type: 'tell', batches: [batch!] });
     expect(mesh.items(1)).toEqual(['real']);
   });
 
@@ -362,7 +363,7 @@ describe('authors', () => {
     const { mesh, liar, say, everybodysItems } = withLiar();
     mesh.board(0).edit(add('real'));
     mesh.runFor(1_000);
-    const [forged] = signedRuns([[editOf({ node: mesh.id(0), incarnation: 1 }, 1, 'forged')]], liar.node);
+    const [forged] = signedBatches([[editOf({ node: mesh.id(0), incarnation: 1 }, 1, 'forged')]], liar.node);
     say(1, { type: 'evidence', heads: [forged!, { ...forged!, last: 2 }] });
     mesh.runFor(3_000);
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
@@ -373,7 +374,7 @@ describe('authors', () => {
     for (let incarnation = 1; incarnation <= MAX_REPLICAS; incarnation++) {
       const message: BoardMessage = {
         type: 'tell',
-        runs: signedRuns([[{ ...editOf({ ...liar, incarnation }, 1, 'x'), effects: [] }]]),
+        batches: signedBatches([[{ ...editOf({ ...liar, incarnation }, 1, 'x'), effects: [] }]]),
       };
       if (v.is(boardSchema, message)) say(0, message);
     }
@@ -388,7 +389,7 @@ describe('authors', () => {
     );
   });
 
-  test('BOARD-15 a node that only watches a team catches up with what it has missed', () => {
+  test('a node that only watches a team catches up with what it has missed', () => {
     const mesh = new BoardClass(3);
     for (const rank of [0, 1]) mesh.board(rank).team = [mesh.id(0), mesh.id(1)];
     mesh.link(0, 1);
@@ -402,7 +403,7 @@ describe('authors', () => {
 });
 
 describe('engines', () => {
-  test('BOARD-7 one that a node lacks it keeps and passes on unread, also to one that comes later', () => {
+  test('one that a node lacks it keeps and passes on unread, also to one that comes later', () => {
     const mesh = new BoardClass(3, (rank) => (rank === 1 ? [LWW] : [LWW, CRDT]));
     mesh.link(0, 1);
     for (const rank of [0, 1]) mesh.board(rank).edit(add(`${rank}`));
@@ -422,20 +423,20 @@ describe('engines', () => {
     ]);
   });
 
-  test('BOARD-8 bytes that are none of an engine are noted, and change nothing in it', () => {
+  test('BOARD-8 bytes that are none of an engine are recorded, and change nothing in it', () => {
     const strange: EngineFactory = () => Object.assign(new CrdtEngine(), { apply: () => Uint8Array.of(1, 2, 3) });
     const mesh = new BoardClass(3, (rank) => [LWW, rank === 0 ? strange : CRDT]);
     mesh.chain();
     mesh.board(0).edit(add('a'));
     mesh.runFor(150);
-    expect(mesh.notes('refused').map(({ detail }) => detail)).toMatchObject([
+    expect(mesh.annotations('refused').map(({ detail }) => detail)).toMatchObject([
       { peer: mesh.id(0), engine: 'crdt', what: 'operation' },
       { peer: mesh.id(1), engine: 'crdt', what: 'operation' },
     ]);
     expect([mesh.items(2, 'lww'), mesh.items(2, 'crdt')]).toEqual([['a'], []]);
   });
 
-  test('BOARD-9 what they cost is counted, engine by engine', () => {
+  test('what they cost is counted, engine by engine', () => {
     const mesh = new BoardClass();
     mesh.link(0, 1);
     mesh.board(0).edit(add('a'));
@@ -458,33 +459,33 @@ describe('a new board', () => {
 
   test('BOARD-16 is empty, stays so over a restart, and takes nothing from a node that still has the old one', () => {
     const mesh = written(3);
-    for (const rank of [0, 1]) mesh.step(rank, (board) => board.turnTo(1));
+    for (const rank of [0, 1]) mesh.step(rank, (board) => board.advanceToEdition(1));
     mesh.step(0, (board) => board.edit(add('new')));
     mesh.runFor(3_000);
     expect(mesh.ranks.map((rank) => mesh.items(rank))).toEqual([['new'], ['new'], ['old']]);
     mesh.crash(1);
     mesh.restart(1);
-    mesh.step(1, (board) => board.turnTo(0));
+    mesh.step(1, (board) => board.advanceToEdition(0));
     expect([mesh.board(1).edition, mesh.items(1)]).toEqual([1, ['new']]);
-    mesh.step(2, (board) => board.turnTo(1));
+    mesh.step(2, (board) => board.advanceToEdition(1));
     mesh.chain();
     mesh.runFor(3_000);
     expect(mesh.items(2)).toEqual(['new']);
   });
 
-  test('BOARD-17 a run of the old board neither gets onto the new one, nor proves that its author has forked', () => {
+  test('BOARD-17 a batch of the old board neither gets onto the new one, nor proves that its author has forked', () => {
     const mesh = written(3);
     const { edit, effects } = mesh.board(0).records[0]!;
-    const [old] = signedRuns([[toWireEdit(edit, new Map(), [...effects])]]);
-    for (const rank of mesh.ranks) mesh.step(rank, (board) => board.turnTo(1));
+    const [old] = signedBatches([[toWireEdit(edit, new Map(), [...effects])]]);
+    for (const rank of mesh.ranks) mesh.step(rank, (board) => board.advanceToEdition(1));
     const say = (message: BoardMessage) =>
       mesh.step(1, (board) => board.receive(mesh.id(2), { ...message, edition: 1 }));
-    say({ type: 'tell', runs: [old!] });
+    say({ type: 'tell', batches: [old!] });
     expect(mesh.items(1)).toEqual([]);
     mesh.step(0, (board) => board.edit(add('new')));
     mesh.runFor(500);
     say({ type: 'evidence', heads: [old!] });
-    expect([mesh.items(1), mesh.notes('forked')]).toEqual([['new'], []]);
+    expect([mesh.items(1), mesh.annotations('forked')]).toEqual([['new'], []]);
   });
 });
 
@@ -511,7 +512,7 @@ describe('the disk', () => {
     const { disk, open } = stores();
     const author = { node: testNodeId(0), incarnation: 1 };
     const edits = Array.from({ length: 600 }, (_, n): WireEdit => {
-      return { ...author, number: n + 1, news: [], wall: 0, action: add('a'), effects: [] };
+      return { ...author, number: n + 1, newlySeen: [], wallClockMs: 0, action: add('a'), effects: [] };
     });
     for (let from = 0; from < edits.length; from += 100) {
       const board = open();
@@ -528,7 +529,7 @@ const ENGINES: readonly EngineFactory[] = [...OUR_ENGINES, (world) => new YjsEng
  * Three boards. The first is cut off for a while, and restarts. Also returns what it showed after each edit.
  */
 function lesson(seed: number) {
-  const mesh = new RankedClass<Board>({ nodes: 3, seed, protocols: (node) => node.add(boardOf(ENGINES)) });
+  const mesh = new RankedClass<Board>({ nodes: 3, seed, protocols: (node) => node.add(boardProtocolOf(ENGINES)) });
   const random = new Random(seed);
   const boardNow = () => mesh.machine(0).protocols;
   const picture = () => pictureOf(boardNow().engineNames.map((name) => boardNow().engine(name)!));
@@ -551,15 +552,15 @@ const pictureOf = (engines: readonly { readonly engine: MergeEngine }[]) =>
     (_, value: unknown) => (value instanceof Map ? [...value].sort() : value),
   );
 
-test('BOARD-10 a board that is gone through once more shows what it showed then, and in the end what it is', () => {
+test('a board that is gone through once more shows what it showed then, and in the end what it is', () => {
   for (let seed = 1; seed <= tries(1, 5); seed++) {
     const { board, pictures, picture } = lesson(seed);
     const world = { self: { node: testNodeId(9), incarnation: 1 }, wallClock: () => 0 };
     const engines = ENGINES.map((make) => ({ engine: make(world) }));
     const again = board.records.map(({ edit, effects }) => {
       for (const { engine } of engines) {
-        const { bytes } = effects.find((effect) => effect.engine === engine.name)!;
-        if (bytes !== null) expect(engine.receive(edit, bytes)).toBe(true);
+        const { operation } = effects.find((effect) => effect.engine === engine.name)!;
+        if (operation !== null) expect(engine.receive(edit, operation)).toBe(true);
       }
       return pictureOf(engines);
     });

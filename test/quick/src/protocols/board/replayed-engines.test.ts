@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Merged, mergedOf, Replay } from '#src/protocols/merge/comparison/replay.ts';
-import { type BoardAction, idOf, isRemoval } from '#src/protocols/merge/edit.ts';
-import { type BoardEngineName, ENGINES } from '#src/protocols/merge/engine.ts';
+import { type MergeResult, mergeResultOf, Replay } from '#src/protocols/merge/comparison/replay.ts';
+import { type BoardAction, editIdOf, isRemoval } from '#src/protocols/merge/edit.ts';
+import { type BoardEngineName, BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { Random } from '#src/node/runtime/random.ts';
-import { type Board, boardOf } from '#src/protocols/board/board.ts';
+import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 import { anyAction } from '../../../../support/merge/merge-session.ts';
@@ -19,11 +19,11 @@ function lesson(seed: number, names: readonly BoardEngineName[], actions: readon
   const mesh = new RankedClass<Board>({
     nodes: NODES,
     seed,
-    protocols: (node) => node.add(boardOf(factoriesOf(names))),
+    protocols: (node) => node.add(boardProtocolOf(factoriesOf(names))),
   });
   const random = new Random(seed);
   const setClock = (rank: number) =>
-    mesh.machine(rank).wall.setOffset(1e9 + [0, 5e3, 59e3, 61e3, -7e3][random.below(5)]!);
+    mesh.machine(rank).wallClock.setOffset(1e9 + [0, 5e3, 59e3, 61e3, -7e3][random.below(5)]!);
   for (const rank of mesh.ranks) setClock(rank);
   for (const [nth, action] of actions.entries()) {
     if (nth === 10) mesh.split([0, 1], { cut: true });
@@ -38,17 +38,17 @@ function lesson(seed: number, names: readonly BoardEngineName[], actions: readon
   return mesh.ranks.map((rank) => mesh.machine(rank).protocols);
 }
 
-function rowOf({ engine, keeper }: Merged) {
+function rowOf({ engine, keeper }: MergeResult) {
   const { entries } = keeper.ledger(engine.fields());
-  const fates = entries.map(({ edit, fate, by }) => [idOf(edit), fate, by && idOf(by)]);
+  const fates = entries.map(({ edit, fate, cause }) => [editIdOf(edit), fate, cause && editIdOf(cause)]);
   return { value: engine.value(), conflicts: engine.conflicts(), fates };
 }
 
 function expectReplayToEqual(board: Board, name: BoardEngineName): void {
   const running = board.engine(name)!;
   const replay = new Replay(EVERY_ENGINE[name]);
-  for (const { edit, hybrid } of board.records) replay.add(edit, hybrid);
-  expect(rowOf(replay.read())).toEqual(rowOf(mergedOf(running, board.records)));
+  for (const { edit, hybridTime } of board.records) replay.add(edit, hybridTime);
+  expect(rowOf(replay.read())).toEqual(rowOf(mergeResultOf(running, board.records)));
   const [{ stateBytes, ...costs }, expected] = [replay.costsAt(board.self), running.costs];
   expect(expected).toMatchObject(costs);
   // Automerge saves changes in the order in which it got them, and a message's edits of texts come last.
@@ -61,7 +61,7 @@ const seeds = Array.from({ length: tries(4, 100) }, (_, nth) => nth + 1);
 test.each(seeds)(
   'BOARD-25 a replay of the log is what an engine does at each node, with its costs: seed %i',
   (seed) => {
-    const names = ENGINES.filter((name) => name !== 'lww-hybrid');
+    const names = BOARD_ENGINES.filter((name) => name !== 'lww-hybrid');
     const boards = lesson(seed, names, fc.sample(anyAction(), { numRuns: 40, seed }));
     for (const name of names) expectReplayToEqual(boards[seed % NODES]!, name);
   },
@@ -74,19 +74,19 @@ test.each(seeds)('BOARD-25 so is a replay with hybrid clocks, if every edit chan
   expectReplayToEqual(boards[seed % NODES]!, 'lww-hybrid');
 });
 
-test('BOARD-26 an engine that a board takes up later has what the others have written in it, and can write', () => {
+test('an engine that a board takes up later has what the others have written in it, and can write', () => {
   const [few, more] = [factoriesOf(['lww']), factoriesOf(['lww', 'yjs'])];
-  const mesh = new RankedClass<Board>({ nodes: 2, protocols: (node) => node.add(boardOf(more)) });
+  const mesh = new RankedClass<Board>({ nodes: 2, protocols: (node) => node.add(boardProtocolOf(more)) });
   const write = (rank: number, item: string) => {
     mesh.step(rank, (board) => board.edit(add(item)));
     mesh.runFor(200);
   };
   const late = mesh.machine(1).protocols;
   write(1, 'a');
-  late.use(few);
+  late.useEngines(few);
   write(0, 'b');
   expect(late.engineNames).toEqual(['lww']);
-  late.use(more);
+  late.useEngines(more);
   write(1, 'c');
   for (const rank of mesh.ranks) {
     const board = mesh.machine(rank).protocols;

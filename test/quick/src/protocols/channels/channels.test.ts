@@ -252,7 +252,7 @@ describe('what is sent', () => {
     ]);
   });
 
-  test('CHANNEL-6 a paused node sends when it goes on; a crash ends all', () => {
+  test('a paused node sends when it goes on; a crash ends all', () => {
     const { cluster, a, b, id, open, pass } = met();
     cluster.members[0]!.pause();
     a.channel.send(id(1), bytesOf('while paused'));
@@ -279,7 +279,7 @@ describe('what is sent', () => {
     expect(next.messages(1)).toEqual([]);
   });
 
-  test('CHANNEL-8 a slow line is not buried: ten seconds of bytes take little more than ten seconds', () => {
+  test('a slow line is not buried: ten seconds of bytes take little more than ten seconds', () => {
     const { a, b, id, rules, pass } = met();
     rules({ bytesPerSecond: 100_000, queueBytes: 500_000 });
     a.channel.send(id(1), filled(1_000_000, 1));

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { NeighbourChannels } from '#src/protocols/channels/channels.ts';
 import {
-  Incoming,
+  ReceiveBuffer,
   MAX_MESSAGE_BYTES,
-  Outgoing,
+  SendBuffer,
   type Transmission,
   WINDOW_PARTS,
 } from '#src/protocols/channels/connection.ts';
@@ -11,7 +11,7 @@ import { PART_BYTES } from '#src/protocols/channels/messages.ts';
 
 const part = (number: number, more: Partial<Transmission> = {}): Transmission => ({
   number,
-  sending: number,
+  transmission: number,
   last: true,
   bytes: Uint8Array.of(number),
   ...more,
@@ -19,21 +19,21 @@ const part = (number: number, more: Partial<Transmission> = {}): Transmission =>
 
 describe('what comes', () => {
   test('CHANNEL-4 longer than a message may be is dropped and counted, and the next is whole', () => {
-    const incoming = new Incoming();
+    const incoming = new ReceiveBuffer();
     const bytes = new Uint8Array(PART_BYTES);
     const parts = Math.ceil(MAX_MESSAGE_BYTES / PART_BYTES) + 1;
     for (let n = 1; n <= parts; n++) expect(incoming.take(part(n, { bytes, last: n === parts }))).toEqual([]);
-    expect(incoming.refused).toBe(1);
+    expect(incoming.oversizeCount).toBe(1);
     expect(incoming.take(part(parts + 1, { bytes: Uint8Array.of(7) }))).toEqual([Uint8Array.of(7)]);
   });
 });
 
 describe('what goes', () => {
   test('CHANNEL-2 an acknowledgement of what was never sent is none', () => {
-    const outgoing = new Outgoing();
+    const outgoing = new SendBuffer();
     for (let n = 0; n < WINDOW_PARTS + 5; n++) outgoing.add(Uint8Array.of(n));
-    expect(outgoing.due(0).length).toBe(WINDOW_PARTS);
-    outgoing.receiveAck({ upTo: 10_000, held: 0, heard: 0 }, 1);
+    expect(outgoing.takeDue(0).length).toBe(WINDOW_PARTS);
+    outgoing.receiveAck({ upTo: 10_000, buffered: 0, echo: 0 }, 1);
     expect(outgoing.bytes).toBe(5);
   });
 });
@@ -41,8 +41,8 @@ describe('what goes', () => {
 test('CHANNEL-1 what a neighbour said before something that is known is passed over', () => {
   const neighbour = new NeighbourChannels();
   const about = new Uint8Array();
-  expect(neighbour.take(2, [{ name: 'new', opening: 1, about }])).toBe(true);
-  expect(neighbour.take(1, [{ name: 'old', opening: 1, about }])).toBe(false);
+  expect(neighbour.take(2, [{ name: 'new', connectionNumber: 1, about }])).toBe(true);
+  expect(neighbour.take(1, [{ name: 'old', connectionNumber: 1, about }])).toBe(false);
   expect(neighbour.take(2, [])).toBe(false);
-  expect([neighbour.channel('new')?.opening, neighbour.channel('old')]).toEqual([1, undefined]);
+  expect([neighbour.channel('new')?.connectionNumber, neighbour.channel('old')]).toEqual([1, undefined]);
 });

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
-import { epidemic, MAX_RUMOURS, type Epidemic, type EpidemicChoices } from '#src/protocols/epidemic/epidemic.ts';
-import { queueOf, spreadOf } from '#src/protocols/epidemic/spread.ts';
-import type { NoteEvent } from '#src/node/trace/trace-index.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { epidemic, MAX_RUMOURS, type Epidemic, type EpidemicOptions } from '#src/protocols/epidemic/epidemic.ts';
+import { queuedRumours, latestSpread } from '#src/protocols/epidemic/spread.ts';
+import type { Annotation } from '#src/node/trace/trace-index.ts';
 import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 
 const ROUND_MS = 1_000;
 
 class GossipingClass extends RankedClass<Epidemic> {
-  private choices: EpidemicChoices;
+  private choices: EpidemicOptions;
 
-  constructor(nodes: number, some: Partial<EpidemicChoices> = {}, seed = 1) {
-    const choices = { ...DEFAULT_CHOICES, watching: 'gossip', roundMs: ROUND_MS, ...some } as const;
+  constructor(nodes: number, some: Partial<EpidemicOptions> = {}, seed = 1) {
+    const choices = { ...DEFAULT_OPTIONS, watching: 'gossip', roundMs: ROUND_MS, ...some } as const;
     super({
       nodes,
       seed,
       protocols: (node) => {
         const protocol = node.add(epidemic);
-        protocol.use(choices);
+        protocol.setOptions(choices);
         return protocol;
       },
     });
@@ -25,9 +25,9 @@ class GossipingClass extends RankedClass<Epidemic> {
     this.runFor(3 * ROUND_MS);
   }
 
-  choose(some: Partial<EpidemicChoices>): void {
+  choose(some: Partial<EpidemicOptions>): void {
     this.choices = { ...this.choices, ...some };
-    for (const rank of this.ranks) this.step(rank, (protocol) => protocol.use(this.choices));
+    for (const rank of this.ranks) this.step(rank, (protocol) => protocol.setOptions(this.choices));
   }
 
   start(rank: number, text: string): string | null {
@@ -41,8 +41,8 @@ class GossipingClass extends RankedClass<Epidemic> {
   }
 
   queue(): string[] {
-    const notes = this.events.filter((event) => event.type === 'note');
-    return queueOf(notes, new Map(this.ranks.map((rank) => [this.id(rank), 1]))).map(({ text }) => text);
+    const annotations = this.events.filter((event) => event.type === 'annotation');
+    return queuedRumours(annotations, new Map(this.ranks.map((rank) => [this.id(rank), 1]))).map(({ text }) => text);
   }
 
   texts(): (string | undefined)[] {
@@ -53,10 +53,10 @@ class GossipingClass extends RankedClass<Epidemic> {
     return this.events.filter((event) => event.type === 'send' && event.kind === kind).length;
   }
 
-  spread(more: readonly NoteEvent[] = []) {
-    const notes = this.events.filter((event) => event.type === 'note');
+  spread(more: readonly Annotation[] = []) {
+    const annotations = this.events.filter((event) => event.type === 'annotation');
     const incarnations = new Map(this.ranks.map((rank) => [this.id(rank), 1]));
-    return spreadOf([...notes, ...more], { at: Infinity, edition: this.choices.rumourEdition, incarnations });
+    return latestSpread([...annotations, ...more], { at: Infinity, edition: this.choices.rumourEdition, incarnations });
   }
 }
 
@@ -71,7 +71,7 @@ test.each([1, 2, 3])('EPIDEMIC-1 each node that hears it tells %i others once, a
   expect(mesh.sentOf('tell')).toBe(fanout * mesh.texts().filter(Boolean).length);
 });
 
-test('EPIDEMIC-2 EPIDEMIC-3 telling alone misses some, and asking reaches them', () => {
+test('EPIDEMIC-2 telling alone misses some, and asking reaches them', () => {
   const mesh = new GossipingClass(24, { fanout: 1, antiEntropy: false });
   mesh.start(0, 'cake');
   mesh.runFor(60 * ROUND_MS);
@@ -91,18 +91,18 @@ test('EPIDEMIC-2 EPIDEMIC-7 a node that was away asks a round after it’s back,
   mesh.split([7], { cut: true });
   mesh.start(0, 'cake');
   mesh.runFor(60 * ROUND_MS);
-  expect(mesh.spread()!.knowers).toHaveLength(7);
+  expect(mesh.spread()!.informed).toHaveLength(7);
   mesh.heal();
   mesh.runFor(ROUND_MS + 500);
 
-  const { knowers, tellings, text, starter } = mesh.spread()!;
+  const { informed, pushes, text, starter } = mesh.spread()!;
   expect({ text, starter }).toEqual({ text: 'cake', starter: mesh.id(0) });
-  expect(knowers.at(-1)).toMatchObject({ id: mesh.id(7), hasAsked: true });
-  for (const { id, from, hops } of knowers) {
+  expect(informed.at(-1)).toMatchObject({ id: mesh.id(7), wasPulled: true });
+  for (const { id, from, hops } of informed) {
     expect(mesh.machine(mesh.rankOf(id)!).protocols.latest).toMatchObject({ from, hops });
-    expect(hops).toBe(from === null ? 0 : knowers.find((teller) => teller.id === from)!.hops + 1);
+    expect(hops).toBe(from === null ? 0 : informed.find((teller) => teller.id === from)!.hops + 1);
   }
-  expect(tellings.reduce((sum, { count }) => sum + count, 0)).toBe(mesh.sentOf('tell'));
+  expect(pushes.reduce((sum, { count }) => sum + count, 0)).toBe(mesh.sentOf('tell'));
 });
 
 test.each([
@@ -115,10 +115,10 @@ test.each([
   mesh.start(second, `of ${second}`);
   mesh.runFor(60 * ROUND_MS);
   expect(new Set(mesh.texts())).toEqual(new Set([mesh.spread()!.text]));
-  expect(mesh.spread()!.knowers).toHaveLength(8);
+  expect(mesh.spread()!.informed).toHaveLength(8);
 });
 
-test('EPIDEMIC-5 a new rumour has to wait, and then replaces the old one', () => {
+test('a new rumour has to wait, and then replaces the old one', () => {
   const mesh = new GossipingClass(3);
   mesh.start(2, 'cake');
   mesh.runFor(2 * ROUND_MS);
@@ -148,11 +148,11 @@ test('EPIDEMIC-6 after a liar has used up the numbers, a new edition lets the cl
   expect(new Set(mesh.texts())).toEqual(new Set(['cake']));
 });
 
-test('EPIDEMIC-7 impossible notes are passed over', () => {
+test('EPIDEMIC-7 impossible annotations are passed over', () => {
   const mesh = new GossipingClass(4, { fanout: 3 });
   mesh.start(0, 'cake');
   mesh.runFor(5 * ROUND_MS);
-  const [told] = mesh.notes('told', 1);
+  const [told] = mesh.annotations('told', 1);
   const forged = [
     { ...told!, detail: { ...told!.detail, count: 1e300 } },
     { ...told!, kind: 'started', detail: { edition: 0, number: 2, text: 'x'.repeat(5_000) } },
@@ -171,5 +171,5 @@ test('EPIDEMIC-9 ten rumours wait in their order, and only the one that is picke
   mesh.runFor(60 * ROUND_MS);
   expect(new Set(mesh.texts())).toEqual(new Set(['of 1']));
   expect(mesh.queue()).toEqual(['second thoughts', ...texts.slice(2)]);
-  expect([0, 1].map((rank) => mesh.machine(rank).protocols.queued)).toEqual(['second thoughts', null]);
+  expect([0, 1].map((rank) => mesh.machine(rank).protocols.queuedText)).toEqual(['second thoughts', null]);
 });

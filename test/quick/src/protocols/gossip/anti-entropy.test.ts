@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { PERIOD_MS, SLOWEST_PERIOD_MS } from '#src/protocols/gossip/anti-entropy.ts';
 import { MAX_SOURCES, MAX_BATCH_BYTES } from '#src/protocols/gossip/messages.ts';
-import { GIVEN_UP_AFTER_MS, MAX_KEPT } from '#src/protocols/gossip/store.ts';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { GIVE_UP_AFTER_MS, MAX_KEPT_BROADCASTS } from '#src/protocols/gossip/store.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { gossipCluster, HOPS_MS, LONG_MS, STRANGER, tell } from './gossip-cluster.ts';
 
-test('ENTROPY-1 neighbours that have heard the same spend one small message, whatever they heard first', () => {
+test('neighbours that have heard the same spend one small message, whatever they heard first', () => {
   const { at, run, link, arrived } = gossipCluster(3);
   at(0).broadcast('a');
   at(2).broadcast('b');
@@ -21,7 +21,7 @@ test('ENTROPY-1 neighbours that have heard the same spend one small message, wha
 
 describe('ENTROPY-2 neighbours that have not', () => {
   test('both get what they lack, what the other has said itself or has beyond a gap included', () => {
-    const { at, run, link, payloads, delivered, notes } = gossipCluster(2);
+    const { at, run, link, payloads, delivered, annotations } = gossipCluster(2);
     at(0).broadcast('a');
     at(1).broadcast('b');
     at(1).receive(STRANGER, tell({ payload: 'c' }, { payload: 'd', sequence: 3 }));
@@ -31,8 +31,8 @@ describe('ENTROPY-2 neighbours that have not', () => {
       ['a', 'b', 'c', 'd'],
       ['b', 'c', 'd', 'a'],
     ]);
-    expect(delivered[0]!.map(({ by }) => by)).toEqual(['origin', 'repair', 'repair', 'repair']);
-    expect(notes('repair').map(({ node, detail }) => [node, detail['broadcasts']])).toEqual([
+    expect(delivered[0]!.map(({ arrival }) => arrival)).toEqual(['origin', 'repair', 'repair', 'repair']);
+    expect(annotations('repair').map(({ node, detail }) => [node, detail['broadcasts']])).toEqual([
       [0, 3],
       [1, 1],
     ]);
@@ -47,7 +47,7 @@ describe('ENTROPY-2 neighbours that have not', () => {
       run(HOPS_MS);
     }
     run(LONG_MS);
-    const wants = of('want').flatMap(({ message }) => message.runs);
+    const wants = of('want').flatMap(({ message }) => message.ranges);
     expect(wants.map(({ first, last }) => [first, last])).toEqual([
       [2, 2],
       [4, 5],
@@ -55,7 +55,7 @@ describe('ENTROPY-2 neighbours that have not', () => {
   });
 });
 
-describe('ENTROPY-3 nothing is asked for twice', () => {
+describe('nothing is asked for twice', () => {
   test('by one who lacks it, however many neighbours have it', () => {
     const { at, run, link, of, arrived } = gossipCluster(5);
     link([0, 1], [1, 2], [2, 3]);
@@ -68,7 +68,7 @@ describe('ENTROPY-3 nothing is asked for twice', () => {
   });
 });
 
-test('ENTROPY-4 an answer carries about 64 KiB, and who wants more asks on', () => {
+test('an answer carries about 64 KiB, and who wants more asks on', () => {
   const { at, run, link, of, payloads } = gossipCluster(2);
   const text = 'x'.repeat(10_000);
   for (let n = 0; n < 40; n++) at(0).broadcast(text);
@@ -76,11 +76,11 @@ test('ENTROPY-4 an answer carries about 64 KiB, and who wants more asks on', () 
   run(PERIOD_MS);
   expect([payloads(1).length, of('want').length]).toEqual([40, 7]);
   const answers = of('repair').map(({ message }) => message);
-  expect(answers.map(({ more }) => more)).toEqual([...Array(6).fill(true), false]);
+  expect(answers.map(({ hasMore }) => hasMore)).toEqual([...Array(6).fill(true), false]);
   for (const answer of answers) expect(encodedBytes(answer)).toBeLessThan(MAX_BATCH_BYTES);
 });
 
-test('ENTROPY-5 neighbours compare when their link opens, and what was repaired goes on at once', () => {
+test('neighbours compare when their link opens, and what was repaired goes on at once', () => {
   const { at, run, link, payloads, of, arrived } = gossipCluster(6);
   link([0, 1], [1, 2], [2, 3], [3, 4]);
   run(LONG_MS);
@@ -96,7 +96,7 @@ test('ENTROPY-5 neighbours compare when their link opens, and what was repaired 
   expect(payloads(4)).toEqual(['from elsewhere']);
 });
 
-test('ENTROPY-5, 6 each silent comparison comes later, up to 4 s, and soon after anything new or a sleep', () => {
+test('6 each silent comparison comes later, up to 4 s, and soon after anything new or a sleep', () => {
   const { at, cluster, run, of, arrived } = gossipCluster(2);
   cluster.linkAll();
   const within = (ms: number) => {
@@ -119,17 +119,17 @@ test('ENTROPY-5, 6 each silent comparison comes later, up to 4 s, and soon after
 
 test('ENTROPY-7 switched off, a node neither compares nor answers who does', () => {
   const { at, run, link, arrived, payloads } = gossipCluster(2);
-  at(1).use({ ...DEFAULT_CHOICES, antiEntropy: false });
+  at(1).setOptions({ ...DEFAULT_OPTIONS, antiEntropy: false });
   at(0).broadcast('a');
   link([0, 1]);
   run(LONG_MS);
   expect([payloads(1), arrived.filter(({ from }) => from === 1)]).toEqual([[], []]);
-  at(1).use(DEFAULT_CHOICES);
+  at(1).setOptions(DEFAULT_OPTIONS);
   run(LONG_MS);
   expect(payloads(1)).toEqual(['a']);
 });
 
-test('ENTROPY-8 two nodes that remember different incarnations compare them less and less often', () => {
+test('two nodes that remember different incarnations compare them less and less often', () => {
   const { at, run, link, of, arrived } = gossipCluster(2);
   for (const node of [0, 1])
     for (let n = 0; n < MAX_SOURCES; n++) {
@@ -154,19 +154,19 @@ test('GOSSIP-6 nobody can claim that somebody’s next broadcasts are lost', () 
   at(1).broadcast('first');
   run(PERIOD_MS);
   const lost = [{ origin: id(1), incarnation: 1, upTo: 1_000 }];
-  at(0).receive(id(2), { type: 'repair', broadcasts: [], more: false, lost });
-  run(GIVEN_UP_AFTER_MS + 2 * SLOWEST_PERIOD_MS);
+  at(0).receive(id(2), { type: 'repair', broadcasts: [], hasMore: false, lost });
+  run(GIVE_UP_AFTER_MS + 2 * SLOWEST_PERIOD_MS);
   at(1).broadcast('second');
   run(PERIOD_MS);
   expect(payloads(0)).toEqual(['first', 'second']);
 });
 
 test('GOSSIP-6 what nobody keeps any more is told as missed, and the rest arrives', () => {
-  const { at, run, link, payloads, notes } = gossipCluster(2);
-  for (let n = 1; n <= MAX_KEPT + 10; n++) at(0).broadcast(n);
+  const { at, run, link, payloads, annotations } = gossipCluster(2);
+  for (let n = 1; n <= MAX_KEPT_BROADCASTS + 10; n++) at(0).broadcast(n);
   link([0, 1]);
   run(PERIOD_MS);
-  expect([payloads(1).length, notes('missed')]).toEqual([MAX_KEPT, []]);
-  run(GIVEN_UP_AFTER_MS + 2 * SLOWEST_PERIOD_MS);
-  expect(notes('missed')).toMatchObject([{ node: 1, detail: { incarnation: 1, count: 10 } }]);
+  expect([payloads(1).length, annotations('missed')]).toEqual([MAX_KEPT_BROADCASTS, []]);
+  run(GIVE_UP_AFTER_MS + 2 * SLOWEST_PERIOD_MS);
+  expect(annotations('missed')).toMatchObject([{ node: 1, detail: { incarnation: 1, count: 10 } }]);
 });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_HELD, MAX_HELD_MS } from '#src/protocols/gossip/causal.ts';
-import type { GossipChoices } from '#src/protocols/gossip/gossip.ts';
-import type { SentBroadcast } from '#src/protocols/gossip/messages.ts';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { MAX_HELD_BROADCASTS, MAX_HELD_MS } from '#src/protocols/gossip/causal.ts';
+import type { GossipOptions } from '#src/protocols/gossip/gossip.ts';
+import type { WireBroadcast } from '#src/protocols/gossip/messages.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { ALONE, gossipCluster, HOPS_MS, LONG_MS, tell } from './gossip-cluster.ts';
 
-const CAUSAL: Partial<GossipChoices> = { ...ALONE, causal: true };
+const CAUSAL: Partial<GossipOptions> = { ...ALONE, causal: true };
 const [a, b, c] = [testNodeId(7), testNodeId(8), testNodeId(9)];
 
 const past = (origin: typeof a, upTo = 1) => ({ origin, incarnation: 1, upTo });
@@ -14,7 +14,7 @@ const past = (origin: typeof a, upTo = 1) => ({ origin, incarnation: 1, upTo });
 /** A node that receives broadcasts from strangers. */
 function listening(choices = CAUSAL) {
   const made = gossipCluster(1, { choices });
-  const take = (...changes: Partial<SentBroadcast>[]) => made.at(0).receive(c, tell(...changes));
+  const take = (...changes: Partial<WireBroadcast>[]) => made.at(0).receive(c, tell(...changes));
   const ids = () => made.delivered[0]!.map(({ id }) => id);
   return { ...made, take, ids, delivered: made.delivered[0]!, node: made.at(0) };
 }
@@ -37,15 +37,15 @@ describe('CAUSAL-3 a broadcast', () => {
     expect(payloads(2)).toEqual(heard);
   });
 
-  test('waits for all of the past that it names, and a note says for what (CAUSAL-8)', () => {
-    const { take, ids, notes } = listening();
-    take({ origin: c, after: [past(a), past(b, 2)] });
+  test('waits for all of the past that it names, and an annotation says for what', () => {
+    const { take, ids, annotations } = listening();
+    take({ origin: c, causes: [past(a), past(b, 2)] });
     take({ origin: a });
     take({ origin: b });
     expect(ids()).toEqual([`${a}.1.1`, `${b}.1.1`]);
     take({ origin: b, sequence: 2 });
     expect(ids().slice(2)).toEqual([`${b}.1.2`, `${c}.1.1`]);
-    expect(notes('held')).toMatchObject([{ detail: { id: `${c}.1.1`, from: c, for: `${a}.1` } }]);
+    expect(annotations('held')).toMatchObject([{ detail: { id: `${c}.1.1`, from: c, for: `${a}.1` } }]);
   });
 
   test('that a listener answers with comes after it for all listeners', () => {
@@ -60,46 +60,46 @@ describe('CAUSAL-3 a broadcast', () => {
 
 describe('CAUSAL-4 what is held', () => {
   test('for as long as may be is delivered out of order, and says so', () => {
-    const { take, delivered, run, notes } = listening();
-    take({ origin: c, after: [past(a)] });
+    const { take, delivered, run, annotations } = listening();
+    take({ origin: c, causes: [past(a)] });
     run(MAX_HELD_MS - 1);
     expect(delivered).toEqual([]);
     run(2);
     expect(delivered).toMatchObject([{ id: `${c}.1.1`, outOfOrder: true }]);
-    expect(notes('overdue')).toMatchObject([{ detail: { id: `${c}.1.1`, from: c } }]);
+    expect(annotations('overdue')).toMatchObject([{ detail: { id: `${c}.1.1`, from: c } }]);
     // If the missing broadcast arrives after all, it's still delivered.
     take({ origin: a });
     expect(delivered[1]).toMatchObject({ id: `${a}.1.1`, outOfOrder: false });
   });
 
   test.each([
-    ['number', 10, MAX_HELD],
+    ['number', 10, MAX_HELD_BROADCASTS],
     ['bytes', 60_000, 139],
   ])('is bounded in %s: beyond it the one that waited longest is let go', (_what, length, most) => {
     const { take, node, ids } = listening();
     const payload = 'x'.repeat(length);
     for (let i = 0; i < most + 3; i++)
-      take({ origin: testNodeId(2_000 + i), payload, after: [past(testNodeId(4_000 + i))] });
+      take({ origin: testNodeId(2_000 + i), payload, causes: [past(testNodeId(4_000 + i))] });
     expect(node.inspect().held).toBe(most);
     expect(ids()).toEqual([0, 1, 2].map((i) => `${testNodeId(2_000 + i)}.1.1`));
   });
 });
 
-test('CAUSAL-5 what was waited for in vain once is not waited for again', () => {
+test('what was waited for in vain once is not waited for again', () => {
   const { take, delivered, run } = listening();
-  take({ origin: c, after: [past(a)] });
+  take({ origin: c, causes: [past(a)] });
   run(MAX_HELD_MS + 1);
-  take({ origin: b, after: [past(a), past(c)] });
+  take({ origin: b, causes: [past(a), past(c)] });
   expect(delivered[1]).toMatchObject({ id: `${b}.1.1`, heldMs: 0, outOfOrder: true });
   // If more than that is missing, it does wait.
-  take({ origin: b, sequence: 2, after: [past(a, 2)] });
+  take({ origin: b, sequence: 2, causes: [past(a, 2)] });
   expect(delivered).toHaveLength(2);
 });
 
-test('CAUSAL-6 what was given up as lost is not waited for', () => {
+test('what was given up as lost is not waited for', () => {
   const { take, delivered, run, node } = listening({ ...CAUSAL, antiEntropy: true });
   take({ origin: a, sequence: 3 });
-  node.receive(c, { type: 'repair', broadcasts: [], more: false, lost: [past(a, 2)] });
+  node.receive(c, { type: 'repair', broadcasts: [], hasMore: false, lost: [past(a, 2)] });
   expect(delivered).toEqual([]);
   run(MAX_HELD_MS - 1);
   expect(delivered).toMatchObject([{ id: `${a}.1.3`, outOfOrder: false }]);
@@ -108,22 +108,22 @@ test('CAUSAL-6 what was given up as lost is not waited for', () => {
 test('CAUSAL-7 switched off, it delivers what is held; on again, what was delivered before counts', () => {
   const { take, node, ids, delivered } = listening();
   take({ origin: a, sequence: 2 });
-  take({ origin: b, after: [past(a, 2)] });
-  node.use({ ...DEFAULT_CHOICES, ...ALONE });
+  take({ origin: b, causes: [past(a, 2)] });
+  node.setOptions({ ...DEFAULT_OPTIONS, ...ALONE });
   take({ origin: c, sequence: 9 });
   expect(ids()).toEqual([`${a}.1.2`, `${b}.1.1`, `${c}.1.9`]);
   expect(delivered[0]!.outOfOrder).toBe(true);
-  node.use({ ...DEFAULT_CHOICES, ...CAUSAL });
-  take({ origin: b, sequence: 2, after: [past(a)] });
+  node.setOptions({ ...DEFAULT_OPTIONS, ...CAUSAL });
+  take({ origin: b, sequence: 2, causes: [past(a)] });
   expect(ids()).toHaveLength(3);
   take({ origin: a });
   expect(ids().slice(3)).toEqual([`${a}.1.1`, `${b}.1.2`]);
 });
 
-test('CAUSAL-8 what is held is passed on', () => {
+test('what is held is passed on', () => {
   const { at, link, run, delivered } = gossipCluster(3, { choices: CAUSAL });
   link([0, 1], [1, 2]);
-  at(0).receive(c, tell({ origin: b, after: [past(a)] }));
+  at(0).receive(c, tell({ origin: b, causes: [past(a)] }));
   run(HOPS_MS);
   expect(delivered).toEqual([[], [], []]);
   expect([0, 1, 2].map((node) => at(node).inspect().held)).toEqual([1, 1, 1]);

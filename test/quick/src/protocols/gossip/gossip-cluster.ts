@@ -1,7 +1,7 @@
-import { gossip, type Delivery, type Gossip, type GossipChoices } from '#src/protocols/gossip/gossip.ts';
-import type { GossipMessage, Kind, SentBroadcast } from '#src/protocols/gossip/messages.ts';
+import { gossip, type Delivery, type Gossip, type GossipOptions } from '#src/protocols/gossip/gossip.ts';
+import type { GossipMessage, GossipMessageOf, WireBroadcast } from '#src/protocols/gossip/messages.ts';
 import { signedTextOf } from '#src/protocols/gossip/store.ts';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { ROOM } from '#src/simulator/machine.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
@@ -18,7 +18,7 @@ export const LONG_MS: Milliseconds = 60_000;
 export const HOPS_MS: Milliseconds = 50;
 
 /** Without anti-entropy, so that only the trees are tested. */
-export const ALONE: Partial<GossipChoices> = { antiEntropy: false };
+export const ALONE: Partial<GossipOptions> = { antiEntropy: false };
 
 /** A message that arrived. Nodes are given by index. */
 interface Arrived<Message extends GossipMessage = GossipMessage> {
@@ -29,7 +29,7 @@ interface Arrived<Message extends GossipMessage = GossipMessage> {
 }
 
 interface Options {
-  readonly choices?: Partial<GossipChoices>;
+  readonly choices?: Partial<GossipOptions>;
   readonly seed?: string | number;
   readonly delay?: (from: number, to: number) => Milliseconds;
 }
@@ -61,7 +61,7 @@ export function gossipCluster(nodes: number, { choices, seed = 1, delay }: Optio
         },
       });
       protocol.onDeliver((delivery) => mine.push(delivery));
-      protocol.use({ ...DEFAULT_CHOICES, ...choices });
+      protocol.setOptions({ ...DEFAULT_OPTIONS, ...choices });
       return protocol;
     },
     trace: (event) => {
@@ -79,36 +79,36 @@ export function gossipCluster(nodes: number, { choices, seed = 1, delay }: Optio
   /** Drops everything that's sent in these directions. */
   const swallow = (...ways: (readonly [from: number, to: number])[]) =>
     cluster.setRules(ways.map(([from, to]) => ({ from: id(from), to: id(to), blackhole: true })));
-  const notes = (kind: string) =>
+  const annotations = (kind: string) =>
     events.flatMap((event) =>
-      event.type === 'note' && event.kind === kind ? [{ node: index(event.node), detail: event.detail }] : [],
+      event.type === 'annotation' && event.kind === kind ? [{ node: index(event.node), detail: event.detail }] : [],
     );
   /** The messages of this type that arrived. */
   const of = <Type extends GossipMessage['type']>(type: Type) =>
-    arrived.filter(({ message }) => message.type === type) as Arrived<Kind<Type>>[];
+    arrived.filter(({ message }) => message.type === type) as Arrived<GossipMessageOf<Type>>[];
   const payloads = (node: number) => delivered[node]!.map(({ payload }) => payload);
-  return { cluster, events, arrived, delivered, id, at, run, link, swallow, notes, of, payloads };
+  return { cluster, events, arrived, delivered, id, at, run, link, swallow, annotations, of, payloads };
 }
 
 /** A node that's nobody's neighbour. */
 export const STRANGER = testNodeId(7);
 
 /** A stranger's first broadcast, with these changes, and signed. */
-export function makeBroadcast(change: Partial<SentBroadcast> = {}): SentBroadcast {
+export function makeBroadcast(change: Partial<WireBroadcast> = {}): WireBroadcast {
   const said = {
     origin: STRANGER,
     incarnation: 1,
     sequence: 1,
     payload: 'hi',
-    after: [],
+    causes: [],
     hops: 0,
-    told: [],
+    sentTo: [],
     ...change,
   };
   const proof = simulatedSigner(said.origin).sign(`${ROOM}/gossip ${signedTextOf(said)}`);
   return { ...said, proof, ...change };
 }
 
-export function tell(...changes: Partial<SentBroadcast>[]): Kind<'tell'> {
+export function tell(...changes: Partial<WireBroadcast>[]): GossipMessageOf<'tell'> {
   return { type: 'tell', how: 'eager', broadcasts: changes.map(makeBroadcast) };
 }

@@ -9,7 +9,7 @@ import { gossipCluster, HOPS_MS, LONG_MS, STRANGER, tell, makeBroadcast } from '
 
 describe('GOSSIP-1 a delivery', () => {
   test('is at once at the origin, and says how it came, in the trace too', () => {
-    const { at, id: idOf, run, link, delivered, notes } = gossipCluster(3);
+    const { at, id: idOf, run, link, delivered, annotations } = gossipCluster(3);
     link([0, 1], [1, 2]);
     at(0).onDeliver(() => expect.unreachable())();
     const { id } = at(0).broadcast({ say: 'hi' });
@@ -18,10 +18,11 @@ describe('GOSSIP-1 a delivery', () => {
     expect(delivered[0]).toHaveLength(1);
     run(HOPS_MS);
     for (const node of [0, 1, 2]) {
-      const how = { hops: node, by: node === 0 ? 'origin' : 'eager', heldMs: 0 };
+      const how = { hops: node, heldMs: 0 };
+      const arrival = node === 0 ? 'origin' : 'eager';
       const payload = { say: 'hi' };
-      expect(delivered[node]).toEqual([{ id, from, payload, outOfOrder: false, ...how }]);
-      expect(notes('deliver')[node]).toEqual({ node, detail: { id, from, ...how } });
+      expect(delivered[node]).toEqual([{ id, from, payload, outOfOrder: false, arrival, ...how }]);
+      expect(annotations('deliver')[node]).toEqual({ node, detail: { id, from, by: arrival, ...how } });
     }
   });
 
@@ -31,7 +32,7 @@ describe('GOSSIP-1 a delivery', () => {
     at(0).receive(STRANGER, {
       type: 'repair',
       broadcasts: [makeBroadcast()],
-      more: false,
+      hasMore: false,
       lost: [],
     });
     expect(delivered[0]!.map(({ id }) => id)).toEqual([`${STRANGER}.1.1`, `${STRANGER}.1.3`]);
@@ -111,7 +112,7 @@ test('GOSSIP-7 no number of invented nodes makes this one forget its neighbours'
   expect(payloads(0)).toContain('second');
 });
 
-test('GOSSIP-10 what follows closely goes together, after the first, in its order and in messages of about 64 KiB', () => {
+test('what follows closely goes together, after the first, in its order and in messages of about 64 KiB', () => {
   const { at, cluster, run, of, payloads } = gossipCluster(2);
   cluster.linkAll();
   for (let n = 0; n < 20; n++) at(0).broadcast(n);

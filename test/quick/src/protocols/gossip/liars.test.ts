@@ -24,6 +24,6 @@ test('GOSSIP-9 a broadcast with the most hops and the highest number is passed o
   run(5_000);
   expect(payloads(1)).toEqual(['hi']);
   // Looking for lost ones number by number would take minutes.
-  const runs = [{ origin: STRANGER, incarnation: 1, first: 1, last: TICKS_PER_INCARNATION }];
-  cluster.members[0]!.node.step(() => at(0).receive(STRANGER, { type: 'want', runs }));
+  const ranges = [{ origin: STRANGER, incarnation: 1, first: 1, last: TICKS_PER_INCARNATION }];
+  cluster.members[0]!.node.step(() => at(0).receive(STRANGER, { type: 'want', ranges }));
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { GRAFT_AFTER_MS, HAVE_AFTER_MS, NEXT_GRAFT_AFTER_MS } from '#src/protocols/gossip/plumtree.ts';
+import { GRAFT_AFTER_MS, HINT_AFTER_MS, NEXT_GRAFT_AFTER_MS } from '#src/protocols/gossip/plumtree.ts';
 import { tries } from '../../../../support/tries.ts';
 import { ALONE, gossipCluster, HOPS_MS, LONG_MS, makeBroadcast } from './gossip-cluster.ts';
 
@@ -21,7 +21,7 @@ function ring() {
   /** A sync with 3 gives 2 the next broadcast of 0 in advance. */
   const repair = () => {
     const broadcasts = [makeBroadcast({ origin: made.id(0) })];
-    made.at(2).receive(made.id(3), { type: 'repair', broadcasts, more: false, lost: [] });
+    made.at(2).receive(made.id(3), { type: 'repair', broadcasts, hasMore: false, lost: [] });
   };
   return { ...made, ways, say, repair };
 }
@@ -39,7 +39,7 @@ describe('TREE-1 in a full mesh', () => {
   });
 });
 
-test('TREE-2 in any graph a tree is found by the first broadcast, and then costs N - 1', () => {
+test('in any graph a tree is found by the first broadcast, and then costs N - 1', () => {
   const nodes = 12;
   const { at, run, link, of, arrived, delivered } = gossipCluster(nodes);
   for (let node = 0; node < nodes; node++) link([node, (node + 1) % nodes], [node, (node + 5) % nodes]);
@@ -57,7 +57,7 @@ test('TREE-2 in any graph a tree is found by the first broadcast, and then costs
   expect(delivered.map(({ length }) => length)).toEqual(Array(nodes).fill(2 * nodes));
 });
 
-describe('TREE-3 of two links that bring the same', () => {
+describe('of two links that bring the same', () => {
   test('one is pruned, and the other brings the next broadcast alone', () => {
     const { say, ways, payloads } = ring();
     say(0, 'first');
@@ -68,50 +68,50 @@ describe('TREE-3 of two links that bring the same', () => {
   });
 });
 
-test('TREE-4 an origin tells all of its neighbours, whatever they ask for', () => {
+test('an origin tells all of its neighbours, whatever they ask for', () => {
   const { at, id, say, ways } = ring();
   at(0).receive(id(1), { type: 'prune', origins: [id(0)] });
   say(0);
   expect(ways('tell')).toEqual(expect.arrayContaining(['0>1', '0>3']));
 });
 
-describe('TREE-5 hints', () => {
+describe('hints', () => {
   test('go to one lazy neighbour in turn where comparisons stand behind, all in one message', () => {
     const { cluster, at, run, of } = gossipCluster(5);
     cluster.linkAll();
     for (const text of ['a', 'b', 'c']) at(0).broadcast(text);
-    run(HAVE_AFTER_MS + HOPS_MS);
+    run(HINT_AFTER_MS + HOPS_MS);
     const first = of('have');
     // One hint from each of the four receivers, about all three broadcasts.
     expect(first.map(({ from }) => from).sort()).toEqual([1, 2, 3, 4]);
-    for (const { message } of first) expect(message.runs).toMatchObject([{ first: 1, last: 3 }]);
+    for (const { message } of first) expect(message.ranges).toMatchObject([{ first: 1, last: 3 }]);
     at(0).broadcast('d');
-    run(HAVE_AFTER_MS + HOPS_MS);
+    run(HINT_AFTER_MS + HOPS_MS);
     for (const { from, to } of of('have').slice(4)) expect(first.find((hint) => hint.from === from)!.to).not.toBe(to);
   });
 });
 
-describe('TREE-6 what was hinted at and has not come', () => {
+describe('what was hinted at and has not come', () => {
   /** Node 1 gets nothing from 0, but is linked to 2 and 3, which do. */
   function swallowed() {
     const made = gossipCluster(4, { choices: ALONE });
     made.cluster.linkAll();
     made.swallow([0, 1]);
     made.at(0).broadcast('hi');
-    made.run(HAVE_AFTER_MS + HOPS_MS);
+    made.run(HINT_AFTER_MS + HOPS_MS);
     return made;
   }
 
   test('is asked for after a while, of one of those who hinted, and then comes eagerly over that link', () => {
-    const { at, run, of, delivered, notes } = swallowed();
+    const { at, run, of, delivered, annotations } = swallowed();
     expect(delivered[1]).toEqual([]);
     run(GRAFT_AFTER_MS + HOPS_MS);
-    expect(delivered[1]).toMatchObject([{ payload: 'hi', by: 'graft', hops: 2 }]);
+    expect(delivered[1]).toMatchObject([{ payload: 'hi', arrival: 'graft', hops: 2 }]);
     expect(of('graft')).toHaveLength(1);
-    expect(notes('graft')).toMatchObject([{ node: 1, detail: { origins: 1, runs: 1 } }]);
+    expect(annotations('graft')).toMatchObject([{ node: 1, detail: { origins: 1, runs: 1 } }]);
     at(0).broadcast('again');
     run(HOPS_MS);
-    expect(delivered[1]!.map(({ by }) => by)).toEqual(['graft', 'eager']);
+    expect(delivered[1]!.map(({ arrival }) => arrival)).toEqual(['graft', 'eager']);
   });
 
   test('is asked of the next who hinted, if the first is silent', () => {
@@ -124,22 +124,27 @@ describe('TREE-6 what was hinted at and has not come', () => {
     expect(of('graft')).toHaveLength(1);
     run(NEXT_GRAFT_AFTER_MS);
     expect(of('graft')).toHaveLength(2);
-    expect(delivered[1]).toMatchObject([{ by: 'graft' }]);
+    expect(delivered[1]).toMatchObject([{ arrival: 'graft' }]);
   });
 });
 
-test('TREE-7 when a link closes that brought the news, others take its place at once; a new one is eager', () => {
-  const { say, cluster, run, link, ways, delivered, notes } = ring();
+test('when a link closes that brought the news, others take its place at once; a new one is eager', () => {
+  const { say, cluster, run, link, ways, delivered, annotations } = ring();
   say(0, 'first');
   say(0, 'second');
   cluster.unlink(1, 2);
   run(HOPS_MS);
-  expect(notes('graft')).toMatchObject([{ node: 2, detail: { origins: 1, runs: 0 } }]);
+  expect(annotations('graft')).toMatchObject([{ node: 2, detail: { origins: 1, runs: 0 } }]);
   say(0, 'third');
   expect(ways('tell')).toEqual(['0>1', '0>3', '3>2']);
   link([0, 2]);
   say(0, 'fourth');
-  expect(delivered[2]!.map(({ by, hops }) => `${by} ${hops}`)).toEqual(['eager 2', 'eager 2', 'eager 2', 'eager 1']);
+  expect(delivered[2]!.map(({ arrival, hops }) => `${arrival} ${hops}`)).toEqual([
+    'eager 2',
+    'eager 2',
+    'eager 2',
+    'eager 1',
+  ]);
 });
 
 const graphs = fc.record({
@@ -171,7 +176,7 @@ test('TREE-9 a broadcast reaches every node once, over any connected graph', () 
   );
 });
 
-test('TREE-10 when there is nothing to tell, nothing is sent', () => {
+test('when there is nothing to tell, nothing is sent', () => {
   const { at, cluster, run, events } = gossipCluster(4, { choices: ALONE });
   cluster.linkAll();
   at(0).broadcast('hi');
@@ -181,7 +186,7 @@ test('TREE-10 when there is nothing to tell, nothing is sent', () => {
   expect(events.length).toBe(before);
 });
 
-test('TREE-11 what a comparison has found is not told on: those who lack it compare too', () => {
+test('what a comparison has found is not told on: those who lack it compare too', () => {
   const { at, run, link, of, payloads } = gossipCluster(4);
   at(0).broadcast('before anybody was there');
   run(LONG_MS / 4);

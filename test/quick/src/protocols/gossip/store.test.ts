@@ -1,7 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MAX_SOURCES, type SequenceRun, type SentBroadcast } from '#src/protocols/gossip/messages.ts';
-import { BroadcastStore, MAX_KEPT, MAX_KEPT_BYTES, missing, SequenceSet, runsOf } from '#src/protocols/gossip/store.ts';
+import { MAX_SOURCES, type SequenceRange, type WireBroadcast } from '#src/protocols/gossip/messages.ts';
+import {
+  BroadcastStore,
+  MAX_KEPT_BROADCASTS,
+  MAX_KEPT_BYTES,
+  missingRanges,
+  SequenceSet,
+  rangesOf,
+} from '#src/protocols/gossip/store.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { makeBroadcast } from './gossip-cluster.ts';
@@ -10,7 +17,7 @@ const [self, a, b] = [testNodeId(0), testNodeId(1), testNodeId(2)];
 
 function storeOf() {
   const store = new BroadcastStore(self, 1);
-  const take = (origin = a, sequence = 1, change: Partial<SentBroadcast> = {}) =>
+  const take = (origin = a, sequence = 1, change: Partial<WireBroadcast> = {}) =>
     store.add(makeBroadcast({ origin, sequence, ...change }), null) !== null;
   return { store, take };
 }
@@ -22,11 +29,11 @@ describe('GOSSIP-5 what is kept is bounded, and who takes most of it makes room'
   test('in number', () => {
     const { store, take } = storeOf();
     for (let n = 1; n <= 10; n++) take(b, n);
-    for (let n = 1; n <= MAX_KEPT; n++) take(a, n);
-    expect([store.size.kept, store.source(first(b))!.kept.size]).toEqual([MAX_KEPT, 10]);
-    expect(store.keptOf([run(1, 12)]).map(({ sequence }) => sequence)).toEqual([11, 12]);
+    for (let n = 1; n <= MAX_KEPT_BROADCASTS; n++) take(a, n);
+    expect([store.size.kept, store.source(first(b))!.kept.size]).toEqual([MAX_KEPT_BROADCASTS, 10]);
+    expect(store.keptIn([run(1, 12)]).map(({ sequence }) => sequence)).toEqual([11, 12]);
     // It still counts as received.
-    expect(store.hasHeard(makeBroadcast({ origin: a, sequence: 10 }))).toBe(true);
+    expect(store.hasSeen(makeBroadcast({ origin: a, sequence: 10 }))).toBe(true);
   });
 
   test('in bytes', () => {
@@ -58,20 +65,20 @@ describe('GOSSIP-7 of many incarnations', () => {
 
 test('GOSSIP-1 the numbers that were heard are those of a plain set, whatever comes in whatever order', () => {
   const anyRun = fc.tuple(fc.integer({ min: 1, max: 60 }), fc.nat(8));
-  const numbersOf = ({ first, last }: SequenceRun) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
+  const numbersOf = ({ first, last }: SequenceRange) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
   fc.assert(
     fc.property(fc.array(anyRun, { maxLength: 40 }), anyRun, (all, [start, more]) => {
       const heard = new SequenceSet();
       const plain = new Set<number>();
       for (const [first, length] of all) {
-        expect(heard.addRun({ first, last: first + length })).toBe(true);
+        expect(heard.addRange({ first, last: first + length })).toBe(true);
         for (const number of numbersOf({ first, last: first + length })) plain.add(number);
-        expect(runsOf(heard).flatMap(numbersOf)).toEqual([...plain].sort((x, y) => x - y));
+        expect(rangesOf(heard).flatMap(numbersOf)).toEqual([...plain].sort((x, y) => x - y));
       }
       expect(heard.newest).toBe(Math.max(0, ...plain));
       const asked = { first: start, last: start + more };
       const lacking = numbersOf(asked).filter((number) => !plain.has(number));
-      expect(missing(heard, asked).flatMap(numbersOf)).toEqual(lacking);
+      expect(missingRanges(heard, asked).flatMap(numbersOf)).toEqual(lacking);
       expect(heard.has(start)).toBe(plain.has(start));
     }),
   );

@@ -6,12 +6,12 @@ import {
   MAX_HEARD_MS,
   MAX_REFUTATIONS,
   outranks,
-  type Claim,
-  MAX_ROWS,
+  type MemberClaim,
+  MAX_ROSTER_CLAIMS,
   membershipSchema,
   UNSIGNED,
 } from '#src/protocols/membership/messages.ts';
-import { MAX_MEMBERS, OwnStatus } from '#src/protocols/membership/peer.ts';
+import { MAX_ROSTER_SIZE, OwnStatus } from '#src/protocols/membership/peer.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { MAX_DATAGRAM_BYTES } from '#src/node/wire/lane.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
@@ -22,7 +22,7 @@ const [SELF, PEER, OTHER] = [testNodeId(0), testNodeId(1), testNodeId(2)];
 
 const SIGNED = new Uint8Array(MAX_PROOF_BYTES);
 
-function claim(change: Partial<Claim> = {}): Claim {
+function claim(change: Partial<MemberClaim> = {}): MemberClaim {
   return { id: PEER, state: 'alive', incarnation: 1, refutations: 0, proof: UNSIGNED, by: [], heardMs: 0, ...change };
 }
 
@@ -128,7 +128,7 @@ describe('what a node makes of a claim', () => {
       const { beliefs, state } = believer();
       const member = beliefs.linkOpened(PEER);
       beliefs.learn(claim(), PEER);
-      member.serverSawGoneAt = 0;
+      member.disconnectedAt = 0;
       beliefs.learn(claim(rise), OTHER);
       beliefs.noteSilence(member, 'silent for a while');
       expect(state()).toBe('suspect');
@@ -149,9 +149,9 @@ describe('what a node makes of a claim', () => {
 
   test('MEMBER-12 in a full roster the dead whom nobody heard for longest make room, and nobody who lives', () => {
     const { beliefs, clock, state } = believer();
-    const ids = Array.from({ length: MAX_MEMBERS + 4 }, (_, i) => testNodeId(i + 1));
+    const ids = Array.from({ length: MAX_ROSTER_SIZE + 4 }, (_, i) => testNodeId(i + 1));
     const [linked, first, second, third, ...others] = ids as [NodeId, NodeId, NodeId, NodeId];
-    const learn = (id: NodeId, change: Partial<Claim> = {}) => {
+    const learn = (id: NodeId, change: Partial<MemberClaim> = {}) => {
       beliefs.learn(claim({ id, ...change }), OTHER);
       return state(id);
     };
@@ -168,12 +168,12 @@ describe('what a node makes of a claim', () => {
     // A node with a link displaces one without.
     beliefs.linkOpened(late[3]!);
     expect([state(late[3]), state(linked), state(third)]).toEqual(['alive', 'alive', undefined]);
-    expect(beliefs.roster.size).toBe(MAX_MEMBERS);
+    expect(beliefs.roster.size).toBe(MAX_ROSTER_SIZE);
   });
 });
 
 describe('updates', () => {
-  test('SWIM-9 the accused hears of it with every message, the others a few times', () => {
+  test('the accused hears of it with every message, the others a few times', () => {
     const { beliefs } = believer();
     beliefs.linkOpened(PEER);
     beliefs.learn(claim({ state: 'suspect', by: [OTHER] }), OTHER);
@@ -194,15 +194,15 @@ describe('messages', () => {
     heardMs: 86_399_999.5,
   });
   const ofItself = { incarnation: 9_000_000, refutations: MAX_REFUTATIONS, proof: SIGNED };
-  const roster = (claims: readonly Claim[]) => ({
+  const roster = (claims: readonly MemberClaim[]) => ({
     type: 'roster',
     answer: true,
     ...ofItself,
     claims,
   });
 
-  test('MEMBER-14 a full part of a roster fits a datagram beside the largest vector clock', () => {
-    const message = roster(Array(MAX_ROWS).fill(longest));
+  test('a full part of a roster fits a datagram beside the largest vector clock', () => {
+    const message = roster(Array(MAX_ROSTER_CLAIMS).fill(longest));
     expect(v.is(membershipSchema, message)).toBe(true);
     // A full vector clock, and the header of a frame.
     expect(encodedBytes(message) + 256 * 17 + 64).toBeLessThan(MAX_DATAGRAM_BYTES);

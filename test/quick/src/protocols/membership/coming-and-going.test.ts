@@ -11,12 +11,12 @@ const line = (nodes: number) => Array.from({ length: nodes - 1 }, (_, i) => [i, 
 function settled(nodes: number, options?: MembershipClusterOptions) {
   const room = membershipCluster(nodes, options);
   room.run(2_000);
-  const blamed = (by: number) => room.notes(by).filter(({ verdict }) => verdict !== 'alive');
+  const blamed = (by: number) => room.annotations(by).filter(({ verdict }) => verdict !== 'alive');
   return { ...room, blamed };
 }
 
 describe('coming', () => {
-  test('MEMBER-3 a node to which a link opens is alive, and the first message tells which incarnation it is', () => {
+  test('a node to which a link opens is alive, and the first message tells which incarnation it is', () => {
     const { view, run } = membershipCluster(2);
     expect(view(0, 1)).toMatchObject({ state: 'alive', incarnation: 0 });
     expect(view(0, 1)!.reason).toMatchInlineSnapshot(`"its link opened"`);
@@ -25,7 +25,7 @@ describe('coming', () => {
     expect(view(0, 1)!.silentMs).toBeLessThan(10);
   });
 
-  test('MEMBER-3 nodes without a link know each other by hearsay', () => {
+  test('nodes without a link know each other by hearsay', () => {
     const { view } = settled(4, { links: line(4) });
     for (const [by, of] of [
       [0, 3],
@@ -35,14 +35,14 @@ describe('coming', () => {
     expect(view(0, 0)).toBeUndefined();
   });
 
-  test('MEMBER-11 the ends of a line of 30 nodes never suspect each other', () => {
+  test('the ends of a line of 30 nodes never suspect each other', () => {
     const { run, blamed, view } = settled(30, { links: line(30) });
     run(120_000);
     expect([view(0, 29)?.state, view(29, 0)?.state]).toEqual(['alive', 'alive']);
     expect([...blamed(0), ...blamed(29)]).toEqual([]);
   });
 
-  test('MEMBER-6 a node that comes back in a new incarnation is alive in it, to all', () => {
+  test('a node that comes back in a new incarnation is alive in it, to all', () => {
     const { cluster, members, view, states, run, until } = settled(4);
     members[3]!.crash();
     until(() => states(3).every((state) => state === 'dead'));
@@ -77,8 +77,8 @@ describe('going', () => {
     expect(states(3)).toEqual(['alive', 'alive', 'alive']);
   });
 
-  test('MEMBER-5 a link that closes makes suspect at once; whoever is reached by others contradicts', () => {
-    const { cluster, view, notes, run } = settled(4);
+  test('a link that closes makes suspect at once; whoever is reached by others contradicts', () => {
+    const { cluster, view, annotations, run } = settled(4);
     cluster.unlink(0, 1);
     run(0);
     expect(view(0, 1)).toMatchObject({ state: 'suspect', reason: LINK_CLOSED, rttMs: null });
@@ -86,10 +86,10 @@ describe('going', () => {
     expect(view(0, 1)).toMatchObject({ state: 'alive', refutations: 1 });
     expect(view(0, 1)!.reason).toMatchInlineSnapshot(`"it contradicted its suspicion"`);
     run(30_000);
-    expect(notes(0).filter(({ peer }) => peer === 1)).toHaveLength(3);
+    expect(annotations(0).filter(({ peer }) => peer === 1)).toHaveLength(3);
   });
 
-  test('MEMBER-5 one that neither end needs makes nobody suspect', () => {
+  test('one that neither end needs makes nobody suspect', () => {
     const { cluster, blamed, run } = settled(4);
     cluster.unlink(0, 1, 'unwanted');
     run(40_000);
@@ -125,16 +125,16 @@ describe('views meet', () => {
     expect(states(3)).toEqual(['dead', 'dead', 'dead']);
   });
 
-  test('MEMBER-11 whose last neighbours died with it is found out, since nobody hears of it any more', () => {
-    const { members, state, notes, until } = settled(4, { links: line(4) });
+  test('whose last neighbours died with it is found out, since nobody hears of it any more', () => {
+    const { members, state, annotations, until } = settled(4, { links: line(4) });
     members[2]!.crash();
     members[3]!.crash();
     until(() => state(0, 3) === 'suspect', MAX_STALE_MS + 2_000);
-    expect(notes(0).at(-1)!.reason).toMatchInlineSnapshot(`"nobody has heard it for 8.4 s"`);
+    expect(annotations(0).at(-1)!.reason).toMatchInlineSnapshot(`"nobody has heard it for 8.4 s"`);
     until(() => state(0, 3) === 'dead', MAX_SUSPICION_MS + 1_000);
   });
 
-  test('MEMBER-11 who lives at the other end of a long line is never suspected for that', () => {
+  test('who lives at the other end of a long line is never suspected for that', () => {
     const nodes = tries(12, 30);
     const { blamed, run, state } = settled(nodes, { links: line(nodes) });
     run(nodes * 2_500);
@@ -144,14 +144,14 @@ describe('views meet', () => {
 });
 
 test('MEMBER-13 every verdict is told to listeners and in the trace, with who said so and why', () => {
-  const { members, notes, until, state } = settled(3);
+  const { members, annotations, until, state } = settled(3);
   const heard: unknown[] = [];
   const { protocols } = members[0]!;
   const cancel = protocols.onVerdict(({ id, verdict }) => heard.push([id, verdict]));
   const { id } = members[1]!;
   members[1]!.crash();
   until(() => state(0, 1) === 'dead');
-  const of1 = notes(0).filter(({ peer }) => peer === 1);
+  const of1 = annotations(0).filter(({ peer }) => peer === 1);
   expect(of1.map(({ verdict }) => verdict)).toEqual(['alive', 'suspect', 'dead']);
   for (const { reason, by } of of1) expect([reason.length > 10, by >= 0]).toEqual([true, true]);
   // The links opened before there was a listener.

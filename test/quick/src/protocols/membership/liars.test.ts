@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_INCARNATION } from '#src/node/clocks/vector-clock.ts';
-import { MAX_REFUTATIONS, UNSIGNED, type Claim } from '#src/protocols/membership/messages.ts';
+import { MAX_REFUTATIONS, UNSIGNED, type MemberClaim } from '#src/protocols/membership/messages.ts';
 import { membershipCluster } from '../../../../support/simulated/membership-cluster.ts';
 
 const [VICTIM, LIAR] = [0, 4];
@@ -10,7 +10,7 @@ describe.each([
   ['in a full mesh', undefined],
   ['far from the victim', LINE],
 ])('SWIM-10 a rumour %s', (_where, links) => {
-  test.each<[string, Partial<Claim>]>([
+  test.each<[string, Partial<MemberClaim>]>([
     ['of the highest incarnation', { incarnation: MAX_INCARNATION }],
     ['of the most refutations', { refutations: MAX_REFUTATIONS }],
     ['with a forged signature', { incarnation: MAX_INCARNATION, proof: new Uint8Array(16) }],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UNSIGNED } from '#src/protocols/membership/messages.ts';
-import { NACK_MS, DIRECT_MS, HELPERS, INDIRECT_MS } from '#src/protocols/membership/probes.ts';
-import { LATE_MS, TICK_MS } from '#src/protocols/membership/membership.ts';
+import { NACK_MS, DIRECT_MS, HELPER_COUNT, INDIRECT_MS } from '#src/protocols/membership/probes.ts';
+import { PAUSE_DETECTED_MS, TICK_MS } from '#src/protocols/membership/membership.ts';
 import {
   membershipCluster,
   type MembershipClusterOptions,
@@ -20,7 +20,7 @@ function settled(nodes: number, options?: MembershipClusterOptions) {
 }
 
 describe('a quiet class', () => {
-  test.each([6, 12, 24])('SWIM-1 of %i nodes: each sends five messages a second, and no more', (nodes) => {
+  test.each([6, 12, 24])('of %i nodes: each sends five messages a second, and no more', (nodes) => {
     const { said, run } = settled(nodes);
     run(3_000);
     const before = said.length;
@@ -30,19 +30,19 @@ describe('a quiet class', () => {
 });
 
 describe('a ping that is not answered', () => {
-  test('SWIM-2 is asked after at three others, and one answer is enough', () => {
-    const { since, network, run, notes } = settled(6);
+  test('is asked after at three others, and one answer is enough', () => {
+    const { since, network, run, annotations } = settled(6);
     // Only node 0 gets nothing from node 1.
     network.swallows = (from, to) => from === 1 && to === 0;
     run(10_000);
     const ping = since('ping', 0).find(({ to }) => to === 1)!;
-    const asks = since('ask', 0).slice(0, HELPERS);
+    const asks = since('ask', 0).slice(0, HELPER_COUNT);
     for (const { at } of asks) expect(at - ping.at).toBeCloseTo(DIRECT_MS, 6);
-    expect(new Set(asks.map(({ to }) => to).filter((to) => to !== 1)).size).toBe(HELPERS);
-    expect(notes(0).filter(({ verdict }) => verdict !== 'alive')).toEqual([]);
+    expect(new Set(asks.map(({ to }) => to).filter((to) => to !== 1)).size).toBe(HELPER_COUNT);
+    expect(annotations(0).filter(({ verdict }) => verdict !== 'alive')).toEqual([]);
   });
 
-  test('SWIM-4 a helper without an answer says so, and passes on a late one', () => {
+  test('a helper without an answer says so, and passes on a late one', () => {
     const { since, members, run, until } = settled(3);
     members[1]!.pause();
     until(() => [0, 2].some((by) => since('nack', by).length > 0));
@@ -97,7 +97,7 @@ describe('a node that doubts itself', () => {
     run(8_000);
     expect([0, 1, 2, 3, 4].map(health)).toEqual([0, 0, 0, 0, 0]);
     members[4]!.pause();
-    run(LATE_MS + TICK_MS);
+    run(PAUSE_DETECTED_MS + TICK_MS);
     members[4]!.resume();
     expect(health(4)).toBe(1);
     network.swallows = (from, to) => from === 0 || to === 0;
@@ -117,7 +117,7 @@ describe('a node that doubts itself', () => {
   });
 });
 
-test('MEMBER-2 both ends know the last round trip, whatever rate the other clock has', () => {
+test('both ends know the last round trip, whatever rate the other clock has', () => {
   const { members, cluster, view, run } = membershipCluster(2);
   run(5_000);
   expect([view(0, 1)!.rttMs, view(1, 0)!.rttMs]).toEqual([expect.closeTo(10, 6), expect.closeTo(10, 6)]);
@@ -130,7 +130,7 @@ test('MEMBER-2 both ends know the last round trip, whatever rate the other clock
   expect(Math.abs(view(0, 1)!.rttMs! - 110)).toBeLessThanOrEqual(0.05 * 110 + 1e-6);
 });
 
-test('MEMBER-2 a pause of its own is in no round trip', () => {
+test('a pause of its own is in no round trip', () => {
   const { members, view, run } = membershipCluster(2);
   run(2_000);
   members[0]!.pause();

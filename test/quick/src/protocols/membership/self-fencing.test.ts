@@ -20,7 +20,7 @@ function judged() {
         protocols.receiveClaims(testNodeId(by), by < accusers ? [{ ...status, state: 'dead' }] : []);
       cluster.time.runFor(100);
     }
-    return protocols.declaredDead;
+    return protocols.isDeclaredDead;
   };
   return { cluster, one: one!, isDead };
 }
@@ -32,7 +32,7 @@ test('FENCE-1, 3 what more than half say for two seconds is believed; who hears 
   expect([isDead(3, 500), isDead(2, 500)]).toEqual([true, false]);
 });
 
-test('FENCE-4 what it was accused of while it did not run counts from when it runs again', () => {
+test('what it was accused of while it did not run counts from when it runs again', () => {
   const { cluster, one, isDead } = judged();
   isDead(4, 1_500);
   one.pause();
@@ -42,9 +42,9 @@ test('FENCE-4 what it was accused of while it did not run counts from when it ru
 });
 
 test('FENCE-2 who hears all and is heard by none leads nothing, holds no lock and writes nothing, until it is heard', async () => {
-  const notes: string[] = [];
+  const annotations: string[] = [];
   const { cluster, pass } = votingClass(3, (event) => {
-    if (event.type === 'note') notes.push(event.kind);
+    if (event.type === 'annotation') annotations.push(event.kind);
   });
   const [founder] = cluster.members;
   void founder!.protocols.call((onEnd) => founder!.protocols.kv.put('x', 'first', onEnd));
@@ -57,7 +57,7 @@ test('FENCE-2 who hears all and is heard by none leads nothing, holds no lock an
 
   cluster.setRules(cluster.members.flatMap(({ id: to }) => (to === id ? [] : [{ from: id, to, blackhole: true }])));
   await pass(15_000);
-  expect(notes).toContain('declared-dead');
+  expect(annotations).toContain('declared-dead');
   expect([protocols.elections.state().role === 'leader', held()]).toEqual([false, null]);
   const ends: unknown[] = [];
   const put = () => protocols.kv.put('x', 'late', (end) => ends.push(end));

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { DOUBT_AGAIN_MS, MAX_SUSPICION_MS, MIN_SUSPICION_MS } from '#src/protocols/membership/beliefs.ts';
+import { SUSPECT_AGAIN_MS, MAX_SUSPICION_MS, MIN_SUSPICION_MS } from '#src/protocols/membership/beliefs.ts';
 import { membershipCluster, type MembershipClusterOptions } from '../../../../support/simulated/membership-cluster.ts';
 
 /** A class that has run for a while. `verdicts` are those of one node on another, in order. */
@@ -7,8 +7,9 @@ function settled(nodes: number, options?: MembershipClusterOptions) {
   const room = membershipCluster(nodes, options);
   room.run(2_000);
   const verdicts = (by: number, of: number) =>
-    room.notes(by).flatMap(({ peer, verdict }) => (peer === of ? [verdict] : []));
-  const witnessedGone = (by: number, of: number) => room.members[by]!.protocols.witnessedGone(room.members[of]!.id);
+    room.annotations(by).flatMap(({ peer, verdict }) => (peer === of ? [verdict] : []));
+  const witnessedGone = (by: number, of: number) =>
+    room.members[by]!.protocols.serverSawDisconnect(room.members[of]!.id);
   return { ...room, verdicts, witnessedGone };
 }
 
@@ -29,13 +30,13 @@ describe('suspicion', () => {
   test('MEMBER-7 it is measured on the monotonic clock: the time of day may jump as it likes', () => {
     const { members, state, verdicts, run, until } = settled(2);
     for (const byMs of [3_600_000, -7_200_000]) {
-      members[0]!.wall.jump(byMs);
+      members[0]!.wallClock.jump(byMs);
       run(2_000);
     }
     expect(verdicts(0, 1)).toEqual(['alive']);
     members[1]!.crash();
     run(500);
-    members[0]!.wall.jump(-3_600_000);
+    members[0]!.wallClock.jump(-3_600_000);
     until(() => state(0, 1) === 'suspect', 2_000);
   });
 
@@ -53,7 +54,7 @@ describe('suspicion', () => {
     }
   });
 
-  test('MEMBER-15 who contradicted by way of others is not accused again for 10 s by a node that cannot hear it', () => {
+  test('who contradicted by way of others is not accused again for 10 s by a node that cannot hear it', () => {
     // The nodes that 0 asks for help have no link to 1 either.
     const { network, verdicts, run } = settled(4, {
       links: [
@@ -66,20 +67,20 @@ describe('suspicion', () => {
     network.swallows = (from, to) => from === 1 && to === 0;
     run(5_000);
     expect(verdicts(0, 1)).toEqual(['alive', 'suspect', 'alive']);
-    run(DOUBT_AGAIN_MS);
+    run(SUSPECT_AGAIN_MS);
     expect(verdicts(0, 1)).toEqual(['alive', 'suspect', 'alive', 'suspect', 'alive']);
   });
 });
 
 describe('a second witness', () => {
   test('MEMBER-8 whoever is silent and was seen to go is dead at once', () => {
-    const { members, state, notes, until, witnessedGone } = settled(4);
+    const { members, state, annotations, until, witnessedGone } = settled(4);
     members[1]!.crash();
     until(() => state(0, 1) === 'suspect');
     witnessedGone(0, 1);
     expect(state(0, 1)).toBe('dead');
-    expect(notes(0).at(-1)).toMatchObject({ peer: 1, verdict: 'dead', by: 0 });
-    expect(notes(0).at(-1)!.reason).toMatchInlineSnapshot(
+    expect(annotations(0).at(-1)).toMatchObject({ peer: 1, verdict: 'dead', by: 0 });
+    expect(annotations(0).at(-1)!.reason).toMatchInlineSnapshot(
       `"asked 1.1 s ago, and neither this node nor others that it asked had an answer; and the server saw it go"`,
     );
   });
@@ -116,7 +117,7 @@ describe('a pause of its own', () => {
       [1, 2],
       [2, 3],
     ] as const;
-    const { members, network, notes, run } = settled(4, { links });
+    const { members, network, annotations, run } = settled(4, { links });
     for (const gapMs of [1_000, 60_000]) {
       members[0]!.pause();
       // Messages from others are lost meanwhile, as if the whole machine had been asleep.
@@ -126,7 +127,7 @@ describe('a pause of its own', () => {
       members[0]!.resume();
       run(5_000);
     }
-    expect(notes(0).filter(({ verdict }) => verdict !== 'alive')).toEqual([]);
+    expect(annotations(0).filter(({ verdict }) => verdict !== 'alive')).toEqual([]);
   });
 
   test('MEMBER-9 time to contradict does not run out while this node does not run', () => {

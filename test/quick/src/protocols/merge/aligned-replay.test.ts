@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { AlignedReplay, lostLetters } from '#src/protocols/merge/comparison/aligned-replay.ts';
+import { AlignedReplay, countLostLetters } from '#src/protocols/merge/comparison/aligned-replay.ts';
 import type { BoardAction, Edit } from '#src/protocols/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
-import { editsOfScene } from '#src/protocols/merge/comparison/scene.ts';
+import { editsOfCase } from '#src/protocols/merge/comparison/merge-case.ts';
 
 const type = (position: number, text: string): BoardAction => ({ do: 'type', key: 'note', position, text });
 const erase = (position: number, count: number): BoardAction => ({ do: 'erase', key: 'note', position, count });
 
 /** Dove's words are lost to Swift's. Then Swift, who sees 'big old cat sat\ndog' in the CRDT, does this. */
 function after(action: BoardAction, engine: 'lww' | 'lww-paragraph') {
-  const edits = editsOfScene({
+  const edits = editsOfCase({
     before: [type(0, 'cat\ndog')],
     apart: { Dove: [type(0, 'big old ')], Swift: [type(3, ' sat'), action] },
   });
@@ -18,7 +18,7 @@ function after(action: BoardAction, engine: 'lww' | 'lww-paragraph') {
   const replay = new AlignedReplay(LIGHT_ENGINES[engine]);
   for (const edit of [...edits, informed]) replay.add(edit);
   const merged = replay.read();
-  return [merged.engine.value().text.get('note'), lostLetters(merged)];
+  return [merged.engine.value().text.get('note'), countLostLetters(merged)];
 }
 
 test.each([

@@ -1,17 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { compare, CONTEXT, type FieldResult, type ComparedPart } from '#src/protocols/merge/comparison/comparison.ts';
+import {
+  compare,
+  CONTEXT_LENGTH,
+  type FieldResult,
+  type ComparedPart,
+} from '#src/protocols/merge/comparison/comparison.ts';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
 import { ALL_ENGINES, type EngineName } from '#src/protocols/merge/engine.ts';
-import { fieldId, fieldOf, type Edit } from '#src/protocols/merge/edit.ts';
+import { fieldId, fieldIdOf, type Edit } from '#src/protocols/merge/edit.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
 import {
-  checkedScene,
-  EVERYBODY,
-  playScene,
+  checkedCase,
+  INITIAL_AUTHOR,
+  playCase,
   writerId,
-  type MergeScene,
-} from '#src/protocols/merge/comparison/scene.ts';
+  type MergeCase,
+} from '#src/protocols/merge/comparison/merge-case.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 import { anySession, play, shown } from '../../../../support/merge/merge-session.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -33,7 +38,7 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
         const order = replay(() => new CrdtEngine(), edits).read().engine;
         const board = merged.engine.value();
         const { entries } = ledgerOf(name, merged.records, merged.engine.fields());
-        for (const { kind, key, results } of compare([merged], order, { folds: false }).fields) {
+        for (const { kind, key, results } of compare([merged], order, { shouldFold: false }).fields) {
           const [result] = results as [FieldResult];
           const parts = partsOf(result);
           const texts = parts.filter(({ mark }) => mark !== 'lost').map(({ text }) => text);
@@ -44,7 +49,7 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
             expect([result.total, texts.reduce((sum, by) => sum + Number(by), 0)]).toEqual([value, value]);
           else expect(new Set(texts)).toEqual(new Set([value].flat().map(String)));
 
-          const ofField = entries.filter(({ edit }) => fieldOf(edit.action) === fieldId({ kind, key }));
+          const ofField = entries.filter(({ edit }) => fieldIdOf(edit.action) === fieldId({ kind, key }));
           const withFate = (wanted: string) =>
             new Set(ofField.filter(({ fate }) => fate === wanted).map(({ edit }) => edit.author.node));
           const withMark = (wanted: string) =>
@@ -65,9 +70,9 @@ describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
   });
 });
 
-function resultsOf(scene: MergeScene, ...engines: EngineName[]): readonly FieldResult[] {
-  return playScene(
-    scene,
+function resultsOf(mergeCase: MergeCase, ...engines: EngineName[]): readonly FieldResult[] {
+  return playCase(
+    mergeCase,
     engines.map((name) => EVERY_ENGINE[name]),
     (_, compared) => compared().fields[0]!.results,
   );
@@ -82,7 +87,7 @@ test('COMPARE-3 lost words stand where they were typed, in their author’s name
   const apart = { Dove: [type(0, '1'), type(3, '2'), type(5, '3')], Swift: [type(1, '-')] };
   const [lww] = resultsOf({ before: [type(0, 'abc')], apart }, 'lww');
   expect(written(lww!)).toBe('[1]a-b[2]c[3]');
-  expect(lww).toMatchObject({ verdict: 'lost', authors: [writerId(0)], byClock: false });
+  expect(lww).toMatchObject({ verdict: 'lost', authors: [writerId(0)], isLostToClock: false });
 });
 
 test('COMPARE-4 a register chooses between two values, and only a slow clock makes it lose one', () => {
@@ -92,7 +97,7 @@ test('COMPARE-4 a register chooses between two values, and only a slow clock mak
     'chosen',
     'all values',
   ]);
-  expect(resultsOf({ ...both, slow: 'Swift' }, 'lww')).toMatchObject([{ verdict: 'lost', byClock: true }]);
+  expect(resultsOf({ ...both, slow: 'Swift' }, 'lww')).toMatchObject([{ verdict: 'lost', isLostToClock: true }]);
   const same = { before: [], apart: { Dove: [set('a')], Swift: [set('a')] } };
   for (const result of resultsOf(same, ...ALL_ENGINES))
     expect([result.verdict, written(result)]).toEqual(['kept', 'a']);
@@ -100,36 +105,36 @@ test('COMPARE-4 a register chooses between two values, and only a slow clock mak
 
 test('COMPARE-5 a long text is folded down to the same places in every engine', () => {
   const words = 'word '.repeat(200);
-  const scene = {
+  const mergeCase = {
     before: [type(0, words), type(0, words)],
     apart: { Dove: [type(1_000, 'MINE ')], Swift: [erase(0, 5)] },
   };
-  const context = 'word '.repeat(CONTEXT.text / 5);
-  expect(resultsOf(scene, 'lww', 'crdt').map(written)).toEqual([
+  const context = 'word '.repeat(CONTEXT_LENGTH.text / 5);
+  expect(resultsOf(mergeCase, 'lww', 'crdt').map(written)).toEqual([
     `…${context}[MINE ]${context}…`,
     `…${context}MINE ${context}…`,
   ]);
-  const whole = playScene(
-    scene,
+  const whole = playCase(
+    mergeCase,
     [EVERY_ENGINE.crdt],
-    (_, compared) => compared({ folds: false }).fields[0]!.results[0]!,
+    (_, compared) => compared({ shouldFold: false }).fields[0]!.results[0]!,
   );
   expect(written(whole)).toHaveLength(2_000);
 });
 
 test('COMPARE-5 after a split, its edits are never folded, and a counter begins with what all sides had', () => {
   const before = [type(0, 'word '.repeat(200)), plus(2), plus(3)];
-  const wasShared = ({ author }: Edit) => author.node === EVERYBODY;
-  const { fields } = playScene(
+  const precedesSplit = ({ author }: Edit) => author.node === INITIAL_AUTHOR;
+  const { fields } = playCase(
     { before, apart: { Dove: [type(500, 'MINE '), plus(1)] } },
     [EVERY_ENGINE.crdt],
-    (_, compared) => compared({ wasShared }),
+    (_, compared) => compared({ precedesSplit }),
   );
   const [text, counter] = fields.map(({ results }) => results[0]!);
   expect(written(text!)).toMatch(/^…(word )+MINE (word )+…$/);
   expect(partsOf(counter!)).toMatchObject([
-    { text: '5', isShared: true },
-    { text: '1', isShared: false },
+    { text: '5', isBeforeSplit: true },
+    { text: '1', isBeforeSplit: false },
   ]);
 });
 
@@ -139,6 +144,6 @@ test.each<[string, unknown]>([
   ['too many edits', { apart: { Dove: Array(501).fill(plus(1)) } }],
   ['a slow clock that is nobody’s', { apart: { Dove: [] }, slow: 'toString' }],
   ['only a name', 'Dove'],
-])('a scene with %s is refused with a reason', (_, scene) => {
-  expect(() => checkedScene(scene)).toThrowErrorMatchingSnapshot();
+])('a scene with %s is refused with a reason', (_, mergeCase) => {
+  expect(() => checkedCase(mergeCase)).toThrowErrorMatchingSnapshot();
 });

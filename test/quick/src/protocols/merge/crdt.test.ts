@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
-import { idOf, keyOf } from '#src/protocols/merge/edit.ts';
+import { editIdOf, replicaKeyOf } from '#src/protocols/merge/edit.ts';
 import { encodeBody } from '#src/node/wire/frame.ts';
 import { MergeClass, newcomer } from '../../../../support/merge/merge-class.ts';
 import { anyWriting, play, shown } from '../../../../support/merge/merge-session.ts';
@@ -53,7 +53,7 @@ test('CRDT-3 who adds an item wins over who removes it at the same time', () => 
   expect(atoms(mesh.at(0).engine, 'set')).toEqual(['1.1#0']);
 });
 
-test('CRDT-4 a set keeps nothing of what was removed, and that does not come back', () => {
+test('a set keeps nothing of what was removed, and that does not come back', () => {
   /** Counts the numbers, texts and entries that can be reached from a value. */
   const pieces = (value: unknown): number => {
     if (value instanceof Map) return pieces([...value].flat());
@@ -84,7 +84,7 @@ test.each([false, true])('CRDT-6 words typed at once stay whole, backward: %j', 
   }
 });
 
-test('MERGE-1 MERGE-2 in a text of many blocks, each edit does what it does to a string, and all replicas agree', () => {
+test('MERGE-1 in a text of many blocks, each edit does what it does to a string, and all replicas agree', () => {
   const check = fc.property(anyWriting, (session) => {
     const mesh = play(
       () => new CrdtEngine(),
@@ -168,7 +168,7 @@ describe('a list', () => {
 
 test('CRDT-9 what names what its author cannot have seen is refused and changes nothing', () => {
   const member = newcomer(() => new CrdtEngine());
-  const nowhere = idOf({ author: { node: testNodeId(5), incarnation: 1 }, number: 99 });
+  const nowhere = editIdOf({ author: { node: testNodeId(5), incarnation: 1 }, number: 99 });
   const place = { parent: { edit: nowhere, index: 0 }, side: 'rights' };
   const changes = [
     [type(0, 'x'), { place }],
@@ -181,7 +181,7 @@ test('CRDT-9 what names what its author cannot have seen is refused and changes 
   ] as const;
   for (const [action, change] of changes) {
     const author = { node: testNodeId(6), incarnation: 1 };
-    const edit = { author, number: 1, seen: new Map([[keyOf(author), 1]]), wall: 0, action };
+    const edit = { author, number: 1, seen: new Map([[replicaKeyOf(author), 1]]), wallClockMs: 0, action };
     expect(member.engine.receive(edit, encodeBody(change))).toBe(false);
   }
   expect(member.engine.fields()).toEqual([]);

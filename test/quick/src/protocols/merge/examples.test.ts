@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { MergeVerdict } from '#src/protocols/merge/comparison/comparison.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
-import { kindOf, type BoardAction } from '#src/protocols/merge/edit.ts';
-import { playScene, type MergeScene } from '#src/protocols/merge/comparison/scene.ts';
+import { fieldKindOf, type BoardAction } from '#src/protocols/merge/edit.ts';
+import { playCase, type MergeCase } from '#src/protocols/merge/comparison/merge-case.ts';
 import { BARE } from '../../../../support/merge/bare-libraries.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 
@@ -22,31 +22,31 @@ const ANOMALIES: Record<string, readonly [unknown, MergeVerdict]> = {
   'slow-clock': ['Room 12', 'lost'],
 };
 
-function played(scene: MergeScene, engine: EngineName): readonly [unknown, MergeVerdict] {
-  const [edit] = scene.before as [BoardAction];
-  return playScene(scene, [EVERY_ENGINE[engine]], ([merged], compared) => [
-    merged!.engine.value()[kindOf(edit)].get(edit.key),
+function played(mergeCase: MergeCase, engine: EngineName): readonly [unknown, MergeVerdict] {
+  const [edit] = mergeCase.before as [BoardAction];
+  return playCase(mergeCase, [EVERY_ENGINE[engine]], ([merged], compared) => [
+    merged!.engine.value()[fieldKindOf(edit)].get(edit.key),
     compared().fields[0]!.results[0]!.verdict,
   ]);
 }
 
-describe.each(EXAMPLES)('$name', ({ name, scene, about }) => {
+describe.each(EXAMPLES)('$name', ({ name, mergeCase, featuredEngine }) => {
   test('shows its anomaly', () => {
-    expect(played(scene, about)).toEqual(ANOMALIES[name]);
+    expect(played(mergeCase, featuredEngine)).toEqual(ANOMALIES[name]);
   });
 
   test.each(['yjs', 'automerge', 'loro'] as const)('gives what bare %s gives', (library) => {
-    expect(played(scene, library)[0]).toEqual(BARE[library](scene, kindOf(scene.before[0]!)));
+    expect(played(mergeCase, library)[0]).toEqual(BARE[library](mergeCase, fieldKindOf(mergeCase.before[0]!)));
   });
 });
 
 test.each([
-  ['LORO-1', 'two-captains', 'chosen'],
-  ['LORO-2', 'three-goals', 'kept'],
-  ['LORO-3', 'typed-backwards', 'kept'],
-  ['LORO-4', 'both-move', 'chosen'],
-])('%s Loro’s verdict for %s is %s', (_, name, verdict) => {
-  expect(played(EXAMPLES.find((example) => example.name === name)!.scene, 'loro')[1]).toBe(verdict);
+  ['two-captains', 'chosen'],
+  ['three-goals', 'kept'],
+  ['typed-backwards', 'kept'],
+  ['both-move', 'chosen'],
+])('Loro’s verdict for %s is %s', (name, verdict) => {
+  expect(played(EXAMPLES.find((example) => example.name === name)!.mergeCase, 'loro')[1]).toBe(verdict);
 });
 
 test.each([

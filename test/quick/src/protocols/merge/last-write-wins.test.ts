@@ -1,26 +1,26 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_AHEAD_MS, MAX_PHYSICAL } from '#src/node/clocks/hybrid.ts';
-import { compareStamps, LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
+import { compareTimestamps, LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
 import { encodeBody } from '#src/node/wire/frame.ts';
 import { MergeClass, newcomer, type MakeEngine } from '../../../../support/merge/merge-class.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { add, atoms, plus, remove, seen, set, type } from '../../../../support/merge/actions.ts';
 
-const byWall: MakeEngine = (world) => new LastWriteWins('lww', world);
+const byWallClock: MakeEngine = (world) => new LastWriteWins('lww', world);
 const byHybrid: MakeEngine = (world) => new LastWriteWins('lww-hybrid', world);
 const BOTH = [
-  { name: 'lww', make: byWall },
+  { name: 'lww', make: byWallClock },
   { name: 'lww-hybrid', make: byHybrid },
 ];
 
 test('LWW-1 of equal times the higher node wins, then the higher incarnation, then the higher number', () => {
   const stamp = (index: number, incarnation: number, number: number) => {
     const author = { node: testNodeId(index), incarnation };
-    return { at: null, edit: { author, number, seen: new Map(), wall: 1, action: set(1) } };
+    return { hybridTime: null, edit: { author, number, seen: new Map(), wallClockMs: 1, action: set(1) } };
   };
   const rising = [stamp(1, 1, 9), stamp(1, 1, 10), stamp(1, 9, 1), stamp(1, 10, 1), stamp(2, 1, 1)];
   for (const [i, one] of rising.entries())
-    for (const [j, other] of rising.entries()) expect(Math.sign(compareStamps(one, other))).toBe(Math.sign(i - j));
+    for (const [j, other] of rising.entries()) expect(Math.sign(compareTimestamps(one, other))).toBe(Math.sign(i - j));
 });
 
 describe.each(BOTH)('$name', ({ make }) => {
@@ -44,7 +44,7 @@ describe.each(BOTH)('$name', ({ make }) => {
     expect(engine.conflicts()).toEqual([]);
   });
 
-  test('LWW-6 additions of the same item are all there; a removal that has seen them takes all', () => {
+  test('additions of the same item are all there; a removal that has seen them takes all', () => {
     const mesh = new MergeClass({ make, replicas: 2 });
     for (const member of mesh.members) member.edit(add('milk'));
     mesh.meet();
@@ -55,7 +55,7 @@ describe.each(BOTH)('$name', ({ make }) => {
     expect(atoms(mesh.at(0).engine, 'set')).toEqual(['1.2#0']);
   });
 
-  test('LWW-6 a tombstone keeps out an addition of a lower stamp that comes late', () => {
+  test('a tombstone keeps out an addition of a lower stamp that comes late', () => {
     const mesh = new MergeClass({ make, replicas: 2 });
     mesh.at(0).edit(add('milk'));
     mesh.pass(1);
@@ -64,7 +64,7 @@ describe.each(BOTH)('$name', ({ make }) => {
     expect(seen(mesh, 'set')).toEqual([[], []]);
   });
 
-  test('LWW-7 a write over one that lost is made of that one', () => {
+  test('a write over one that lost is made of that one', () => {
     const mesh = new MergeClass({ make, replicas: 3, skewMs: [0, 0, 200] });
     mesh.at(0).edit(type(0, 'a'));
     mesh.at(2).edit(type(0, 'won'));
@@ -82,7 +82,7 @@ describe('a clock that is 5 s fast', () => {
   const fast = (make: MakeEngine, ms = 5_000) => new MergeClass({ make, replicas: 2, skewMs: [ms] });
 
   test('LWW-3, LWW-4 erases what is written later by one who has seen its write', () => {
-    const mesh = fast(byWall);
+    const mesh = fast(byWallClock);
     for (const action of [set('fast'), add('milk')]) mesh.editAndSync(0, action);
     for (const action of [set('later'), remove('milk')]) mesh.editAndSync(1, action);
     expect([...seen(mesh, 'value'), ...seen(mesh, 'set')]).toEqual(['fast', 'fast', ['milk'], ['milk']]);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ALL_ENGINES, type Atom, type Content, type EngineName } from '#src/protocols/merge/engine.ts';
-import { idOf, type Edit } from '#src/protocols/merge/edit.ts';
+import { ALL_ENGINES, type Atom, type FieldContent, type EngineName } from '#src/protocols/merge/engine.ts';
+import { editIdOf, type Edit } from '#src/protocols/merge/edit.ts';
 import { effectOf, LedgerKeeper, type EditRecord, type Ledger } from '#src/protocols/merge/comparison/ledger.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 import { MergeClass, newcomer } from '../../../../support/merge/merge-class.ts';
@@ -10,7 +10,7 @@ import { tries } from '../../../../support/tries.ts';
 import { erase, type } from '../../../../support/merge/actions.ts';
 import { judgeFromScratch, type OracleMarks } from './ledger-oracle.ts';
 
-type Fields = readonly Pick<Content, 'atoms' | 'hidden'>[];
+type Fields = readonly Pick<FieldContent, 'atoms' | 'hidden'>[];
 
 const clockOff = ({ number }: Edit) => number;
 
@@ -28,7 +28,11 @@ function recordsOf(name: EngineName, session: Session): EditRecord[] {
 function entriesOf({ counts, entries }: Ledger) {
   return {
     counts,
-    entries: entries.map(({ edit, by, ...rest }) => ({ edit: idOf(edit), by: by && idOf(by), ...rest })),
+    entries: entries.map(({ edit, cause, ...rest }) => ({
+      edit: editIdOf(edit),
+      cause: cause && editIdOf(cause),
+      ...rest,
+    })),
   };
 }
 
@@ -61,29 +65,29 @@ function follow(
 
 const anyPicks = fc.infiniteStream(fc.noBias(fc.nat()));
 
-test.each(ALL_ENGINES)('LEDGER-11 a ledger that follows the edits of %s is the one made from scratch', (name) => {
+test.each(ALL_ENGINES)('a ledger that follows the edits of %s is the one made from scratch', (name) => {
   const check = fc.property(anySession, anyPicks, (session, picks) => {
     const { engine } = newcomer(EVERY_ENGINE[name]);
     follow(name, recordsOf(name, session), ({ edit, effects: [effect] }) => {
-      if (effect?.bytes) engine.receive(edit, effect.bytes);
+      if (effect?.operation) engine.receive(edit, effect.operation);
       return picks.next().value! % 2 === 0 ? engine.fields() : null;
     });
   });
   fc.assert(check, { numRuns: tries(8, 100) });
 });
 
-test('LEDGER-11 it is also the same for forged effects, for atoms that no edit made, and in any order', () => {
+test('it is also the same for forged effects, for atoms that no edit made, and in any order', () => {
   const check = fc.property(anySession, anyPicks, (session, picks) => {
     const below = (limit: number) => picks.next().value! % limit;
     const honest = recordsOf('crdt', session);
     fc.pre(honest.length > 0);
-    const anyId = () => idOf(honest[below(honest.length)]!.edit);
+    const anyId = () => editIdOf(honest[below(honest.length)]!.edit);
     const anyAtoms = (length: number): Atom[] => Array.from({ length }, () => ({ edit: anyId(), index: below(2) }));
     const forged = ({ edit, effects }: EditRecord): EditRecord => ({
       edit,
       effects: Array.from({ length: below(3) }, () => ({
         ...effects[0]!,
-        took: Array.from({ length: below(3) }, () => `${anyId()} ${below(3)} ${below(9)}`),
+        removedSpans: Array.from({ length: below(3) }, () => `${anyId()} ${below(3)} ${below(9)}`),
       })),
     });
     const records = honest.filter(() => below(9) > 0).map(forged);
@@ -96,7 +100,7 @@ test('LEDGER-11 it is also the same for forged effects, for atoms that no edit m
   fc.assert(check, { numRuns: tries(30, 500) });
 });
 
-test('LEDGER-12 a long ledger is prepared in several parts, and is the same for it', () => {
+test('a long ledger is prepared in several parts, and is the same for it', () => {
   const mesh = new MergeClass({ make: EVERY_ENGINE.lww, replicas: 2 });
   const records: EditRecord[] = [];
   for (let nth = 0; nth < 1_700; nth++) {

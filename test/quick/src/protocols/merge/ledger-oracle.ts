@@ -1,27 +1,27 @@
-import { runOf } from '#src/protocols/merge/effect.ts';
-import { atomKey, type Atom, type Content, type EngineName } from '#src/protocols/merge/engine.ts';
+import { parseSpan } from '#src/protocols/merge/effect.ts';
+import { atomKey, type Atom, type FieldContent, type EngineName } from '#src/protocols/merge/engine.ts';
 import {
   areConcurrent,
-  fieldOf,
-  idOf,
+  fieldIdOf,
+  editIdOf,
   isRemoval,
-  knows,
-  knowsId,
+  hasSeenEdit,
+  hasSeenId,
   type BoardAction,
   type Edit,
 } from '#src/protocols/merge/edit.ts';
 import {
   areDuplicates,
-  type ClockOff,
-  type Fate,
+  type ClockOffsetOf,
+  type EditFate,
   type EditRecord,
   type Ledger,
   type LedgerEntry,
-  type Mark,
-  type Marks,
+  type AtomMark,
+  type AtomMarks,
 } from '#src/protocols/merge/comparison/ledger.ts';
 
-export type OracleMarks = Pick<Marks, 'lostAtoms' | 'markOf' | 'originOf'>;
+export type OracleMarks = Pick<AtomMarks, 'lostAtoms' | 'markOf' | 'originOf'>;
 
 /** The ledger's rules, with every atom in a map under its name. That's slow, but it shows what `LedgerKeeper` must find. */
 
@@ -38,8 +38,8 @@ interface Write {
 export function judgeFromScratch(
   engine: EngineName,
   records: Iterable<EditRecord>,
-  fields: readonly Pick<Content, 'atoms' | 'hidden'>[],
-  clockOff: ClockOff = () => null,
+  fields: readonly Pick<FieldContent, 'atoms' | 'hidden'>[],
+  clockOff: ClockOffsetOf = () => null,
 ): { readonly ledger: Ledger; readonly marks: OracleMarks } {
   const board = new Map<string, number>();
   const times = (atom: string) => board.get(atom) ?? 0;
@@ -47,20 +47,20 @@ export function judgeFromScratch(
 
   const writes = [...records]
     .flatMap(({ edit, effects }) => {
-      const id = idOf(edit);
+      const id = editIdOf(edit);
       return effects
         .filter((effect) => effect.engine === engine)
-        .map(({ bytes, shown, took }): Write => {
-          const length = bytes === null ? 0 : atomsBy(edit.action);
+        .map(({ operation, wasVisible, removedSpans }): Write => {
+          const length = operation === null ? 0 : atomsBy(edit.action);
           const made = Array.from({ length }, (_, index) => atomKey({ edit: id, index }));
-          const taken = unpacked(took);
+          const taken = unpacked(removedSpans);
           // Only an earlier edit's atom, so that no forged move leads in a circle.
-          const isEarlier = (atom: Atom) => atom.edit !== id && knowsId(edit.seen, atom.edit);
+          const isEarlier = (atom: Atom) => atom.edit !== id && hasSeenId(edit.seen, atom.edit);
           const from = edit.action.do === 'move' ? (taken.find(isEarlier) ?? null) : null;
-          return { edit, shown, made, took: taken.map(atomKey), from };
+          return { edit, shown: wasVisible, made, took: taken.map(atomKey), from };
         });
     })
-    .sort((a, b) => byWall(a.edit, b.edit));
+    .sort((a, b) => byWallClock(a.edit, b.edit));
   /** The first edit, by clock, that knowingly removed each atom. */
   const takers = new Map<string, Edit>();
   const cells = new Map<string, Write[]>();
@@ -83,7 +83,7 @@ export function judgeFromScratch(
   const isDoubled = (atom: string) => times(atom) > 0 && (items.get(itemOf(atom)) ?? 0) > 1;
   const isGoneUnseen = (atom: string) => times(atom) === 0 && !takers.has(atom);
 
-  const fateOf = ({ edit, made, took }: Write): Fate => {
+  const fateOf = ({ edit, made, took }: Write): EditFate => {
     if (made.some(isGoneUnseen)) return 'lost';
     if (made.some(isDoubled)) return 'doubled';
     const isBack = (atom: string) => times(atom) > 0 || (edit.action.do === 'drop' && items.has(itemOf(atom)));
@@ -94,7 +94,7 @@ export function judgeFromScratch(
   /** A duplicate that was replaced only stands for another write if the person who replaced it had seen both. */
   const standsFor = (duplicate: Write, { edit }: Write) =>
     areDuplicates(duplicate.edit, edit) &&
-    duplicate.made.every((atom) => times(atom) > 0 || knows(takers.get(atom)!.seen, edit));
+    duplicate.made.every((atom) => times(atom) > 0 || hasSeenEdit(takers.get(atom)!.seen, edit));
   const duplicates = duplicatesOf(writes, (write) => fates.get(write) === 'lost', standsFor);
   for (const [write, duplicate] of duplicates)
     fates.set(write, duplicate.made.some((atom) => times(atom) === 0) ? 'superseded' : 'visible');
@@ -117,7 +117,7 @@ export function judgeFromScratch(
     // author had seen. That may be a removal that found nothing to remove.
     const older = nearest(
       edit,
-      cell.filter((other) => knows(edit.seen, other.edit) && !isLost(other)),
+      cell.filter((other) => hasSeenEdit(edit.seen, other.edit) && !isLost(other)),
     );
     const eraser = rival ?? nearest(edit, rivals);
     return shown ? (eraser ?? older) : (older ?? eraser);
@@ -132,23 +132,23 @@ export function judgeFromScratch(
     return {
       edit,
       fate,
-      shown,
-      clockOffMs: clockOff(edit),
+      wasVisible: shown,
+      clockOffsetMs: clockOff(edit),
       // Only computed when needed, because it searches all edits of the same cell.
-      get by() {
+      get cause() {
         return by === undefined ? (by = byOf(write)) : by;
       },
-      get byClockOffMs() {
-        return this.by && clockOff(this.by);
+      get causeClockOffsetMs() {
+        return this.cause && clockOff(this.cause);
       },
     };
   });
   const lostAtoms = writes
     .filter(isLost)
     .flatMap(({ edit, made }) =>
-      made.flatMap((atom, index) => (isGoneUnseen(atom) ? [{ edit: idOf(edit), index }] : [])),
+      made.flatMap((atom, index) => (isGoneUnseen(atom) ? [{ edit: editIdOf(edit), index }] : [])),
     );
-  const markOf = (atom: Atom): Mark => {
+  const markOf = (atom: Atom): AtomMark => {
     const key = atomKey(atom);
     if (times(key) === 0) return 'lost';
     if (isDoubled(key)) return 'doubled';
@@ -189,7 +189,7 @@ function duplicatesOf(
 
 /** What a write can overwrite as a whole in some engine: a field, or one item of a set. */
 function cellOf(action: BoardAction): string {
-  return JSON.stringify([fieldOf(action), action.do === 'add' || action.do === 'remove' ? action.item : '']);
+  return JSON.stringify([fieldIdOf(action), action.do === 'add' || action.do === 'remove' ? action.item : '']);
 }
 
 /**
@@ -198,13 +198,13 @@ function cellOf(action: BoardAction): string {
  * @param writes sorted by clock
  */
 function nearest(edit: Edit, writes: readonly Write[]): Edit | null {
-  const later = writes.find((other) => byWall(other.edit, edit) > 0);
+  const later = writes.find((other) => byWallClock(other.edit, edit) > 0);
   return (later ?? writes.at(-1))?.edit ?? null;
 }
 
-function byWall(a: Edit, b: Edit): number {
-  if (a.wall !== b.wall) return a.wall - b.wall;
-  const [idA, idB] = [idOf(a), idOf(b)];
+function byWallClock(a: Edit, b: Edit): number {
+  if (a.wallClockMs !== b.wallClockMs) return a.wallClockMs - b.wallClockMs;
+  const [idA, idB] = [editIdOf(a), editIdOf(b)];
   return idA < idB ? -1 : idA > idB ? 1 : 0;
 }
 
@@ -212,8 +212,8 @@ function atomsBy(action: BoardAction): number {
   return isRemoval(action) ? 0 : action.do === 'type' ? action.text.length : 1;
 }
 
-function unpacked(runs: readonly string[]): Atom[] {
-  return runs
-    .map(runOf)
+function unpacked(spans: readonly string[]): Atom[] {
+  return spans
+    .map(parseSpan)
     .flatMap(({ edit, first, length }) => Array.from({ length }, (_, nth) => ({ edit, index: first + nth })));
 }

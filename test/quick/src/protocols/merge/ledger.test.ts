@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { packed } from '#src/protocols/merge/effect.ts';
+import { encodeSpans } from '#src/protocols/merge/effect.ts';
 import type { Atom } from '#src/protocols/merge/engine.ts';
-import { idOf, keyOf, type BoardAction, type Edit, type ReplicaKey } from '#src/protocols/merge/edit.ts';
+import { editIdOf, replicaKeyOf, type BoardAction, type Edit, type ReplicaKey } from '#src/protocols/merge/edit.ts';
 import { effectOf, type EditRecord } from '#src/protocols/merge/comparison/ledger.ts';
-import { sentence } from '#src/protocols/merge/comparison/sentence.ts';
+import { fateSentence } from '#src/protocols/merge/comparison/sentence.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { ledgerOf } from './judge-edits.ts';
@@ -25,17 +25,19 @@ function edit(node: NodeId, second: number, action: BoardAction, ...after: reado
   const seen = new Map<ReplicaKey, number>();
   for (const other of after) for (const [key, count] of other.seen) seen.set(key, count);
   const author = { node, incarnation: 1 };
-  const number = (seen.get(keyOf(author)) ?? 0) + 1;
-  seen.set(keyOf(author), number);
-  return { author, number, seen, wall: TEN_O_TWO + second * 1_000, action };
+  const number = (seen.get(replicaKeyOf(author)) ?? 0) + 1;
+  seen.set(replicaKeyOf(author), number);
+  return { author, number, seen, wallClockMs: TEN_O_TWO + second * 1_000, action };
 }
 
-const atom = (of: Edit, index = 0): Atom => ({ edit: idOf(of), index });
+const atom = (of: Edit, index = 0): Atom => ({ edit: editIdOf(of), index });
 
 /** The effect of an edit: how many atoms it made, and which ones it removed. */
-const record = (of: Edit, made: number, took: readonly Atom[] = [], shown = true): EditRecord => ({
+const record = (of: Edit, made: number, took: readonly Atom[] = [], wasVisible = true): EditRecord => ({
   edit: of,
-  effects: [{ engine: 'lww', bytes: made === 0 ? null : new Uint8Array(), shown, took: packed(took) }],
+  effects: [
+    { engine: 'lww', operation: made === 0 ? null : new Uint8Array(), wasVisible, removedSpans: encodeSpans(took) },
+  ],
 });
 
 const board = (...atoms: readonly Atom[]) => [{ atoms }];
@@ -45,7 +47,7 @@ function judged(records: readonly EditRecord[], ...atoms: readonly Atom[]) {
   const ledger = ledgerOf('lww', records, board(...atoms));
   const entryOf = (of: Edit) => ledger.entries.find((entry) => entry.edit === of)!;
   const fates = records.map(({ edit }) => entryOf(edit).fate);
-  return { ...ledger, entryOf, fates, said: (of: Edit) => sentence(entryOf(of), nameOf) };
+  return { ...ledger, entryOf, fates, said: (of: Edit) => fateSentence(entryOf(of), nameOf) };
 }
 
 const red = edit(OTTER, 5, set('red'));
@@ -130,7 +132,7 @@ describe('what two people did at the same time', () => {
     expect(judged([record(red, 1), record(alsoRed, 1)], atom(alsoRed)).fates).toEqual(['visible', 'visible']);
     const green = edit(LYNX, 9, set('green'), red, alsoRed);
     const later = judged([record(red, 1), record(alsoRed, 1), record(green, 1, [atom(alsoRed)])], atom(green));
-    expect(later.entryOf(red)).toMatchObject({ fate: 'superseded', by: green });
+    expect(later.entryOf(red)).toMatchObject({ fate: 'superseded', cause: green });
     // Heron replaces its own red without knowing of Otter’s, which is then really gone.
     const grey = edit(HERON, 9, set('grey'), alsoRed);
     expect(judged([record(red, 1), record(alsoRed, 1), record(grey, 1, [atom(alsoRed)])], atom(grey)).fates[0]).toBe(
@@ -172,7 +174,7 @@ describe('what two people did at the same time', () => {
     const dropped = edit(HERON, 3, drop(0), song);
     expect(judged([...before, record(dropped, 0, [atom(song)])], atom(moved)).entryOf(dropped)).toMatchObject({
       fate: 'resurrected',
-      by: moved,
+      cause: moved,
     });
   });
 });
@@ -194,7 +196,7 @@ describe('LEDGER-3 who erased a lost write', () => {
       atom(grey),
     );
     expect(fates).toEqual(['lost', 'lost', 'superseded', 'superseded', 'visible']);
-    expect(entryOf(red).by).toBe(blue);
+    expect(entryOf(red).cause).toBe(blue);
   });
 
   test('is of several that stand there the first that came later, by the clocks', () => {
@@ -204,13 +206,13 @@ describe('LEDGER-3 who erased a lost write', () => {
     const last = edit(HERON, 9, type(0, 'd'), after);
     const records = [lost, before, after, last].map((each) => record(each, 1));
     const { entryOf } = judged(records, atom(before), atom(after), atom(last));
-    expect(entryOf(lost)).toMatchObject({ fate: 'lost', by: after });
+    expect(entryOf(lost)).toMatchObject({ fate: 'lost', cause: after });
   });
 
   test('is the write that stayed, where one was hidden at once by its own author’s slow clock', () => {
     const late = edit(OTTER, 2, set('late'), blue);
     const { entryOf, said } = judged([record(blue, 1), record(late, 1, [], false)], atom(blue));
-    expect(entryOf(late)).toMatchObject({ fate: 'lost', by: blue, shown: false });
+    expect(entryOf(late)).toMatchObject({ fate: 'lost', cause: blue, wasVisible: false });
     expect(said(late)).toMatchInlineSnapshot(
       `"Otter’s “late” of 10:02:02 never showed: Heron’s “blue” of 10:02:07 counts as later, though Otter had seen it and wrote after it."`,
     );
@@ -223,7 +225,7 @@ describe('LEDGER-3 who erased a lost write', () => {
     const records = [record(removal, 0), record(stands, 1), record(hidden, 1, [], false)];
     expect(judged(records, atom(stands)).entryOf(hidden)).toMatchObject({
       fate: 'lost',
-      by: removal,
+      cause: removal,
     });
   });
 
@@ -231,13 +233,13 @@ describe('LEDGER-3 who erased a lost write', () => {
     const [eggs, milk] = [edit(LYNX, 1, add('eggs')), edit(OTTER, 3, add('milk'))];
     const removal = edit(HERON, 4, remove('milk'));
     const records = [record(eggs, 1), record(milk, 1), record(removal, 0)];
-    expect(judged(records, atom(eggs)).entryOf(milk).by).toBe(removal);
+    expect(judged(records, atom(eggs)).entryOf(milk).cause).toBe(removal);
   });
 
   test('is told with how wrong the clocks were, where that is known', () => {
     const records = [record(red, 1), record(blue, 1)];
     const { entries } = ledgerOf('lww', records, board(atom(blue)), (of) => (of === blue ? 2_340 : -20));
-    expect(sentence(entries[0]!, nameOf)).toMatchInlineSnapshot(
+    expect(fateSentence(entries[0]!, nameOf)).toMatchInlineSnapshot(
       `"Heron’s “blue” of 10:02:07 erased Otter’s “red” of 10:02:05, which Heron had not seen. Heron’s clock was 2.3 s ahead."`,
     );
   });
@@ -249,11 +251,11 @@ test('what an edit did is told by its author’s board just before and after', (
   const bytes = new Uint8Array();
   // Atoms that are there once less don't count as removed.
   expect(effectOf(green, bytes, before, [atom(red), atom(green)])).toEqual({
-    bytes,
-    shown: true,
-    took: packed([atom(blue)]),
+    operation: bytes,
+    wasVisible: true,
+    removedSpans: encodeSpans([atom(blue)]),
   });
-  expect(effectOf(green, bytes, before, before)).toEqual({ bytes, shown: false, took: [] });
+  expect(effectOf(green, bytes, before, before)).toEqual({ operation: bytes, wasVisible: false, removedSpans: [] });
 });
 
 test('a long text is told by its beginning', () => {

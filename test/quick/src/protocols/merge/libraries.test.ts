@@ -1,7 +1,7 @@
 import * as automerge from '@automerge/automerge';
 import { describe, expect, test } from 'vitest';
 import { AutomergeEngine, MAX_FIELDS_PER_REPLICA } from '#src/protocols/merge/automerge/automerge-engine.ts';
-import { clientOf, YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
+import { clientIdOf, YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { MergeClass, newcomer, type MakeEngine, type Member } from '../../../../support/merge/merge-class.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import {
@@ -26,7 +26,7 @@ describe.each([
   ['yjs', onYjs],
   ['automerge', onAutomerge],
 ])('%s', (_, make) => {
-  test('YJS-3, AUTOMERGE-3 words that were typed forwards at once at one place do not interleave', () => {
+  test('words that were typed forwards at once at one place do not interleave', () => {
     const mesh = two(make);
     for (const [who, word] of ['cat', 'dog'].entries())
       for (const [position, letter] of [...word].entries()) mesh.at(who).edit(type(position, letter));
@@ -36,7 +36,7 @@ describe.each([
     expect(other).toBe(one);
   });
 
-  test('YJS-4, AUTOMERGE-4 an item of a list that two move at once is there twice, of both moves', () => {
+  test('an item of a list that two move at once is there twice, of both moves', () => {
     const mesh = two(make);
     for (const item of ['c', 'b', 'a']) mesh.editAndSync(0, insert(0, item));
     mesh.at(0).edit(move(0, 1));
@@ -66,12 +66,12 @@ describe('Yjs', () => {
   /** Two members, ordered by their client numbers. */
   function pair(make = onYjs) {
     const mesh = two(make);
-    const client = ({ world }: Member) => clientOf(world.self);
+    const client = ({ world }: Member) => clientIdOf(world.self);
     const [lower, higher] = mesh.members.toSorted((a, b) => client(a) - client(b));
     return { mesh, lower: lower!, higher: higher! };
   }
 
-  test('YJS-1 of two concurrent writes the higher client’s stays, of others the later; nobody is told', () => {
+  test('of two concurrent writes the higher client’s stays, of others the later; nobody is told', () => {
     const { mesh, lower, higher } = pair();
     higher.edit(set('red'));
     lower.edit(set('blue'));
@@ -84,8 +84,8 @@ describe('Yjs', () => {
   });
 
   test.each([
-    ['YJS-2 with an entry for each client, a counter adds all increments', 'an entry for each client', 33, 4],
-    ['YJS-6 read and written, it only counts those behind the higher client’s write', 'read and write', 23, 3],
+    ['with an entry for each client, a counter adds all increments', 'an entry for each client', 33, 4],
+    ['read and written, it only counts those behind the higher client’s write', 'read and write', 23, 3],
   ] as const)('%s', (_, counting, total, increments) => {
     const { mesh, lower, higher } = pair((world) => new YjsEngine(world, counting));
     for (const by of [1, 2]) lower.edit(plus(by));
@@ -97,9 +97,9 @@ describe('Yjs', () => {
     expect(atoms(lower.engine, 'counter')).toHaveLength(increments);
   });
 
-  test('YJS-5 the same replica has the same client number, another another', () => {
+  test('the same replica has the same client number, another another', () => {
     const numbers = Array.from({ length: 1_000 }, (_, index) =>
-      clientOf({ node: testNodeId(index % 100), incarnation: 1 + Math.floor(index / 100) }),
+      clientIdOf({ node: testNodeId(index % 100), incarnation: 1 + Math.floor(index / 100) }),
     );
     expect(new Set(numbers).size).toBe(1_000);
     expect(numbers.every(Number.isSafeInteger)).toBe(true);
@@ -107,7 +107,7 @@ describe('Yjs', () => {
 });
 
 describe('Automerge', () => {
-  test('AUTOMERGE-1 concurrent values are kept, all of them, and their authors are told', () => {
+  test('concurrent values are kept, all of them, and their authors are told', () => {
     const mesh = two(onAutomerge);
     for (const who of [0, 1]) mesh.at(who).edit(set(['red', 'blue'][who]!));
     mesh.meet();
@@ -121,7 +121,7 @@ describe('Automerge', () => {
     expect(mesh.at(1).engine.conflicts()).toEqual([]);
   });
 
-  test('AUTOMERGE-2 a counter that both begin at once counts what both add', () => {
+  test('a counter that both begin at once counts what both add', () => {
     const mesh = two(onAutomerge);
     for (const who of [0, 1]) mesh.at(who).edit(plus([2, -5][who]!));
     mesh.meet();
@@ -129,7 +129,7 @@ describe('Automerge', () => {
     expect(atoms(mesh.at(1).engine, 'counter')).toEqual(['0.1#0', '1.1#0']);
   });
 
-  test('AUTOMERGE-5 a removal does not reach what it has not seen', () => {
+  test('a removal does not reach what it has not seen', () => {
     const mesh = two(onAutomerge);
     mesh.editAndSync(0, add('milk'));
     mesh.at(1).edit(add('milk'));

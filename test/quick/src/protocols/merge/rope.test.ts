@@ -20,7 +20,7 @@ const anyStep = fc.record({
   typed: size,
 });
 
-test('WHOLE-4 ropes give what arrays give, however they were made from each other', () => {
+test('ropes give what arrays give, however they were made from each other', () => {
   fc.assert(
     fc.property(fc.array(anyStep, { maxLength: 12, size: 'max' }), (steps) => {
       const ropes = [Rope.of(atomsOf('first', 500))];
@@ -49,7 +49,7 @@ test('WHOLE-4 ropes give what arrays give, however they were made from each othe
   );
 });
 
-test('WHOLE-4 after a keystroke in a long text, the difference is only that letter', () => {
+test('after a keystroke in a long text, the difference is only that letter', () => {
   const [text, typed] = [atomsOf('text', 20_000), atomsOf('typed', 1)];
   const rope = Rope.of(text);
   expect(rope.differenceTo(rope.spliced(9_000, 1, typed))).toEqual({ removed: [text[9_000]], added: typed });

@@ -19,7 +19,7 @@ import {
 /** Clocks don't matter here, so the first one is wrong. */
 const newClass = (replicas = 2) => new MergeClass({ make: () => new Siblings(), replicas, skewMs: [90_000] });
 
-test('SIBLING-1, SIBLING-2 concurrent values stay beside each other, until one who has read both writes one', () => {
+test('SIBLING-2 concurrent values stay beside each other, until one who has read both writes one', () => {
   const mesh = newClass(3);
   mesh.editAndSync(2, set('known to both'));
   for (const who of [0, 1]) mesh.at(who).edit(set('ba'[who]!));
@@ -33,7 +33,7 @@ test('SIBLING-1, SIBLING-2 concurrent values stay beside each other, until one w
   expect(mesh.at(0).engine.conflicts()).toEqual([]);
 });
 
-test('SIBLING-1 one who has read but one of them leaves the other', () => {
+test('one who has read but one of them leaves the other', () => {
   const mesh = newClass(3);
   mesh.at(0).edit(set('a'));
   mesh.at(1).edit(set('b'));
@@ -43,7 +43,7 @@ test('SIBLING-1 one who has read but one of them leaves the other', () => {
   expect(seen(mesh, 'value')[0]).toEqual(['b', 'instead of a']);
 });
 
-test('SIBLING-3, SIBLING-6 no increment is lost, and none counts twice', () => {
+test('SIBLING-6 no increment is lost, and none counts twice', () => {
   const mesh = newClass();
   mesh.editAndSync(0, plus(100));
   mesh.at(0).edit(plus(10));

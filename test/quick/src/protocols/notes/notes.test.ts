@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { causalRelation } from '#src/protocols/notes/history.ts';
-import { MAX_COUNT } from '#src/protocols/notes/notes.ts';
+import { MAX_CLOCK_COUNT } from '#src/protocols/notes/notes.ts';
 import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { NotePassingClass } from '../../../../support/simulated/note-passing-class.ts';
@@ -62,7 +62,7 @@ test.each([
     expect(history).toHaveLength(steps.filter((step) => step.do === 'write').length);
     for (const a of history) {
       const past = history.filter(({ text }) => pastOfNote.get(a.text)!.has(text));
-      const counted = past.map(({ by }) => [by, past.filter((other) => other.by === by).length]);
+      const counted = past.map(({ author }) => [author, past.filter((other) => other.author === author).length]);
       expect(a.vector).toEqual(Object.fromEntries(counted));
       expect(a.lamport).toBe(1 + Math.max(0, ...past.filter((other) => other !== a).map(({ lamport }) => lamport)));
       for (const b of history.filter((other) => other !== a)) {
@@ -78,8 +78,8 @@ test('NOTES-5 NOTES-6 a liar’s numbers stop nobody from writing, and a new edi
   const mesh = new NotePassingClass(3);
   for (const from of [100, 300]) {
     const strangers = Array.from({ length: MAX_CAPACITY - 1 }, (_, nth) => testNodeId(from + nth));
-    const vector = Object.fromEntries([mesh.id(0), ...strangers].map((id) => [id, MAX_COUNT]));
-    for (const stamp of [{ edition: 0, vector, lamport: MAX_COUNT, to: null }, 'nonsense'])
+    const vector = Object.fromEntries([mesh.id(0), ...strangers].map((id) => [id, MAX_CLOCK_COUNT]));
+    for (const stamp of [{ edition: 0, vector, lamport: MAX_CLOCK_COUNT, to: null }, 'nonsense'])
       mesh.step(2, ({ gossip }) => void gossip.broadcast('lie', stamp));
   }
   mesh.runFor(1_000);
@@ -88,7 +88,7 @@ test('NOTES-5 NOTES-6 a liar’s numbers stop nobody from writing, and a new edi
   expect(mesh.vectorOf(0)[0]).toBe(1);
   expect(mesh.history()[0]!.readers.has(mesh.id(1))).toBe(true);
 
-  for (const rank of mesh.ranks) mesh.step(rank, ({ notes }) => notes.turnTo(1));
+  for (const rank of mesh.ranks) mesh.step(rank, ({ notes }) => notes.advanceToEdition(1));
   // It gets the liar's notes once more.
   mesh.crash(0);
   mesh.restart(0);

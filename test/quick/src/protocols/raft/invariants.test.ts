@@ -8,32 +8,32 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 const [A, B, C] = [testNodeId(1), testNodeId(2), testNodeId(3)];
 const nameOf = (id: NodeId) => ({ [A]: 'Ant', [B]: 'Bee', [C]: 'Cat' })[id]!;
 
-type Detail = Extract<TraceEvent, { type: 'note' }>['detail'];
+type Detail = Extract<TraceEvent, { type: 'annotation' }>['detail'];
 
 /** An event of a node: by default in its first incarnation, as the member it became then. */
-type Note = readonly [who: NodeId, kind: string, detail: Detail, incarnation?: number];
+type Recorded = readonly [who: NodeId, kind: string, detail: Detail, incarnation?: number];
 
-const stands = (who: NodeId, role: string, term: number, incarnation?: number, more?: Detail): Note =>
-  [who, 'role', { algorithm: 'raft', role, term, leader: null, ...more }, incarnation] as Note;
+const stands = (who: NodeId, role: string, term: number, incarnation?: number, more?: Detail): Recorded =>
+  [who, 'role', { algorithm: 'raft', role, term, leader: null, ...more }, incarnation] as Recorded;
 const leads = (who: NodeId, term: number, more?: Detail) => stands(who, 'leader', term, 1, more);
 const follows = (who: NodeId, term: number, incarnation?: number) => stands(who, 'follower', term, incarnation);
 const votes = (who: NodeId, term: number, whom: NodeId, incarnation?: number) =>
-  [who, 'vote', { term, for: whom }, incarnation] as Note;
+  [who, 'vote', { term, for: whom }, incarnation] as Recorded;
 const logs = (who: NodeId, from: number, to: number, term: number, digest: number, incarnation?: number) =>
-  [who, 'log', { from, to, term, digest }, incarnation] as Note;
+  [who, 'log', { from, to, term, digest }, incarnation] as Recorded;
 const commits = (who: NodeId, index: number, term: number, digest: number, incarnation?: number) =>
-  [who, 'committed', { index, term, digest }, incarnation] as Note;
-const applies = (who: NodeId, index: number, state: number) => [who, 'applied', { index, state }] as Note;
+  [who, 'committed', { index, term, digest }, incarnation] as Recorded;
+const applies = (who: NodeId, index: number, state: number) => [who, 'applied', { index, state }] as Recorded;
 
-/** Turns the notes into events. Each node's stay in order. */
-function eventsOf(notes: readonly Note[]): TraceEvent[] {
+/** Turns the annotations into events. Each node's stay in order. */
+function eventsOf(annotations: readonly Recorded[]): TraceEvent[] {
   const traced = new Map<string, TracedIncarnation>();
-  return notes.map(([who, kind, detail, incarnation = 1], at) => {
+  return annotations.map(([who, kind, detail, incarnation = 1], at) => {
     const key = `${who} ${incarnation}`;
     const member = traced.get(key) ?? new TracedIncarnation(who, incarnation);
     traced.set(key, member);
     const said = { configuration: 'g', diskIncarnation: 1, ...detail };
-    return member.did(at, { type: 'note', protocol: 'election', kind, detail: said });
+    return member.did(at, { type: 'annotation', protocol: 'election', kind, detail: said });
   });
 }
 
@@ -42,16 +42,16 @@ function foundIn(events: readonly TraceEvent[], invariants = new RaftInvariants(
 }
 
 /** The sentences about broken invariants. */
-const wrong = (...notes: Note[]) => foundIn(eventsOf(notes)).map(({ describe }) => describe(nameOf));
+const wrong = (...annotations: Recorded[]) => foundIn(eventsOf(annotations)).map(({ describe }) => describe(nameOf));
 
-/** The sentence about the one invariant that these notes break. */
-function onlyWrong(...notes: Note[]): string {
-  const sentences = wrong(...notes);
+/** The sentence about the one invariant that these annotations break. */
+function onlyWrong(...annotations: Recorded[]): string {
+  const sentences = wrong(...annotations);
   expect(sentences).toHaveLength(1);
   return sentences[0]!;
 }
 
-test('INV-1 one leader a term', () => {
+test('one leader a term', () => {
   expect(onlyWrong(leads(A, 4), stands(B, 'candidate', 4), leads(B, 4), leads(C, 4))).toMatchInlineSnapshot(
     `"two leaders in term 4: Ant, Bee"`,
   );
@@ -62,7 +62,7 @@ test('INV-1 one leader a term', () => {
   expect(onlyWrong(leads(A, 4), reborn)).toMatchInlineSnapshot(`"two leaders in term 4: Ant, Ant"`);
 });
 
-test('INV-2 terms do not fall, in one incarnation or over a restart, unless the disk was lost', () => {
+test('terms do not fall, in one incarnation or over a restart, unless the disk was lost', () => {
   const back = onlyWrong(follows(A, 5), follows(A, 4));
   expect(back).toMatchInlineSnapshot(`"Ant went back from term 5 to term 4"`);
   expect(wrong(follows(A, 5), follows(A, 4, 2))).toEqual([back]);
@@ -70,14 +70,14 @@ test('INV-2 terms do not fall, in one incarnation or over a restart, unless the 
   expect(wrong(follows(A, 5), stands(A, 'learner', 0, 2, { diskIncarnation: 2 }))).toEqual([]);
 });
 
-test('INV-3 one vote a term, in one incarnation or over a restart', () => {
+test('one vote a term, in one incarnation or over a restart', () => {
   const twice = onlyWrong(votes(A, 4, B), votes(A, 4, C));
   expect(twice).toMatchInlineSnapshot(`"Ant voted twice in term 4"`);
   expect(wrong(votes(A, 4, B), votes(A, 4, C, 2))).toEqual([twice]);
   expect(wrong(votes(A, 4, B), votes(A, 4, B), votes(A, 5, C))).toEqual([]);
 });
 
-test('INV-4 what has the same index and term stands behind the same entries', () => {
+test('what has the same index and term stands behind the same entries', () => {
   const log = logs(A, 1, 3, 2, 777);
   const differ = onlyWrong(log, logs(B, 1, 2, 2, 55), logs(B, 3, 3, 2, 778));
   expect(differ).toMatchInlineSnapshot(`"the logs of Ant and Bee differ before entry 3 of term 2"`);
@@ -85,7 +85,7 @@ test('INV-4 what has the same index and term stands behind the same entries', ()
   expect(wrong(log, logs(B, 1, 3, 3, 778))).toEqual([]);
 });
 
-test('INV-5 nobody commits another entry in the place of one, or replaces what it said to be committed', () => {
+test('nobody commits another entry in the place of one, or replaces what it said to be committed', () => {
   expect(onlyWrong(commits(A, 3, 2, 777), commits(B, 3, 3, 778))).toMatchInlineSnapshot(
     `"Ant and Bee have committed different entries up to 3"`,
   );
@@ -96,9 +96,9 @@ test('INV-5 nobody commits another entry in the place of one, or replaces what i
   );
 });
 
-test('INV-5 who comes back has what it had committed, as far as its beginning was heard', () => {
+test('who comes back has what it had committed, as far as its beginning was heard', () => {
   const committed = commits(A, 5, 2, 777);
-  const begins: Note = [A, 'members', { voters: `${A} ${B} ${C}`, learners: 0, entriesBefore: 0 }, 2];
+  const begins: Recorded = [A, 'members', { voters: `${A} ${B} ${C}`, learners: 0, entriesBefore: 0 }, 2];
   const [kept, lost] = [logs(A, 1, 5, 2, 777, 2), logs(A, 1, 4, 2, 776, 2)];
   const isBack = follows(A, 2, 2);
   expect(wrong(committed, begins, kept, isBack)).toEqual([]);
@@ -109,7 +109,7 @@ test('INV-5 who comes back has what it had committed, as far as its beginning wa
   expect(foundIn(missed)).toEqual([]);
 });
 
-test('INV-6 state machines agree after the same entries', () => {
+test('state machines agree after the same entries', () => {
   const agree = [applies(A, 3, 1), applies(B, 4, 2), applies(C, 4, 2)];
   expect(wrong(...agree)).toEqual([]);
   expect(onlyWrong(...agree, applies(C, 3, 2))).toMatchInlineSnapshot(
@@ -126,7 +126,7 @@ test('INV-7 a contradiction has its witnesses, whatever the order in which sever
   expect(foundIn(turned)).toMatchObject([{ rule, events: [second, first] }]);
 });
 
-test('INV-7 what is heard late is no step back, and what is no such note is passed over', () => {
+test('INV-7 what is heard late is no step back, and what is no such annotation is passed over', () => {
   const [early, ...rest] = eventsOf([follows(A, 4), follows(A, 5), follows(A, 6, 2)]);
   expect(foundIn([early!, ...rest, early!])).toEqual([]);
   for (const detail of [{ configuration: 7 }, { term: '4' }, { role: null }, { diskIncarnation: 'x' }])

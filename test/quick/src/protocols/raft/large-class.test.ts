@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { addConsensus, type ConsensusProtocols } from '#src/protocols/consensus.ts';
-import { addNodeProtocols, applyChoices } from '#src/protocols/node-protocols.ts';
+import { addNodeProtocols, applyOptions } from '#src/protocols/node-protocols.ts';
 import { MAX_MEMBERS } from '#src/protocols/raft/messages.ts';
 import type { AcquireOutcome } from '#src/protocols/store/lock.ts';
-import { isDone, type KvOutcome } from '#src/protocols/store/commands.ts';
+import { isOk, type KvOutcome } from '#src/protocols/store/commands.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 
 const NODES = 32;
 
-test('CONFIG-8 CONFIG-10 in a large class everybody reaches the store, though few are linked to its leader', () => {
+test('CONFIG-8 in a large class everybody reaches the store, though few are linked to its leader', () => {
   const cluster = new Cluster<ConsensusProtocols>({
     nodes: NODES,
     seed: 1,
@@ -19,7 +19,7 @@ test('CONFIG-8 CONFIG-10 in a large class everybody reaches the store, though fe
     protocols: (node, _incarnation, _index, links) => {
       const program = addNodeProtocols(node, links);
       program.consensus = addConsensus(node, program);
-      applyChoices(program, DEFAULT_CHOICES);
+      applyOptions(program, DEFAULT_OPTIONS);
       return program.consensus;
     },
   });
@@ -48,7 +48,7 @@ test('CONFIG-8 CONFIG-10 in a large class everybody reaches the store, though fe
 
   const puts = doneBy<KvOutcome>(({ kv }, onEnd) => kv.put(`from ${kv.host.self}`, 1, onEnd));
   time.runFor(5_000);
-  expect(puts.filter(isDone)).toHaveLength(NODES);
+  expect(puts.filter(isOk)).toHaveLength(NODES);
 
   // The leader's phone sleeps for a moment. That takes an election, but no new members, who would need new links.
   const [sleeper] = leaders();
@@ -68,7 +68,7 @@ test('CONFIG-8 CONFIG-10 in a large class everybody reaches the store, though fe
     lock.acquire(`of ${lock.host.self}`, { leaseMs: 2_000 }, onEnd),
   );
   time.runFor(5_000);
-  expect(locks.filter(isDone)).toHaveLength(NODES - 1);
+  expect(locks.filter(isOk)).toHaveLength(NODES - 1);
   // They keep it, since the leader hears of them all.
   const lost = here().filter(({ protocols: { lock } }) => lock.state(`of ${lock.host.self}`).held === null);
   expect(lost.map(({ id }) => id)).toEqual([]);

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_EPOCH } from '#src/room/versioned-choice.ts';
+import { MAX_EPOCH } from '#src/room/founding.ts';
 import type { Raft } from '#src/protocols/raft/contract.ts';
 import { withHash } from '#src/protocols/raft/configuration.ts';
 import { MAX_LOG_LENGTH, MAX_TERM_JUMP } from '#src/protocols/raft/member.ts';
-import { MAX_CARRIED_OVER, MAX_ENTRIES, memberOf, type Configuration } from '#src/protocols/raft/messages.ts';
+import { MAX_CARRIED_OVER, MAX_ENTRIES, memberName, type Configuration } from '#src/protocols/raft/messages.ts';
 import { MAX_VALUE_DEPTH } from '#src/protocols/store/commands.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { DELAY_MS } from '../../../../support/simulated/ranked-class.ts';
@@ -17,14 +17,14 @@ const HONEST = [0, 1, 2, 3];
 function append(room: StoreClass, some: object, to = HONEST): void {
   room.step(LIAR, ({ elections }) => {
     const usual = { what: 'append' as const, term: 1, prevIndex: 0, prevTerm: 0, entries: [], commit: 0 };
-    for (const rank of to) elections.questions.ask(room.id(rank), { ...usual, ...some }, () => {});
+    for (const rank of to) elections.rpc.ask(room.id(rank), { ...usual, ...some }, () => {});
   });
   room.runFor(30);
 }
 
 function configurationOfLiar(room: StoreClass, some: object): Configuration {
   const by = { id: room.id(LIAR), incarnation: 1 };
-  const members = room.ranks.map((rank) => memberOf(room.id(rank), 1));
+  const members = room.ranks.map((rank) => memberName(room.id(rank), 1));
   const usual = { epoch: 1, by, lineage: 'mine', term: 1, entriesBefore: 0, members, slowdown: 1, state: null };
   return withHash({ ...usual, ...some } as Configuration);
 }
@@ -32,7 +32,7 @@ function configurationOfLiar(room: StoreClass, some: object): Configuration {
 /** The liar tells everybody else of the class's first configuration. */
 function begin(room: StoreClass, some: object): void {
   const next = configurationOfLiar(room, some);
-  room.step(LIAR, ({ elections }) => HONEST.forEach((rank) => elections.questions.announce(room.id(rank), next)));
+  room.step(LIAR, ({ elections }) => HONEST.forEach((rank) => elections.rpc.announce(room.id(rank), next)));
   room.runFor(200);
 }
 
@@ -64,10 +64,10 @@ describe('CONFIG-11 no number from outside uses up a counter', () => {
     const room = new StoreClass();
     const jumps: Raft = (host) => ({ start: () => host.persist({ term: Number.MAX_SAFE_INTEGER }) });
     for (const rank of room.ranks) {
-      expect(() => room.step(rank, ({ elections }) => elections.play(jumps))).toThrowErrorMatchingInlineSnapshot(
+      expect(() => room.step(rank, ({ elections }) => elections.useRaft(jumps))).toThrowErrorMatchingInlineSnapshot(
         `[Error: It jumped from term 3 to term 9007199254740991.]`,
       );
-      room.step(rank, ({ elections }) => elections.play());
+      room.step(rank, ({ elections }) => elections.useRaft());
     }
     expectWorkingStore(room);
   });
@@ -131,7 +131,7 @@ describe('CONFIG-11 what is saved has been checked', () => {
 });
 
 describe('CONFIG-12 after a removal, a class that can’t elect anybody founds a new configuration', () => {
-  const onlyLiar = (room: StoreClass) => [memberOf(room.id(LIAR), 1)];
+  const onlyLiar = (room: StoreClass) => [memberName(room.id(LIAR), 1)];
 
   test.each<[string, (room: StoreClass) => void]>([
     ['the liar was its only member', (room) => begin(room, { members: onlyLiar(room), epoch: MAX_EPOCH, slowdown: 3 })],
@@ -140,9 +140,7 @@ describe('CONFIG-12 after a removal, a class that can’t elect anybody founds a
       (room) => {
         for (const rank of HONEST) {
           const some = { members: onlyLiar(room), lineage: `lineage${rank}`, epoch: 1 + (rank * MAX_EPOCH) / 4 };
-          room.step(LIAR, ({ elections }) =>
-            elections.questions.announce(room.id(rank), configurationOfLiar(room, some)),
-          );
+          room.step(LIAR, ({ elections }) => elections.rpc.announce(room.id(rank), configurationOfLiar(room, some)));
         }
         room.runFor(2 * DELAY_MS);
       },

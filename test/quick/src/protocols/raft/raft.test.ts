@@ -11,7 +11,7 @@ const append = (term: number, prevIndex: number, prevTerm: number, entries = [en
   commit,
 });
 
-test('RAFT-1 a higher term turns a leader into a follower, and an older one changes nothing', () => {
+test('a higher term turns a leader into a follower, and an older one changes nothing', () => {
   const bench = new RaftBench(raft);
   bench.elect();
   const { term } = bench.persisted;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_CHOICES } from '#src/room/choices.ts';
+import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { withHash } from '#src/protocols/raft/configuration.ts';
-import { LONG_LOG } from '#src/protocols/raft/member.ts';
+import { RECONFIGURE_AT_LENGTH } from '#src/protocols/raft/member.ts';
 import type { Configuration } from '#src/protocols/raft/messages.ts';
-import { isDone, type KvOutcome } from '#src/protocols/store/commands.ts';
+import { isOk, type KvOutcome } from '#src/protocols/store/commands.ts';
 import type { Json, Milliseconds } from '#src/node/vocabulary.ts';
 import { StoreClass } from '../../../../support/simulated/store-class.ts';
 import { tries } from '../../../../support/tries.ts';
@@ -19,10 +19,10 @@ describe('CONFIG-1 the last entry of a log names the next configuration', () => 
   test('which goes on with the same state, if the log is long', () => {
     const room = new StoreClass({ nodes: 3 });
     const { epoch } = room.of(0).elections.configuration!;
-    for (let i = 0; i <= LONG_LOG; i++) expect(room.ended(room.put(1, `k${i % 10}`, i))).toEqual(DONE);
+    for (let i = 0; i <= RECONFIGURE_AT_LENGTH; i++) expect(room.ended(room.put(1, `k${i % 10}`, i))).toEqual(DONE);
     room.runFor(1_000);
     expect(room.of(0).elections.configuration!.epoch).toBeGreaterThan(epoch);
-    expect(room.ended(room.get(2, 'k0'))).toEqual(found(LONG_LOG));
+    expect(room.ended(room.get(2, 'k0'))).toEqual(found(RECONFIGURE_AT_LENGTH));
   });
 
   test.each([5, 4])('and who leads it, if somebody wants to, even without a vote so far (%i nodes)', (nodes) => {
@@ -56,7 +56,7 @@ describe('CONFIG-2 nothing is confirmed that lies on one disk alone', () => {
     const puts = [4, 5, 6].map((rank) => room.put(rank, `by ${rank}`, rank));
     room.runFor(SETTLED_MS);
     for (const [i, rank] of [4, 5, 6].entries())
-      if (isDone(puts[i]![0]!)) expect(room.ended(room.get(5, `by ${rank}`))).toEqual(found(rank));
+      if (isOk(puts[i]![0]!)) expect(room.ended(room.get(5, `by ${rank}`))).toEqual(found(rank));
     expect(room.ended(room.get(5, 'x'))).toEqual(found('before'));
   });
 });
@@ -117,7 +117,7 @@ describe('CONFIG-4 whoever is gone leaves the configuration', () => {
     const room = new StoreClass({ nodes: 20 });
     room.runFor(SETTLED_MS);
     for (const rank of [1, 3, 5, 7, 9, 11, 13, 15]) {
-      room.of(rank).elections.mayStop = () => true;
+      room.of(rank).elections.maySuspend = () => true;
       room.runFor(1_000);
       room.machine(rank).pause();
     }
@@ -148,7 +148,7 @@ describe('CONFIG-5 a node follows its own configuration', () => {
     for (let ms = 0; ms < SETTLED_MS; ms += 50) {
       for (const rank of [0, 1, 2, 3])
         room.step(rank, ({ elections }) => {
-          const signs = { configuration: next, diskIncarnation: 1, incarnation: 1, mayStop: false };
+          const signs = { configuration: next, diskIncarnation: 1, incarnation: 1, maySuspend: false };
           elections.receive(room.id(4), { type: 'begin', ...signs, next });
         });
       room.runFor(50);
@@ -194,29 +194,29 @@ test('CONFIG-6 the first call founds a configuration, though all begin at once',
   for (const rank of room.ranks) expect(room.ended(room.get(0, `k${rank}`))).toEqual(found(rank));
 });
 
-test('CONFIG-7 elections can run in slow motion', () => {
+test('elections can run in slow motion', () => {
   const room = new StoreClass();
-  expect(room.notes('waits')).toEqual([]);
+  expect(room.annotations('waits')).toEqual([]);
   for (const rank of room.ranks)
-    room.step(rank, ({ elections }) => elections.use({ ...DEFAULT_CHOICES, electionSlowness: 10 }));
+    room.step(rank, ({ elections }) => elections.setOptions({ ...DEFAULT_OPTIONS, electionSlowness: 10 }));
   room.runFor(30_000);
   const leader = room.leader!;
   expect(leader).not.toBeNull();
   room.crash(leader);
   room.runFor(3_000);
   expect(room.leader).toBeNull();
-  expect(room.of((leader + 1) % 5).elections.picture()!.timer!.leftMs).toBeGreaterThan(1_000);
-  expect(room.notes('waits').at(-1)!.detail['ofMs']).toBeGreaterThanOrEqual(6_000);
+  expect(room.of((leader + 1) % 5).elections.view()!.timer!.leftMs).toBeGreaterThan(1_000);
+  expect(room.annotations('waits').at(-1)!.detail['ofMs']).toBeGreaterThanOrEqual(6_000);
   room.runFor(30_000);
   expect(room.leader).not.toBeNull();
 });
 
-test('CONFIG-9 on a machine that’s far too slow for so many, everybody writes at once', () => {
+test('on a machine that’s far too slow for so many, everybody writes at once', () => {
   const room = new StoreClass({ nodes: 24, founded: false, messagesASecond: 1_000 });
   room.ended(room.put(0, 'x', 'begun'));
   const ends: KvOutcome[] = [];
   const writeOn = (rank: number) =>
-    room.of(rank).elections.whenKnown(() =>
+    room.of(rank).elections.whenConfigured(() =>
       room.of(rank).kv.put(`by ${rank}`, ends.length, (end) => {
         ends.push(end);
         writeOn(rank);
@@ -224,7 +224,7 @@ test('CONFIG-9 on a machine that’s far too slow for so many, everybody writes 
     );
   for (const rank of room.ranks) room.step(rank, () => writeOn(rank));
   room.runFor(4_000);
-  expect(ends.filter((end) => !isDone(end))).toEqual([]);
+  expect(ends.filter((end) => !isOk(end))).toEqual([]);
   expect(ends.length).toBeGreaterThan(200);
 });
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { DEFAULT_CHOICES, type RoomChoices } from '#src/room/choices.ts';
+import { DEFAULT_OPTIONS, type ProtocolOptions } from '#src/room/protocol-options.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { StoreClass } from '../../../../support/simulated/store-class.ts';
@@ -18,7 +18,7 @@ class ScriptedClass {
   room!: StoreClass;
   /** Results of calls that the script hasn't shown yet. */
   private results: string[] = [];
-  private choices = DEFAULT_CHOICES;
+  private choices = DEFAULT_OPTIONS;
   private shownEvents = 0;
   private shownMessages = 0;
 
@@ -31,7 +31,7 @@ class ScriptedClass {
     const show = (result: unknown) =>
       void this.results.push(`${first}: ${command} ${key} gives ${JSON.stringify(result)}`);
     const call = (act: (store: ReturnType<StoreClass['of']>) => void) =>
-      room.step(rank, (store) => store.elections.whenKnown(() => act(store)));
+      room.step(rank, (store) => store.elections.whenConfigured(() => act(store)));
     const commands: Record<string, () => unknown> = {
       nodes: () => (this.room = new StoreClass({ nodes: Number(first), founded: false })),
       wait: () => room.runFor(1_000 * Number(first)),
@@ -61,9 +61,9 @@ class ScriptedClass {
   }
 
   /** As the teacher does. */
-  private choose(some: Partial<RoomChoices>): void {
+  private choose(some: Partial<ProtocolOptions>): void {
     this.choices = { ...this.choices, ...some };
-    for (const rank of this.room.living) this.room.step(rank, ({ elections }) => elections.use(this.choices));
+    for (const rank of this.room.living) this.room.step(rank, ({ elections }) => elections.setOptions(this.choices));
   }
 
   private news(): string[] {
@@ -82,7 +82,7 @@ class ScriptedClass {
   }
 
   private sentenceOf(event: TraceEvent): string | null {
-    if (event.type !== 'note') return null;
+    if (event.type !== 'annotation') return null;
     const { kind, detail } = event;
     const nameOf = (id: unknown) => this.nameOf(id as NodeId);
     if (kind === 'election') return `enters epoch ${detail['epoch']}, which ${nameOf(detail['by'])} is to lead`;

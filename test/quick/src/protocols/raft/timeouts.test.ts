@@ -6,10 +6,10 @@ import { StoreClass } from '../../../../support/simulated/store-class.ts';
 /** Our Raft with a quarter of its times: election timeouts of 150 to 300 ms, as in the paper. */
 const asInThePaper: Raft = (host) => ourRaft({ ...host, after: (ms, callback) => host.after(ms / 4, callback) });
 
-describe.each([0, 200])('CONFIG-9 a Raft with the paper’s timeouts runs a class whose links add %i ms', (latencyMs) => {
+describe.each([0, 200])('a Raft with the paper’s timeouts runs a class whose links add %i ms', (latencyMs) => {
   test.each([1, 2, 3])('and elects another leader when the first has crashed (%i)', (seed) => {
     const room = new StoreClass({ seed });
-    for (const rank of room.ranks) room.step(rank, ({ elections }) => elections.play(asInThePaper));
+    for (const rank of room.ranks) room.step(rank, ({ elections }) => elections.useRaft(asInThePaper));
     const ids = room.ranks.map((rank) => room.id(rank));
     room.cluster.setRules(ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : { from, to, latencyMs }))));
     room.runFor(10_000);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_OPEN, TIMEOUT_MS } from '#src/protocols/store/client.ts';
+import { MAX_OPEN_CALLS, CALL_TIMEOUT_MS } from '#src/protocols/store/client.ts';
 import { MAX_VALUE_BYTES, refusal } from '#src/protocols/store/commands.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { StoreClass } from '../../../../support/simulated/store-class.ts';
@@ -26,12 +26,12 @@ describe('KV-9 every call ends once', () => {
     room.split([1]);
     room.runFor(2_000);
     const put = room.put(1, 'x', 1);
-    room.runFor(TIMEOUT_MS - 1);
+    room.runFor(CALL_TIMEOUT_MS - 1);
     expect(put).toEqual([]);
     room.runFor(1);
     expect(put).toHaveLength(1);
     room.heal();
-    room.runFor(3 * TIMEOUT_MS);
+    room.runFor(3 * CALL_TIMEOUT_MS);
     expect(put).toHaveLength(1);
   });
 
@@ -61,9 +61,9 @@ test('KV-3, KV-10 a write is retried until the next leader answers, and takes ef
   ).toHaveLength(1);
 });
 
-test('KV-14 a node that asks for too much is refused, until some of its calls have ended', () => {
+test('a node that asks for too much is refused, until some of its calls have ended', () => {
   const room = new StoreClass();
-  const gets = Array.from({ length: MAX_OPEN + 1 }, () => room.get(1, 'x'));
+  const gets = Array.from({ length: MAX_OPEN_CALLS + 1 }, () => room.get(1, 'x'));
   room.runFor(0);
   expect(gets.flat()).toEqual([refusal('busy')]);
   expect(room.ended(gets.at(-2)!, 30_000)).toEqual(found(null));

@@ -10,9 +10,9 @@ function copyOf(room: StoreClass) {
   let told = 0;
   return (ms = REPORT_EVERY_MS) => {
     room.runFor(ms);
-    const notes = room.notes('holds', 0).slice(told);
-    told += notes.length;
-    return notes.map(({ detail }) => detail);
+    const annotations = room.annotations('holds', 0).slice(told);
+    told += annotations.length;
+    return annotations.map(({ detail }) => detail);
   };
 }
 
@@ -24,7 +24,7 @@ function put(room: StoreClass, key: string, value: Json): void {
   room.step(0, ({ kv }) => kv.stateMachine.apply({ client: 'c', number: (writes += 1), operation }));
 }
 
-test('KV-18 a note says what is held by a key, in which incarnation, and how many keys there are', () => {
+test('an annotation says what is held by a key, in which incarnation, and how many keys there are', () => {
   const room = new StoreClass({ founded: false });
   const told = copyOf(room);
   put(room, 'captain', 'Noor');
@@ -35,16 +35,16 @@ test('KV-18 a note says what is held by a key, in which incarnation, and how man
   ]);
   // A long value is reported as its beginning and a checksum of all of it, and a missing one as null.
   const long = 'x'.repeat(2 * REPORTED_CHARACTERS);
-  const notes = [`${long}a`, `${long}b`, null].map((value) => {
+  const annotations = [`${long}a`, `${long}b`, null].map((value) => {
     put(room, 'flag', value);
     return told()[0]!;
   });
   const text = `"${long}`.slice(0, REPORTED_CHARACTERS);
-  expect(notes).toMatchObject([{ text }, { text }, { text: null, keys: 1 }]);
-  expect(notes[0]!['sum']).not.toBe(notes[1]!['sum']);
+  expect(annotations).toMatchObject([{ text }, { text }, { text: null, keys: 1 }]);
+  expect(annotations[0]!['sum']).not.toBe(annotations[1]!['sum']);
 });
 
-test('KV-19 a key that changes many times is told of once in a tenth of a second, also where it is gone', () => {
+test('a key that changes many times is told of once in a tenth of a second, also where it is gone', () => {
   const room = new StoreClass({ founded: false });
   const told = copyOf(room);
   for (let value = 0; value < 50; value++) put(room, 'k', value);
@@ -60,14 +60,14 @@ test('KV-19 a key that changes many times is told of once in a tenth of a second
   ]);
 });
 
-test('KV-20 the first keys are told of, and no more', () => {
+test('the first keys are told of, and no more', () => {
   const keyOf = (i: number) => `k${10 + i}`;
   const room = new StoreClass({ founded: false });
   for (let i = 0; i < MAX_REPORTED_KEYS + 5; i++) put(room, keyOf(i), i);
   const told = copyOf(room);
-  const notes = told();
-  expect(notes).toHaveLength(MAX_REPORTED_KEYS);
-  expect(notes.at(-1)).toMatchObject({ key: keyOf(MAX_REPORTED_KEYS - 1), keys: MAX_REPORTED_KEYS + 5 });
+  const annotations = told();
+  expect(annotations).toHaveLength(MAX_REPORTED_KEYS);
+  expect(annotations.at(-1)).toMatchObject({ key: keyOf(MAX_REPORTED_KEYS - 1), keys: MAX_REPORTED_KEYS + 5 });
   for (const key of [keyOf(0), keyOf(MAX_REPORTED_KEYS)]) put(room, key, 'new');
   expect(told()).toMatchObject([{ key: keyOf(0), text: '"new"' }]);
 });

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { TIMEOUT_MS } from '#src/protocols/store/client.ts';
+import { CALL_TIMEOUT_MS } from '#src/protocols/store/client.ts';
 import {
   type AcquireOptions,
   type AcquireOutcome,
   type Lock,
   MAX_LOCKS,
   type ReleaseOutcome,
-  type WriteOutcome,
+  type FencedWriteOutcome,
 } from '#src/protocols/store/lock.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { StoreClass } from '../../../../support/simulated/store-class.ts';
@@ -37,7 +37,7 @@ class LockClass extends StoreClass {
     return this.endsOf(rank, (lock, onEnd) => lock.acquire(name, options, onEnd));
   }
 
-  write(rank: number, token: number, value: Json): WriteOutcome[] {
+  write(rank: number, token: number, value: Json): FencedWriteOutcome[] {
     return this.endsOf(rank, (lock, onEnd) => lock.write('door', token, value, onEnd));
   }
 
@@ -134,7 +134,7 @@ describe('who holds the lock', () => {
     expect([most, room.holders()]).toEqual([1, [holder === 1 ? 2 : 1]]);
   });
 
-  test('LOCK-4 a lease counts from when it was asked for, by a clock that nobody sets', () => {
+  test('a lease counts from when it was asked for, by a clock that nobody sets', () => {
     const room = new LockClass();
     const begun = room.time.now();
     room.held(1, lease);
@@ -142,7 +142,7 @@ describe('who holds the lock', () => {
     const askedAt = room.time.now() + leftMs - LEASE_MS;
     expect(askedAt).toBeGreaterThan(begun);
     expect(askedAt).toBeLessThan(room.time.now());
-    for (const { wall } of room.cluster.members) wall.jump(-3_600_000);
+    for (const { wallClock } of room.cluster.members) wallClock.jump(-3_600_000);
     room.cutOff(1);
     room.runFor(leftMs - 1);
     expect(room.holders()).toEqual([1]);
@@ -150,7 +150,7 @@ describe('who holds the lock', () => {
     expect(room.holders()).toEqual([]);
   });
 
-  test('LOCK-5 a holder keeps its lock if one renewal fails, and loses it if all do', () => {
+  test('a holder keeps its lock if one renewal fails, and loses it if all do', () => {
     const room = new LockClass();
     room.held(1, lease);
     room.cutOff(1);
@@ -160,20 +160,20 @@ describe('who holds the lock', () => {
     expect(room.holders()).toEqual([1]);
     room.cutOff(1);
     room.runFor(OVER_MS);
-    expect(room.notes('lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
+    expect(room.annotations('lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
   });
 
-  test('LOCK-6 a holder that slept looks at its clock before it does anything else', () => {
+  test('a holder that slept looks at its clock before it does anything else', () => {
     const room = new LockClass();
     room.held(1, lease);
     room.machine(1).pause();
     room.runFor(OVER_MS);
-    expect(room.notes('lost')).toEqual([]);
+    expect(room.annotations('lost')).toEqual([]);
     room.machine(1).resume();
-    expect(room.notes('lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
+    expect(room.annotations('lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
   });
 
-  test('LOCK-7 a lock is free as soon as it is released; only its holder can release it', () => {
+  test('a lock is free as soon as it is released; only its holder can release it', () => {
     const room = new LockClass();
     room.held(1);
     const ends = room.acquire(2);
@@ -200,11 +200,11 @@ describe('who holds the lock', () => {
     room.held(1);
     const waiting = room.acquire(1, {}, 'window');
     room.of(1).kv.isDeclaredDead = () => true;
-    room.lock(1).declaredDead();
+    room.lock(1).dropAllLocks();
     const refused = [waiting, room.write(1, 1, 'late'), room.acquire(1)];
     room.runFor(LEASE_MS);
     expect(refused).toMatchObject(Array(3).fill([{ reason: 'declared-dead' }]));
-    expect(room.notes('lost')).toMatchObject([{ detail: { token: 1, why: 'declared-dead' } }]);
+    expect(room.annotations('lost')).toMatchObject([{ detail: { token: 1, why: 'declared-dead' } }]);
   });
 });
 
@@ -240,7 +240,7 @@ describe('what the lock guards', () => {
   });
 });
 
-describe('LOCK-8 every call ends', () => {
+describe('every call ends', () => {
   test('and leaves nothing behind, however often a node gives up', () => {
     const room = new LockClass();
     room.held(1);
@@ -259,7 +259,7 @@ describe('LOCK-8 every call ends', () => {
     room.cutOff(1);
     room.runFor(2_000);
     const ends = [room.acquire(1, { waitMs: 100 }, 'window'), room.write(1, 1, 'x'), room.release(1, 1)];
-    room.runFor(2 * TIMEOUT_MS + LEASE_MS);
+    room.runFor(2 * CALL_TIMEOUT_MS + LEASE_MS);
     expect(ends).toMatchObject([[{ reason: 'no-leader' }], [{ reason: 'no-leader' }], [{ unknown: true }]]);
   });
 
@@ -276,7 +276,7 @@ describe('LOCK-8 every call ends', () => {
       room.write(1, 1, 'a'.repeat(5_000)),
     ];
     const many = Array.from({ length: MAX_LOCKS }, (_, i) => room.acquire(1, { leaseMs: 60_000 }, `${i}`));
-    room.runFor(2 * TIMEOUT_MS);
+    room.runFor(2 * CALL_TIMEOUT_MS);
     expect(refused.map(([end]) => (end as { reason: string }).reason)).toEqual([
       'bad-name',
       'bad-name',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LEASE_MS, lookOf, type CreateOptions } from '#src/protocols/store/client.ts';
+import { DEFAULT_LEASE_MS, entryIn, type CreateOptions } from '#src/protocols/store/client.ts';
 import type { KvOutcome, StoreOperation } from '#src/protocols/store/commands.ts';
 import { MAX_CLIENTS, MAX_TREE_ENTRIES, Tree, type EntryView } from '#src/protocols/store/tree.ts';
 import type { Json } from '#src/node/vocabulary.ts';
@@ -18,13 +18,13 @@ class TreeClass extends StoreClass {
   }
 
   look(path: string): EntryView | null {
-    return lookOf(this.ended(this.ask(3, ({ tree }, onEnd) => tree.look(path, onEnd)))!);
+    return entryIn(this.ended(this.ask(3, ({ tree }, onEnd) => tree.look(path, onEnd)))!);
   }
 
   /** Counts this node's notifications about the path. */
   watch(rank: number, path: string): { count: number } {
     const told = { count: 0 };
-    this.ask(rank, ({ tree }) => tree.changed(path, () => void (told.count += 1)));
+    this.ask(rank, ({ tree }) => tree.watchOnce(path, () => void (told.count += 1)));
     this.runFor(200);
     return told;
   }
@@ -41,7 +41,7 @@ function written(tree = new Tree()) {
   };
 }
 
-test('PLACE-1 a place has a value, and places under it', () => {
+test('a place has a value, and places under it', () => {
   const room = new TreeClass();
   expect(room.create(1, '/a/b')).toEqual(refused('no-place'));
   expect(room.create(1, '/a')).toEqual(done('/a'));
@@ -72,7 +72,7 @@ describe('PLACE-3 what is ephemeral ends', () => {
     room.create(owner, '/stays');
     expect(room.create(2, '/here/below')).toEqual(refused('no-place'));
     room.crash(owner);
-    room.runFor(LEASE_MS - 500);
+    room.runFor(DEFAULT_LEASE_MS - 500);
     const names = () => room.of(room.leader!).kv.stateMachine.childrenOf('/');
     expect(names()).toEqual(['here', 'stays']);
     room.runFor(1_500);
@@ -107,7 +107,7 @@ test('PLACE-4 whoever watches a place hears of its next change, once, whoever le
   expect(late.count).toBe(1);
 });
 
-test('KV-6, PLACE-5 what has no room is refused and changes nothing, until something is deleted or made shorter', () => {
+test('KV-6 what has no room is refused and changes nothing, until something is deleted or made shorter', () => {
   const { tree, put } = written();
   for (let i = 1; i < MAX_TREE_ENTRIES; i++) put(`/kv/${i}`, 0);
   const { digest } = tree;
@@ -125,7 +125,7 @@ test('KV-6, PLACE-5 what has no room is refused and changes nothing, until somet
   expect(large.put(`/kv/${most}`, text).ok).toBe(true);
 });
 
-test('KV-3, KV-5 a retried command gets the same answer, as long as its client is among the last 256', () => {
+test('KV-3 a retried command gets the same answer, as long as its client is among the last 256', () => {
   const tree = new Tree();
   const create = (client: string, number: number) =>
     tree.apply({

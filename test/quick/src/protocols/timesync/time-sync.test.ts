@@ -37,16 +37,16 @@ function syncing(nodes: number, delay: (from: number) => Milliseconds = () => 5,
 
   const view = (a: number, b: number) => members[a]!.protocols.view(members[b]!.id)!;
   /** How far b's clock is really ahead of a's. */
-  const truth = (a: number, b: number, clock: 'wall' | 'monotonic') =>
+  const truth = (a: number, b: number, clock: 'wallClock' | 'monotonic') =>
     members[b]![clock].now() - members[a]![clock].now();
-  const notes = (kind: string) =>
+  const annotations = (kind: string) =>
     events.flatMap((event) =>
-      event.type === 'note' && event.kind === kind ? [{ node: event.node, detail: event.detail }] : [],
+      event.type === 'annotation' && event.kind === kind ? [{ node: event.node, detail: event.detail }] : [],
     );
   /** Everything that the first node has sent. */
   const asked = () =>
     events.flatMap((event) => (event.type === 'send' && event.node === members[0]!.id ? [event] : []));
-  return { cluster, time, members, view, truth, notes, asked };
+  return { cluster, time, members, view, truth, annotations, asked };
 }
 
 /** A school's Wi-Fi: usually a few milliseconds, and now and then a queue in one direction. */
@@ -58,7 +58,7 @@ function wifi(seed: string): () => Milliseconds {
 describe('offset and error', () => {
   test('SYNC-1 equal ways: both clocks of every peer are known to the rounding of a date', () => {
     const { time, members, view, truth } = syncing(3);
-    members[1]!.wall.setOffset(-4_321);
+    members[1]!.wallClock.setOffset(-4_321);
     members[1]!.monotonic.setRatePpm(50);
     time.runFor(MINUTE);
     members[1]!.monotonic.setRatePpm(0);
@@ -68,7 +68,7 @@ describe('offset and error', () => {
       [1, 2],
       [2, 0],
     ] as const) {
-      for (const clock of ['wall', 'monotonic'] as const) {
+      for (const clock of ['wallClock', 'monotonic'] as const) {
         const { offsetMs, errorMs } = view(a, b)[clock];
         expect(offsetMs).toBeCloseTo(truth(a, b, clock), 2);
         expect(errorMs).toBeGreaterThanOrEqual(5);
@@ -87,10 +87,10 @@ describe('offset and error', () => {
         const random = new Random(`bounds ${seed}`);
         const { time, members, view, truth } = syncing(3, wifi(`w${seed}`), `bounds ${seed}`);
         const rate = () => (2 * random.next() - 1) * 100;
-        for (const { wall } of members) wall.setOffset(random.next() * HOUR);
+        for (const { wallClock } of members) wallClock.setOffset(random.next() * HOUR);
         for (let step = 0; step < 30; step++) {
-          for (const { wall, monotonic } of members) {
-            wall.setDriftPpm(rate());
+          for (const { wallClock, monotonic } of members) {
+            wallClock.setDriftPpm(rate());
             monotonic.setRatePpm(rate());
           }
           time.runFor(random.next() * 5_000);
@@ -100,7 +100,7 @@ describe('offset and error', () => {
             [2, 0],
           ] as const) {
             if (members[a]!.protocols.view(members[b]!.id) === undefined) continue;
-            for (const clock of ['wall', 'monotonic'] as const) {
+            for (const clock of ['wallClock', 'monotonic'] as const) {
               const { offsetMs, errorMs, asAssumed } = view(a, b)[clock];
               looks += 1;
               const wrong = Math.abs(offsetMs - truth(a, b, clock));
@@ -128,17 +128,17 @@ describe('offset and error', () => {
     expect(Math.abs(offsetMs - truth(0, 1, 'monotonic'))).toBeGreaterThan(errorMs);
     time.runFor(5 * MINUTE);
     expect(view(0, 1).monotonic.asAssumed).toBe(false);
-    expect(view(0, 1).wall.asAssumed).toBe(true);
+    expect(view(0, 1).wallClock.asAssumed).toBe(true);
   });
 
-  test('SYNC-3 the sample of least delay beats the mean of all', () => {
-    const { time, members, view, truth, notes } = syncing(2, wifi('mean'));
-    members[1]!.wall.setOffset(777);
+  test('the sample of least delay beats the mean of all', () => {
+    const { time, members, view, truth, annotations } = syncing(2, wifi('mean'));
+    members[1]!.wallClock.setOffset(777);
     const errors: number[] = [];
     time.runFor(20 * PERIOD_MS);
     for (let second = 0; second < 600; second++) {
       time.runFor(PERIOD_MS);
-      errors.push(Math.abs(view(0, 1).wall.offsetMs - truth(0, 1, 'wall')));
+      errors.push(Math.abs(view(0, 1).wallClock.offsetMs - truth(0, 1, 'wallClock')));
     }
     const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;
     // The error of a single sample: half the difference between its two directions.
@@ -148,7 +148,7 @@ describe('offset and error', () => {
       return Math.abs(there - back) / 2;
     });
     expect(mean(errors)).toBeLessThan(mean(singles) / 5);
-    expect(notes('offset').length).toBeGreaterThan(250);
+    expect(annotations('offset').length).toBeGreaterThan(250);
   });
 });
 
@@ -156,14 +156,14 @@ describe('the exercise: measure the drift', () => {
   test('SYNC-4 each tab sees the others’ drift in ppm and in ms a day', () => {
     const { time, members, view } = syncing(4, wifi('drift'));
     const ppm = [0, 37, -80, 12];
-    members.forEach(({ wall, monotonic }, i) => {
-      wall.setDriftPpm(ppm[i]!);
+    members.forEach(({ wallClock, monotonic }, i) => {
+      wallClock.setDriftPpm(ppm[i]!);
       monotonic.setRatePpm(ppm[i]!);
     });
     time.runFor(10 * MINUTE);
     for (const a of [0, 1, 2, 3]) {
       for (const b of [0, 1, 2, 3].filter((other) => other !== a)) {
-        for (const clock of ['wall', 'monotonic'] as const) {
+        for (const clock of ['wallClock', 'monotonic'] as const) {
           const { driftPpm, driftMsPerDay, driftErrorPpm } = view(a, b)[clock];
           const wrong = Math.abs(driftPpm! - (ppm[b]! - ppm[a]!));
           expect(wrong).toBeLessThanOrEqual(driftErrorPpm! + 0.02);
@@ -177,16 +177,16 @@ describe('the exercise: measure the drift', () => {
 });
 
 describe('jumps', () => {
-  test('SYNC-5 a peer’s jump is noted, and the offset is right again with its next answer', () => {
+  test('SYNC-5 a peer’s jump is recorded, and the offset is right again with its next answer', () => {
     const network = { delay: 5 };
-    const { time, members, view, truth, notes } = syncing(2, () => network.delay);
+    const { time, members, view, truth, annotations } = syncing(2, () => network.delay);
     time.runFor(20 * PERIOD_MS);
     // Every sample from before the jump was better than the later ones.
     network.delay = 50;
-    members[1]!.wall.jump(-2_500);
+    members[1]!.wallClock.jump(-2_500);
     time.runFor(3 * PERIOD_MS);
-    expect(view(0, 1).wall.offsetMs).toBeCloseTo(truth(0, 1, 'wall'), 2);
-    const [jump, ...more] = notes('jump');
+    expect(view(0, 1).wallClock.offsetMs).toBeCloseTo(truth(0, 1, 'wallClock'), 2);
+    const [jump, ...more] = annotations('jump');
     expect(more).toEqual([]);
     expect(jump).toMatchObject({
       node: members[0]!.id,
@@ -196,7 +196,7 @@ describe('jumps', () => {
 });
 
 describe('asking', () => {
-  test('SYNC-6 all are asked in turn, and no second sees more than the named questions', () => {
+  test('all are asked in turn, and no second sees more than the named questions', () => {
     const nodes = 2 * MAX_ASKS_PER_SECOND + 1;
     // Only the first node's messages arrive, so all that it sends are questions.
     const { time, asked } = syncing(nodes, (from) => (from === 0 ? 5 : Infinity));
@@ -210,15 +210,15 @@ describe('asking', () => {
     }
   });
 
-  test('SYNC-7 a slow answer is waited for, and measured with its delay', () => {
+  test('a slow answer is waited for, and measured with its delay', () => {
     const { time, view, truth } = syncing(2, () => 1_200);
     time.runFor(10 * PERIOD_MS);
-    const { delayMs, wall } = view(0, 1);
+    const { delayMs, wallClock } = view(0, 1);
     expect(delayMs).toBeCloseTo(2_400, 2);
-    expect(wall.offsetMs).toBeCloseTo(truth(0, 1, 'wall'), 2);
+    expect(wallClock.offsetMs).toBeCloseTo(truth(0, 1, 'wallClock'), 2);
   });
 
-  test('SYNC-7 a lost question is given up after the named time, and its late answer is no measurement', () => {
+  test('a lost question is given up after the named time, and its late answer is no measurement', () => {
     const network = { delay: Infinity };
     const { time, members, asked } = syncing(2, () => network.delay);
     time.runFor(ANSWER_TIMEOUT_MS);
@@ -228,7 +228,7 @@ describe('asking', () => {
     const { protocols: protocol, id } = members[0]!;
     const readings = { received: 0, answered: 0 };
     for (const number of [1, 99]) {
-      protocol.receive(members[1]!.id, { type: 'answer', number, monotonic: readings, wall: readings });
+      protocol.receive(members[1]!.id, { type: 'answer', number, monotonic: readings, wallClock: readings });
     }
     expect(protocol.views()).toEqual([]);
     network.delay = 5;
@@ -237,7 +237,7 @@ describe('asking', () => {
     expect(members[1]!.protocols.view(id)).toBeDefined();
   });
 
-  test('SYNC-8 what was measured of a peer is forgotten when its link closes', () => {
+  test('what was measured of a peer is forgotten when its link closes', () => {
     const { time, members, cluster } = syncing(2);
     time.runFor(5 * PERIOD_MS);
     cluster.unlink(0, 1);

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import type { History, Operation, Outcome } from '#src/simulator/checkers/history.ts';
+import type { History, Operation, OperationOutcome } from '#src/simulator/checkers/history.ts';
 import { keyValueModel, registerModel, type CellAction } from '#src/simulator/checkers/models.ts';
 import { parseKeyValueHistory, parseRegisterHistory } from '#src/simulator/checkers/parse-history.ts';
-import * as words from '#src/simulator/checkers/write-history.ts';
+import * as words from '#src/simulator/checkers/history-format.ts';
 
 export type CellOperation = Operation<CellAction>;
 type CellHistory = History<CellAction>;
@@ -13,7 +13,7 @@ export const REGISTER = {
   key: '',
   nil: null,
   kinds: ['read', 'write', 'cas'],
-  write: (history: CellHistory) => words.writeHistory(history, words.REGISTER),
+  write: (history: CellHistory) => words.writeHistory(history, words.REGISTER_VOCABULARY),
   parse: parseRegisterHistory,
 };
 export const KEY_VALUE = {
@@ -21,7 +21,7 @@ export const KEY_VALUE = {
   key: 'k',
   nil: '',
   kinds: ['read', 'write', 'append', 'cas', 'delete'],
-  write: (history: CellHistory) => words.writeHistory(history, words.KEY_VALUE),
+  write: (history: CellHistory) => words.writeHistory(history, words.KEY_VALUE_VOCABULARY),
   parse: parseKeyValueHistory,
 };
 export type Service = typeof REGISTER | typeof KEY_VALUE;
@@ -50,7 +50,7 @@ export function anyHistory(service: Service, maxLength: number): fc.Arbitrary<Ce
     )
     .filter(({ kind }) => kinds.includes(kind))
     .map((request) => ({ key, ...request }) as CellAction);
-  const outcomes = fc.constantFrom<Outcome>('ok', 'ok', 'ok', 'fail', 'unknown');
+  const outcomes = fc.constantFrom<OperationOutcome>('ok', 'ok', 'ok', 'fail', 'unknown');
   const operation = fc
     .tuple(requests, outcomes, fc.nat(INSTANTS), fc.nat(INSTANTS / 2))
     .map(([action, outcome, calledAt, duration]): CellOperation => {

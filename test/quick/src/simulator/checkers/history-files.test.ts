@@ -92,7 +92,7 @@ describe('what is written', () => {
   test.each([
     ['registers', REGISTER],
     ['keys', KEY_VALUE],
-  ])('HISTORY-4 any history of %s comes back, but for failures that say nothing', (_name, service) => {
+  ])('any history of %s comes back, but for failures that say nothing', (_name, service) => {
     fc.assert(
       fc.property(anyHistory(service, 8), (history) => {
         const telling = history.filter(({ outcome, action }) => outcome !== 'fail' || action.kind === 'cas');
@@ -103,7 +103,7 @@ describe('what is written', () => {
     );
   });
 
-  test('HISTORY-4 whoever asks while it waits goes on under another name, and so does a nemesis', () => {
+  test('whoever asks while it waits goes on under another name, and so does a nemesis', () => {
     const history = [writes('fox', '1', 1), writes('fox', '2', 2), writes('fox/2', '3', 3)];
     const back = parsed(KEY_VALUE, KEY_VALUE.write([...history, writes('nemesis', '4', 4)]));
     const names = back.map(({ process }) => process);

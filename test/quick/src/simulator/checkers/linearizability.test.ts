@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Outcome } from '#src/simulator/checkers/history.ts';
+import type { OperationOutcome } from '#src/simulator/checkers/history.ts';
 import { checkLinearizability } from '#src/simulator/checkers/linearizability.ts';
-import { keyValueModel, registerModel, type Cell, type CellAction } from '#src/simulator/checkers/models.ts';
+import { keyValueModel, registerModel, type CellValue, type CellAction } from '#src/simulator/checkers/models.ts';
 import { tries } from '../../../../support/tries.ts';
 import { anyHistory, isLinearizable, KEY_VALUE, knownAt, REGISTER, type CellOperation } from './histories.ts';
 
@@ -30,7 +30,7 @@ describe.each(SERVICES)('of any history of %s', (_name, service) => {
     expect(Math.min(verdicts.yes, verdicts.no)).toBeGreaterThan(50);
   });
 
-  test('LIN-6 LIN-7 the witness ends the shortest prefix that is not, with an order of the rest', () => {
+  test('LIN-6 the witness ends the shortest prefix that is not, with an order of the rest', () => {
     fc.assert(
       fc.property(anyHistory(service, FEW), (history) => {
         const result = checkLinearizability(history, service.model);
@@ -45,7 +45,7 @@ describe.each(SERVICES)('of any history of %s', (_name, service) => {
           expect(known).toContainEqual(each);
           expect(order.slice(i).some(({ returnedAt }) => returnedAt < each.calledAt)).toBe(false);
         }
-        const left = order.reduce<Cell>((now, each) => service.model.step(now, each)!, service.model.initial);
+        const left = order.reduce<CellValue>((now, each) => service.model.step(now, each)!, service.model.initial);
         expect(left).toBe(state);
         const before = history.filter(({ returnedAt }) => returnedAt < unexplained.returnedAt);
         expect(order).toEqual(expect.arrayContaining(before));
@@ -59,13 +59,13 @@ function operation(
   action: CellAction,
   calledAt: number,
   returnedAt = Infinity,
-  outcome: Outcome = returnedAt === Infinity ? 'unknown' : 'ok',
+  outcome: OperationOutcome = returnedAt === Infinity ? 'unknown' : 'ok',
 ): CellOperation {
   return { process: `p${calledAt}`, action, calledAt, returnedAt, outcome };
 }
-const read = (value: Cell, at: number, key = '') => operation({ key, kind: 'read', value }, at, at + 1);
-const write = (value: Cell): CellAction => ({ key: '', kind: 'write', value });
-const cas = (from: Cell, to: Cell): CellAction => ({ key: '', kind: 'cas', from, to });
+const read = (value: CellValue, at: number, key = '') => operation({ key, kind: 'read', value }, at, at + 1);
+const write = (value: CellValue): CellAction => ({ key: '', kind: 'write', value });
+const cas = (from: CellValue, to: CellValue): CellAction => ({ key: '', kind: 'cas', from, to });
 
 describe('by hand', () => {
   const isFine = (...history: CellOperation[]) =>
@@ -93,7 +93,7 @@ describe('by hand', () => {
     expect(isFine(...failed, read(null, 2))).toBe(true);
   });
 
-  test('LIN-5 each key stands by itself, and the earliest break of all is the witness', () => {
+  test('each key stands by itself, and the earliest break of all is the witness', () => {
     const history = [read('x', 8, 'late'), read('', 0, 'fine'), read('x', 4, 'early')];
     const witness = { partition: 'early', breaksAt: { calledAt: 4 } };
     expect(checkLinearizability(history, keyValueModel)).toMatchObject({ witness });
@@ -115,7 +115,7 @@ describe('work', () => {
     expect(broken).toMatchObject({ verdict: 'not linearizable', witness: { partition: 'x' } });
   });
 
-  test('LIN-9 of writes that nobody reads there may be any number', () => {
+  test('of writes that nobody reads there may be any number', () => {
     const writes = Array.from({ length: 200 }, (_, i) => operation(write(`${i}`), i, 1_000 + i));
     const open = Array.from({ length: 200 }, (_, i) => operation(write(`open ${i}`), i));
     const last = read('nobody wrote this', 2_000);

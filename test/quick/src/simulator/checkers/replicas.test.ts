@@ -14,11 +14,11 @@ describe('causal delivery', () => {
   const check = (...ids: string[]) => checkCausalDelivery({ broadcasts, deliveries: new Map([[c, ids]]) });
 
   test.each([[['ask', 'answer', 'aside']], [['aside', 'ask', 'answer']], [['ask']], [[]]])(
-    'CAUSAL-1 causes first, what is concurrent anywhere: %j',
+    'causes first, what is concurrent anywhere: %j',
     (ids) => expect(check(...ids)).toEqual([]),
   );
 
-  test('CAUSAL-1 CAUSAL-2 an effect before its cause or without it, a message twice or from nobody', () => {
+  test('an effect before its cause or without it, a message twice or from nobody', () => {
     const early = { violation: 'effect before cause', node: c, cause: 'ask' };
     expect(check('answer', 'ask')).toEqual([{ ...early, message: 'answer' }]);
     expect(check('more', 'ask')).toEqual([{ ...early, message: 'more' }]);

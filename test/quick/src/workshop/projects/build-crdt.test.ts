@@ -13,7 +13,7 @@ const FOUND_MS = 1_000;
 
 const findingIn = (code: string, step: number) => checkStep(CRDT_STEPS[step - 1]!, checkOptionsOf(code)).finding;
 
-describe('CRDT-PROJECT-1 a wrong solution is found within a second, with a shortest story and its law', () => {
+describe('CRDT-PROJECT-1 a wrong solution is found within a second, with a shortest counterexample and its law', () => {
   test.each(Object.entries(WRONG))('%s', (_name, { code, step, events, law }) => {
     const began = process.cpuUsage();
     const finding = findingIn(code, step);
@@ -39,13 +39,13 @@ test('CRDT-PROJECT-3 a counter that recurses for ever is told the function, and 
   expect(findingIn(RECURSES!, 1)).toMatchObject({ law: null, says: expect.stringMatching(/merge.*stack/) });
 });
 
-test('a bug that needs ten writes is found in a long story, which is shrunk and not called the shortest', () => {
+test('a bug that needs ten writes is found in a long run, which is shrunk and not called the shortest', () => {
   const finding = findingIn(TIMES_AS_TEXT, 3);
   expect(finding).toMatchObject({ law: 'edits mean what they said', isShortest: false });
   expect(finding!.events.length).toBeLessThan(15);
 });
 
-test('the story of the starter’s counter has its sentences, its states and its evidence', () => {
+test('the counterexample of the starter’s counter has its sentences, its states and its evidence', () => {
   const { events, says, law, evidence } = findingIn(STARTER, 1)!;
   expect(law).toBe('merging is idempotent');
   expect(events).toMatchObject([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { compileRaft } from '#client/sandbox/compile.ts';
-import { onlyAddsRules, passesAlso, play } from '#src/workshop/projects/build-raft/play.ts';
-import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
-import { findBroken } from '#src/workshop/projects/build-raft/search.ts';
+import { onlyAddsRules, passesAlso, playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
+import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import { findViolation } from '#src/workshop/projects/build-raft/search.ts';
 import { tries } from '../../../../support/tries.ts';
 import {
   BUGS,
@@ -26,11 +26,11 @@ describe('Build Raft', () => {
   test.each(bugs.slice(0, tries(4, Infinity)))('finds: %s', (name) => {
     const found = brokenBy(withBug(name), 4, 120);
     expect(found?.rule).toBeTypeOf('string');
-    expect(found?.story?.moments.length).toBeGreaterThan(0);
+    expect(found?.counterexample?.moments.length).toBeGreaterThan(0);
   });
 
   test.each(Object.keys(IN_SMALL_BATCHES).slice(0, tries(1, Infinity)))(
-    'RAFT-PROJECT-5 finds a follower that applies a deposed leader’s entries, with %s',
+    'finds a follower that applies a deposed leader’s entries, with %s',
     (name) => {
       expect(brokenBy(withCommitBeyondRequest(IN_SMALL_BATCHES[name]!), 2, 100)!.rule).toMatchInlineSnapshot(
         `"the same order for all"`,
@@ -43,7 +43,7 @@ describe('Build Raft', () => {
     expect(found!.says).toMatchInlineSnapshot(
       `"Dan voted twice in term 1: for Eva and for Cleo, because it had forgotten the first vote in a crash."`,
     );
-    expect(found!.story!.moments[1]!.says).toMatchInlineSnapshot(`"Dan crashed."`);
+    expect(found!.counterexample!.moments[1]!.says).toMatchInlineSnapshot(`"Dan crashed."`);
   });
 
   test.each(['clients are answered at once', 'followers apply nothing'])('finds already in step 2: %s', (name) => {
@@ -58,32 +58,34 @@ describe('Build Raft', () => {
 
   test('STEER-5 a receiver crashes when the message has arrived, and not before', () => {
     const raft = compileRaft(MODEL);
-    const { number, to, arrivesAt } = play(STEPS[0]!, raft, 1).group.messages.find((one) => one.arrivesAt !== null)!;
-    const { group, facts } = play(STEPS[0]!, raft, 1, {
-      changes: [{ message: number, do: 'crash', node: 'receiver' }],
+    const { number, to, arrivesAt } = playRaftRun(RAFT_STEPS[0]!, raft, 1).group.messages.find(
+      (one) => one.arrivesAt !== null,
+    )!;
+    const { group, facts } = playRaftRun(RAFT_STEPS[0]!, raft, 1, {
+      messageFaults: [{ message: number, do: 'crash', node: 'receiver' }],
     });
     expect(group.messages[number]!.arrivesAt).toBe(arrivesAt);
-    expect(facts.filter(({ kind }) => kind === 'crashes')).toMatchObject([{ id: to, at: arrivesAt }]);
+    expect(facts.filter(({ kind }) => kind === 'crashes')).toMatchObject([{ nodeId: to, at: arrivesAt }]);
   });
 
   test('a run of step 3 says how the same run of step 4 would go', () => {
     const raft = compileRaft(withBug('a retried command runs twice'));
-    const [three, four] = [STEPS[2]!, STEPS[3]!];
-    expect(STEPS.slice(1).map((later, i) => onlyAddsRules(STEPS[i]!, later))).toEqual([false, false, true]);
+    const [three, four] = [RAFT_STEPS[2]!, RAFT_STEPS[3]!];
+    expect(RAFT_STEPS.slice(1).map((later, i) => onlyAddsRules(RAFT_STEPS[i]!, later))).toEqual([false, false, true]);
     const seeds = [...Array(25).keys()];
-    const played = seeds.map((seed) => play(four, raft, seed).broken === null);
+    const played = seeds.map((seed) => playRaftRun(four, raft, seed).brokenRule === null);
     expect(new Set(played).size).toBe(2);
-    expect(seeds.map((seed) => passesAlso(play(three, raft, seed), four))).toEqual(played);
+    expect(seeds.map((seed) => passesAlso(playRaftRun(three, raft, seed), four))).toEqual(played);
   });
 
   test('RAFT-PROJECT-4 the very first run finds a Raft that does nothing, whatever the secret', () => {
     const [empty, onlyElects] = [() => ({}), compileRaft(ONLY_ELECTS)];
     for (let secret = 0; secret < 20; secret++) {
       const first = { secret: `${secret}`, seeds: [0] };
-      expect(findBroken({ ...first, step: 1, raft: empty })!.rule).toMatchInlineSnapshot(
+      expect(findViolation({ ...first, step: 1, raft: empty })!.rule).toMatchInlineSnapshot(
         `"a new leader within five seconds"`,
       );
-      expect(findBroken({ ...first, step: 2, raft: onlyElects })!.rule).toMatchInlineSnapshot(
+      expect(findViolation({ ...first, step: 2, raft: onlyElects })!.rule).toMatchInlineSnapshot(
         `"every command is answered"`,
       );
     }

@@ -19,10 +19,10 @@ async function graded(crdt: string, step: number): Promise<StepResult> {
   return results[0]!;
 }
 
-test('GRADER-4 the grader tells the same story as the page', async () => {
+test('GRADER-4 the grader finds the same counterexample as the page', async () => {
   const { code, step } = WRONG['set: a plain union']!;
   const { finding } = checkStep(CRDT_STEPS[step - 1]!, checkOptionsOf(code));
-  expect(await graded(code, step)).toMatchObject({ mark: 0, crdtStory: { finding } });
+  expect(await graded(code, step)).toMatchObject({ mark: 0, crdtCounterexample: { finding } });
 });
 
 test.each([

@@ -5,15 +5,24 @@ import type { StepResult } from '#cli/grader/result.ts';
 import { openRaft } from '#cli/grader/student-raft.ts';
 import { csvText } from '#client/platform/save-file.ts';
 import { compileRaft } from '#client/sandbox/compile.ts';
-import { play } from '#src/workshop/projects/build-raft/play.ts';
-import { STEPS } from '#src/workshop/projects/build-raft/steps.ts';
+import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
+import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import { MODEL, ONLY_ELECTS, withBug } from '../../../../support/student-code/raft-bugs.ts';
 import { also, SUBMISSIONS } from '../../../../support/student-code/submissions.ts';
 
 /** What `node try.mjs` is told. `slow/simulation/grade.test.ts` starts the real programs. */
 async function tried(code: string, some: Partial<GradeRaftRequest> = {}): Promise<StepResult[]> {
   const results: StepResult[] = [];
-  const order = { file: 'raft.ts', code, steps: [1], runs: 1, secret: 'test', again: null, isGraded: false, ...some };
+  const order = {
+    file: 'raft.ts',
+    code,
+    steps: [1],
+    runs: 1,
+    secret: 'test',
+    lastFailure: null,
+    isForMarks: false,
+    ...some,
+  };
   await gradeRaft(order, { onResult: (result) => void results.push(result), onProgress: () => {} });
   return results;
 }
@@ -39,7 +48,9 @@ describe('the sandbox', () => {
     const { raft, sandbox } = await openRaft('raft.ts', asksItself);
     for (const seed of [1, 2]) {
       sandbox.beginRun();
-      expect(play(STEPS[3]!, raft, seed).facts).toEqual(play(STEPS[3]!, compileRaft(asksItself), seed).facts);
+      expect(playRaftRun(RAFT_STEPS[3]!, raft, seed).facts).toEqual(
+        playRaftRun(RAFT_STEPS[3]!, compileRaft(asksItself), seed).facts,
+      );
     }
   });
 
@@ -111,7 +122,7 @@ describe('trying a Raft', () => {
       .replace('log[lastApplied - 1]!', 'log[0]!');
     const [result] = await tried(code, { steps: [2] });
     expect(result?.finding?.lines).toEqual([`raft.ts:${lineOf(code, 'host.report({ applied')}`]);
-    expect(result?.printed[0]).toMatch(/^(\w+): \1 \{"applied":2\}$/);
+    expect(result?.printedLines[0]).toMatch(/^(\w+): \1 \{"applied":2\}$/);
   });
 });
 

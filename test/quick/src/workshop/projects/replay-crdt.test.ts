@@ -2,23 +2,23 @@ import { describe, expect, test } from 'vitest';
 import { type ReplayReport, replayReportSchema } from '#client/sandbox/crdt-requests.ts';
 import { replayCrdt } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
-import { type BoardAction, type Edit, keyOf, kindOf, type ReplicaKey } from '#src/protocols/merge/edit.ts';
+import { type BoardAction, type Edit, replicaKeyOf, fieldKindOf, type ReplicaKey } from '#src/protocols/merge/edit.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
-import { editsOfScene, writerId } from '#src/protocols/merge/comparison/scene.ts';
+import { editsOfCase, writerId } from '#src/protocols/merge/comparison/merge-case.ts';
 import type { CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
-import { KIND_OF_TYPE, resultOf } from '#src/workshop/projects/build-crdt/result.ts';
+import { FIELD_KIND_BY_TYPE, crdtResultOf } from '#src/workshop/projects/build-crdt/result.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import * as v from 'valibot';
 import { ALL_FIVE_STEPS, FOUR_STEPS, WRONG } from '../../../../support/student-code/crdts.ts';
 
 function replayed(code: string, type: CrdtType, all: readonly Edit[]) {
-  const edits = all.filter(({ action }) => kindOf(action) === KIND_OF_TYPE[type]);
+  const edits = all.filter(({ action }) => fieldKindOf(action) === FIELD_KIND_BY_TYPE[type]);
   const reports: ReplayReport[] = [];
-  replayCrdt({ does: 'replay crdt', code, fields: [{ type, edits }] }, (report) => reports.push(report));
+  replayCrdt({ kind: 'replay crdt', code, fields: [{ type, edits }] }, (report) => reports.push(report));
   const report = reports.at(-1);
   if (!v.is(replayReportSchema, report) || !('outcome' in report) || !report.outcome)
     throw new Error(JSON.stringify(report));
-  return { ...report.outcome, ...resultOf(type, edits, report.outcome) };
+  return { ...report.outcome, ...crdtResultOf(type, edits, report.outcome) };
 }
 
 /** Five nodes edit all four fields, and now and then one gets all that another has. */
@@ -32,7 +32,7 @@ function randomClass(seed: number, hasNoDelay = false): Edit[] {
     const senders = hasNoDelay ? seen : seen.filter(() => random.next() < 0.1);
     for (const other of senders) for (const [id, count] of other) own.set(id, Math.max(count, own.get(id) ?? 0));
     const author = { node: writerId(node), incarnation: 1 };
-    const number = (own.get(keyOf(author)) ?? 0) + 1;
+    const number = (own.get(replicaKeyOf(author)) ?? 0) + 1;
     const item = ['milk', 'brown eggs'][random.below(2)]!;
     const actions: BoardAction[] = [
       { do: 'increment', key, by: random.below(9) - 3 },
@@ -45,14 +45,14 @@ function randomClass(seed: number, hasNoDelay = false): Edit[] {
     return {
       author,
       number,
-      seen: new Map(own.set(keyOf(author), number)),
-      wall: 0,
+      seen: new Map(own.set(replicaKeyOf(author), number)),
+      wallClockMs: 0,
       action: actions[random.below(actions.length)]!,
     };
   });
 }
 
-describe('CRDT-PROJECT-4 a class’s edits, played through a student’s code', () => {
+describe('a class’s edits, played through a student’s code', () => {
   test.each([1, 2])('right code shows what our own CRDTs show, with seed %i', (seed) => {
     const edits = randomClass(seed);
     const ours = replay(() => new CrdtEngine(), edits)
@@ -83,7 +83,7 @@ describe('CRDT-PROJECT-4 a class’s edits, played through a student’s code', 
   const erase = { do: 'erase', key: 'note', position: 0, count: 4 } as const;
 
   test('each letter has its author, even among equal letters', () => {
-    const edits = editsOfScene({
+    const edits = editsOfCase({
       before: [type(0, 'Say Helo')],
       apart: { Dove: [type(7, 'l'), erase], Swift: [type(7, 'l')] },
     });
@@ -99,13 +99,13 @@ describe('CRDT-PROJECT-4 a class’s edits, played through a student’s code', 
 
   test('RGA mixes words that are typed backwards, and Fugue doesn’t', () => {
     const backwards = (word: string) => [...word].toReversed().map((letter) => type(0, letter));
-    const edits = editsOfScene({ before: [], apart: { Dove: backwards('cat'), Swift: backwards('dog') } });
+    const edits = editsOfCase({ before: [], apart: { Dove: backwards('cat'), Swift: backwards('dog') } });
     expect(replayed(FOUR_STEPS, 'text', edits)).toMatchObject({ value: 'dcoagt', verdict: 'interleaved' });
     expect(replayed(ALL_FIVE_STEPS, 'text', edits)).toMatchObject({ value: 'catdog', verdict: 'kept' });
   });
 
   test('wrong code shows what it lost, what it miscounted, and that its nodes disagree', () => {
-    const edits = editsOfScene({
+    const edits = editsOfCase({
       before: [type(0, 'The ')],
       apart: { Dove: [type(4, 'cat')], Swift: [{ ...erase, position: 3, count: 1 }] },
     });
@@ -117,12 +117,14 @@ describe('CRDT-PROJECT-4 a class’s edits, played through a student’s code', 
     expect(replayed(WRONG['text: erasures aren’t merged']!.code, 'text', edits).verdict).toBe('resurrected');
     expect(replayed(WRONG['counter: adds the totals']!.code, 'counter', randomClass(1)).verdict).toBe('wrong');
     const write = (value: string): BoardAction[] => [{ do: 'set', key: 'captain', value }];
-    const tie = editsOfScene({ before: [], apart: { Dove: write('Ada'), Swift: write('Bo') } });
+    const tie = editsOfCase({ before: [], apart: { Dove: write('Ada'), Swift: write('Bo') } });
     expect(replayed(WRONG['register: mine wins a tie']!.code, 'register', tie).converges).toBe(false);
   });
 
   test('a forged trace can’t excuse letters that nobody has erased', () => {
-    const edits = editsOfScene({ before: [type(0, 'ab')], apart: { Dove: [] } });
-    expect(resultOf('text', edits, { value: 'a', trace: { shown: [0], erased: [1] } }).verdict).toBe('wrong');
+    const edits = editsOfCase({ before: [type(0, 'ab')], apart: { Dove: [] } });
+    expect(crdtResultOf('text', edits, { value: 'a', letterIndexes: { visible: [0], erased: [1] } }).verdict).toBe(
+      'wrong',
+    );
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { Random } from '#src/node/runtime/random.ts';
-import { type Board, boardOf } from '#src/protocols/board/board.ts';
-import { MAX_EARLY_MS } from '#src/protocols/board/early-runs.ts';
+import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
+import { MAX_HOLD_MS } from '#src/protocols/board/early-batches.ts';
 import type { BoardMessage } from '#src/protocols/board/messages.ts';
-import { TREE_LASTS_MS } from '#src/protocols/board/spreading.ts';
+import { TREE_IDLE_TIMEOUT_MS } from '#src/protocols/board/spreading.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import { DELAY_MS, RankedClass } from '../../../../support/simulated/ranked-class.ts';
 
@@ -18,13 +18,13 @@ class Writers extends RankedClass<Board> {
   tamper: (message: BoardMessage, from: number, to: number) => BoardMessage | null = (message) => message;
 
   constructor(nodes: number, linked = true) {
-    super({ nodes, linked, protocols: (node) => node.add(boardOf([OUR_ENGINES_BY_NAME.crdt])) });
+    super({ nodes, linked, protocols: (node) => node.add(boardProtocolOf([OUR_ENGINES_BY_NAME.crdt])) });
     for (const rank of this.ranks) {
       const board = this.machine(rank).protocols;
       const receive = board.receive.bind(board);
       board.receive = (from, sent) => {
         const message = this.tamper(sent, this.rankOf(from)!, rank);
-        if (message && 'runs' in message) this.copies += message.runs.length;
+        if (message && 'batches' in message) this.copies += message.batches.length;
         if (message) receive(from, message);
       };
     }
@@ -66,7 +66,7 @@ describe('BOARD-22 an edit reaches each node about once', () => {
   test('in a full mesh, also after a pause', () => {
     const writers = new Writers(12);
     writers.allWrite();
-    writers.runFor(TREE_LASTS_MS);
+    writers.runFor(TREE_IDLE_TIMEOUT_MS);
     writers.allWrite();
     writers.runFor(PUSH_MS);
     expect(writers.editCounts).toEqual(Array(12).fill(24));
@@ -88,7 +88,7 @@ describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed',
   function expectHealing(writers: Writers): void {
     const [before] = writers.editCounts as [number];
     writers.write(0);
-    writers.runFor(TREE_LASTS_MS - PUSH_MS);
+    writers.runFor(TREE_IDLE_TIMEOUT_MS - PUSH_MS);
     expect(new Set(writers.editCounts)).toEqual(new Set([before + 1]));
     writers.tamper = ((tamper) => (message, from, to) =>
       message.type === 'repair' ? null : tamper(message, from, to))(writers.tamper);
@@ -123,7 +123,7 @@ describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed',
     writers.runFor(PUSH_MS);
     const side = writers.ranks.slice(0, 14);
     writers.split(side, { cut: true });
-    writers.runFor(TREE_LASTS_MS);
+    writers.runFor(TREE_IDLE_TIMEOUT_MS);
     writers.tamper = (message) => (message.type === 'repair' ? null : message);
     writers.allWrite();
     writers.runFor(PUSH_MS);
@@ -149,15 +149,15 @@ test('BOARD-23 no edit is lost while a node prunes, grafts and restarts every tr
   writers.tamper = (message, from) => {
     if (from !== 1) return message;
     if (message.type !== 'tell') return { type: random.below(2) === 0 ? 'prune' : 'graft', origins: everybody };
-    const lies = { hops: 0, restarts: true as const, told: everybody };
-    return { ...message, runs: message.runs.map((run) => ({ ...run, ...lies })) };
+    const lies = { hops: 0, resetsTree: true as const, sentTo: everybody };
+    return { ...message, batches: message.batches.map((batch) => ({ ...batch, ...lies })) };
   };
   for (let round = 0; round < 2; round++) writers.allWrite();
-  writers.runFor(2 * TREE_LASTS_MS);
+  writers.runFor(2 * TREE_IDLE_TIMEOUT_MS);
   expect(writers.editCounts.toSpliced(1, 1)).toEqual(Array(27).fill(2 * 28));
 });
 
-describe('BOARD-24 an answer that arrives before its question', () => {
+describe('an answer that arrives before its question', () => {
   /** The third node gets the second's answer, but the first's question is held up. */
   function answeredEarly() {
     const writers = new Writers(3);
@@ -184,7 +184,7 @@ describe('BOARD-24 an answer that arrives before its question', () => {
   test('is dropped if the question doesn’t come, and its sender repairs both', () => {
     const { writers } = answeredEarly();
     writers.blackhole(0, 2);
-    writers.runFor(MAX_EARLY_MS + PUSH_MS);
+    writers.runFor(MAX_HOLD_MS + PUSH_MS);
     expect(writers.editCounts).toEqual([2, 2, 2]);
   });
 });

@@ -66,7 +66,7 @@ test.each([2, 5, 8])('OVERLAY-2 with %i neighbours each, all are one mesh, which
   expect([...room.graph()]).toEqual(before);
 });
 
-test('OVERLAY-3 a newcomer changes three links in each ring', () => {
+test('a newcomer changes three links in each ring', () => {
   let present = 39;
   const knows = (self: number, other: number) => Math.max(self, other) < present;
   const room = settled({ nodes: 40, ...partial(8), knows });
@@ -82,7 +82,7 @@ test('OVERLAY-3 a newcomer changes three links in each ring', () => {
   expect(changed).toBeLessThanOrEqual(12);
 });
 
-test('OVERLAY-4 slow devices come into the mesh all the same', () => {
+test('slow devices come into the mesh all the same', () => {
   const room = settled({ nodes: 12, connectingMs: [20_000, 40_000] }, 60_000);
   expect(room.parts()).toBe(1);
 });

@@ -1,0 +1,224 @@
+<script lang="ts">
+  import Boundary from '../../../ui/Boundary.svelte';
+  import { isLearningAlone } from '../learning-alone.ts';
+  import Countdown from './Countdown.svelte';
+  import { answerFeedback, teamScopeHint, withOwnRowMarked } from './own-result.ts';
+  import BrokenProperties from '../../../views/round/BrokenProperties.svelte';
+  import Diagram from '../../../views/timeline/diagrams/Diagram.svelte';
+  import TimelinePicture from '../../../views/timeline/TimelinePicture.svelte';
+  import type { StudentActivityView } from '../../../session/student/snapshot/activity-view.ts';
+  import type { ServerStatus } from '../../../session/connection/room-connection.ts';
+  import type { StudentActions } from '../../../session/student/snapshot/student-snapshot.ts';
+  import WriteLink from './WriteLink.svelte';
+  import SimulatorFailed from '../../../views/SimulatorFailed.svelte';
+
+  /**
+   * The open activity (a lab, or a question of the teacher's own) on a student's page. First the student predicts the
+   * outcome. Then the page shows their role and choices in the round, and at last the result, with its explanation.
+   */
+  interface Props {
+    activity: StudentActivityView;
+    actions: Pick<StudentActions, 'answer' | 'decide'>;
+    server: ServerStatus;
+  }
+  const { activity, actions, server }: Props = $props();
+
+  const isOnLearnPage = isLearningAlone();
+
+  /** In the phase 'ask', students answer. In 'answers', the projector shows how the class has answered. */
+  const isQuestionShown = $derived(activity.phase === 'ask' || activity.phase === 'answers');
+  const teamHint = $derived(isOnLearnPage ? null : teamScopeHint(activity));
+</script>
+
+<section class="lesson" aria-labelledby="lesson">
+  <p class="title dim">
+    {activity.hasProtocol || isQuestionShown ? activity.title : activity.ask}
+    {#if activity.team !== null}<b>{activity.team}</b>{/if}
+  </p>
+  {#if isQuestionShown}
+    <p>{activity.before}</p>
+    <h2 id="lesson">{activity.ask}</h2>
+    <div class="answers">
+      {#each activity.answers as text, i (text)}
+        <button
+          type="button"
+          aria-pressed={text === activity.chosen}
+          disabled={activity.phase !== 'ask'}
+          onclick={() => actions.answer(text)}
+        >
+          <span class="letter" aria-hidden="true">{'ABCDEFGH'[i]}</span>{text}
+        </button>
+      {/each}
+    </div>
+    <p class="dim" role="status" hidden={isOnLearnPage}>
+      {activity.phase === 'ask'
+        ? activity.chosen === null
+          ? 'Choose one. Nobody else sees it.'
+          : 'You can change it until your teacher shows the answers.'
+        : 'The answers are on the board.'}
+    </p>
+  {:else}
+    {#if activity.result === null && activity.role !== null}<p data-testid="own-role" class="dim">You are</p>{/if}
+    <h2 id="lesson">
+      {activity.own ?? activity.result ?? activity.role?.title ?? 'You look on in this round.'}
+    </h2>
+    {#if activity.result === null && activity.role !== null}
+      <p class="role">{activity.role.text}</p>
+    {/if}
+    {#if activity.hasSimulatorFailed}<SimulatorFailed />{/if}
+    {#if activity.ownCode?.problem}
+      <p class="alarm"><b>Your code stopped.</b> {activity.ownCode.problem}</p>
+    {:else if activity.ownCode}
+      <p><b>Your own code {activity.result === null ? 'plays' : 'played'}.</b></p>
+    {/if}
+    {#if activity.result !== null}
+      {#if activity.own !== null}<p data-testid="result-of-{activity.isInTeam ? 'team' : 'class'}">
+          <b>{activity.isInTeam ? 'Your team' : 'The whole class'}:</b>
+          {activity.result}
+        </p>{/if}
+      {#if teamHint}<p class="note dim">{teamHint}</p>{/if}
+      <BrokenProperties names={activity.broken} />
+      {#if activity.chosen !== null}
+        {@const isRight = activity.rightAnswers.includes(activity.chosen)}
+        <!-- After a question of the teacher's own, the heading has named the right answer, so it isn't repeated. -->
+        <p data-testid="own-answer" class={isRight ? 'good' : 'dim'}>
+          {answerFeedback(isRight || activity.hasProtocol ? activity : { ...activity, rightAnswers: [] })}
+        </p>
+      {/if}
+      <Boundary what="the story">
+        {#if typeof activity.story === 'string'}
+          <p>{activity.story}</p>
+        {:else if activity.story?.diagram}
+          <Diagram diagram={activity.story.diagram} timeline={activity.story} />
+          <details>
+            <summary>Timeline</summary>
+            <TimelinePicture timeline={withOwnRowMarked(activity.story, activity.self)} />
+          </details>
+        {:else if activity.story}
+          <TimelinePicture timeline={withOwnRowMarked(activity.story, activity.self)} />
+        {/if}
+      </Boundary>
+      {#if activity.concept}
+        <p>
+          This is called <b>{activity.concept.name}</b>{activity.concept.more ? `; ${activity.concept.more}` : ''}.
+        </p>
+      {/if}
+      {#if activity.hasProtocol}
+        <p>{activity.why}</p>
+        {#await import('./AfterRound.svelte') then { default: AfterRound }}
+          <Boundary what="‘What if?’">
+            <AfterRound {activity} />
+          </Boundary>
+        {:catch}
+          <p class="dim">‘What if?’ and the puzzles couldn’t be loaded, because the server is away.</p>
+        {/await}
+        <WriteLink lab={activity.name} {server} />
+      {/if}
+    {:else}
+      {#if teamHint}<p class="note dim">{teamHint}</p>{/if}
+      <div class="turn stack">
+        {#if activity.choicesEndAt !== null}<Countdown endsAt={activity.choicesEndAt} />{/if}
+        <div class="answers choices">
+          {#each activity.choices as { question, value, label } (label)}
+            <button type="button" onclick={() => actions.decide(question, value)}>{label}</button>
+          {/each}
+        </div>
+      </div>
+    {/if}
+  {/if}
+</section>
+
+<style>
+  /* If nothing follows this section, it fills the page, so that the buttons are within reach of a thumb. */
+  .lesson:last-child {
+    min-height: 100%;
+  }
+
+  .lesson {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap-4);
+    max-width: 40rem;
+    margin-inline: auto;
+    font-size: var(--size-large);
+  }
+
+  .title {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--gap-3);
+  }
+
+  .title b {
+    flex: none;
+    color: var(--ink);
+  }
+
+  .note {
+    font-size: var(--size-text);
+  }
+
+  h2 {
+    font-size: 1.7rem;
+    font-weight: 700;
+    line-height: 1.2;
+    letter-spacing: -0.01em;
+    color: var(--ink);
+  }
+
+  /** Some roles have several lines, such as a chat or two clocks. */
+  .role {
+    white-space: pre-line;
+  }
+
+  .alarm {
+    color: var(--alarm);
+  }
+
+  .good {
+    color: var(--good);
+  }
+
+  .answers {
+    display: grid;
+    gap: var(--gap-3);
+  }
+
+  .choices {
+    grid-template-columns: repeat(auto-fit, minmax(min(9.5rem, 100%), 1fr));
+  }
+
+  .turn {
+    margin-top: auto;
+  }
+
+  button {
+    min-height: 58px;
+    padding: var(--gap-2) var(--gap-4);
+    border: 1px solid var(--mark);
+    border-radius: var(--radius-large);
+    background: var(--raised);
+    text-align: start;
+  }
+
+  .choices button {
+    text-align: center;
+    font-weight: 600;
+  }
+
+  button[aria-pressed='true'] {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--surface);
+  }
+
+  button:disabled:not([aria-pressed='true']) {
+    color: var(--ink-2);
+    background: none;
+  }
+
+  .letter {
+    margin-inline-end: var(--gap-3);
+    font-weight: 700;
+  }
+</style>

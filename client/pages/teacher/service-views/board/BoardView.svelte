@@ -1,0 +1,49 @@
+<script lang="ts">
+  import { shownScene } from '#src/room/shown-scene.ts';
+  import ClassBoard from '../../../../views/board/ClassBoard.svelte';
+  import { unpluggerOf } from '../../../../views/mesh/drawn-mesh.ts';
+  import PulledPlugs from '../../../../views/stage/PulledPlugs.svelte';
+  import LiveBoard from './LiveBoard.svelte';
+  import LiveScene from './LiveScene.svelte';
+  import type { ServiceViewProps } from '../service-view.ts';
+
+  /**
+   * The view of the board, a text that the whole class edits. It shows the board's scene (a guided exercise) if one is
+   * open, and otherwise the free board, which has no controls in a recording. `PulledPlugs` says who has unplugged
+   * whom.
+   */
+  const { classSnapshot, teacher }: ServiceViewProps = $props();
+  const scene = $derived(teacher && shownScene(teacher.snapshot.roomState.choices));
+  const nodes = $derived(
+    classSnapshot.classMoment.nodes.map((node) => ({ id: node.id, name: node.name, unpluggedBy: unpluggerOf(node) })),
+  );
+</script>
+
+{#if teacher && scene}
+  <LiveScene {scene} {classSnapshot} {teacher}><PulledPlugs {nodes} /></LiveScene>
+{:else if teacher}
+  <LiveBoard {classSnapshot} {teacher} />
+{:else}
+  <div class="recorded"><ClassBoard {classSnapshot} edition={null} /></div>
+{/if}
+{#if !scene}<div class="pulled"><PulledPlugs {nodes} /></div>{/if}
+
+<style>
+  /* The notice stays at the lower edge, however far the board is scrolled. It takes no room, so the board doesn't move.
+     */
+  .pulled {
+    position: sticky;
+    bottom: 0;
+    display: flex;
+    align-items: end;
+    height: 0;
+    padding-inline: var(--gap-5);
+    translate: 0 calc(-1 * var(--gap-2));
+  }
+
+  .recorded {
+    display: flex;
+    min-height: 100%;
+    padding: var(--gap-4) var(--gap-5);
+  }
+</style>

@@ -1,0 +1,140 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
+  import { editIdOf, hasSeenEdit, type EditId } from '#src/protocols/merge/edit.ts';
+  import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
+  import { MAX_ORDERED_ACTIONS } from '#src/node/network/node-condition.ts';
+  import { erasuresOf, mayHaveErasure, type Erasure } from '#src/protocols/board/erasures.ts';
+  import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+  import { boardsOf } from '#src/lesson/observer/class-boards.ts';
+  import type { ClassSnapshot } from '../../../../session/observer/class-view.svelte.ts';
+  import { DEFAULT_KEYS } from '../../../../session/student/board/default-board-fields.ts';
+  import Button from '../../../../ui/Button.svelte';
+  import { Replays } from '../../../../views/board/comparison/replays.ts';
+  import FieldName from '../../../../views/board/FieldName.svelte';
+  import type { TeacherControls } from '../service-view.ts';
+  import { firstWriterOf, chooseRestorer, restoringActions } from './restoring.ts';
+
+  /**
+   * Says who has erased all or most of a text on the class's shared board, and offers to bring it back. The teacher's
+   * page can't edit the board, so it orders a student's node, the restorer, to type the text again.
+   */
+  const props: { classSnapshot: ClassSnapshot; teacher: TeacherControls } = $props();
+  const { classMoment, formerNameOf } = $derived(props.classSnapshot);
+  const { snapshot, actions, pageState } = $derived(props.teacher);
+  const { boardEdition, hidden } = $derived(snapshot.roomState.choices);
+
+  /** More lines would push the board off the projector. */
+  const MAX_NOTICES = 2;
+
+  /**
+   * Other nodes report a moment later that they have the erasure. The eraser's own node only restores the text if none
+   * of them has done so within this time.
+   */
+  const WAIT_FOR_CLASSMATES_MS: Milliseconds = 5_000;
+
+  const boards = boardsOf(untrack(() => props.classSnapshot.traceIndex));
+  /** The edits are replayed in slices of time. This rises after each slice, so that `erasures` continues the replay. */
+  let replayedSliceCount = $state(0);
+  const replays = new Replays(() => (replayedSliceCount += 1));
+  onDestroy(() => replays.stop());
+
+  const board = $derived(boards.edition(boardEdition));
+  const edits = $derived(board.edits(classMoment.at));
+  /** The array of edits grows in place, so only its length tells Svelte that it has changed. */
+  const editCount = $derived(board.edits(classMoment.at).length);
+  const erasures = $derived.by(() => {
+    void [editCount, replayedSliceCount];
+    if (!mayHaveErasure(edits)) return [];
+    const crdt = replays.catchUp(new Map([['crdt', LIGHT_ENGINES.crdt]]), edits, (edit) => edit)?.get('crdt');
+    return crdt ? erasuresOf(crdt.read()) : [];
+  });
+
+  /**
+   * The erasures that the teacher has restored or dismissed. Each wipe of the board begins a new edition, in which the
+   * ids of edits begin again, so a key has both.
+   */
+  const handledKeys = new SvelteSet<`${number} ${EditId}`>();
+  const keyOf = ({ edit }: Erasure) => `${boardEdition} ${editIdOf(edit)}` as const;
+  const unhandledErasures = $derived(
+    erasures.filter((each) => each.restoredBy === null && !handledKeys.has(keyOf(each))).slice(-MAX_NOTICES),
+  );
+
+  $effect(() => {
+    pageState.firstWriterOf = (by, words) => firstWriterOf(erasures, by, words);
+    return () => (pageState.firstWriterOf = null);
+  });
+
+  async function restore(erasure: Erasure): Promise<void> {
+    const key = keyOf(erasure);
+    // This comes before the request, so that a second click can't bring the text back twice.
+    handledKeys.add(key);
+    const problem = await orderRestoring(erasure);
+    pageState.networkTools.problem = problem;
+    if (problem !== null) handledKeys.delete(key);
+  }
+
+  function currentRestorer(erasure: Erasure): NodeId | undefined {
+    const runningIds = classMoment.nodes.flatMap(({ id, state }) =>
+      state === 'joined' || state === 'isolated' ? id : [],
+    );
+    const idsWithErasure = runningIds.filter((id) => hasSeenEdit(board.seenBy([id], classMoment.at), erasure.edit));
+    return chooseRestorer(erasure, idsWithErasure, hidden);
+  }
+
+  /** Whether a restorer other than the eraser is available, or the wait for one is over. */
+  function canRestore(erasure: Erasure): boolean {
+    const { author } = erasure.edit;
+    const erasedAt = board.madeAt(erasure.edit);
+    return (
+      (currentRestorer(erasure) ?? author.node) !== author.node || classMoment.at - erasedAt > WAIT_FOR_CLASSMATES_MS
+    );
+  }
+
+  async function orderRestoring(erasure: Erasure): Promise<string | null> {
+    const id = currentRestorer(erasure);
+    if (id === undefined) return 'No node that could type the text again has the erasure yet. Heal, and try again.';
+    const unsentActions = restoringActions(erasure, hidden);
+    while (unsentActions.length > 0) {
+      const problem = await actions.act({ do: 'edit', id, actions: unsentActions.splice(0, MAX_ORDERED_ACTIONS) });
+      if (problem !== null) return problem;
+    }
+    return null;
+  }
+</script>
+
+{#each unhandledErasures as erasure (keyOf(erasure))}
+  {@const { author, action } = erasure.edit}
+  {@const extentText = erasure.isWholeText ? 'everything' : 'most of the text'}
+  <div class="erasure beside wrap" role="alert" data-testid="erasure-{erasure.isWholeText ? 'all' : 'most'}">
+    <p>
+      <b data-by={author.node}>{formerNameOf?.(author.node) ?? 'Somebody'}</b>
+      {#if action.key === DEFAULT_KEYS.text}
+        erased {extentText}.
+      {:else}
+        <!-- A field's name is a student's words, so it needs its author: whoever edited the field first. -->
+        {@const firstAuthor = edits.find((edit) => edit.action.key === action.key)?.author.node}
+        erased {extentText} in ‘<FieldName field={{ key: action.key, firstAuthor }} />’.
+      {/if}
+    </p>
+    <Button
+      look="main"
+      disabled={snapshot.server !== 'connected' || !canRestore(erasure)}
+      onclick={() => void restore(erasure)}>Restore</Button
+    >
+    <Button look="plain" onclick={() => handledKeys.add(keyOf(erasure))}>Leave it</Button>
+  </div>
+{/each}
+
+<style>
+  .erasure {
+    gap: var(--gap-2) var(--gap-4);
+    padding-bottom: var(--gap-3);
+    border-bottom: 1px solid var(--line);
+  }
+
+  p {
+    color: var(--alarm);
+    font-size: clamp(1.4rem, 2.6 * var(--vw), 2.4rem);
+  }
+</style>

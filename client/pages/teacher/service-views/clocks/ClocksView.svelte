@@ -1,0 +1,213 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { writtenNotesOf, type WrittenNote } from '#src/protocols/notes/history.ts';
+  import type { NodeId } from '#src/node/vocabulary.ts';
+  import { shownWords } from '#src/room/hidden.ts';
+  import { classAuthors, nthAuthor, type Author } from '../../../../views/board/authors.ts';
+  import Button from '../../../../ui/Button.svelte';
+  import { getHidden } from '../../../../views/hidden-words.ts';
+  import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
+  import { NOTES } from '../../../../session/student/things-to-say.ts';
+  import { eventsInLab, noteDiagram, notesSentence, pairWorthComparing } from './note-diagram.ts';
+  import NoteTimeline from './NoteTimeline.svelte';
+  import TwoNotes from './TwoNotes.svelte';
+  import { activeSimulatedStudents, type ServiceViewProps } from '../service-view.ts';
+  import ServiceViewLayout from '../ServiceViewLayout.svelte';
+
+  /**
+   * The view of vector clocks. Students send each other notes, and this compares two of them in a space-time diagram.
+   * The notes come from free play, or from the lab ‘Which came first?’ while that is open.
+   */
+  const viewProps: ServiceViewProps = $props();
+  const hidden = getHidden();
+  const { classSnapshot, activity, teacher, pageState } = $derived(viewProps);
+  const { classMoment, traceIndex } = $derived(classSnapshot);
+  const lab = $derived(activity?.name === 'what-came-first' && activity.groups.length > 0 ? activity : null);
+  /** The teacher raises the edition to reset all clocks. Null in a recording. */
+  const edition = $derived(teacher?.snapshot.roomState.choices.notesEdition ?? null);
+
+  /** `classMoment` changes four times a second, but `history` is only rebuilt when the number of events has changed. */
+  const events = $derived.by(() => {
+    const now = classMoment.at;
+    return traceIndex.annotationsOf(lab?.name ?? 'notes').filter(({ at }) => at <= now);
+  });
+  const eventCount = $derived(events.length);
+  const labRound = $derived(lab?.round ?? null);
+  /**
+   * The ids of the selected node's team, or else of the first team. They're joined into a string, which Svelte compares
+   * by value, so that `history` isn't rebuilt for an equal array.
+   */
+  const teamIdsText = $derived.by(() => {
+    const group = lab?.groups.find((players) => players.some(({ id }) => id === pageState.selection.nodes[0]));
+    return (group ?? lab?.groups[0] ?? []).map(({ id }) => id).join();
+  });
+  const history = $derived.by(() => {
+    void eventCount;
+    const allEvents = untrack(() => events);
+    if (labRound === null) return writtenNotesOf(allEvents, edition);
+    return writtenNotesOf(eventsInLab(allEvents, labRound, new Set(teamIdsText.split(',') as NodeId[])), null);
+  });
+
+  /** The keys of the notes that the teacher has selected. */
+  let chosenKeys = $state.raw<readonly string[]>([]);
+  /**
+   * Freezes the diagram: the key of the last note that it may show, and whether the teacher got there with ‹ or ›. Null
+   * while the diagram follows new notes.
+   */
+  let frozenAt = $state.raw<{ readonly lastKey: string; readonly hasStepped: boolean } | null>(null);
+  const visibleCount = $derived(history.findIndex(({ key }) => key === frozenAt?.lastKey) + 1 || history.length);
+  const visibleNotes = $derived(history.slice(0, visibleCount));
+  const suggestedPair = $derived(pairWorthComparing(visibleNotes, frozenAt?.hasStepped));
+
+  /** The order of the diagram's rows. It goes through a string for the same reason as `teamIdsText`. */
+  const rowOrderText = $derived(classMoment.nodes.map(({ id }) => id).join());
+  const rowOrder = $derived(rowOrderText.split(',') as NodeId[]);
+  const diagram = $derived(noteDiagram(visibleNotes, suggestedPair, rowOrder));
+  const chosenNotes = $derived(chosenKeys.flatMap((key) => diagram.notes.find((note) => note.key === key) ?? []));
+  const comparedNotes = $derived(chosenNotes.length > 0 ? chosenNotes : (suggestedPair ?? visibleNotes));
+  const classAuthorOf = $derived(classAuthors(new Map(classMoment.nodes.map(({ id, name }) => [id, name]))));
+
+  /** Colours a node by its row, not as elsewhere: each entry of a vector needs a colour of its own. */
+  function authorOf(id: NodeId): Author {
+    const { name } = classAuthorOf(id)!;
+    const row = diagram.rows.findIndex((row) => row.id === id);
+    return row === -1 ? { name, colour: 'var(--ink)', underline: 'solid' } : nthAuthor(row, name);
+  }
+
+  const mesh = $derived.by(() => {
+    const baseMesh = drawnMesh(classMoment, lab);
+    const isInDiagram = (id: NodeId) => diagram.rows.some((row) => row.id === id);
+    const colorOf = (id: NodeId) => (isInDiagram(id) ? authorOf(id).colour : 'var(--mark)');
+    return { ...baseMesh, nodes: baseMesh.nodes.map((node) => ({ ...node, role: null, color: colorOf(node.id) })) };
+  });
+
+  const headline = $derived.by(() => {
+    const [a, b] = comparedNotes.map((note) => ({ ...note, text: shownWords(hidden(), note.author, note.text) }));
+    if (a === undefined)
+      return lab
+        ? 'Everyone is about to ask everyone a question.'
+        : 'There’s no note yet. Send one to a classmate from your phone.';
+    if (b !== undefined) return notesSentence(a, b, (id) => authorOf(id).name);
+    const { name } = authorOf(a.author);
+    return chosenNotes.length > 0
+      ? `Select another note, to compare it with ${name}’s.`
+      : `${name} has written the first note.`;
+  });
+
+  function select({ key }: WrittenNote): void {
+    frozenAt ??= { lastKey: history[visibleCount - 1]!.key, hasStepped: false };
+    const keys = chosenNotes.map((note) => note.key);
+    if (keys.includes(key)) chosenKeys = keys.filter((other) => other !== key);
+    else chosenKeys = keys.length === 1 ? [...keys, key] : [key];
+  }
+
+  /** The index in `history` of the later note of the pair. */
+  const laterNoteIndex = $derived(suggestedPair ? history.indexOf(suggestedPair[1]) : 0);
+
+  function stepBy(offset: 1 | -1): void {
+    chosenKeys = [];
+    frozenAt = { lastKey: history[laterNoteIndex + offset]!.key, hasStepped: true };
+  }
+
+  function backToNow(): void {
+    chosenKeys = [];
+    frozenAt = null;
+  }
+
+  const disabled = $derived(teacher?.snapshot.server !== 'connected');
+  const simulatedNodes = $derived(teacher ? activeSimulatedStudents(teacher.snapshot) : []);
+
+  /** Picks among the first three simulated students, so that their notes are often causally related. */
+  function simulateNote(): void {
+    const writers = simulatedNodes.slice(0, 3);
+    const senderIndex = Math.floor(writers.length * Math.random());
+    const receiverIndex = (senderIndex + 1 + Math.floor((writers.length - 1) * Math.random())) % writers.length;
+    const text = NOTES[history.length % NOTES.length]!;
+    void teacher!.pageState.networkTools.sendAndReport([
+      { do: 'act', act: { do: 'note', id: writers[senderIndex]!.id, to: writers[receiverIndex]!.id, text } },
+    ]);
+  }
+
+  async function startAgain(): Promise<void> {
+    backToNow();
+    const choices = { notesEdition: edition! + 1 };
+    teacher!.pageState.networkTools.problem = await teacher!.actions.change({ do: 'choose', choices });
+  }
+</script>
+
+{#snippet controls()}
+  <div class="beside">
+    {#if simulatedNodes.length > 1}<Button {disabled} onclick={simulateNote}>Simulate a note</Button>{/if}
+    <Button look="plain" {disabled} onclick={() => void startAgain()}>Start again</Button>
+  </div>
+{/snippet}
+
+<ServiceViewLayout
+  service="clocks"
+  {viewProps}
+  {headline}
+  {mesh}
+  protocol={lab?.name ?? 'gossip'}
+  meshShare={0.28}
+  controls={activity ? undefined : controls}
+>
+  <div class="notes">
+    <p class="rules">
+      <span><b>To write,</b> add 1 to your own entry. <b>To read,</b> take the larger of each entry.</span>
+      {#if history.length > 0}
+        <span class="beside tool">
+          {#if frozenAt !== null}<Button look="plain" onclick={backToNow}>Back to now</Button>{/if}
+          <Button look="plain" aria-label="Earlier notes" disabled={laterNoteIndex <= 1} onclick={() => stepBy(-1)}
+            >‹</Button
+          >
+          <Button
+            look="plain"
+            aria-label="Later notes"
+            disabled={laterNoteIndex === history.length - 1}
+            onclick={() => stepBy(1)}>›</Button
+          >
+        </span>
+      {/if}
+    </p>
+    {#if history.length > 0}
+      <NoteTimeline {diagram} selected={comparedNotes} {authorOf} onselect={select} />
+      <p class="entries dim">
+        Below each name is its vector at the start. The entries are
+        {#each diagram.rows as { id } (id)}<b style:color={authorOf(id).colour}>{authorOf(id).name}</b>{/each}
+      </p>
+      {#if comparedNotes.length === 2}<TwoNotes
+          a={comparedNotes[0]!}
+          b={comparedNotes[1]!}
+          ids={diagram.rows.map(({ id }) => id)}
+          {authorOf}
+        />{/if}
+    {/if}
+  </div>
+</ServiceViewLayout>
+
+<style>
+  .notes {
+    display: grid;
+    grid-template: auto minmax(160px, 1fr) auto minmax(0, auto) / minmax(0, 1fr);
+    gap: var(--gap-1);
+    height: 100%;
+    padding-inline-end: var(--gap-1);
+  }
+
+  .rules,
+  .entries {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 0.6em;
+    font-size: clamp(var(--size-small), 1.4cqw, 1.4rem);
+  }
+
+  .rules {
+    justify-content: space-between;
+  }
+
+  .entries {
+    margin-bottom: var(--gap-1);
+  }
+</style>

@@ -1,0 +1,302 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { MAX_FANOUT, ROUND_MS, type ProtocolOptions } from '#src/room/protocol-options.ts';
+  import { isHidden } from '#src/room/hidden.ts';
+  import { type QueuedRumour, queuedRumours, latestSpread } from '#src/protocols/epidemic/spread.ts';
+  import { shortened } from '#src/node/trace/shortened.ts';
+  import { classAuthors } from '../../../../views/board/authors.ts';
+  import Button from '../../../../ui/Button.svelte';
+  import type { NumberFieldSpec } from '../../../../ui/field.ts';
+  import NumberField from '../../../../ui/NumberField.svelte';
+  import Switch from '../../../../ui/Switch.svelte';
+  import { getHidden } from '../../../../views/hidden-words.ts';
+  import { drawnMesh } from '../../../../views/mesh/drawn-mesh.ts';
+  import Legend from '../../../../views/mesh/Legend.svelte';
+  import Words from '../../../../views/Words.svelte';
+  import { RUMOURS } from '../../../../session/student/things-to-say.ts';
+  import { PendingChanges } from '../../pending-changes.svelte.ts';
+  import { rumourSentence, spreadInLab, withRumour } from './rumour.ts';
+  import RumourQueue from './RumourQueue.svelte';
+  import SpreadCurve from './SpreadCurve.svelte';
+  import { activeSimulatedStudents, type ServiceViewProps } from '../service-view.ts';
+  import ServiceViewLayout from '../ServiceViewLayout.svelte';
+
+  /**
+   * The view of gossip: a rumour on its way through the mesh, beside one curve of the nodes that know it and one of the
+   * messages that it has cost. The rumour comes from free play, or from the lab ‘Rumours’ while that is open. Raising
+   * `rumourEdition` makes all nodes forget their rumour.
+   */
+  const viewProps: ServiceViewProps = $props();
+  const hidden = getHidden();
+  const { classSnapshot, activity, teacher } = $derived(viewProps);
+  const { classMoment, traceIndex } = $derived(classSnapshot);
+  const lab = $derived(activity?.name === 'rumours' && activity.groups.length > 0 ? activity : null);
+  const options = $derived(teacher?.snapshot.roomState.choices ?? null);
+
+  const nodes = $derived.by(() => {
+    const players = lab && new Set(lab.groups.flat().map(({ id }) => id));
+    return classMoment.nodes.filter(({ id, state }) => players?.has(id) ?? state !== null);
+  });
+  const incarnations = $derived(new Map(nodes.map(({ id, incarnation }) => [id, incarnation])));
+  const spread = $derived.by(() => {
+    const { at } = classMoment;
+    if (lab) return spreadInLab(traceIndex.annotationsOf(lab.name), lab.round, at);
+    return latestSpread(traceIndex.annotationsOf('epidemic'), {
+      at,
+      edition: options?.rumourEdition ?? null,
+      incarnations,
+    });
+  });
+  /** The rumours that students have written, and that wait for the teacher. Hidden ones are left out. */
+  const queue = $derived.by(() => {
+    if (teacher === null || activity !== null) return [];
+    return queuedRumours(traceIndex.annotationsOf('epidemic'), incarnations).filter(
+      ({ author, text }) => !isHidden(hidden(), author, text),
+    );
+  });
+  const authorOf = $derived(classAuthors(new Map(classMoment.nodes.map(({ id, name }) => [id, name]))));
+  const starter = $derived(spread && authorOf(spread.starter));
+  const color = $derived(starter?.colour ?? 'var(--accent)');
+  const mesh = $derived(withRumour(drawnMesh(classMoment, lab), spread, color));
+
+  const headline = $derived.by(() => {
+    if (spread === null && queue.length > 0) return 'Which rumour shall we spread?';
+    if (spread === null)
+      return lab ? 'One of you is choosing a rumour.' : 'There’s no rumour yet. Start one on your phone.';
+    if (lab) return `${spread.informed.length} of ${nodes.length} know the rumour.`;
+    return rumourSentence(spread, { nodes, at: classMoment.at });
+  });
+
+  const LATE_PUSH_GRACE_MS = 500;
+
+  /** The curves end a moment after the last node has heard the rumour. In the lab, later pushes aren't counted. */
+  const curves = $derived.by(() => {
+    if (spread === null) return null;
+    const { informed, startedAt } = spread;
+    const lastHeardAt = informed.at(-1)?.at ?? startedAt;
+    const isOver = informed.length >= nodes.length;
+    const pushes = spread.pushes.filter(({ at }) => !lab || !isOver || at <= lastHeardAt + LATE_PUSH_GRACE_MS);
+    const seconds = Math.ceil((Math.max(lastHeardAt, pushes.at(-1)?.at ?? 0) - startedAt) / 1_000) + 1;
+    return { pushes, seconds, endsAt: startedAt + 1_000 * seconds };
+  });
+
+  const edits = new PendingChanges<ProtocolOptions>(
+    () => options!,
+    (changed) => teacher!.actions.change({ do: 'choose', choices: changed }),
+  );
+  const disabled = $derived(teacher?.snapshot.server !== 'connected');
+  const simulatedNodes = $derived(teacher ? activeSimulatedStudents(teacher.snapshot) : []);
+  let simulatedRumourCount = 0;
+
+  function startRumour({ author: id, text }: Omit<QueuedRumour, 'edition'>): void {
+    void teacher!.pageState.networkTools.sendAndReport([{ do: 'act', act: { do: 'rumour', id, text } }]);
+  }
+
+  /** Everybody first forgets the last rumour, so that the new one has no rival, whatever its starter has heard. */
+  async function replaceRumour(rumour: Omit<QueuedRumour, 'edition'>): Promise<void> {
+    await edits.set({ rumourEdition: edits.current.rumourEdition + 1 });
+    if (edits.problem === null) startRumour(rumour);
+  }
+
+  /**
+   * The author of the rumour that starts by itself: the first in the queue, while no rumour is spreading. One that is
+   * left over from an earlier edition waits for the teacher to pick it.
+   */
+  const autoStartAuthor = $derived(
+    spread === null && !disabled && queue[0]?.edition === options?.rumourEdition ? queue[0]?.author : undefined,
+  );
+  $effect(() => {
+    if (autoStartAuthor !== undefined) untrack(() => startRumour(queue[0]!));
+  });
+
+  function simulateRumour(): void {
+    const { id } = simulatedNodes[simulatedRumourCount % simulatedNodes.length]!;
+    const text = RUMOURS[simulatedRumourCount % RUMOURS.length]!;
+    simulatedRumourCount += 1;
+    void replaceRumour({ author: id, text });
+  }
+
+  const FANOUT_FIELD: NumberFieldSpec = {
+    name: 'fanout',
+    label: 'Each tells',
+    unit: 'others',
+    scale: 1,
+    placeholder: '',
+    stops: [1, 2, 3, 4, 6, MAX_FANOUT],
+    min: 1,
+    max: MAX_FANOUT,
+  };
+  const ROUND_FIELD: NumberFieldSpec = {
+    name: 'roundMs',
+    label: 'A hop takes',
+    unit: 's',
+    scale: 1_000,
+    placeholder: '',
+    stops: [ROUND_MS.min, 500, 1_000, 1_500, 2_000, 3_000, 5_000, ROUND_MS.max],
+    min: ROUND_MS.min,
+    max: ROUND_MS.max,
+  };
+</script>
+
+{#snippet controls()}
+  {@const { fanout, roundMs, antiEntropy, rumourEdition } = edits.current}
+  <div class="field">
+    <NumberField
+      field={FANOUT_FIELD}
+      {disabled}
+      value={fanout}
+      onset={(value = fanout) => void edits.set({ fanout: value })}
+    />
+  </div>
+  <div class="field">
+    <NumberField
+      field={ROUND_FIELD}
+      {disabled}
+      value={roundMs}
+      onset={(value = roundMs) => void edits.set({ roundMs: value })}
+    />
+  </div>
+  <div>
+    <Switch
+      label="Nodes ask for news"
+      {disabled}
+      on={antiEntropy}
+      onchange={(on) => void edits.set({ antiEntropy: on })}
+    />
+  </div>
+  <div class="beside">
+    {#if simulatedNodes.length > 0}<Button {disabled} onclick={simulateRumour}>Simulate a rumour</Button>{/if}
+    <Button look="plain" {disabled} onclick={() => void edits.set({ rumourEdition: rumourEdition + 1 })}
+      >Start again</Button
+    >
+  </div>
+  {#if edits.problem}<p class="alarm" role="alert">{edits.problem}</p>{/if}
+{/snippet}
+
+{#snippet legend()}
+  <div class="legend" style:--color={color}>
+    <Legend nodes={[]} links={mesh.links.filter(({ look, isAcrossWall }) => look === 'cut' && !isAcrossWall)}>
+      {#if spread}
+        <li><span class="disc">2</span> {lab ? 'heard it in round 2' : 'knows it, after 2 hops'}</li>
+        <li><span class="arrow"></span> heard it this way</li>
+        {#if spread.informed.some(({ wasPulled }) => wasPulled)}
+          <li><span class="arrow asked"></span> got it by asking</li>
+        {/if}
+      {/if}
+    </Legend>
+  </div>
+{/snippet}
+
+<ServiceViewLayout
+  service="gossip"
+  {viewProps}
+  {headline}
+  {mesh}
+  protocol={lab?.name ?? 'epidemic'}
+  meshShare={0.68}
+  controls={activity ? undefined : controls}
+  {legend}
+>
+  <div class="side">
+    {#if spread && curves}
+      {@const { startedAt, informed, pullCount } = spread}
+      {@const { pushes, seconds, endsAt } = curves}
+      {@const messageCount = pushes.reduce((sum, { count }) => sum + count, 0)}
+      <div class="curves">
+        <p class="rumour">
+          <span class="dim" data-by={spread.starter}>{starter?.name}’s rumour:</span>
+          <b style:color>‘<Words author={spread.starter} text={spread.text} format={shortened} />’</b>
+        </p>
+        <SpreadCurve
+          data-testid="knowers"
+          label="of {nodes.length} know it"
+          steps={informed.map(({ at }) => ({ at, count: 1 }))}
+          startsAt={startedAt}
+          {endsAt}
+          maxValue={Math.max(nodes.length, informed.length)}
+          maxLabel="everybody"
+          {color}
+        />
+        <SpreadCurve
+          label="{lab ? 'call' : 'message'}{messageCount === 1 ? '' : 's'}{pullCount > 0
+            ? `, plus ${pullCount} to ask for news`
+            : ''}"
+          steps={pushes}
+          startsAt={startedAt}
+          {endsAt}
+          maxValue={Math.max(nodes.length, messageCount)}
+          color="var(--ink)"
+        />
+        <p class="axis dim"><span>0</span><span>{seconds} seconds</span></p>
+      </div>
+    {:else if options && !activity}
+      <p class="rumour dim">
+        Each node that hears a rumour tells {options.fanout === 1 ? 'one other' : `${options.fanout} others`} at random, and
+        then stops. Will everybody hear it?
+      </p>
+    {/if}
+    {#if queue.length > 0}
+      <RumourQueue
+        {queue}
+        nameOf={(id) => authorOf(id)!.name}
+        {disabled}
+        onpick={(rumour) => void replaceRumour(rumour)}
+      />
+    {/if}
+  </div>
+</ServiceViewLayout>
+
+<style>
+  .side {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    gap: var(--gap-1);
+    height: 100%;
+    padding-inline-end: var(--gap-1);
+  }
+
+  .curves {
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr) minmax(0, 1fr) auto;
+    gap: var(--gap-1);
+  }
+
+  .rumour {
+    font-size: clamp(var(--size-text), 1.9cqw, 1.7rem);
+    line-height: 1.25;
+  }
+
+  .axis {
+    display: flex;
+    justify-content: space-between;
+    margin-top: calc(-1 * var(--gap-1));
+  }
+
+  .field {
+    width: min(100%, 20rem);
+  }
+
+  .legend :global(.marks) {
+    color: var(--ink);
+  }
+
+  .disc {
+    display: inline-grid;
+    place-content: center;
+    width: 1.5em;
+    height: 1.5em;
+    border-radius: 50%;
+    background: var(--color);
+    color: var(--surface);
+    font-weight: 700;
+  }
+
+  .arrow {
+    width: 2em;
+    border-top: 3.5px solid var(--color);
+  }
+
+  .asked {
+    border-top-style: dashed;
+  }
+</style>

@@ -1,0 +1,51 @@
+<script lang="ts">
+  import type { ProtocolOptions } from '#src/room/protocol-options.ts';
+  import { withShownNames } from '#src/room/hidden-text.ts';
+  import type { TeacherActions } from '../../../../session/teacher/teacher-snapshot.ts';
+  import Button from '../../../../ui/Button.svelte';
+  import { getHidden } from '../../../../views/hidden-words.ts';
+
+  /** Lets the teacher upload a student's implementation of Raft, on which every node then runs the class's store. */
+  interface Props {
+    /** The student's Raft that is in use: its `code`, and in `by` the name of its file. Null for the built-in Raft. */
+    raft: ProtocolOptions['raft'];
+    actions: TeacherActions;
+    offline: boolean;
+  }
+  const { raft, actions, offline }: Props = $props();
+  const hidden = getHidden();
+  let fileInput = $state<HTMLInputElement>();
+  let problem = $state<string | null>(null);
+
+  const useRaft = async (raft: ProtocolOptions['raft']) => {
+    problem = await actions.change({ do: 'choose', choices: { raft } });
+  };
+
+  async function onFileChosen(): Promise<void> {
+    const [file] = fileInput!.files ?? [];
+    fileInput!.value = '';
+    if (file) await useRaft({ by: file.name.replace(/\.\w+$/, ''), code: await file.text() });
+  }
+</script>
+
+{#if raft}
+  <p class="small beside">
+    <span data-testid="student-raft">The class’s store runs on <b>{withShownNames(hidden(), raft.by)}</b>’s Raft.</span>
+    <Button disabled={offline} onclick={() => useRaft(null)}>Back to our own</Button>
+  </p>
+{:else}
+  <p>
+    <Button look="plain" disabled={offline} onclick={() => fileInput!.click()}
+      >Run the store on a student’s Raft…</Button
+    >
+    <input
+      bind:this={fileInput}
+      type="file"
+      accept=".ts,.js"
+      hidden
+      onchange={onFileChosen}
+      aria-label="A student’s Raft"
+    />
+  </p>
+{/if}
+{#if problem}<p class="alarm small" role="alert">{problem}</p>{/if}

@@ -1,0 +1,161 @@
+import * as v from 'valibot';
+import type { AnyLab, Setting } from '#src/lesson/lab-kit/lab.ts';
+import { RoundState } from '#src/lesson/lab-kit/round.ts';
+import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { activitySchema } from '#src/room/activity/activity-schema.ts';
+import type { TraceIndex } from '#src/node/trace/trace-index.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { ActivityAt } from '#src/node/trace/file/trace-file.ts';
+import { type Json, parseNodeId, type Milliseconds, type NodeId } from '#src/node/vocabulary.ts';
+import { MAX_CAPACITY } from '#src/node/wire/signaling-limits.ts';
+import { nextTask } from '../../platform/time/timers.ts';
+import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import type { ActivityAnnotation, PlayedRound } from '#src/lesson/observer/played-round.ts';
+import { fetchLab } from '../loading/guarded-lab.ts';
+
+/**
+ * Rebuilds what the teacher's page showed of the activity (the open lab or question) at any time of a recording. The
+ * recording has a version of the activity for each change, and the nodes' events supply the rest. A round is one
+ * playing of a lab.
+ */
+
+const nodeIdsSchema = v.array(v.custom<NodeId>((id) => typeof id === 'string' && parseNodeId(id) !== undefined));
+const annotationSchema = v.strictObject({ activity: activitySchema, simulatedIds: nodeIdsSchema });
+
+/**
+ * How many earlier results a plot may compare a round with. Each costs a pass over all events, and a day of lessons has
+ * fewer.
+ */
+const MAX_COMPARED_RESULTS = 200;
+
+interface ActivityVersion extends ActivityAnnotation {
+  /** When this version began. */
+  readonly at: Milliseconds;
+  /** Null between labs, and if this page can't show the lab. */
+  readonly lab: AnyLab | null;
+}
+
+/** Unreadable versions of the activity are left out, so that the rest can be shown. */
+export class ReplayedActivity {
+  /** False if some version was left out. */
+  readonly isComplete: boolean;
+  readonly #versions: readonly ActivityVersion[];
+  readonly #events: readonly TraceEvent[];
+  readonly #nodes: readonly { readonly id: NodeId; readonly name: string }[];
+  readonly #rounds: PlayedRound[] = [];
+  /** The round's state as last computed, with the index of the first event that it doesn't include yet. */
+  #cache: { readonly version: ActivityVersion; readonly roundState: RoundState; nextIndex: number } | null = null;
+
+  private constructor(
+    versions: readonly ActivityVersion[],
+    isComplete: boolean,
+    traceIndex: TraceIndex,
+    names: ReadonlyMap<NodeId, string>,
+  ) {
+    this.#versions = versions;
+    this.isComplete = isComplete;
+    const labs = new Set(versions.map(({ activity }) => activity.lab));
+    const isRelevant = (event: TraceEvent) =>
+      event.type === 'annotation'
+        ? labs.has(event.protocol)
+        : ['crash', 'pause', 'start', 'resume'].includes(event.type);
+    this.#events = traceIndex.between(-Infinity, Infinity).filter(isRelevant);
+    this.#nodes = traceIndex.nodes().map((id) => ({ id, name: names.get(id) ?? id }));
+  }
+
+  static async load(
+    activities: readonly ActivityAt[],
+    traceIndex: TraceIndex,
+    names: ReadonlyMap<NodeId, string>,
+  ): Promise<ReplayedActivity> {
+    const versions: ActivityVersion[] = [];
+    let isComplete = true;
+    for (const { at, state } of activities) {
+      const annotation = v.safeParse(annotationSchema, state);
+      const activity = annotation.success ? annotation.output.activity : NO_ACTIVITY;
+      const lab = activity.lab === null ? null : await fetchLab(activity.lab).catch(() => null);
+      const isReadable = annotation.success && (activity.lab === null || (lab !== null && canShow(lab, activity)));
+      versions.push(
+        isReadable ? { ...annotation.output, at, lab } : { activity: NO_ACTIVITY, simulatedIds: [], at, lab: null },
+      );
+      isComplete &&= isReadable;
+      await nextTask();
+    }
+    const replayed = new ReplayedActivity(versions, isComplete, traceIndex, names);
+    const results = versions.filter(({ lab, activity }) => lab !== null && activity.phase === 'result');
+    for (const version of results.slice(-MAX_COMPARED_RESULTS)) {
+      replayed.#rounds.push(playedRound(replayed.#view(version, version.at)!, version.lab!, version.at));
+      await nextTask();
+    }
+    return replayed;
+  }
+
+  /** Each period in which a lab was open, with its start and end time. */
+  get labs(): readonly { readonly title: string; readonly from: Milliseconds; readonly to: Milliseconds }[] {
+    const labs: { title: string; from: Milliseconds; to: Milliseconds }[] = [];
+    this.#versions.forEach(({ lab, at }, i) => {
+      if (lab === null) return;
+      const to = this.#versions[i + 1]?.at ?? Infinity;
+      if (this.#versions[i - 1]?.lab === lab) labs.at(-1)!.to = to;
+      else labs.push({ title: lab.title, from: at, to });
+    });
+    return labs;
+  }
+
+  viewAt(at: Milliseconds): TeacherActivityView | null {
+    const version = this.#versions.findLast((each) => each.at <= at);
+    return version ? this.#view(version, at) : null;
+  }
+
+  #view(version: ActivityVersion, at: Milliseconds): TeacherActivityView | null {
+    const { lab, activity, simulatedIds } = version;
+    if (lab === null) return null;
+    return leadView({
+      lab,
+      activity,
+      roundState: this.#roundStateAt(lab, version, at),
+      nodes: this.#nodes.map((node) => ({ ...node, isSimulated: simulatedIds.includes(node.id) })),
+      rounds: this.#rounds.filter((round) => round.at < version.at),
+    });
+  }
+
+  /**
+   * What the nodes had reported in the round by that time. During playback, it only adds the events since the last
+   * call.
+   */
+  #roundStateAt(lab: AnyLab, version: ActivityVersion, at: Milliseconds): RoundState {
+    const events = this.#events;
+    const previous = this.#cache;
+    const canContinue = previous?.version === version && (events[previous.nextIndex - 1]?.at ?? -Infinity) <= at;
+    const cache = canContinue ? previous : { version, roundState: new RoundState(lab, version.activity), nextIndex: 0 };
+    while (cache.nextIndex < events.length && events[cache.nextIndex]!.at <= at)
+      cache.roundState.add(events[cache.nextIndex++]!);
+    this.#cache = cache;
+    return cache.roundState;
+  }
+}
+
+/** Whether a recorded activity is safe to show. Labs trust their settings and groups, but a file can claim anything. */
+function canShow(lab: AnyLab, activity: Activity): boolean {
+  const players = activity.groups.flat();
+  if (players.length > MAX_CAPACITY || new Set(players).size < players.length) return false;
+  const settings = Object.entries(lab.settings) as [string, Setting<Json>][];
+  if (!settings.every(([name, setting]) => isPlausible(activity.settings[name], setting))) return false;
+  try {
+    leadView({ lab, activity, roundState: new RoundState(lab, activity), nodes: [], rounds: [] });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Whether a recorded value suits a lab's setting. A simulated run may use a value that the lab doesn't offer, so only
+ * its type is checked. Numbers must also be in the offered range, because labs use some as the bounds of loops.
+ */
+function isPlausible(value: Json | undefined, { of }: Setting<Json>): boolean {
+  if (typeof value !== 'number') return of.some((offered) => typeof offered === typeof value);
+  const numbers = of.filter((offered) => typeof offered === 'number');
+  return Math.min(...numbers) <= value && value <= Math.max(...numbers);
+}

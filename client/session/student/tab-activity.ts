@@ -1,0 +1,372 @@
+import {
+  type PendingChoice,
+  protocolDefinitionOf,
+  type LabEnvironment,
+  type LabNode,
+} from '#src/lesson/lab-kit/lab-node.ts';
+import type { AnyLab, AnyLabTypes, PlayerView } from '#src/lesson/lab-kit/lab.ts';
+import { assignmentOf, RoundState } from '#src/lesson/lab-kit/round.ts';
+import type { Board } from '#src/protocols/board/board.ts';
+import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
+import type { KvOutcome } from '#src/protocols/store/commands.ts';
+import { type Activity, OWN_QUESTION } from '#src/room/activity/activity.ts';
+import type { Node } from '#src/node/runtime/node.ts';
+import type { BoardEngineName } from '#src/protocols/merge/engine.ts';
+import { boardEnginesOf, type NodeServices } from '#src/lesson/lab-kit/services.ts';
+import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
+import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Json, NodeId } from '#src/node/vocabulary.ts';
+import { roundWithShownNames } from '#src/room/hidden-text.ts';
+import { trueTime } from '../../platform/time/true-time.ts';
+import { codeInUse } from '../../sandbox/own-code.ts';
+import type { SandboxedPlayers } from '../../sandbox/own-player.ts';
+import type { ProtocolCode } from '../../sandbox/requests.ts';
+import type { Device } from '../connection/device.ts';
+import type { RoomConnection } from '../connection/room-connection.ts';
+import type { StudentActivityView } from './snapshot/activity-view.ts';
+import { teamNameOf } from '#src/lesson/lab-kit/team-name.ts';
+import { URGENT_DOWNLOAD_RETRY_MS, retryDownload } from '../loading/fetch-again.ts';
+import { fetchLab } from '../loading/guarded-lab.ts';
+
+/** The parts of `StudentNode` that an activity needs. */
+export interface ActivityTab {
+  readonly roomConnection: RoomConnection;
+  /** Null between a crash and the restart, and once the tab has left. */
+  readonly node: Node | null;
+  readonly nameOf: (id: NodeId) => string;
+  readonly loadedConsensus: ConsensusProtocols | null;
+  readonly board: Board | null;
+  readonly device: Device;
+  consensus(): Promise<ConsensusProtocols>;
+  openBoard(): Promise<Board>;
+  /** Asks for a redraw. With `now`, it isn't throttled. */
+  changed(what?: 'now'): void;
+}
+
+/**
+ * Runs the activity, the lab or question that the teacher has opened, in a student's tab. A lab is an experiment: the
+ * students predict its outcome, and then their nodes play a round of its protocol. This class loads the lab, adds its
+ * protocol to the node, and keeps the student's answer. A student may replace the protocol with their own code.
+ */
+export class TabActivity {
+  readonly #tab: ActivityTab;
+  #activity: Activity | null = null;
+  #lab: AnyLab | null = null;
+  /** Loaded for the first lab that uses it. */
+  #simulator: typeof import('../loading/simulator.ts') | null = null;
+  /** The number of the last round in which a run of the simulator threw. */
+  #simulatorFailedRound: number | undefined;
+  /** The `Node` to which `#labProtocols` were added. Each restart makes a new one. */
+  #protocolsNode: Node | null = null;
+  /** The protocols that have been added to this incarnation, by the lab's name. */
+  readonly #labProtocols = new Map<string, LabNode>();
+  /** Runs the student's own code in a sandbox. It's loaded when there first is such code. */
+  #ownPlayers: SandboxedPlayers | null = null;
+  #ownCode: StudentActivityView['ownCode'] = null;
+  /** What this node's own events say about the running round. */
+  #roundState: RoundState | null = null;
+  #chosenAnswer: string | null = null;
+  /** How often a lab has been asked for. Only the latest request is retried. */
+  #fetchCount = 0;
+  /** By the kind of message: what to do when this node next sends one, such as a crash that the lab has planned. */
+  readonly #onceSentCallbacks = new Map<string, () => void>();
+
+  constructor(tab: ActivityTab) {
+    this.#tab = tab;
+  }
+
+  /** The merge engines that the open lab adds to the shared board. Null unless a lab that uses the board has loaded. */
+  get boardEngines(): readonly BoardEngineName[] | null {
+    return this.#lab && this.#lab.name === this.#activity?.lab ? boardEnginesOf(this.#lab) : null;
+  }
+
+  /** Call it before a new incarnation runs, and again once it does, because `dispatch` has no effect before that. */
+  onNodeStart(): void {
+    this.#runLab();
+    this.#recordAnswer();
+    this.#tab.changed('now');
+  }
+
+  /** Applies the activity of the room's latest state. */
+  apply(activity: Activity | null): void {
+    const isNewRound = activity?.number !== this.#activity?.number;
+    const hasAdvanced = isNewRound || activity?.phase !== this.#activity?.phase;
+    this.#activity = activity;
+    if (isNewRound) this.#roundState = null;
+    // Crashes that were planned for one phase of a round mustn't happen in a later one.
+    if (hasAdvanced) this.#onceSentCallbacks.clear();
+    if (isNewRound && activity?.phase === 'ask') this.#chosenAnswer = null;
+    const name = activity?.lab ?? null;
+    if (name !== null && this.#lab?.name !== name) void this.#fetchLab(name);
+    this.#runLab();
+    if (hasAdvanced) this.#tab.changed('now');
+  }
+
+  /** Takes each trace event of this node. They're all that a student's page knows about the round. */
+  onEvent(event: TraceEvent): void {
+    this.#roundState?.add(event);
+    if (event.type !== 'send') return;
+    this.#onceSentCallbacks.get(event.kind)?.();
+    this.#onceSentCallbacks.delete(event.kind);
+  }
+
+  /** Runs `callback` once, when this node next sends a message of this kind. */
+  onceSent(kind: string, callback: () => void): void {
+    this.#onceSentCallbacks.set(kind, callback);
+  }
+
+  /** Takes the student's prediction. Returns false if the question is closed, or has no such answer. */
+  answer(text: string): boolean {
+    const activity = this.#activity;
+    if (activity?.phase !== 'ask' || !activity.question?.answers.includes(text)) return false;
+    this.#chosenAnswer = text;
+    this.#recordAnswer();
+    this.#tab.changed('now');
+    return true;
+  }
+
+  /** For a simulated student. Null unless a question is waiting for answers, and its lab has loaded. */
+  openQuestion() {
+    const [activity, lab] = [this.#activity, this.#lab];
+    if (activity?.phase !== 'ask' || activity.question === null || lab?.name !== activity.lab) return null;
+    return { round: activity.number, answers: activity.question.answers, right: rightAnswersOf(lab, activity) };
+  }
+
+  #recordAnswer(): void {
+    const [activity, text] = [this.#activity, this.#chosenAnswer];
+    if (activity?.phase !== 'ask' || text === null) return;
+    this.#tab.node?.dispatch(() => this.#protocol?.answer(activity.number, text));
+  }
+
+  /** Takes a choice that the student makes for their node during a round. Returns false if it isn't on offer. */
+  decide(question: string, choice: Json): boolean {
+    let isAccepted = false;
+    this.#tab.node?.dispatch(() => (isAccepted = this.#protocol?.choose(question, choice) ?? false));
+    if (isAccepted) this.#tab.changed('now');
+    return isAccepted;
+  }
+
+  /** The question comes with the activity, so it's shown before the lab has loaded. */
+  view(): StudentActivityView | null {
+    const activity = this.#activity;
+    if (!activity?.lab || activity.question === null) return null;
+    const { phase, number: round, settings, answers: answerCounts } = activity;
+    const lab = this.#lab?.name === activity.lab ? this.#lab : null;
+    const { self } = this.#tab.roomConnection.mesh;
+    const playerView = this.#roundState?.playerView(self) as PlayerView<AnyLabTypes> | null | undefined;
+    const { nameOf } = this.#tab;
+    const openChoices = lab ? (this.#protocol?.pendingChoices() ?? []) : [];
+    const timesLeftMs = openChoices.flatMap(({ remainingMs }) => remainingMs ?? []);
+    // An ending is how the round ended in one team, and the server only sends a student that of their own team. Without
+    // one, the activity's own fields have the result of the whole class.
+    const [ending = activity] = activity.endings;
+    const team = activity.endings[0] && activity.groups[activity.endings[0].team];
+    const recorded = activity.recorded as RecordedRound | null;
+    const isRecorded = !team || recorded?.groups.flat().includes(self);
+    // A student who isn't in a team reads the result of a typical one, and isn't told which team that is.
+    const players = team ?? (lab?.groups ? activity.groups.flat() : (activity.groups[0] ?? []));
+    return roundWithShownNames(this.#tab.roomConnection.roomState.choices.hidden, {
+      ...activity.question,
+      self,
+      name: activity.lab,
+      hasProtocol: activity.lab !== OWN_QUESTION,
+      usesBoard: lab?.uses?.board === true,
+      focus: lab?.focus?.(settings) ?? null,
+      opener: playerView?.group[0] ?? null,
+      round,
+      phase,
+      result: ending.result,
+      answerCounts,
+      chosen: this.#chosenAnswer,
+      role: playerView && lab ? lab.role(playerView, settings, nameOf) : null,
+      choices: firstPerQuestion(openChoices).flatMap(({ question, options }) =>
+        options.map((value) => ({
+          question,
+          value,
+          label: lab!.choices![question]!.label(value, nameOf),
+        })),
+      ),
+      choicesEndAt: timesLeftMs.length > 0 ? trueTime() + Math.min(...timesLeftMs) : null,
+      team: lab && teamNameOf(activity.groups, self, lab.groups !== undefined),
+      own: activity.own[self] ?? null,
+      isInTeam: activity.endings.length > 0,
+      rightAnswers: phase === 'result' && lab ? rightAnswersOf(lab, activity) : [],
+      outcome: ending.outcome,
+      broken: ending.broken,
+      story: ending.story,
+      settings,
+      names: phase === 'result' ? players.map(nameOf) : [],
+      recorded: isRecorded ? recorded : null,
+      concept: phase === 'result' ? (lab?.concept?.(settings) ?? null) : null,
+      why: phase === 'result' ? (lab?.explanation ?? null) : null,
+      ownCode: this.#ownCode,
+      hasSimulatorFailed: this.#simulatorFailedRound === round,
+    });
+  }
+
+  /** What `netsplit.lab.state()` returns in the browser's console. */
+  state() {
+    const [view, name] = [this.view(), this.#activity?.lab];
+    if (view === null) return null;
+    const { phase, ask: question, answers, chosen, answerCounts, result, own, ownCode: code } = view;
+    const role = view.role && `${view.role.title}. ${view.role.text}`;
+    const questions = [...new Set(view.choices.map((choice) => choice.question))];
+    const choices = questions.map((question) => ({
+      question,
+      from: view.choices.filter((choice) => choice.question === question).map(({ label, value }) => ({ label, value })),
+    }));
+    return { name, phase, question, answers, chosen, shown: answerCounts, role, choices, result, own, ownCode: code };
+  }
+
+  /**
+   * Downloads the lab, and retries for as long as it's open, because the student's answer only counts once it has
+   * loaded.
+   */
+  async #fetchLab(name: string): Promise<void> {
+    const fetchNumber = ++this.#fetchCount;
+    const attempt = async () =>
+      fetchNumber === this.#fetchCount && this.#activity?.lab === name ? fetchLab(name) : null;
+    const lab = await retryDownload(this.#tab.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, attempt);
+    if (lab === null || this.#activity?.lab !== name) return;
+    this.#lab = lab;
+    this.#runLab();
+    this.#tab.changed('now');
+  }
+
+  /**
+   * The files of this lab that a student has changed: those that the teacher has shared with the class, or else this
+   * student's own. Null if the node runs the built-in protocol.
+   */
+  #codeFor(lab: string): ProtocolCode | null {
+    const sharedCode = this.#activity?.code;
+    if (sharedCode) return sharedCode.changed;
+    return this.#tab.device.isSimulated ? null : codeInUse(lab);
+  }
+
+  async #fetchOwnPlayers(): Promise<void> {
+    const loading = Promise.all([import('../../sandbox/own-player.ts'), this.#tab.device.loadSandbox()]);
+    const loaded = await loading.catch(() => null);
+    if (loaded === null) return;
+    const [{ SandboxedPlayers }, newSandbox] = loaded;
+    this.#ownPlayers ??= new SandboxedPlayers(newSandbox());
+    this.#runLab();
+  }
+
+  /**
+   * Returns a function that starts the student's own code. It reads the code for each round, because it may be edited.
+   */
+  #ownPlayer(lab: AnyLab, node: Node): NonNullable<LabEnvironment['ownPlayer']> {
+    const { code: room, identityHolder } = this.#tab.roomConnection;
+    return (host, round, signer) => {
+      const changedFiles = this.#codeFor(lab.name);
+      this.#ownCode = null;
+      // The shared board needs direct calls, but a student's code can only exchange messages with the node.
+      if (changedFiles === null || this.#ownPlayers === null || lab.uses?.board) return null;
+      this.#ownCode = { problem: null };
+      const player = this.#ownPlayers.play({
+        lab,
+        host,
+        round,
+        signer,
+        room,
+        issuerKey: identityHolder.issuerKey,
+        changedFiles,
+        runAsStep: (act) => node.dispatch(act),
+        onFailed: ({ message, file, line }) => {
+          this.#ownCode = {
+            problem: line === null ? message : `${file}, line ${line}: ${message}`,
+          };
+          this.#labProtocols.get(lab.name)?.giveUp();
+        },
+      });
+      return { player, code: JSON.stringify(changedFiles) };
+    };
+  }
+
+  /**
+   * Loads the replicated store, and reads the root of its ZooKeeper-like tree, which starts an election if there's no
+   * leader.
+   */
+  async #fetchTree(): Promise<void> {
+    const consensus = await this.#tab.consensus().catch(() => null);
+    await consensus?.call<KvOutcome>((onEnd) => consensus.kv.tree.look('/', onEnd));
+    if (consensus !== null) this.#runLab();
+  }
+
+  async #fetchBoard(): Promise<void> {
+    if (await this.#tab.openBoard().catch(() => null)) this.#runLab();
+  }
+
+  async #fetchSimulator(): Promise<void> {
+    this.#simulator = await import('../loading/simulator.ts').catch(() => null);
+    if (this.#simulator !== null) this.#runLab();
+  }
+
+  /** What the lab uses besides messages (the tree, the board or the simulator), as far as it has loaded. */
+  #servicesFor({ uses = {} }: AnyLab, node: Node): NodeServices {
+    const tree = uses.tree && this.#tab.loadedConsensus?.kv.retryingTree;
+    const board = uses.board && this.#tab.board;
+    const simulatorModule = uses.simulator && this.#simulator;
+    const simulator: NodeServices['simulator'] = (model, run, onEnd) => {
+      const round = this.#activity?.number;
+      simulatorModule?.simulate(model, run).then(
+        (ending) => node.dispatch(() => onEnd(ending)),
+        (error: unknown) => {
+          reportError(error);
+          this.#simulatorFailedRound = round;
+          this.#tab.changed('now');
+        },
+      );
+    };
+    return { ...(tree && { tree }), ...(board && { board }), ...(simulatorModule && { simulator }) };
+  }
+
+  get #protocol(): LabNode | undefined {
+    const isCurrent = this.#protocolsNode === this.#tab.node;
+    return isCurrent ? this.#labProtocols.get(this.#activity?.lab ?? '') : undefined;
+  }
+
+  /** Runs the open lab's protocol, and no other. Anything missing is loaded first. */
+  #runLab(): void {
+    const [node, activity, lab] = [this.#tab.node, this.#activity, this.#lab];
+    if (node === null) return;
+    if (node !== this.#protocolsNode) this.#labProtocols.clear();
+    this.#protocolsNode = node;
+    for (const [name, protocol] of this.#labProtocols)
+      if (name !== activity?.lab) node.dispatch(() => protocol.assign(null));
+    if (lab === null || activity?.lab !== lab.name) return;
+    let protocol = this.#protocol;
+    if (protocol === undefined) {
+      const { device } = this.#tab;
+      const environment: LabEnvironment = {
+        get isSimulated() {
+          return device.choosesByItself();
+        },
+        services: () => this.#servicesFor(lab, node),
+        ownPlayer: this.#ownPlayer(lab, node),
+        onChange: () => this.#tab.changed('now'),
+      };
+      protocol = node.extend(() => node.add(protocolDefinitionOf(lab, environment)));
+      this.#labProtocols.set(lab.name, protocol);
+      this.#recordAnswer();
+    }
+    if (activity.groups.length > 0) this.#roundState ??= new RoundState(lab, activity);
+    if (this.#ownPlayers === null && this.#codeFor(lab.name) !== null) return void this.#fetchOwnPlayers();
+    const { tree, board, simulator } = this.#servicesFor(lab, node);
+    if (lab.uses?.tree && !tree) return void this.#fetchTree();
+    if (lab.uses?.board && !board) return void this.#fetchBoard();
+    if (lab.uses?.simulator && !simulator) return void this.#fetchSimulator();
+    const assignment = activity.groups.length > 0 ? assignmentOf(activity, this.#tab.roomConnection.mesh.self) : null;
+    node.dispatch(() => protocol.assign(assignment));
+  }
+}
+
+/**
+ * A node that gets two messages at once, as after a sleep, may put the same question to its student twice. The second
+ * is only shown when the first has been answered.
+ */
+const firstPerQuestion = (openChoices: readonly PendingChoice[]): readonly PendingChoice[] =>
+  openChoices.filter(({ question }, i) => openChoices.findIndex((each) => each.question === question) === i);
+
+const rightAnswersOf = (lab: AnyLab, { settings, size }: Activity): readonly string[] =>
+  lab.question(settings, size).answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));

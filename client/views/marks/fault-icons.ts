@@ -1,0 +1,25 @@
+import type { NodeFaults } from '../words/rule-words.ts';
+
+/** The injected faults of a node that get a small icon next to its disc. `FAULT_ICON_WORDS` explains each. */
+export const FAULT_ICONS = ['clock', 'slow', 'mute', 'deaf'] as const;
+export type FaultIcon = (typeof FAULT_ICONS)[number];
+
+export const FAULT_ICON_WORDS: { readonly [Icon in FaultIcon]: string } = {
+  clock: 'its clock is wrong',
+  slow: 'it works slowly',
+  mute: 'some of what it sends is lost',
+  deaf: 'some of what reaches it is lost',
+};
+
+/** The icons for a node's `condition`: the faults that are injected into it now. */
+export function faultIconsOf(condition: NodeFaults): readonly FaultIcon[] {
+  const { wallOffsetMs = 0, driftPpm = 0, slowMs = 0 } = condition;
+  const { sendOmission = 0, receiveOmission = 0 } = condition;
+  const hasFault: { readonly [Icon in FaultIcon]: boolean } = {
+    clock: wallOffsetMs !== 0 || driftPpm !== 0,
+    slow: slowMs > 0,
+    mute: sendOmission > 0,
+    deaf: receiveOmission > 0,
+  };
+  return FAULT_ICONS.filter((icon) => hasFault[icon]);
+}

@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { DEFAULT_TASK } from '#src/lesson/board-scene/steps.ts';
+  import { LABS } from '#src/course/contents.ts';
+  import { PUZZLES } from '#src/course/puzzles.ts';
+  import { EXAMPLE_GROUPS, EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
+  import { MAX_LENGTHS } from '#src/lesson/plan/check.ts';
+  import type { Item } from '#src/lesson/plan/plan.ts';
+  import { type Service, SERVICE_TITLES, SERVICES } from '#src/room/protocol-options.ts';
+  import { site } from '../../route.ts';
+  import Boundary from '../../ui/Boundary.svelte';
+  import LabEditor from './LabEditor.svelte';
+  import QuestionEditor from './QuestionEditor.svelte';
+
+  /**
+   * Edits one item of a lesson plan, with its speaker's notes. An item is a lab, a question, free play with one of the
+   * class's services (`watch`), an example of merging, or a puzzle.
+   */
+  const { item, onchange }: { item: Item; onchange: (item: Item) => void } = $props();
+
+  /** Changes what the item does, and keeps its speaker's notes. */
+  const replaceContent = (content: Item) => onchange({ ...content, ...(item.notes && { notes: item.notes }) });
+
+  const SERVICE_DESCRIPTIONS: { readonly [Name in Service]: string } = {
+    board:
+      'Everybody adds a thing to a list. ‘Next’ splits the class, heals it, and shows what was lost. Then the sides disagree, and a clock goes wrong.',
+    gossip: 'A student starts a rumour, and the class watches it spread.',
+    clocks: 'Students pass notes, and the class compares their vector clocks.',
+    leader: 'The class elects a leader with Raft, and students pull its plug.',
+  };
+  const labTitle = (name: string | undefined) => LABS.find((lab) => lab.name === name)?.title;
+</script>
+
+<div class="stack">
+  {#if 'lab' in item}
+    <LabEditor {item} onchange={replaceContent} />
+  {:else if 'question' in item}
+    <QuestionEditor {item} onchange={replaceContent} />
+  {:else if 'watch' in item}
+    <select
+      aria-label="Free play"
+      value={item.watch}
+      onchange={({ currentTarget }) => replaceContent({ watch: currentTarget.value as Service })}
+    >
+      {#each SERVICES as name (name)}<option value={name}>{SERVICE_TITLES[name]}</option>{/each}
+    </select>
+    <p class="dim">{SERVICE_DESCRIPTIONS[item.watch]}</p>
+    {#if item.watch === 'board'}
+      <label
+        ><span class="small dim">The task, if you want another one</span><input
+          maxlength={MAX_LENGTHS.task}
+          placeholder={DEFAULT_TASK}
+          value={item.task ?? ''}
+          oninput={({ currentTarget: { value } }) => replaceContent({ watch: 'board', ...(value && { task: value }) })}
+        /></label
+      >
+    {/if}
+  {:else if 'example' in item}
+    <select
+      aria-label="Example"
+      value={item.example}
+      onchange={({ currentTarget }) => replaceContent({ example: currentTarget.value })}
+    >
+      {#each EXAMPLE_GROUPS as { title, examples } (title)}
+        <optgroup label={title}>
+          {#each examples as { name, title, term } (name)}<option value={name}>{title}: {term}</option>{/each}
+        </optgroup>
+      {/each}
+    </select>
+    <p class="dim">
+      {EXAMPLES.find(({ name }) => name === item.example)?.description}
+      <a href="{site.playground}#{item.example}" target="_blank">Try it yourself</a>
+    </p>
+  {:else}
+    <select
+      aria-label="Puzzle"
+      value={item.puzzle}
+      onchange={({ currentTarget }) => replaceContent({ puzzle: currentTarget.value })}
+    >
+      {#each PUZZLES as [name, { title, lab, moves }] (name)}
+        <option value={name}>{title} (‘{labTitle(lab)}’, {moves === 1 ? '1 move' : `${moves} moves`})</option>
+      {/each}
+    </select>
+    {#await PUZZLES.get(item.puzzle)
+      ?.load()
+      .catch(() => undefined) then loaded}
+      <Boundary what="this puzzle">
+        <p class="dim">
+          Students lose, delay or repeat messages on their own phones. {loaded?.default.setup}
+          <b>{loaded?.default.goal}</b> <a href="{site.puzzles}#{item.puzzle}" target="_blank">Try it yourself</a>
+        </p>
+      </Boundary>
+    {/await}
+  {/if}
+  <label
+    ><span class="small dim"
+      >Your notes. Students never get them, and on the projector they stay closed until you open them</span
+    ><textarea
+      rows="1"
+      maxlength={MAX_LENGTHS.notes}
+      value={item.notes ?? ''}
+      oninput={({ currentTarget }) => onchange({ ...item, notes: currentTarget.value })}></textarea></label
+  >
+</div>

@@ -1,0 +1,508 @@
+<script lang="ts">
+  import type { Timeline } from '#src/room/activity/timeline.ts';
+  import { ticksOf } from '../spacetime/time-axis.ts';
+  import Diamond from '../what-if/Diamond.svelte';
+  import type { EndingMark } from '../what-if/marks.svelte.ts';
+  import { leftOutCaptionOf } from './left-out.ts';
+  import { timelineLayoutOf, MARK_PX, NEAR_MS } from './timeline-layout.ts';
+
+  /**
+   * A timeline, which explains how a lab's round ended. Each node has a row with its states, and with the times when it
+   * was paused or down (`rests`). Messages are arrows, and up to three decisive moments are numbered, with captions. In
+   * a `Timeline`, `says` is a text to show, and `is` what was the case during an interval.
+   */
+  interface Props {
+    timeline: Timeline;
+    /** How far along the time axis a time is, from 0 to 1. If left out, time passes evenly. */
+    scale?: (at: number) => number;
+    /** False if the page says elsewhere what the numbered moments are. */
+    hasCaptions?: boolean;
+    /**
+     * The index of a moment. Only what has begun by then is drawn, the moment is highlighted, and the picture fills its
+     * container, without an animation.
+     */
+    currentMoment?: number;
+    /** Called with the index of a moment when somebody selects it. */
+    onselectmoment?: (moment: number) => void;
+    /** The number of the message that is selected. */
+    selectedNumber?: number | null;
+    /** The messages at which a change would give the round another ending, by their numbers. */
+    marks?: ReadonlyMap<number, EndingMark> | undefined;
+    /** Called with a message's number when somebody selects its arrow. */
+    onselectmessage?: (message: number) => void;
+  }
+  const {
+    timeline,
+    scale,
+    hasCaptions = true,
+    currentMoment,
+    onselectmoment,
+    selectedNumber = null,
+    marks,
+    onselectmessage,
+  }: Props = $props();
+
+  let width = $state(1_000);
+  let height = $state(400);
+  const layout = $derived(timelineLayoutOf(timeline, width, height, selectedNumber, scale));
+  const viewBox = $derived(`0 0 ${width} ${height}`);
+  const { halfRowHeight, captions, isNarrow } = $derived(layout);
+  const firstMomentX = $derived(captions[0]?.at.x ?? 0);
+
+  const leftOutCaption = $derived(leftOutCaptionOf(timeline));
+
+  /** Only what has begun by `revealedUntil` is drawn. Such an interval goes on until `horizon`, the next moment. */
+  const revealedUntil = $derived(
+    currentMoment !== undefined && timeline.moments[currentMoment + 1] ? timeline.moments[currentMoment]!.at : Infinity,
+  );
+  const horizon = $derived(
+    currentMoment === undefined ? Infinity : (timeline.moments[currentMoment + 1]?.at ?? Infinity),
+  );
+  const hasBegun = (at: number) => at <= revealedUntil + NEAR_MS;
+  const revealedParts = <Value,>(intervals: readonly { is: Value; from: number; to: number }[]) =>
+    intervals.filter(({ from }) => hasBegun(from)).map((each) => ({ ...each, to: Math.min(each.to, horizon) }));
+
+  /** How far along its arrow a mark is: before the label, and before the next row. */
+  const MARK_OFFSET_PX = 18;
+  /** Arrows that begin together have their marks in one place, so marks for the message itself are drawn on top. */
+  const diamonds = $derived(
+    layout.arrows
+      .flatMap(({ number, begin, end }) => {
+        const mark = number === undefined ? undefined : marks?.get(number);
+        const share = Math.min(0.4, MARK_OFFSET_PX / Math.hypot(end.x - begin.x, end.y - begin.y));
+        const at = { x: begin.x + share * (end.x - begin.x), y: begin.y + share * (end.y - begin.y) };
+        return mark ? { mark, at } : [];
+      })
+      .sort((a, b) => Number(a.mark === 'message') - Number(b.mark === 'message')),
+  );
+
+  /**
+   * A state's colour follows from its text. In every picture, orange is for what went wrong, and grey for what a node
+   * hasn't got. Other colours only tell values apart.
+   */
+  const WRONG_STATE = /\b(dead|lost|overwritten|red|stuck)$|−/;
+  const MISSING_STATE = /^(didn’t|no|none|not) /;
+  const HUES = ['blue', 'pink', 'green', 'amber', 'olive'];
+  /** States that end with the same word have the same colour, such as a leader and its followers. */
+  const lastWordOf = (state: string) => state.slice(state.lastIndexOf(' ') + 1);
+  const states = $derived(timeline.rows.flatMap((row) => row.states.map(({ is: state }) => state)));
+  const lastWords = $derived([
+    ...new Set(states.filter((state) => !MISSING_STATE.test(state) && !WRONG_STATE.test(state)).map(lastWordOf)),
+  ]);
+  const hueOf = (state: string) => {
+    const word = lastWordOf(state);
+    if (MISSING_STATE.test(state)) return 'var(--ink-2)';
+    if (WRONG_STATE.test(state)) return 'var(--alarm)';
+    return `var(--hue-${HUES.includes(word) ? word : HUES[lastWords.indexOf(word) % HUES.length]})`;
+  };
+  /** When the animation reaches this x, as a share of its duration. It begins at the first moment. */
+  const animationShareAt = (x: number) => `${Math.max(0, (x - firstMomentX) / (width - firstMomentX)).toFixed(3)}`;
+  /**
+   * Pixels as a percentage of the width, because a saved lesson may be wider or narrower than the page that drew it.
+   */
+  const percentOfWidth = (pixels: number) => `${((100 * pixels) / width).toFixed(2)}%`;
+</script>
+
+{#snippet captionList()}
+  <ol class:below={isNarrow}>
+    {#each captions as { number, says, gap, width: captionWidth, at } (number)}
+      <li
+        class="late"
+        style:--when={animationShareAt(at.x)}
+        style:margin-inline-start={isNarrow ? null : percentOfWidth(gap)}
+        style:width={isNarrow ? null : percentOfWidth(captionWidth)}
+      >
+        {#if onselectmoment}
+          <button type="button" onclick={() => onselectmoment(number - 1)}
+            ><b class="numbered">{number}</b>{says}</button
+          >
+        {:else}<b class="numbered">{number}</b>{says}{/if}
+      </li>
+    {/each}
+  </ol>
+{/snippet}
+
+<figure
+  class:fitted={currentMoment !== undefined}
+  style:--rows={timeline.rows.length}
+  style:--row="{isNarrow ? 80 : 52}px"
+>
+  {#if hasCaptions && !isNarrow}{@render captionList()}{/if}
+  <div class="picture" bind:clientWidth={width} bind:clientHeight={height}>
+    <svg {viewBox} aria-hidden="true">
+      {#each ticksOf(layout, 0) as { x, label }, i (i)}
+        <path class="tick" d="M{x} 8V{height - 20}" />
+        <text class="time" x={Math.max(isNarrow ? 16 : 0, Math.min(width - 4 * label.length, x))} y={height - 6}
+          >{label}</text
+        >
+      {/each}
+      {#each timeline.rows as { id }, row (id)}
+        <path class="lifeline" d="M{layout.left} {layout.y(row)}H{width}" />
+      {/each}
+    </svg>
+    <svg
+      {viewBox}
+      class="drawn"
+      aria-hidden="true"
+      style:--size="{halfRowHeight * 1.1}px"
+      style:--shown={percentOfWidth(firstMomentX + MARK_PX)}
+    >
+      {#each revealedParts(timeline.splits) as { is: rowAbove, from, to }, i (i)}
+        {@const y = layout.splitY(rowAbove)}
+        <path class="split" d="M{layout.x(from)} {y}H{layout.x(to)}" />
+        <text class="cut" text-anchor="end" x={Math.max(52, layout.x(from) - 14)} y={y + 5}>cut off</text>
+      {/each}
+      {#if timeline.cut && layout.cutNamePoint && horizon === Infinity}
+        <polyline class="snapshot" points={layout.cutPoints.map(({ x, y }) => `${x},${y}`).join(' ')} />
+        <text class="snapshot-name" {...layout.cutNamePoint}>{timeline.cut.says}</text>
+      {/if}
+      {#each layout.arrows.filter( ({ sentAt }) => hasBegun(sentAt) ) as { line, tip, weight, color, number, role }, i (i)}
+        <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (reason: buttons next to the picture do the same) -->
+        <g
+          class={[
+            'arrow',
+            weight,
+            role,
+            { chosen: selectedNumber !== null && number === selectedNumber, select: onselectmessage },
+          ]}
+          style:color
+          onclick={() => number !== undefined && onselectmessage?.(number)}
+        >
+          {#if onselectmessage || (selectedNumber !== null && number === selectedNumber)}<path
+              class="touch"
+              d={line}
+            />{/if}
+          <path d={line} />
+          <path class="tip" d={tip} />
+        </g>
+      {/each}
+      {#each layout.arrowLabels.filter(({ sentAt }) => hasBegun(sentAt)) as { x, y, says, color }, i (i)}
+        <text class="says" style:color {x} y={y + 5}>{says}</text>
+      {/each}
+      {#each timeline.rows as { id, states, rests }, row (id)}
+        {@const y = layout.y(row)}
+        {#each revealedParts(states) as { is: text, from, to }, i (i)}
+          {@const x = layout.x(from)}
+          <rect
+            style:color={hueOf(text)}
+            {x}
+            y={y - halfRowHeight}
+            width={Math.max(2, layout.x(to) - x)}
+            height={2 * halfRowHeight}
+            rx="4"
+          />
+        {/each}
+        {#each layout.stateLabelsOf(row).filter(({ from }) => hasBegun(from)) as { x, text, isInside }, i (i)}
+          <text
+            class={['label', isInside ? 'inside' : 'beside']}
+            style:color={hueOf(text)}
+            {x}
+            y={y + (isInside ? halfRowHeight * 0.4 : halfRowHeight + 14)}>{text}</text
+          >
+        {/each}
+        {#each revealedParts(rests) as { is: runState, from, to }, i (i)}
+          {@const [begin, end] = [layout.x(from), layout.x(to)]}
+          {#if runState === 'down'}
+            <path class="gone" d="M{begin} {y}H{end}" />
+            <path class="rested" d="M{begin} {y}H{end}" />
+            {@const textX = layout.textX(row, begin, 'crashed')}
+            <text class="cut" x={layout.startWithinPicture(textX, 'crashed')} y={y - 6}>crashed</text>
+          {:else}
+            <path class="rested" d="M{begin} {y + halfRowHeight + 6}H{end}" />
+            <text class="cut" x={layout.startWithinPicture(begin, 'paused')} y={y + halfRowHeight + 22}>paused</text>
+          {/if}
+        {/each}
+      {/each}
+      {#each diamonds as { mark, at }, i (i)}<Diamond {mark} {at} />{/each}
+      {#each captions.slice(0, (currentMoment ?? Infinity) + 1) as { number, at } (number)}
+        <g class="late" class:pointed-at={number - 1 === currentMoment} style:--when={animationShareAt(at.x)}>
+          {#if number - 1 === currentMoment}<circle class="halo" cx={at.x} cy={at.y} r={1.7 * MARK_PX} />{/if}
+          <circle class="moment" cx={at.x} cy={at.y} r={MARK_PX} />
+          <text class="number" x={at.x} y={at.y + 5}>{number}</text>
+        </g>
+      {/each}
+    </svg>
+    <svg {viewBox} aria-hidden="true">
+      {#each timeline.rows as { id, name, part }, row (id)}
+        {@const y = layout.y(row)}
+        {#if isNarrow}
+          <text class="name" data-by={id} x="0" y={y - halfRowHeight - 5}>{name}{part ? `, ${part}` : ''}</text>
+        {:else}
+          <text class="name" data-by={id} x="0" y={y + (part ? -2 : 6)}>{name}</text>
+          {#if part}<text class="part" x="0" y={y + 16}>{part}</text>{/if}
+        {/if}
+      {/each}
+    </svg>
+  </div>
+  {#if hasCaptions && isNarrow}{@render captionList()}{/if}
+  {#if currentMoment === undefined && leftOutCaption}<figcaption class="dim small">{leftOutCaption}</figcaption>{/if}
+</figure>
+
+<style>
+  figure {
+    --tells: 1.5s;
+
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    height: 100%;
+    min-height: 0;
+  }
+
+  ol:not(.below) {
+    display: flex;
+    align-items: end;
+  }
+
+  li {
+    font-size: 1.15rem;
+    line-height: 1.25;
+  }
+
+  ol:not(.below) li {
+    flex: none;
+    text-wrap: balance;
+  }
+
+  .below {
+    display: grid;
+    gap: var(--gap-2);
+    align-content: start;
+    margin-top: var(--gap-3);
+  }
+
+  li button {
+    text-align: start;
+  }
+
+  li button:hover {
+    text-decoration: underline 1px;
+    text-underline-offset: 0.2em;
+  }
+
+  .picture {
+    position: relative;
+    min-height: calc(60px + var(--row) * var(--rows));
+    overflow: hidden;
+  }
+
+  svg {
+    overflow: hidden;
+  }
+
+  .picture > svg {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    pointer-events: none;
+  }
+
+  /* Drawn once from left to right, in the order of events. What led to the first moment is there at once. */
+  .drawn {
+    animation: draw var(--tells) linear;
+  }
+
+  .late {
+    animation: appear calc(0.25s + var(--tells) * var(--when)) linear;
+  }
+
+  .fitted {
+    grid-template-rows: minmax(0, 1fr);
+  }
+
+  .fitted .picture {
+    min-height: 0;
+  }
+
+  .fitted :is(.drawn, .late) {
+    animation: none;
+  }
+
+  .halo {
+    fill: var(--accent);
+    opacity: 0.25;
+  }
+
+  .pointed-at .moment {
+    fill: var(--accent);
+  }
+
+  @keyframes draw {
+    from {
+      clip-path: inset(0 calc(100% - var(--shown)) 0 0);
+    }
+
+    to {
+      clip-path: inset(0);
+    }
+  }
+
+  @keyframes appear {
+    0%,
+    96% {
+      opacity: 0;
+    }
+
+    100% {
+      opacity: 1;
+    }
+  }
+
+  path {
+    fill: none;
+  }
+
+  .arrow {
+    stroke: currentcolor;
+    stroke-width: 1.6;
+  }
+
+  .tip {
+    fill: currentcolor;
+    stroke: none;
+  }
+
+  .bold {
+    stroke-width: 3;
+  }
+
+  .wrong {
+    stroke-dasharray: 9 4;
+  }
+
+  .snapshot {
+    fill: none;
+    stroke: var(--hue-pink);
+    stroke-width: 10;
+    stroke-linejoin: round;
+    opacity: 0.4;
+  }
+
+  .snapshot-name {
+    fill: var(--hue-pink);
+    font-size: 16px;
+    font-weight: 700;
+  }
+
+  .quiet {
+    opacity: 0.4;
+  }
+
+  .select {
+    cursor: pointer;
+    pointer-events: auto;
+  }
+
+  .touch {
+    stroke: transparent;
+    stroke-width: 22;
+  }
+
+  .select:hover .touch {
+    stroke: var(--sunk);
+  }
+
+  .chosen .touch,
+  .select.chosen:hover .touch {
+    stroke: var(--hue-amber);
+    stroke-opacity: 0.4;
+  }
+
+  .tick {
+    stroke: var(--line);
+  }
+
+  text {
+    fill: currentcolor;
+    font-size: 14px;
+  }
+
+  .time,
+  .part {
+    fill: var(--ink-2);
+  }
+
+  .time,
+  .number {
+    text-anchor: middle;
+  }
+
+  .name,
+  .label,
+  .cut,
+  .says,
+  .number {
+    font-weight: 700;
+  }
+
+  /* Arrows pass behind these texts. */
+  .name,
+  .beside,
+  .cut,
+  .says {
+    stroke: var(--surface);
+    stroke-width: 4;
+    paint-order: stroke;
+  }
+
+  .name {
+    font-size: 17px;
+  }
+
+  .lifeline {
+    stroke: var(--mark);
+    stroke-width: 2;
+  }
+
+  rect {
+    fill: var(--surface);
+    stroke: currentcolor;
+    stroke-width: 1.5;
+  }
+
+  @supports (color: color-mix(in srgb, red, red)) {
+    rect {
+      fill: color-mix(in srgb, currentcolor 18%, var(--surface));
+    }
+  }
+
+  .inside {
+    font-size: max(14px, var(--size));
+  }
+
+  .gone {
+    stroke: var(--surface);
+    stroke-width: 6;
+  }
+
+  .rested {
+    stroke: var(--alarm);
+    stroke-width: 2;
+    stroke-dasharray: 2 6;
+  }
+
+  .split {
+    stroke: var(--wall);
+    stroke-width: 4;
+    stroke-dasharray: 13 7;
+  }
+
+  .cut {
+    fill: var(--alarm);
+  }
+
+  .says {
+    font-size: 16px;
+  }
+
+  .moment {
+    fill: var(--ink);
+    stroke: var(--surface);
+    stroke-width: 2.5;
+  }
+
+  .number {
+    fill: var(--surface);
+    font-size: 15px;
+  }
+</style>

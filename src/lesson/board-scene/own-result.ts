@@ -1,0 +1,78 @@
+import type { Edit } from '../../protocols/merge/edit.ts';
+import type { BoardScene, DisputeOutcome, JudgedThing, ListOutcome } from '../../room/board-scene.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
+import { GUESS_ANSWERS, type GuessAct, guessesOf, thingEdits, phraseOf } from './edits.ts';
+import { stepOf } from './steps.ts';
+import { ENGINE_NAMES, type Naming, quoted, type Caption, explainOwnThing } from './words.ts';
+import { listed } from '../lab-kit/wording.ts';
+
+/**
+ * What a result of the board's scene means for one student, which their phone shows before the class's result. In that
+ * guided exercise, two sides write while they're split, and are then merged. The parts say what became of the student's
+ * own edits, and what they had predicted. A part's `headline` or `why` may be empty.
+ *
+ * @param edits the edits that the student's node has
+ */
+export function ownResultPartsOf(scene: BoardScene, self: NodeId, edits: readonly Edit[], naming: Naming): Caption[] {
+  const { name, act } = stepOf(scene);
+  if (act === 'together') return [];
+  if (act === 'dispute') {
+    const thing = quoted(scene.disputed!, naming);
+    return [...ownDispute(scene.outcomes.dispute!, self, thing), ...ownGuess(edits, act, self)];
+  }
+  const outcome = scene.outcomes[act]!;
+  const judgedThings = outcome.things.filter(({ by }) => by === self);
+  const lateThings = thingEdits(edits, act)
+    .filter(({ author }) => author.node === self)
+    .map(phraseOf)
+    .filter(({ text }) => !judgedThings.some((thing) => thing.text === text));
+  return [
+    ...judgedThings.map((thing) => explainOwnThing(thing, outcome, naming)),
+    ...(name === 'last write wins' ? ownGuess(edits, 'split', self) : ownCrdt(outcome, judgedThings)),
+    ...lateThings.map((phrase) => ({
+      headline: '',
+      why: `Your ${quoted(phrase, naming)} came too late to be counted.`,
+    })),
+  ];
+}
+
+function ownCrdt({ things, crdts }: ListOutcome, ownThings: readonly JudgedThing[]): Caption[] {
+  if (ownThings.length === 0 || crdts[0]?.kept !== things.length) return [];
+  return [
+    {
+      headline: `The CRDT kept ${ownThings.length === 1 ? 'it' : 'them'}${ownThings.every(({ fate }) => fate === 'kept') ? ', too' : ''}.`,
+      why: 'Your phone also merges the same writes in this other way, which throws no list away.',
+    },
+  ];
+}
+
+/** In the dispute, one side removes `thing` while the other adds it again, and each side names a captain. */
+function ownDispute({ removers, adders, captains, decisions }: DisputeOutcome, self: NodeId, thing: string): Caption[] {
+  const captionOf = (
+    headline: string,
+    succeeded: (decision: (typeof decisions)[number]) => boolean,
+    successText: string,
+    failureText: string,
+  ) => {
+    const sentence = (start: string, wanted: boolean) => {
+      const engines = decisions.filter((each) => succeeded(each) === wanted).map(({ engine }) => ENGINE_NAMES[engine]);
+      return engines.length === 0 ? [] : `${start} in: ${listed(engines)}.`;
+    };
+    return { headline, why: [sentence(successText, true), sentence(failureText, false)].flat().join(' ') };
+  };
+  const parts: Caption[] = [];
+  if (removers.includes(self))
+    parts.push(captionOf(`You removed ${thing}.`, ({ hasThing }) => !hasThing, 'It’s gone', 'It’s back'));
+  if (adders.includes(self))
+    parts.push(captionOf(`You added ${thing} again.`, ({ hasThing }) => hasThing, 'It stays', 'It’s gone'));
+  if (captains.includes(self))
+    parts.push(
+      captionOf('You wanted to be captain.', (each) => each.captains.includes(self), 'Your name stays', 'It’s gone'),
+    );
+  return parts;
+}
+
+function ownGuess(edits: readonly Edit[], act: GuessAct, self: NodeId): Caption[] {
+  const guess = guessesOf(edits, act).get(self);
+  return guess === undefined ? [] : [{ headline: '', why: `You had expected: ‘${GUESS_ANSWERS[act][guess]}’.` }];
+}

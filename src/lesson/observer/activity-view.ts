@@ -1,0 +1,160 @@
+import type { Concept, BoardFocus, LiveValue } from '../lab-kit/lab.ts';
+import type { ResultStep, ExplainedRound } from '../lead/unfolding.ts';
+import type { TeamEnding, Activity, Measurement, Phase as ActivityPhase } from '../../room/activity/activity.ts';
+import type { Timeline } from '../../room/activity/timeline.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
+import type { SettingsTable, Plot, ScatterPlot } from './charts.ts';
+
+/** The activity (the open lab or question), as the teacher's page shows and steers it. `lead-view.ts` works it out. */
+
+export interface TeacherActivityView {
+  /** The name of the lab's folder. */
+  readonly name: string;
+  readonly title: string;
+  /** Whether the lab is played on the shared board. */
+  readonly usesBoard: boolean;
+  /** For a lab on the board: the merge engines that its result compares. Null for all of them. */
+  readonly focus: BoardFocus | null;
+  /** The nodes of each team, or of the whole class, in their order. */
+  readonly players: Activity['groups'];
+  /** What's different from the lab's usual settings. Null if nothing is. */
+  readonly variant: string | null;
+  readonly phase: ActivityPhase;
+  readonly round: number;
+  readonly settings: Activity['settings'];
+  /** How many play together, according to the question. */
+  readonly size: number;
+  /** The number of teams. 0 if the class plays as a whole, or in pairs and the like. */
+  readonly teamCount: number;
+  /** The setup that leads up to the question. */
+  readonly before: string;
+  /** The question. */
+  readonly ask: string;
+  readonly answers: readonly {
+    readonly text: string;
+    readonly count: number;
+    readonly isRight: boolean;
+  }[];
+  /** How many students have answered the question. */
+  readonly answeredCount: number;
+  /** How many students are expected to answer: those that are awake and linked, and all that have answered already. */
+  readonly expectedCount: number;
+  /** How many simulated students only play their parts in labs, and so won't answer. */
+  readonly quietSimulatedCount: number;
+  /** How many students can't answer, because they're asleep or not linked. */
+  readonly awayCount: number;
+  /** The names of the students who haven't answered yet. */
+  readonly unansweredNames: readonly string[];
+  /** The students whose nodes are waiting for them to choose something. */
+  readonly chooserIds: readonly NodeId[];
+  /** The names of those students, for the projector. ‘somebody’ stands for all whose choice is secret. */
+  readonly awaitedNames: readonly string[];
+  /** The names of the players whose phones have fallen asleep, and for whom the round still waits. */
+  readonly sleeperNames: readonly string[];
+  /** The names of the students whose phones are asleep, and who don't play in this round. */
+  readonly otherSleeperNames: readonly string[];
+  /** The names of the players that the round has gone on without. */
+  readonly dropoutNames: readonly string[];
+  /** The names of the players whose loss made the round start over. */
+  readonly startedOverWithout: readonly string[];
+  /** The steps of the lab's script. */
+  readonly steps: readonly {
+    readonly label: string;
+    readonly isDone: boolean;
+    /** Progress from 0 to 1. Null if unknown. */
+    readonly progress: number | null;
+  }[];
+  readonly groups: readonly (readonly {
+    readonly id: NodeId;
+    readonly name: string;
+    readonly isSimulated: boolean;
+    /** An icon's name or a short text to draw on the node. */
+    readonly badge: string | null;
+    /** Its role, such as 'The ticket shop'. */
+    readonly roleTitle: string;
+    /** Its secret, as the lab reveals it after the round. */
+    readonly revealedSecret: string | null;
+    /** What this node reported last. Null if it has reported nothing. */
+    readonly latestReport: LatestReport | null;
+  }[])[];
+  /** While the round runs, one for each of `groups`. */
+  readonly cards: readonly TeamCard[];
+  /**
+   * The directions of links to which the lab applies faults. If there are any, only these links matter to the picture.
+   */
+  readonly affectedLinks: readonly (readonly [NodeId, NodeId])[];
+  /** The teacher changed the room's state during this round. */
+  readonly isDisturbed: boolean;
+  /** Students whose own code runs. */
+  readonly authors: readonly { readonly id: NodeId; readonly name: string }[];
+  /** The student whose code everybody runs. */
+  readonly sharedBy: string | null;
+  /** False if the round is left out of the plots, because the teacher stepped in or a student's own code ran. */
+  readonly isCounted: boolean;
+  /** False if a round has lost nodes that it needs. It can only be played again. */
+  readonly canEnd: boolean;
+  readonly result: string | null;
+  /** The round's space-time diagram, or a sentence that says why there is none. Null until the round is over. */
+  readonly story: Timeline | string | null;
+  /** The steps in which the projector explains the result. Null if it's shown all at once, as in a recording. */
+  readonly unfolding: Unfolding | null;
+  /** How the round ended in each team, with its members' names. Empty unless the class played in teams. */
+  readonly endings: readonly (TeamEnding & { readonly names: readonly string[] })[];
+  /** The data for repeating the round in the simulator (‘What if?’). Without it, a simulated round takes its place. */
+  readonly recorded: Activity['recorded'];
+  /** The answer that this round confirmed. */
+  readonly outcome: string | null;
+  /** The names of the lab's properties that the round broke. */
+  readonly broken: readonly string[];
+  readonly concept: Concept | null;
+  /** The lab's explanation. */
+  readonly why: string;
+  /** The lab's variants, each with its label. */
+  readonly variants: readonly {
+    readonly label: string;
+    readonly settings: Activity['settings'];
+  }[];
+  readonly measures: readonly Measurement[];
+  /** The charts of the measures. Each is null until the round is over, or if the lab has no such chart. */
+  readonly plot: Plot | null;
+  readonly dots: ScatterPlot | null;
+  readonly table: SettingsTable | null;
+  /** A simulated run that's worth replaying. `query` tells the replay page which one. */
+  readonly simulatedRun: { readonly label: string; readonly query: Activity['settings'] } | null;
+}
+
+/** What the projector shows of one group while it plays. */
+export interface TeamCard {
+  /** Null if the class plays as one. */
+  readonly name: string | null;
+  /** The one number that shows the group's progress, with its label. */
+  readonly live: LiveValue | null;
+  /** The names of its players who still have to choose, or have fallen asleep. */
+  readonly awaitedNames: readonly string[];
+  /** It has finished the current step. */
+  readonly isDone: boolean;
+}
+
+export interface Unfolding {
+  /** The round that is explained. It's another team's or a simulated one, if the class's own missed the lab's point. */
+  readonly round: ExplainedRound;
+  readonly steps: readonly ResultStep[];
+  /** The step that the projector shows now. */
+  readonly index: number;
+}
+
+/** The fields of one report by a node. */
+export type LatestReport = { readonly [field: string]: unknown };
+
+/** Each returns null, or a sentence that says why it failed. */
+export interface ActivityActions {
+  open(name: string, settings?: Activity['settings']): Promise<string | null>;
+  /** Does nothing unless a round is running. */
+  endRound(): Promise<string | null>;
+  back(): Promise<string | null>;
+  /** Goes this many steps on within the result, or back if it's negative, at most to the first or the last step. */
+  unfold(stepCount: number): Promise<string | null>;
+  /** Plays the lab again, with that student's code on every node. With null, it plays the lab's own protocol. */
+  playCodeOf(id: NodeId | null): Promise<string | null>;
+  close(): Promise<string | null>;
+}

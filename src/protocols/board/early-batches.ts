@@ -1,0 +1,78 @@
+import type { Cancel, Host } from '../../node/runtime/host.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { PushedBatch, WireEdit } from './messages.ts';
+import { encodedBytes } from '../../node/wire/frame.ts';
+
+/**
+ * A hold-back queue for causal delivery of the shared board's edits, which travel in signed batches. A batch is early
+ * if it arrives before an edit that it depends on.
+ */
+
+/**
+ * How long an early batch is held. The edit that it waits for is usually a few milliseconds behind, or a few hops in a
+ * large room, where not all nodes are neighbours.
+ */
+export const MAX_HOLD_MS: Milliseconds = 300;
+
+/** How much is held for one neighbour. That's more than thirty people type in `MAX_HOLD_MS`. */
+const MAX_HELD_PER_NEIGHBOUR = { batches: 64, bytes: 64 * 1024 };
+
+/** How many batches are held for all neighbours together. Each batch takes one of the node's timers. */
+const MAX_HELD_BATCHES = 256;
+
+/** A batch that a neighbour has sent, and that hasn't been verified yet. */
+export interface DecodedBatch {
+  readonly from: NodeId;
+  readonly batch: PushedBatch;
+  readonly edits: readonly WireEdit[];
+}
+
+/**
+ * Each author's batches take a path of their own, so they can overtake another author's. Nothing in here has been
+ * verified, and any batch may be dropped: its sender still has it, and `onDropped` lets the board sync with that node.
+ */
+export class EarlyBatches {
+  private readonly host: Pick<Host<never>, 'after'>;
+  private readonly onDropped: (from: NodeId) => void;
+  /** In order of arrival, each with its timer. */
+  private readonly held = new Map<DecodedBatch, Cancel>();
+
+  constructor(host: Pick<Host<never>, 'after'>, onDropped: (from: NodeId) => void) {
+    this.host = host;
+    this.onDropped = onDropped;
+  }
+
+  hold(earlyBatch: DecodedBatch): void {
+    const sameSenderBatches = [...this.held.keys(), earlyBatch].filter(({ from }) => from === earlyBatch.from);
+    const bytes = sameSenderBatches.reduce((sum, { batch }) => sum + encodedBytes(batch), 0);
+    const isFull =
+      this.held.size === MAX_HELD_BATCHES ||
+      sameSenderBatches.length > MAX_HELD_PER_NEIGHBOUR.batches ||
+      bytes > MAX_HELD_PER_NEIGHBOUR.bytes;
+    if (isFull) return this.onDropped(earlyBatch.from);
+    const drop = () => {
+      this.held.delete(earlyBatch);
+      this.onDropped(earlyBatch.from);
+    };
+    this.held.set(earlyBatch, this.host.after(MAX_HOLD_MS, drop));
+  }
+
+  /**
+   * Offers each held batch to `tryAccept`, and removes the accepted ones. It repeats until a pass accepts none, because
+   * one batch may be what another has waited for.
+   */
+  release(tryAccept: (earlyBatch: DecodedBatch) => boolean): void {
+    for (let sizeBefore = Infinity; this.held.size < sizeBefore;) {
+      sizeBefore = this.held.size;
+      for (const [earlyBatch, cancel] of this.held) {
+        if (!tryAccept(earlyBatch)) continue;
+        cancel();
+        this.held.delete(earlyBatch);
+      }
+    }
+  }
+
+  clear(): void {
+    this.release(() => true);
+  }
+}

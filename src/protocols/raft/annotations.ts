@@ -1,0 +1,88 @@
+import { configurationNameOf } from '../../room/founding.ts';
+import type { Cancel, Detail, Host } from '../../node/runtime/host.ts';
+import { MIN_VISIBLE_TIMEOUT_MS } from '../../node/trace/election-annotations.ts';
+import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { RaftMessage, ConfigurationId } from './messages.ts';
+import type { RaftRole } from './roles.ts';
+
+/** A node's role, and who it believes to be the leader. The console shows it. */
+export interface ElectionState {
+  /** Null while the class has no configuration. */
+  readonly algorithm: 'raft' | null;
+  readonly role: RaftRole;
+  readonly leader: NodeId | null;
+  readonly term: number;
+}
+
+/** What a student's page shows of the election. */
+export interface ElectionView extends Omit<ElectionState, 'algorithm'> {
+  /** The node that this one has voted for in this term. */
+  readonly votedFor: NodeId | null;
+  /** How much of the election timeout is left, in milliseconds and as a fraction from 1 to 0. Null while none runs. */
+  readonly timer: { readonly leftMs: Milliseconds; readonly share: number } | null;
+}
+
+interface AnnotationContext {
+  readonly configuration: ConfigurationId | null;
+  /** The incarnation in which the node's disk was new. A node that has lost its disk counts as another member. */
+  readonly diskIncarnation: Incarnation;
+  readonly state: ElectionState;
+}
+
+/**
+ * Records a node's Raft events in the trace, for the teacher's page and the invariant checks. Each event names the
+ * configuration (the set of members, with its own log) in which it happened.
+ */
+export class RaftAnnotations {
+  private readonly host: Host<RaftMessage>;
+  private readonly context: () => AnnotationContext;
+  private readonly listeners = new Set<() => void>();
+  /** The configuration and state that were recorded last, as JSON. */
+  private lastRecorded = '';
+  /** The current election timeout: its whole length (0 for none), and when it ends. */
+  private timeout = { totalMs: 0, endsAt: 0 };
+
+  constructor(host: Host<RaftMessage>, context: () => AnnotationContext) {
+    this.host = host;
+    this.context = context;
+  }
+
+  /** Records an event once this node's pending writes are on disk, since nobody should see what a crash could undo. */
+  add(kind: string, detail: Detail): void {
+    const { configuration, diskIncarnation } = this.context();
+    const member = { configuration: configurationNameOf(configuration!), diskIncarnation };
+    this.host.disk.whenDurable(() => this.host.record(kind, { ...member, ...detail }));
+  }
+
+  /**
+   * Remembers the election timeout that has just begun, or 0 for none. Short ones aren't recorded in the trace, because
+   * nobody could watch them run down.
+   */
+  setElectionTimeout(totalMs: Milliseconds): void {
+    if (Math.max(totalMs, this.timeout.totalMs) >= MIN_VISIBLE_TIMEOUT_MS)
+      this.add('waits', { leftMs: totalMs, ofMs: totalMs });
+    this.timeout = { totalMs, endsAt: this.host.monotonic() + totalMs };
+  }
+
+  get timer(): ElectionView['timer'] {
+    const { totalMs, endsAt } = this.timeout;
+    const leftMs = Math.max(0, endsAt - this.host.monotonic());
+    return totalMs === 0 ? null : { leftMs, share: leftMs / totalMs };
+  }
+
+  /** Records the node's state and calls the listeners, if the state or the configuration has changed. */
+  roleMayHaveChanged(): void {
+    const { configuration, state } = this.context();
+    if (configuration === null) return;
+    const role = JSON.stringify([configurationNameOf(configuration), state]);
+    if (role === this.lastRecorded) return;
+    this.lastRecorded = role;
+    this.add('role', { ...state });
+    for (const listener of this.listeners) listener();
+  }
+
+  onChange(listener: () => void): Cancel {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+}

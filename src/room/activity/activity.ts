@@ -1,0 +1,163 @@
+import type { Json, NodeId } from '../../node/vocabulary.ts';
+import type { LinkRule } from '../../node/network/link-rule.ts';
+import type { Timeline } from './timeline.ts';
+
+/**
+ * An activity is one opened lab or question. In its phases, the class predicts, sees everybody's answers, plays the
+ * round, and sees the result. It's part of the room's state, so late or reloaded pages get it immediately, and its
+ * changes have one order for all.
+ */
+
+export const PHASES = ['ask', 'answers', 'play', 'result'] as const;
+export type Phase = (typeof PHASES)[number];
+
+export interface ActivityQuestion {
+  readonly title: string;
+  /** The sentences that describe the setup, and are shown before the question. */
+  readonly before: string;
+  /** The question itself. */
+  readonly ask: string;
+  readonly answers: readonly string[];
+}
+
+/** A question that the teacher has written is run as a lab with this name. */
+export const OWN_QUESTION = 'own-question';
+
+/** The solution of a question that the teacher has written. */
+export interface Solution {
+  /** The answers that are right. Empty for a poll. */
+  readonly right: readonly string[];
+  /** The explanation of the right answers. It may be empty. */
+  readonly why: string;
+}
+
+/** A number that was measured in a round. */
+export interface Measurement {
+  readonly name: string;
+  readonly label: string;
+  /** Whether the value is a fraction from 0 to 1, which pages show as a percentage. */
+  readonly isShare: boolean;
+  readonly value: number;
+  /** The value that theory predicts. Null if there is none. */
+  readonly theory: number | null;
+}
+
+/** A student's version of the lab's protocol, which the whole class runs. */
+export interface SharedCode {
+  /** The name of its author. */
+  readonly by: string;
+  /** The files that differ from the lab's. */
+  readonly changed: { readonly [file: string]: string };
+}
+
+/** How a round ended in one team. `outcome`, `result` and `broken` mean the same as in `Activity`. */
+export interface TeamEnding {
+  /** The team's index in the activity's `groups`. */
+  readonly team: number;
+  readonly outcome: string | null;
+  readonly result: string | null;
+  readonly broken: readonly string[];
+  /** A time diagram that explains the ending, or a sentence that says why there is none. */
+  readonly story: Timeline | string | null;
+}
+
+export interface Activity {
+  /**
+   * A version number, which rises by one with each change. If two pages change the activity at once, one is refused.
+   */
+  readonly turn: number;
+  /** The name of the open lab, or null if none is open. */
+  readonly lab: string | null;
+  /** The round's number. */
+  readonly number: number;
+  readonly phase: Phase;
+  /** The current step of the lab's script, from 0. */
+  readonly step: number;
+  /**
+   * Whether this step's orders, such as to crash a node, have been sent. If not, a reloaded teacher's page sends them.
+   */
+  readonly hasActed: boolean;
+  readonly settings: { readonly [name: string]: Json };
+  /** A copy of the lab's question, so that a page can show it before it has loaded the lab. */
+  readonly question: ActivityQuestion | null;
+  /** The solution, if this is a question of the teacher's own. The server sends it to no student. */
+  readonly solution: Solution | null;
+  /** The number of players when the question was asked, because the question may depend on it. */
+  readonly size: number;
+  /** In a large class: the groups of the next round, so that their links are open by then. */
+  readonly teams: readonly (readonly NodeId[])[];
+  /** The nodes that play together in this round. Empty until it begins. */
+  readonly groups: readonly (readonly NodeId[])[];
+  /**
+   * The nodes that have left this round. Nobody waits for them, and if they return, they watch. If the round had to
+   * start over, they stay in this list until the next one begins.
+   */
+  readonly gone: readonly NodeId[];
+  /** What the lab tells each node alone, such as that it's a traitor. The server sends each secret only to its node. */
+  readonly secrets: { readonly [id: NodeId]: Json };
+  /** A student's code, if the whole class plays it. */
+  readonly code: SharedCode | null;
+  /** The teacher changed the room's state during this round, so its numbers say nothing about the lab. */
+  readonly isDisturbed: boolean;
+  /**
+   * The lab's link rules. They apply during the round, on top of the room's own rules, so nothing has to be restored.
+   */
+  readonly links: readonly LinkRule[];
+  /** How many students chose each answer. Null until that's shown. */
+  readonly answers: { readonly [text: string]: number } | null;
+  /** The sentence that tells the whole class the round's result. */
+  readonly result: string | null;
+  /** The answer to the question that this round confirmed. */
+  readonly outcome: string | null;
+  /** The names of the lab's properties that this round broke. */
+  readonly broken: readonly string[];
+  /**
+   * The round's measurements. They're stored here, because a page that's opened later doesn't know what nodes have
+   * reported.
+   */
+  readonly measures: readonly Measurement[] | null;
+  /** A time diagram that explains the result, or a sentence that says why there is none. */
+  readonly story: Timeline | string | null;
+  /**
+   * How the round ended in each team, if there are several. The first is the most typical, and the class sees that one.
+   */
+  readonly endings: readonly TeamEnding[];
+  /** The data with which the simulator can repeat the round. Null if it can't do so faithfully. */
+  readonly recorded: Json;
+  /** The sentence that tells each student their own result, if the lab has one for them. */
+  readonly own: { readonly [id: NodeId]: string };
+}
+
+/** The fields that playing a round fills in, as they are before the round begins. */
+export const NOT_PLAYED = {
+  step: 0,
+  hasActed: true,
+  groups: [],
+  gone: [],
+  secrets: {},
+  isDisturbed: false,
+  links: [],
+  result: null,
+  outcome: null,
+  broken: [],
+  measures: null,
+  story: null,
+  endings: [],
+  recorded: null,
+  own: {},
+} satisfies Partial<Activity>;
+
+export const NO_ACTIVITY: Activity = {
+  ...NOT_PLAYED,
+  turn: 0,
+  lab: null,
+  number: 0,
+  phase: 'ask',
+  settings: {},
+  question: null,
+  solution: null,
+  size: 0,
+  teams: [],
+  code: null,
+  answers: null,
+};

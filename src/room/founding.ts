@@ -1,0 +1,50 @@
+import * as v from 'valibot';
+import { MAX_INCARNATION } from '../node/clocks/vector-clock.ts';
+import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
+
+/**
+ * Orders and names the Raft configurations of a class. Any node can found a new configuration, even without the server.
+ * Each founding has an epoch, and nodes follow the newest one that they know.
+ */
+
+/** No class needs this many epochs. But a hostile node may claim the highest one, so epochs wrap around to 1. */
+export const MAX_EPOCH = 1_000_000;
+
+export function nextEpoch(epoch: number): number {
+  return (epoch % MAX_EPOCH) + 1;
+}
+
+/** Serial number arithmetic (RFC 1982): epochs lie on a circle, and the half that is ahead of `b` is later. */
+export function isLaterEpoch(a: number, b: number): boolean {
+  const ahead = (a - b + MAX_EPOCH) % MAX_EPOCH;
+  return ahead > 0 && ahead < MAX_EPOCH / 2;
+}
+
+/** The founding of a Raft configuration. Each replaces the previous one. */
+export const foundingSchema = v.strictObject({
+  epoch: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_EPOCH)),
+  /** The founder, with its incarnation, so that a node with amnesia founds a different configuration. */
+  by: v.strictObject({
+    id: nodeIdSchema,
+    incarnation: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_INCARNATION)),
+  }),
+});
+export type Founding = v.InferOutput<typeof foundingSchema>;
+
+/** Whether `a` replaces `b`: the later epoch wins, then an order that all nodes agree on. */
+export function isNewer(a: Founding, b: Founding | null): boolean {
+  if (b === null) return true;
+  if (a.epoch !== b.epoch) return isLaterEpoch(a.epoch, b.epoch);
+  if (a.by.id !== b.by.id) return a.by.id > b.by.id;
+  return a.by.incarnation > b.by.incarnation;
+}
+
+/** A short name for the configuration: `epoch.founder.incarnation`. */
+export function configurationNameOf({ epoch, by }: Founding): string {
+  return `${epoch}.${by.id}.${by.incarnation}`;
+}
+
+/** The epoch in such a name, or 0 if it's malformed. */
+export function epochOf(name: string): number {
+  return Number.parseInt(name, 10) || 0;
+}

@@ -1,0 +1,193 @@
+import * as v from 'valibot';
+import { isJson } from '../node/wire/schema.ts';
+import { MAX_CAPACITY, MAX_NAME_LENGTH } from '../node/wire/signaling-limits.ts';
+import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
+import type { Hidden } from './hidden.ts';
+import type { BoardScene } from './board-scene.ts';
+import type { Activity } from './activity/activity.ts';
+import { integerInRange } from '../node/network/link-rule.ts';
+import { foundingSchema } from './founding.ts';
+
+/** The options that a teacher sets for the protocols. They're part of the room's state, so all nodes share them. */
+
+/** With more neighbours, a partial view costs as much as a full mesh. */
+export const MAX_ACTIVE_VIEW = 20;
+
+/** The highest `electionSlowness`: slow enough for a class to say aloud what comes next. */
+export const MAX_ELECTION_SLOWNESS = 20;
+
+/** The longest code of a student's Raft, in characters. Every tab downloads it. The built-in Raft has about 8,000. */
+export const MAX_RAFT_CODE = 60_000;
+
+/** An edition counts how often the board, the rumour or the vector clocks were reset. This is the highest one. */
+export const MAX_EDITION = 1_000_000;
+
+/** The longest rumour, or note that's typed on a phone. It has to fit on the projector. */
+export const MAX_SHORT_TEXT_LENGTH = 60;
+
+/** In a large class, a node has no more than this many neighbours to gossip to. */
+export const MAX_FANOUT = 8;
+
+/** The limits of `roundMs`, the length of a round of gossip. */
+export const ROUND_MS = { min: 100, max: 10_000 };
+
+/** How many students, and how many of their phrases, can be hidden. Every tab gets the list with each state. */
+export const MAX_HIDDEN = 200;
+
+/** The longest hidden phrase. A longer one is hidden in pieces. */
+export const MAX_HIDDEN_LENGTH = 200;
+
+export const NOTHING_HIDDEN: Hidden = { authors: [], names: [], words: [] };
+
+const hiddenList = <Item extends v.GenericSchema>(item: Item) =>
+  v.pipe(
+    v.array(item),
+    v.maxLength(MAX_HIDDEN, `a room hides ${MAX_HIDDEN} phrases at most: hide all of their author’s`),
+  );
+
+const phrasesSchema = hiddenList(
+  v.strictObject({ by: nodeIdSchema, text: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_HIDDEN_LENGTH)) }),
+);
+
+const hiddenSchema: v.GenericSchema<Hidden> = v.strictObject({
+  authors: hiddenList(nodeIdSchema),
+  names: phrasesSchema,
+  words: phrasesSchema,
+});
+
+/** The services that a class can watch and play with, without a lab. */
+export const SERVICES = ['gossip', 'clocks', 'leader', 'board'] as const;
+export type Service = (typeof SERVICES)[number];
+
+export const SERVICE_TITLES: { readonly [Name in Service]: string } = {
+  gossip: 'Gossip',
+  clocks: 'Clocks',
+  leader: 'Leader',
+  board: 'Board',
+};
+
+/** The CRDTs that the shared board can run on. `crdt` is our own. */
+export const BOARD_CRDTS = ['crdt', 'yjs', 'automerge'] as const;
+export type BoardCrdt = (typeof BOARD_CRDTS)[number];
+
+export const protocolOptionsSchema = v.strictObject({
+  /** Up to this many nodes, every node is linked to every other. */
+  fullMeshUpTo: integerInRange('fullMeshUpTo', 0, MAX_CAPACITY),
+  /** In a larger room, the size of each node's partial view: how many neighbours it has besides its team. */
+  activeView: integerInRange('activeView', 1, MAX_ACTIVE_VIEW),
+  /** Neighbours sync now and then, and exchange what is missing. */
+  antiEntropy: v.boolean('antiEntropy must be true or false'),
+  /** A broadcast is held back until everything its sender knew has arrived. */
+  causal: v.boolean('causal must be true or false'),
+  /** Labs are played in teams, even if the class is small enough to play as a whole. */
+  inTeams: v.boolean('inTeams must be true or false'),
+  /** The node that was last told to found a Raft configuration and lead it. Null if the class elects nobody. */
+  election: v.nullable(
+    v.strictObject({
+      algorithm: v.literal('raft', 'algorithm must be raft'),
+      ...foundingSchema.entries,
+    }),
+  ),
+  /** How many times slower than usual elections are. */
+  electionSlowness: integerInRange('electionSlowness', 1, MAX_ELECTION_SLOWNESS),
+  /** A student's implementation of Raft that the class runs, with its author's name. Null for the built-in one. */
+  raft: v.nullable(
+    v.strictObject({
+      by: v.pipe(v.string('raft.by must be a name'), v.maxLength(MAX_NAME_LENGTH)),
+      code: v.pipe(v.string('raft.code must be a text'), v.maxLength(MAX_RAFT_CODE, 'raft.code is too long')),
+    }),
+  ),
+  /** The service that phones show while no lab is open. */
+  watching: v.nullable(v.picklist(SERVICES, `watching must be null, or one of ${SERVICES.join(', ')}`)),
+  /**
+   * A puzzle, or an example of merging edits, which everybody works on by themselves. Phones show it instead of
+   * `watching`, and an open lab instead of either.
+   */
+  exercise: v.nullable(
+    v.strictObject({
+      kind: v.picklist(['puzzle', 'example', 'merged example']),
+      name: v.pipe(v.string(), v.maxLength(MAX_SHORT_TEXT_LENGTH)),
+    }),
+  ),
+  /** Students may disconnect each other's nodes for a while, within the limits of `plugs/pull-rules.ts`. */
+  studentsMayUnplug: v.boolean('studentsMayUnplug must be true or false'),
+  /** How often the board was wiped. It only rises, because no node can get a wiped board back. */
+  boardEdition: integerInRange('boardEdition', 0, MAX_EDITION),
+  /** The CRDT that phones run beside last write wins. Changing it wipes the board. */
+  boardCrdt: v.picklist(BOARD_CRDTS, `boardCrdt must be one of ${BOARD_CRDTS.join(', ')}`),
+  /** The students' words and names that the teacher has hidden, so that no page draws them. */
+  hidden: hiddenSchema,
+  /** The guided exercise on the board. Null until it's first opened. The server checks it (`board-scene-schema.ts`). */
+  boardScene: v.custom<BoardScene | null>(isJson),
+  /** Gossip: to how many neighbours a node passes a rumour in each round, and how long a round takes. */
+  fanout: integerInRange('fanout', 1, MAX_FANOUT),
+  roundMs: integerInRange('roundMs', ROUND_MS.min, ROUND_MS.max),
+  /** How often the class was made to forget its rumour. */
+  rumourEdition: integerInRange('rumourEdition', 0, MAX_EDITION),
+  /** How often the notes that students send each other were cleared, with their vector clocks. It only rises. */
+  notesEdition: integerInRange('notesEdition', 0, MAX_EDITION),
+  /**
+   * The activity: the open lab or question. The field is called `lesson` because the console shows it under that name.
+   * Null before the first lab. The server checks it (`activity/activity-schema.ts`).
+   */
+  lesson: v.custom<Activity | null>(isJson),
+});
+export type ProtocolOptions = v.InferOutput<typeof protocolOptionsSchema>;
+
+export type Exercise = NonNullable<ProtocolOptions['exercise']>;
+
+/** A change keeps the options that it leaves out. */
+export const someOptionsSchema = v.partial(protocolOptionsSchema);
+export type SomeOptions = v.InferOutput<typeof someOptionsSchema>;
+
+export const DEFAULT_OPTIONS: ProtocolOptions = {
+  // Tested: this many tabs with 23 connections each, on one machine with two cores.
+  fullMeshUpTo: 24,
+  // If half of 30 nodes are dead, the rest stays connected in 94% of cases with 8 neighbours, and in 76% with 6.
+  activeView: 8,
+  antiEntropy: true,
+  causal: false,
+  inTeams: false,
+  election: null,
+  electionSlowness: 1,
+  raft: null,
+  watching: null,
+  exercise: null,
+  studentsMayUnplug: false,
+  boardEdition: 0,
+  boardCrdt: 'crdt',
+  boardScene: null,
+  hidden: NOTHING_HIDDEN,
+  fanout: 2,
+  roundMs: 1_500,
+  rumourEdition: 0,
+  notesEdition: 0,
+  lesson: null,
+};
+
+export type MeshOptions = Pick<ProtocolOptions, 'fullMeshUpTo'> & Partial<Pick<ProtocolOptions, 'lesson'>>;
+
+export const isFullMesh = (nodeCount: number, { fullMeshUpTo }: MeshOptions): boolean => nodeCount <= fullMeshUpTo;
+
+/** With a greater slowdown, a large class would wait too long for a new leader. */
+export const MAX_SLOWDOWN = 3;
+
+/**
+ * How many times slower than usual a class does its periodic work: pings, heartbeats and reports. All nodes of a
+ * class share one network, and when that network is crowded, short timeouts only cause more messages.
+ */
+export const slowdownOf = (nodeCount: number): number =>
+  Math.min(MAX_SLOWDOWN, Math.max(1, nodeCount / DEFAULT_OPTIONS.fullMeshUpTo));
+
+export function withOptions(before: ProtocolOptions, changes: SomeOptions): ProtocolOptions {
+  const defined = Object.entries(changes).filter(([, value]) => value !== undefined);
+  // Changing the CRDT wipes the board, because its edits so far only carry operations of the old CRDT.
+  const isNewCrdt = (changes.boardCrdt ?? before.boardCrdt) !== before.boardCrdt;
+  const minBoardEdition = Math.min(before.boardEdition + Number(isNewCrdt), MAX_EDITION);
+  return {
+    ...before,
+    ...Object.fromEntries(defined),
+    boardEdition: Math.max(minBoardEdition, changes.boardEdition ?? 0),
+    notesEdition: Math.max(before.notesEdition, changes.notesEdition ?? 0),
+  };
+}

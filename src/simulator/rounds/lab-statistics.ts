@@ -1,0 +1,261 @@
+import * as v from 'valibot';
+import {
+  type AnyLab,
+  type AnyLabTypes,
+  type Group,
+  type Groups,
+  type Measure,
+  startingSettings,
+} from '../../lesson/lab-kit/lab.ts';
+import { measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
+import { timelineSchema } from '../../room/activity/timeline.ts';
+import { naturalLog } from '../../node/network/distribution.ts';
+import type { Action } from '../../lesson/lab-kit/action.ts';
+import { canMakeItsPoint } from '../../lesson/lab-kit/director.ts';
+import { examplesFirst, teamsOf } from '../../lesson/lab-kit/endings.ts';
+import { groupSizes, teamSize } from '../../lesson/lab-kit/round.ts';
+import { DEFAULT_OPTIONS, isFullMesh } from '../../room/protocol-options.ts';
+import type { TeamEnding } from '../../room/activity/activity.ts';
+import { type RoundConditions, type SimulatedRoundResult, playRound, SURPRISES } from './lab-round.ts';
+import { TraceHash } from '../trace-hash.ts';
+
+/**
+ * Tests a lab statistically. A lab is a classroom experiment: students predict an answer, their nodes play a round of a
+ * protocol, and the lab measures the result and tells a story of why it came about. A variant is the same lab with
+ * other settings. This file plays many simulated rounds, and checks that the measures match theory, and that rounds
+ * show the answer that the lab marks as right.
+ */
+
+/** How likely it is that chance alone makes a correct measure count as different from theory. */
+const FALSE_ALARM_RATE = 1e-6;
+
+/** By chance, a mean is this many standard errors from its expectation with a probability of `FALSE_ALARM_RATE`. */
+const MAX_STANDARD_ERRORS = 4.9;
+
+/** A difference from theory is ignored if it's below this share of the predicted value. */
+const NEGLIGIBLE_SHARE = 1 / 1_000;
+
+/** One measure in one variant of a lab, compared with theory. */
+export interface MeasureCheck extends Measured {
+  readonly variant: string;
+  readonly measure: string;
+  /** Whether it differs from theory by more than chance explains, except once in a million times. */
+  readonly differsFromTheory: boolean;
+}
+
+/** Which answers to the lab's question the rounds of one variant have shown. */
+export interface VariantOutcomes extends OutcomeCounts {
+  readonly variant: string;
+  readonly rightAnswers: readonly string[];
+  /** How many rounds had a story. */
+  readonly storyCount: number;
+  /** For each round without a story, the sentence that says why it has none. */
+  readonly noStoryReasons: readonly string[];
+}
+
+/** `nodes` and `seeds` are counts: each variant is played once with each seed. */
+export interface SamplingOptions {
+  readonly nodes: number;
+  readonly firstSeed: number;
+  readonly seeds: number;
+}
+
+/**
+ * In every round, a tenth of the nodes' reports to the teacher are lost. In three rounds of four, something unexpected
+ * happens too, such as a student leaving.
+ */
+function faultyConditions(nodes: number, seed: number): RoundConditions {
+  return { nodes, reportLossShare: 0.1, ...SURPRISES[seed % SURPRISES.length] };
+}
+
+/** Plays every variant of a lab with many seeds, and compares its measures with theory. */
+export function compareWithTheory(lab: AnyLab, options: SamplingOptions) {
+  const { nodes, firstSeed, seeds } = options;
+  const measures: MeasureCheck[] = [];
+  /** Rounds that never ended, or that the same seed played differently. */
+  const problems: string[] = [];
+  const hash = new TraceHash();
+  for (const [variant, overrides] of Object.entries({ 'As it is': {}, ...lab.variants })) {
+    const settings = { ...startingSettings(lab), ...overrides };
+    const groups: Group<AnyLabTypes>[] = [];
+    for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
+      const conditions = faultyConditions(nodes, seed);
+      const played = playRound(lab, settings, seed, conditions);
+      hash.text(played.hash);
+      if (played.stuckStep === null) groups.push(...played.groups);
+      else problems.push(`${variant}, seed ${seed}: stuck at ‘${played.stuckStep}’`);
+      if (seed !== firstSeed) continue;
+      const replayed = playRound(lab, settings, seed, { ...conditions, withStory: true });
+      if (replayed.hash !== played.hash)
+        problems.push(`${variant}, seed ${seed}: the same seed did not give the same trace twice`);
+      if (replayed.story !== null && typeof replayed.story !== 'string' && !v.is(timelineSchema, replayed.story))
+        problems.push(`${variant}, seed ${seed}: its story has too much or too little in it`);
+    }
+    for (const [measure, definition] of Object.entries(lab.measures)) {
+      const measured = measuredForTheory(definition, settings, groups);
+      if (measured)
+        measures.push({ variant, measure, ...measured, differsFromTheory: differsFromTheory(definition, measured) });
+    }
+  }
+  return { measures, problems, hash: hash.hex };
+}
+
+/** Plays every variant of a lab with many seeds, and counts the answers that the rounds show, and their stories. */
+export function countOutcomesByVariant(
+  lab: AnyLab,
+  { nodes, firstSeed, seeds }: SamplingOptions,
+): readonly VariantOutcomes[] {
+  return Object.entries({ 'As it is': {}, ...lab.variants }).map(([variant, overrides]) => {
+    const settings = { ...startingSettings(lab), ...overrides };
+    const rightAnswers = rightAnswersOf(lab, settings, nodes);
+    const played = Array.from({ length: seeds }, (_, i) =>
+      playRound(lab, settings, firstSeed + i, { ...NO_FAULTS, nodes, withStory: true }),
+    );
+    const stories = played.flatMap(({ story }) => story ?? []);
+    const noStoryReasons = stories.filter((story) => typeof story === 'string');
+    return {
+      variant,
+      rightAnswers,
+      noStoryReasons,
+      storyCount: stories.length - noStoryReasons.length,
+      ...countOutcomes(lab, settings, played),
+    };
+  });
+}
+
+/** Conditions without faults, except those that the lab causes itself. */
+const NO_FAULTS = { reportLossShare: 0 };
+
+const rightAnswersOf = (lab: AnyLab, settings: object, size: number): readonly string[] =>
+  lab.question(settings, size).answers.flatMap((answer) => (typeof answer === 'string' ? [] : answer.right));
+
+/** What a class sees first when its round is over. */
+export interface ClassResult extends Pick<TeamEnding, 'outcome' | 'result' | 'story'> {
+  /** Whether `outcome` is an answer that the lab marks as right. */
+  readonly isRight: boolean;
+}
+
+/** What one student does in the round, by seed in turn: stay, leave for good, or reload the page. */
+const ABSENCES = [null, 'leave', 'crash'] as const;
+
+/**
+ * Plays a round as a real class would: some students are slow to choose, a class that is too large for a full mesh
+ * plays in teams, and a round starts over if it has lost a node that it needs. Null if the round never ended.
+ */
+export function playClass(lab: AnyLab, settings: object, nodes: number, seed: number): ClassResult | null {
+  const play = (presentCount: number, actions: readonly Action[]) => {
+    const inTeams = !isFullMesh(presentCount, DEFAULT_OPTIONS);
+    const played = playRound(lab, settings, seed, {
+      ...NO_FAULTS,
+      nodes: presentCount,
+      inTeams,
+      actions,
+      withHabits: true,
+      withStory: true,
+    });
+    // `size` is the number of nodes that play together, on which the right answer may depend.
+    return { ...played, size: inTeams && !lab.groups ? teamSize(presentCount) : presentCount };
+  };
+  const absence = ABSENCES[seed % ABSENCES.length];
+  const lastGroupSize = groupSizes(
+    lab,
+    settings,
+    nodes,
+    isFullMesh(nodes, DEFAULT_OPTIONS) ? nodes : teamSize(nodes),
+  ).at(-1);
+  // The absent student's position in the last group also changes with the seed.
+  const place = Math.floor(seed / ABSENCES.length) % (lastGroupSize ?? 1);
+  const firstAttempt = play(nodes, absence ? [{ do: absence, place }] : []);
+  const startsOver = !canMakeItsPoint(lab, firstAttempt.startingGroups, firstAttempt.groups);
+  const { startingGroups, groups, stuckStep, storyOf, size } = startsOver
+    ? play(absence === 'leave' ? nodes - 1 : nodes, [])
+    : firstAttempt;
+  if (stuckStep !== null || groups.length === 0) return null;
+  const endings = teamsOf(lab, groups as Groups<AnyLabTypes>).map((team) => ({
+    team,
+    outcome: lab.outcome(team, settings),
+    story: storyOf(team),
+  }));
+  const { team, outcome, story } = examplesFirst(lab, startingGroups, endings, (ending) => ending.team)[0]!;
+  const isRight = rightAnswersOf(lab, settings, size).includes(outcome);
+  return { outcome, story, result: lab.result(team, settings), isRight };
+}
+
+/** The class sizes in which every lab should work: a seminar, and a class that is large enough to play in teams. */
+export const CLASS_SIZES = [7, 28] as const;
+
+/** The share of classes whose round should show the right answer, with a story. */
+export const MIN_POINT_SHARE = 0.95;
+
+/**
+ * Plays many classes with a lab's default settings. Returns those that didn't see the right answer together with a
+ * story, and what they saw instead.
+ */
+export function findFailedClasses(lab: AnyLab, { nodes, firstSeed, seeds }: SamplingOptions) {
+  return Array.from({ length: seeds }, (_, i) => firstSeed + i).flatMap((seed) => {
+    const ending = playClass(lab, startingSettings(lab), nodes, seed);
+    if (ending === null) return { seed, observed: 'no end' };
+    if (!ending.isRight) return { seed, observed: `‘${ending.outcome}’` };
+    return typeof ending.story === 'object' && ending.story !== null
+      ? []
+      : { seed, observed: ending.story ?? 'no story' };
+  });
+}
+
+export interface OutcomeCounts {
+  /** How many rounds came to an end. */
+  readonly roundCount: number;
+  /** How many rounds showed each answer, by its text. */
+  readonly outcomes: { readonly [answer: string]: number };
+}
+
+function countOutcomes(lab: AnyLab, settings: object, played: readonly SimulatedRoundResult[]): OutcomeCounts {
+  const outcomes: { [answer: string]: number } = {};
+  const ended = played.filter(({ stuckStep, groups }) => stuckStep === null && groups.length > 0);
+  for (const { groups } of ended) {
+    const outcome = lab.outcome(groups as Groups<AnyLabTypes>, settings);
+    outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
+  }
+  return { roundCount: ended.length, outcomes };
+}
+
+/** Counts the outcomes of up to `maxRounds` rounds, and stops early once `shouldStop` returns true. */
+export function sampleOutcomes(
+  lab: AnyLab,
+  settings: object,
+  nodes: number,
+  maxRounds: number,
+  shouldStop: () => boolean,
+): OutcomeCounts {
+  const played: SimulatedRoundResult[] = [];
+  while (played.length < maxRounds && !shouldStop())
+    played.push(playRound(lab, settings, played.length, { ...NO_FAULTS, nodes }));
+  return countOutcomes(lab, settings, played);
+}
+
+/** Whether a measured share or mean is further from theory than chance explains, at `FALSE_ALARM_RATE`. */
+export function differsFromTheory(measure: Measure<AnyLabTypes>, { values, value, theory }: Measured): boolean {
+  if (theory === null) return false;
+  // Chernoff's bound holds for every number of trials, and for a theory of 0 or 1.
+  if ('share' in measure) return values.length * klDivergence(value, theory) > naturalLog(2 / FALSE_ALARM_RATE);
+  return !(Math.abs(value - theory) <= maxChanceDeviation(values, value, theory));
+}
+
+/** How far the mean of these values may be from theory by chance. */
+function maxChanceDeviation(values: readonly number[], mean: number, theory: number): number {
+  const variance = values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / Math.max(1, values.length - 1);
+  // Even if all n values are equal, a rare event may just not have happened. Its probability can be up to ln(1 / α) /
+  // n, where α is the false alarm rate.
+  const rareEventBound = variance === 0 ? naturalLog(1 / FALSE_ALARM_RATE) / values.length : 0;
+  const standardErrorBound = MAX_STANDARD_ERRORS * Math.sqrt(variance / values.length);
+  return Math.max(standardErrorBound, rareEventBound, Math.abs(theory) * NEGLIGIBLE_SHARE);
+}
+
+/** The Kullback–Leibler divergence of two Bernoulli distributions. Infinite if theory rules the observed share out. */
+function klDivergence(observedShare: number, theory: number): number {
+  const term = (a: number, b: number) => {
+    if (a === 0) return 0;
+    return b === 0 ? Infinity : a * naturalLog(a / b);
+  };
+  return term(observedShare, theory) + term(1 - observedShare, 1 - theory);
+}

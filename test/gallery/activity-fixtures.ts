@@ -1,0 +1,159 @@
+import { leadView, playedRound } from '#src/lesson/observer/lead-view.ts';
+import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
+import type { StudentActivityView } from '#client/session/student/snapshot/activity-view.ts';
+import type { PlayedRound } from '#src/lesson/observer/played-round.ts';
+import howLong from '#src/course/labs/how-long/lab.ts';
+import { type AnyLab, startingSettings, textOf } from '#src/lesson/lab-kit/lab.ts';
+import { ALGORITHMS, DELAYS, FAILURES } from '#src/lesson/lab-kit/system-models.ts';
+import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
+import pickYourModel from '#src/course/labs/pick-your-model/lab.ts';
+import type { RoundState } from '#src/lesson/lab-kit/round.ts';
+import twoGenerals from '#src/course/labs/two-generals/lab.ts';
+import { type Activity, NO_ACTIVITY } from '#src/room/activity/activity.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+import { ANIMALS, idOf } from './names.ts';
+
+/** Real labs, played by simulated students, as the class sees them and as one student does. */
+
+const CLASS = 24;
+const COUNTS = [4, 3, 2, 0, 7];
+const nodes = ANIMALS.slice(0, CLASS).map((name, i) => ({ id: idOf(i), name, isSimulated: i % 3 === 2 }));
+const nameOf = (id: NodeId) => nodes.find((node) => node.id === id)!.name;
+
+const simulated = (lab: AnyLab) =>
+  playRound(withSystemModels(lab), startingSettings(lab), 1, { nodes: CLASS, reportLossShare: 0, withStory: true });
+
+function played(
+  lab: AnyLab,
+  { groups: made, story }: Pick<ReturnType<typeof simulated>, 'groups' | 'story'> = simulated(lab),
+) {
+  const settings = startingSettings(lab);
+  // The simulator makes its own ids.
+  const drawn = made.flat().map(({ id }) => id);
+  const ours = (id: NodeId) => idOf(drawn.indexOf(id));
+  const groups = made.map((group) =>
+    group.map((seen) => ({ ...seen, id: ours(seen.id), group: seen.group.map(ours) })),
+  ) as unknown as typeof made;
+  const { setup: before, question: ask, answers } = lab.question(settings, CLASS);
+  const question = { title: lab.title, before, ask, answers: answers.map(textOf) };
+  const counts = Object.fromEntries(question.answers.map((text, i) => [text, COUNTS[i] ?? 0]));
+  const asked: Activity = { ...NO_ACTIVITY, lab: lab.name, number: 1, settings, question, size: CLASS };
+  const result = lab.result(groups as never, settings);
+
+  const view = (
+    phase: Activity['phase'],
+    { missing = 0, here = nodes, rounds = [] as readonly PlayedRound[] } = {},
+  ): TeacherActivityView => {
+    const people = here.filter(({ isSimulated }) => !isSimulated);
+    const answered = people.slice(missing).map(({ id }) => [id, question.answers[0]!] as const);
+    const roundState = {
+      groups: () => (phase === 'play' || phase === 'result' ? groups : []),
+      answers: () => new Map(answered),
+      areReady: true,
+      openChoices: [],
+    } as unknown as RoundState;
+    const activity = {
+      ...asked,
+      phase,
+      step: 1,
+      answers: phase === 'ask' ? null : counts,
+      result,
+      story,
+    };
+    return leadView({ lab, activity, roundState, nodes: here, rounds });
+  };
+  const round = playedRound(view('result'), lab, Date.UTC(2026, 2, 2, 10, 31));
+  return { settings, groups, question, counts, result, view, round };
+}
+
+/** Running all its simulations would take too long, so each node reports the same results. */
+function table(): TeacherActivityView {
+  const reported = { runCount: 8, safeRunCount: 5, liveRunCount: 8, unsafeRun: 117, unsafeAtMs: 9 };
+  const made = simulated(howLong).groups.map((all) => all.map((seen) => ({ ...seen, reported })));
+  const { view, round } = played(pickYourModel, { groups: made as never, story: null });
+  const rounds = ALGORITHMS.map((algorithm, i) => ({
+    ...round,
+    round: 2 + i,
+    settings: { algorithm, delays: DELAYS[i % 3]!, failures: FAILURES[i % 4]! },
+  }));
+  return view('result', { rounds });
+}
+
+const generals = played(twoGenerals);
+export const ROUNDS: readonly PlayedRound[] = [generals.round];
+
+export const ACTIVITIES: ReadonlyMap<string, () => TeacherActivityView> = new Map([
+  ['ask', () => generals.view('ask', { missing: 5 })],
+  ['nobody', () => generals.view('ask', { here: [] })],
+  ['answers', () => generals.view('answers')],
+  ['play', () => generals.view('play')],
+  ['one-group', () => played(howLong).view('play')],
+  ['result', () => generals.view('result')],
+  ['dots', () => played(howLong).view('result')],
+  ['table', table],
+]);
+
+const { question, counts: shown, result } = generals;
+const general = generals.groups[0]![1];
+const role = twoGenerals.role(general as never, generals.settings as never, nameOf);
+const asked: StudentActivityView = {
+  ...question,
+  self: general.id,
+  hasProtocol: true,
+  name: twoGenerals.name,
+  usesBoard: false,
+  focus: null,
+  opener: null,
+  round: 1,
+  phase: 'ask',
+  chosen: null,
+  answerCounts: null,
+  role: null,
+  choices: [],
+  result: null,
+  own: null,
+  choicesEndAt: null,
+  team: null,
+  isInTeam: false,
+  why: null,
+  rightAnswers: [],
+  broken: [],
+  outcome: null,
+  story: null,
+  settings: generals.settings,
+  names: nodes.map(({ name }) => name),
+  recorded: null,
+  concept: null,
+  ownCode: null,
+  hasSimulatorFailed: false,
+};
+const answered: StudentActivityView = { ...asked, chosen: '4' };
+const choices = [true, false].map((value) => ({
+  question: 'attack',
+  value,
+  label: twoGenerals.choices.attack.label(value),
+}));
+
+export const OWN_ACTIVITIES: ReadonlyMap<string, StudentActivityView> = new Map<string, StudentActivityView>([
+  ['ask', asked],
+  ['answered', answered],
+  ['answers', { ...answered, phase: 'answers', answerCounts: shown }],
+  ['play', { ...answered, phase: 'play', answerCounts: shown, role, choices }],
+  ['looks-on', { ...asked, phase: 'play', answerCounts: shown }],
+  [
+    'result',
+    {
+      ...answered,
+      phase: 'result',
+      answerCounts: shown,
+      role,
+      result,
+      why: twoGenerals.explanation,
+      story: generals.round.story,
+      rightAnswers: ['No number is enough'],
+      outcome: 'No number is enough',
+      own: twoGenerals.personalResult(general as never, generals.groups[0] as never),
+    },
+  ],
+]);

@@ -1,0 +1,193 @@
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { clockLayoutOf } from '#client/views/timeline/diagrams/clock-layout.ts';
+import { ringLayoutOf } from '#client/views/timeline/diagrams/ring-layout.ts';
+import { timelineLayoutOf } from '#client/views/timeline/timeline-layout.ts';
+import { labToSimulate } from '#src/course/lab-to-simulate.ts';
+import { startingSettings, sumOf } from '#src/lesson/lab-kit/lab.ts';
+import { labelOf, recordedBody } from '#src/lesson/lab-kit/label.ts';
+import type { Diagram } from '#src/room/activity/diagram.ts';
+import { timelineSchema } from '#src/room/activity/timeline.ts';
+import { playRound } from '#src/simulator/rounds/lab-round.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
+import { tries } from '../../../../support/tries.ts';
+
+const SEEDS = tries(4, 40);
+
+/** Simulated rounds that have a story. There must be at least one. */
+async function roundsOf(name: string, some: object = {}) {
+  const lab = (await labToSimulate(name))!;
+  const settings = { ...startingSettings(lab), ...some };
+  const rounds = Array.from({ length: SEEDS }, (_, seed) => {
+    const { story, groups } = playRound(lab, settings, seed + 1, { nodes: 8, reportLossShare: 0, withStory: true });
+    if (story === null || typeof story === 'string') return [];
+    return { story: v.parse(timelineSchema, story), result: lab.result(groups as never, settings) };
+  }).flat();
+  expect(rounds).not.toEqual([]);
+  return rounds;
+}
+
+async function diagramsOf<Kind extends Diagram['kind']>(kind: Kind, name: string, some: object = {}) {
+  const rounds = (await roundsOf(name, some)).flatMap(({ story, result }) =>
+    story.diagram?.kind === kind ? { diagram: story.diagram as Extract<Diagram, { kind: Kind }>, result } : [],
+  );
+  expect(rounds).not.toEqual([]);
+  return rounds;
+}
+
+const numberIn = (text: string, pattern: RegExp) => Number(pattern.exec(text)![1]);
+
+describe('LAB-21 an arrow says what it carries', () => {
+  test('Paxos shows its ballots', async () => {
+    const [round] = await roundsOf('the-duel', { retry: 'after a while' });
+    expect(round!.story.arrows.map(({ says }) => says)).toContainEqual(
+      expect.stringMatching(/^accept \d+: (red|green|blue|pink)$/),
+    );
+  });
+
+  test('a traitor’s lie is marked, and says the opposite of the order', async () => {
+    const lies = (await roundsOf('traitors')).filter(({ story }) => story.rows.at(-1)!.part === 'the traitor');
+    expect(lies).not.toEqual([]);
+    for (const { story } of lies) {
+      const fromTraitor = story.arrows.filter(({ from }) => from === story.rows.length - 1);
+      expect(fromTraitor).toMatchObject([{ says: 'stay', role: 'wrong' }]);
+      expect(story.arrows[0]).toMatchObject({ from: 0, says: 'attack' });
+    }
+  });
+
+  test('a hostile body is ignored, and a long one is shortened', async () => {
+    const duel = (await labToSimulate('the-duel'))!;
+    const message = { from: testNodeId(0), to: testNodeId(1), type: 'accept', sentAt: 0, arrivesAt: 1 };
+    const labelFor = (recorded: unknown, type = 'accept') => {
+      const body = recordedBody(duel, type, recorded);
+      return labelOf(duel, { ...message, type, ...(body && { body }) });
+    };
+    for (const recorded of ['{', 'null', '{"ballot":"7"}', 7]) expect(labelFor(recorded)).toBe('accept');
+    expect(labelFor('{}', 'constructor')).toBe('constructor');
+    expect(labelFor(JSON.stringify({ ballot: 7, colour: 'x'.repeat(500) }))).toMatch(/^accept 7: x{21}…$/);
+  });
+
+  test.each(['did-it-arrive', 'all-or-nothing', 'rumours', 'two-kings'])(
+    'labels of %s stay in the picture, and apart',
+    async (name) => {
+      for (const { story } of await roundsOf(name))
+        for (const [width, height] of [
+          [358, 460],
+          [1_000, 440],
+        ] as const) {
+          const labels = timelineLayoutOf(story, width, height).arrowLabels;
+          expect(labels).not.toEqual([]);
+          for (const label of labels) {
+            expect([label.x >= 0, label.x + label.width <= width]).toEqual([true, true]);
+            const covered = labels.filter(
+              ({ x, y, width: wide }) => Math.abs(y - label.y) < 16 && x < label.x + label.width && label.x < x + wide,
+            );
+            expect(covered).toEqual([label]);
+          }
+        }
+    },
+  );
+});
+
+describe('a diagram shows the cause, in the numbers of the headline', () => {
+  test('the lines of a question and its early answer cross', async () => {
+    for (const { diagram } of await diagramsOf('clocks', 'what-came-first')) {
+      const { byTruth, byClock } = clockLayoutOf(diagram);
+      expect(byTruth.map(({ event }) => event.split(' ').at(-1))).toEqual(['asks', 'answers']);
+      expect(byClock).toEqual(byTruth.toReversed());
+    }
+  });
+
+  test('an asker assumes half of the round trip each way, and is off by what that misses of the reply', async () => {
+    for (const { diagram } of await diagramsOf('holdings', 'whose-clock')) {
+      const { rows, verdict } = diagram.panels[0]!;
+      const [real, assumed] = rows.map(({ cells }) => cells.map(([item]) => parseFloat(item!.says)));
+      const half = sumOf(real!) / 2;
+      expect(assumed).toEqual([half, half]);
+      expect(numberIn(verdict, /(\d+) ms off/)).toBe(real![1]! - half);
+    }
+  });
+
+  test('a write looks earlier by as much as the wait fell short of the clocks’ difference', async () => {
+    for (const { diagram } of await diagramsOf('holdings', 'wait-out-the-doubt')) {
+      const [apart, waited, earlier, enough] = diagram.panels[0]!.rows.map(({ cells }) =>
+        parseFloat(cells[0]![0]!.says),
+      );
+      expect(apart! - waited!).toBeCloseTo(earlier!, 1);
+      expect(enough).toBeGreaterThanOrEqual(apart!);
+    }
+  });
+
+  test('the notifications of all releases add up to those in the headline', async () => {
+    for (const { diagram, result } of await diagramsOf('holdings', 'one-lock-for-all')) {
+      const counts = diagram.panels[0]!.rows.map(({ cells }) => Number(cells[0]![0]!.says));
+      expect(sumOf(counts)).toBe(numberIn(result, /took (\d+) notifications/));
+      expect(counts[0]).toBe(7);
+    }
+  });
+
+  test('the fast clock wins, although it wrote first', async () => {
+    for (const { diagram } of await diagramsOf('clocks', 'the-vanished-write')) {
+      const { byTruth, byClock } = clockLayoutOf(diagram);
+      expect(byClock).toEqual(byTruth.toReversed());
+    }
+  });
+
+  test('the captain in the headline is the one with the highest timestamp', async () => {
+    for (const { diagram, result } of await diagramsOf('clocks', 'the-vanished-write'))
+      expect(clockLayoutOf(diagram).byClock.at(-1)!.event).toContain(`‘${/^The captain is (\w+)/.exec(result)![1]}’`);
+  });
+
+  test.each(['clock', 'clock, 20 places each'])(
+    'on the ring, as many coats move as the headline says: %s',
+    async (rule) => {
+      for (const { diagram, result } of await diagramsOf('ring', 'the-cloakroom', { rule })) {
+        const moved = ringLayoutOf(diagram, true).keys.filter(({ isMoved }) => isMoved);
+        expect([moved.length, diagram.keys.length]).toEqual([numberIn(result, /(\d+) of 80 coats/), 80]);
+      }
+    },
+  );
+
+  test('the two majorities of Paxos share an acceptor', async () => {
+    for (const { diagram } of await diagramsOf('holdings', 'the-duel', { retry: 'after a while' })) {
+      const { rows, totals } = diagram.panels[0]!;
+      expect(totals).toEqual([expect.stringContaining('a majority'), expect.stringContaining('a majority')]);
+      expect(rows.some(({ cells }) => cells.every(([item]) => item!.look === 'marked'))).toBe(true);
+    }
+  });
+
+  test('the phases of an order add up to the messages in the headline', async () => {
+    for (const { diagram, result } of await diagramsOf('holdings', 'the-lying-leader'))
+      expect(diagram.panels[0]!.verdict).toMatch(`3 + 9 + 12 = ${numberIn(result, /took (\d+) messages/)} `);
+  });
+
+  test('‘Traitors’ shows a group of each size', async () => {
+    const titles = (await diagramsOf('holdings', 'traitors')).map(({ diagram }) =>
+      diagram.panels.map(({ title }) => title.split(',')[0]).sort(),
+    );
+    expect(new Set(titles.map(String))).toEqual(new Set(['A group of four,A group of three']));
+  });
+
+  test('the euro crosses the inspector’s cut', async () => {
+    for (const { story } of await roundsOf('fool-the-inspector')) {
+      const { from, to, sentAt, arrivesAt } = story.arrows.find(({ says }) => says === '€1')!;
+      expect(sentAt < story.cut!.at[from]!).not.toBe(arrivesAt! < story.cut!.at[to]!);
+    }
+  });
+});
+
+test('the story says so if a general chooses before the messengers have arrived', async () => {
+  const lab = (await labToSimulate('two-generals'))!;
+  const hasty = { ...lab, choices: { attack: { ...lab.choices!['attack']!, simulatedChoice: () => true } } };
+  const { story } = playRound(hasty, { messages: 8, loss: 0, isLate: false }, 1, {
+    nodes: 2,
+    reportLossShare: 0,
+    withStory: true,
+  });
+  expect(v.parse(timelineSchema, story).moments.map(({ says }) => says)).toMatchInlineSnapshot(`
+    [
+      "The plan: take turns to send 8 messages. Attack if you have sent or received the last one.",
+      "But Ada chose to attack at once. Both attacked.",
+    ]
+  `);
+});

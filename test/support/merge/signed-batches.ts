@@ -1,0 +1,32 @@
+import { encodeEdit, type EditBatch, type WireEdit } from '#src/protocols/board/messages.ts';
+import { BatchLog, signedTextOf } from '#src/protocols/board/batches.ts';
+import { ROOM } from '#src/simulator/machine.ts';
+import { simulatedSigner } from '#src/simulator/signer.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
+
+/**
+ * Makes a batch of each list of edits, as a board in the simulator does. Each author's first list begins its chain.
+ *
+ * @param signer the node that signs all of them; by default, each one's author
+ */
+export function signedBatches(lists: readonly (readonly WireEdit[])[], signer?: NodeId): EditBatch[] {
+  const log = new BatchLog(new Map());
+  return lists.map((list) => {
+    const { node, incarnation, number: first } = list[0]!;
+    const edits = list.map(encodeEdit);
+    const head = {
+      node,
+      incarnation,
+      first,
+      last: first + list.length - 1,
+      hash: log.nextHash({ node, incarnation }, edits),
+    };
+    const batch = {
+      ...head,
+      proof: simulatedSigner(signer ?? node).sign(`${ROOM}/board ${signedTextOf(head, 0)}`),
+      edits,
+    };
+    log.add(batch);
+    return batch;
+  });
+}
